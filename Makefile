@@ -1,5 +1,5 @@
 # Each target first installs what it needs (scripts/setup.sh).
-.PHONY: help demo test test-readers serve build package test-install image generate format lint
+.PHONY: help demo test test-readers test-spark serve build package test-install image generate format lint
 .PHONY: bench bench-audio bench-export bench-measures bench-server chaos
 
 SWIFT_PATHS = Package.swift Sources Tests examples/swift/Package.swift examples/swift/Sources
@@ -24,6 +24,11 @@ test-readers: ## Exports with readers that need their own environments, 50 crash
 	@scripts/setup.sh
 	@scripts/build.sh debug
 	@.venv/bin/python -m pytest -q Tests/Readers
+
+test-spark: ## quorum_data.spark on two local executors
+	@scripts/setup.sh spark
+	@scripts/build.sh debug
+	@.venv/readers/spark/bin/python -m pytest -q Tests/Spark
 
 serve: build ## The server on http://127.0.0.1:8080, data in quorum-data/
 	@.build/release/quorum serve --data quorum-data

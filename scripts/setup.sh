@@ -2,6 +2,7 @@
 # Installs what Quorum needs on Debian 12 and says nothing when nothing is missing.
 #
 #   scripts/setup.sh          everything: build, tests, demo, benchmarks
+#   scripts/setup.sh spark    that, and Java and PySpark (in .venv/readers/spark)
 #   scripts/setup.sh system   everything except the Python packages
 #   scripts/setup.sh build    only what building needs
 #
@@ -13,8 +14,8 @@ cd "$(dirname "$0")/.."
 
 mode=${1:-all}
 case $mode in
-    all | system | build) ;;
-    *) fail "unknown mode '$mode'; use no argument, 'system' or 'build'" ;;
+    all | spark | system | build) ;;
+    *) fail "unknown mode '$mode'; use no argument, 'spark', 'system' or 'build'" ;;
 esac
 
 check_swift() {
@@ -29,7 +30,8 @@ check_swift() {
 # Names in scripts/packages.txt that this mode wants and dpkg does not have.
 missing_packages() {
     local wanted
-    wanted=$(awk -v mode="$mode" '/^## test/ && mode == "build" { exit } !/^#/ && NF { print $1 }' scripts/packages.txt)
+    wanted=$(awk -v mode="$mode" '/^## test/ && mode == "build" || /^## spark/ && mode != "spark" { exit }
+        !/^#/ && NF { print $1 }' scripts/packages.txt)
     comm -23 <(sort -u <<<"$wanted") \
         <(dpkg-query -W -f '${db:Status-Status} ${Package}\n' | sed -n 's/^installed //p' | sort -u)
 }
@@ -79,4 +81,5 @@ install_packages
 check_swift
 scripts/install-arrow.sh
 scripts/install-silero.sh
-[ "$mode" != all ] || install_python_packages
+case $mode in all | spark) install_python_packages ;; esac
+[ "$mode" != spark ] || Tests/Readers/install.sh spark
