@@ -83,7 +83,14 @@ class Command:
 
     def run(self, progress: bool | None = False, title: str | None = None) -> dict[str, Any]:
         """Run the command and return the JSON that it prints."""
-        arguments = [self._name, *self._options, *(["--", *self._operands] if self._operands else [])]
+        return dict(json.loads(self._execute(progress, title, expects_output=True)))
+
+    def run_silent(self) -> None:
+        """Run a command that prints only errors."""
+        self._execute(False, None, expects_output=False)
+
+    def _execute(self, progress: bool | None, title: str | None, expects_output: bool) -> str:
+        arguments = [*self._name.split(), *self._options, *(["--", *self._operands] if self._operands else [])]
         with progress_bar(title or self._name, progress) as update:
             result = _program.run(arguments, lambda fraction, step: update(fraction, self._hide_paths(step)))
         result.stderr = self._hide_paths(result.stderr)
@@ -93,17 +100,17 @@ class Command:
             error = json.loads(line[0])["error"]
             raise CommandError(error["message"], error["code"])
         # 1 is a result, not an error: a failed gate, or a search without matches.
-        if result.returncode not in (0, 1) or not output:
+        if (result.returncode not in (0, 1) or not output) if expects_output else result.returncode != 0:
             raise _program.failure(result)
         for message in re.findall(r"^warning: (.*)", result.stderr, flags=re.MULTILINE):
-            warnings.warn(message, QuorumWarning, stacklevel=3)
-        return dict(json.loads(output))
+            warnings.warn(message, QuorumWarning, stacklevel=4)
+        return output
 
     def _hide_paths(self, text: str) -> str:
         """Replace the paths from `input_path` with their names, in plain text, JSON, HTML or Markdown."""
         if "quorum-" not in text:
             return text
-        folder = "".join(rf"(?:\\?{re.escape(char)}|{re.escape(html.escape(char))})" for char in str(self.folder))
+        folder = "".join(map(_spellings, str(self.folder)))
         return re.sub(folder + r"/[\w\\]+/([\w\\.*-]+)\.(?:arrow|jsonl|json)", r"\1", text)
 
 
@@ -114,6 +121,11 @@ def expand(path: StrPath) -> str:
 
 def comma_separated(values: str | Iterable[str] | None) -> str | None:
     return values if values is None or isinstance(values, str) else ",".join(values)
+
+
+def _spellings(char: str) -> str:
+    """Return a pattern for a character, escaped or not. Equal alternatives would make a mismatch exponentially slow."""
+    return "(?:" + "|".join(map(re.escape, dict.fromkeys([char, "\\" + char, html.escape(char)]))) + ")"
 
 
 def _option(name: str) -> str:
