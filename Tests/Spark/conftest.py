@@ -31,8 +31,16 @@ def spark(tmp_path_factory):
         "spark.ui.showConsoleProgress": "false",
         "spark.sql.shuffle.partitions": "4",
         "spark.sql.warehouse.dir": str(folder / "warehouse"),
+        # Stands in for an object store: only Hadoop's file systems can open these URLs.
+        "spark.hadoop.fs.viewfs.mounttable.lake.link./data": tmp_path_factory.getbasetemp().as_uri(),
     }
     master = os.environ.get("QUORUM_TEST_SPARK", "local-cluster[2,1,1024]")
     session = SparkSession.builder.master(master).config(map=settings).getOrCreate()
     yield session
     session.stop()
+
+
+@pytest.fixture(scope="session")
+def remote(tmp_path_factory):
+    """Returns the URL of a temporary file in a file system that is not the local one."""
+    return lambda path: f"viewfs://lake/data/{path.relative_to(tmp_path_factory.getbasetemp())}"

@@ -1,9 +1,11 @@
 """Quorum on Apache Spark. The driver needs `quorum-data[spark]`; executors need `quorum-data` and pyarrow."""
 
-import importlib.util
+try:
+    from ._chunk import ChunkResult, chunk
+    from ._cutting import Problem
+except ModuleNotFoundError as error:
+    if error.name not in ("pyspark", "pyarrow"):
+        raise
+    raise ModuleNotFoundError(f"{error}; install quorum-data[spark]", name=error.name) from None
 
-for _module in ("pyspark", "pyarrow"):
-    if importlib.util.find_spec(_module) is None:
-        raise ModuleNotFoundError(f"quorum_data.spark needs {_module}; install quorum-data[spark]", name=_module)
-
-__all__: list[str] = []
+__all__ = ["ChunkResult", "Problem", "chunk"]

@@ -4,16 +4,19 @@ import json
 import os
 import re
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
+from typing import Any
 
+import pyarrow as pa
 from pyspark import TaskContext
 from pyspark.sql import SparkSession
 
 from .._errors import CommandError
 
 _DESCRIPTION = "spark.job.description"
+_BATCH_BYTES, _BATCH_ROWS = 16 << 20, 10_000
 
 
 class TaskError(Exception):
@@ -36,6 +39,25 @@ def task_context() -> TaskContext:
     context = TaskContext.get()
     assert context is not None, "called outside a Spark task"
     return context
+
+
+def arrow_batches(rows: Iterable[dict[str, Any]], schema: pa.Schema) -> Iterator[pa.RecordBatch]:
+    """Collect rows with binary values into batches of bounded size."""
+    batch, size = [], 0
+    for row in rows:
+        batch.append(row)
+        size += _binary_size(row)
+        if size >= _BATCH_BYTES or len(batch) == _BATCH_ROWS:
+            yield pa.RecordBatch.from_pylist(batch, schema)
+            batch, size = [], 0
+    if batch:
+        yield pa.RecordBatch.from_pylist(batch, schema)
+
+
+def _binary_size(value: object) -> int:
+    if isinstance(value, dict):
+        return sum(map(_binary_size, value.values()))
+    return len(value) if isinstance(value, bytes) else 0
 
 
 @contextmanager
