@@ -72,6 +72,12 @@ let package = Package(
             name: "Consensus", dependencies: ["QuorumCore", "Statistics", "TextSimilarity"], swiftSettings: computeHeavy
         ),
 
+        // Computations that run in one process, or as rounds of tasks on a cluster.
+        .target(name: "CBOR", swiftSettings: computeHeavy),
+        .target(
+            name: "MapReduce", dependencies: ["QuorumCore", "CBOR", "CoreAlgorithms", "DurableFiles"],
+            swiftSettings: computeHeavy),
+
         // Tables: Parquet, Arrow, CSV, JSON, Excel, compressed or not.
         .systemLibrary(name: "CParquet", pkgConfig: "parquet"),
         // A separate shared library, which CArrow loads on first use.
@@ -106,7 +112,7 @@ let package = Package(
         .target(
             name: "DatasetReader",
             dependencies: [
-                "QuorumCore", "CoreAlgorithms", "FileHashing", "TableIO", "TextSimilarity",
+                "QuorumCore", "CoreAlgorithms", "FileHashing", "MapReduce", "TableIO", "TextSimilarity",
                 .product(name: "Crypto", package: "swift-crypto"),
                 .product(name: "Yams", package: "Yams"),
             ],
@@ -125,7 +131,7 @@ let package = Package(
             name: "DataMeasures",
             dependencies: [
                 "QuorumCore", "AudioAnalysis", "CICU", "CLanguages", "CSystemCalls", "Consensus", "DatasetReader",
-                "DurableFiles", "Statistics", "TableIO", "TextSimilarity",
+                "DurableFiles", "MapReduce", "Statistics", "TableIO", "TextSimilarity",
                 .product(name: "Crypto", package: "swift-crypto"),
                 .product(name: "Yams", package: "Yams"),
             ],
@@ -252,8 +258,8 @@ let package = Package(
             dependencies: [
                 "QuorumCore", "AudioChunker", "AudioMeasures", "BoundedMemory", "Consensus", "CSystemCalls",
                 "DataMeasures",
-                "DatasetReader", "Exporter", "Importer", "LabelServer", "LabelStore", "MediaStorage", "OTLPTracing",
-                "Publishing", "TableIO",
+                "DatasetReader", "Exporter", "Importer", "LabelServer", "LabelStore", "MapReduce", "MediaStorage",
+                "OTLPTracing", "Publishing", "TableIO",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "Logging", package: "swift-log"),
                 .product(name: "Yams", package: "Yams"),
