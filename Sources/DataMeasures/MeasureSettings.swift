@@ -36,7 +36,7 @@ public struct MeasureSettings: Sendable {
 
     /// The settings and definitions needed to interpret a report. Threads and memory do not affect results and are
     /// omitted.
-    func reported(for input: Dataset, checks: [String]) -> ReportValue {
+    func reported(for input: DatasetOutline, checks: [String]) -> ReportValue {
         let roles = input.roles
         return [
             "source": ReportValue(input.source),
@@ -57,7 +57,7 @@ public struct MeasureSettings: Sendable {
             "thresholds": .object(
                 thresholds.sorted { $0.key < $1.key }.map { .init(name: $0.key, value: .number($0.value)) }),
             "text_is_the_answer": .bool(roles.textIsAnswer),
-            "votes": ReportValue(input.votes?.origin),
+            "votes": ReportValue(input.votesOrigin),
             "definitions": [
                 "normalised": "Unicode NFC, lower case, white space folded to one space, trimmed",
                 "words": .text(

@@ -73,26 +73,38 @@ public enum Measures {
     ) rethrows -> Report {
         let clock = ContinuousClock()
         let start = clock.now
-        let data = MeasuredData(input, settings: settings)
-        let chosen = checks.filter { settings.checks?.contains($0.id) ?? true }
+        let data = PartitionedData(PartitionedDataset(input), settings: settings)
+        let chosen = checks(chosenBy: settings)
         let results = try chosen.enumerated().map { done, check in
             try progress(check.id, done, chosen.count)
             // Return freed memory to the system so that the peaks of successive steps do not add up.
             return_free_memory()
-            let finding = check.measure(data)
+            // Only distributed jobs throw.
+            let finding = try! check.measure(data)
             let result = check.result(of: finding)
             if case .measured(let measurement) = finding, let rows = measurement.rows { try listRows(result, rows) }
             return result
         }
-        let inputs = input.splits.map { split in
-            Report.Input(
-                split: split.name, path: split.path, sha256: split.sha256, rows: split.rowCount,
-                columns: split.columnNames, files: split.files.count > 1 ? split.files : [])
-        }
         let elapsed = clock.now - start
         return Report(
-            inputs: inputs, notes: ReportNotes.sentences(data, results),
-            settings: settings.reported(for: input, checks: chosen.map(\.id)), checks: results,
+            of: data, results,
             seconds: Double(elapsed.components.seconds) + Double(elapsed.components.attoseconds) * 1e-18)
+    }
+
+    static func checks(chosenBy settings: MeasureSettings) -> [any Check] {
+        checks.filter { settings.checks?.contains($0.id) ?? true }
+    }
+}
+
+extension Report {
+    init(of data: PartitionedData, _ results: [CheckResult], seconds: Double) {
+        self.init(
+            inputs: data.splits.map { split in
+                Input(
+                    split: split.name, path: split.path, sha256: split.sha256, rows: split.rowCount,
+                    columns: split.columnNames, files: split.files.count > 1 ? split.files : [])
+            }, notes: ReportNotes.sentences(data, results),
+            settings: data.settings.reported(for: data.outline, checks: results.map(\.id)), checks: results,
+            seconds: seconds)
     }
 }

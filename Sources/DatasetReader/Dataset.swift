@@ -19,6 +19,8 @@ public struct Dataset: Sendable {
         package private(set) var originals: [String: Column] = [:]
         /// The folder that relative recording paths start from, if it is not that of the file that lists them.
         var audioRoot: String?
+        /// Set if the table holds only some of the split's rows, as in one task of a distributed job.
+        package var origins: RowOrigins?
 
         public init(
             name: String, path: String? = nil, sha256: String? = nil, table: Table, fileRows: [Int]? = nil,
@@ -46,6 +48,7 @@ public struct Dataset: Sendable {
                 fileRows: rows.map { fileRows?[$0] ?? $0 }, files: files,
                 recordings: recordings.map { all in rows.map { all[$0] } })
             taken.audioRoot = audioRoot
+            taken.origins = origins?.taking(rows)
             taken.originals = originals.mapValues { $0.rows(rows) }
             return taken
         }
@@ -60,6 +63,7 @@ public struct Dataset: Sendable {
                     derived: table.derived.map { columns[$0.name] ?? $0 }),
                 fileRows: fileRows, files: files, recordings: recordings)
             replaced.audioRoot = audioRoot
+            replaced.origins = origins
             replaced.originals = originals
             for (name, column) in columns {
                 replaced.originals[column.name] = replaced.originals.removeValue(forKey: name) ?? table[name]
@@ -81,6 +85,7 @@ public struct Dataset: Sendable {
                 table: table.replacing(table.columns, derived: table.derived + columns),
                 fileRows: fileRows, files: files, recordings: recordings)
             split.audioRoot = audioRoot
+            split.origins = origins
             split.originals = originals
             return split
         }
@@ -91,6 +96,14 @@ public struct Dataset: Sendable {
         /// The 0-based position of a row in the concatenation of the source files.
         package func position(_ row: Int) -> Int { fileRows?[row] ?? row }
 
+        /// The index of a row among all rows of the split, of which the table may hold only some. It grows with `row`.
+        package func ordinal(_ row: Int) -> Int { origins?.ordinals[row] ?? row }
+
+        /// The row with an ordinal, or nil if the table does not hold it.
+        package func row(withOrdinal ordinal: Int) -> Int? {
+            if let origins { origins.row(withOrdinal: ordinal) } else { ordinal }
+        }
+
         /// The 0-based row in its file.
         package func fileRow(_ row: Int) -> Int { location(row).row }
 
@@ -98,6 +111,7 @@ public struct Dataset: Sendable {
         package func file(_ row: Int) -> String? { location(row).file }
 
         private func location(_ row: Int) -> (file: String?, row: Int) {
+            if let origins { return (files.count > 1 ? files[Int(origins.files[row])].path : nil, origins.rows[row]) }
             var row = position(row)
             guard files.count > 1 else { return (nil, row) }
             for file in files {
@@ -109,7 +123,7 @@ public struct Dataset: Sendable {
     }
 
     /// One of several files of a split.
-    public struct File: Equatable, Sendable {
+    public struct File: Equatable, Codable, Sendable {
         public let path: String
         /// Nil for input that can be read only once, such as a pipe.
         public let sha256: String?

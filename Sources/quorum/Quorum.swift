@@ -10,7 +10,8 @@ struct Quorum: AsyncParsableCommand {
         version: offersVersionFlag ? QuorumVersion.current : "",
         subcommands: [
             ServeCommand.self, WorkerCommand.self, JobCommand.self, ProjectCommand.self, UserCommand.self,
-            TokenCommand.self, VersionCommand.self, ChunkCommand.self, MeasureCommand.self, SearchCommand.self,
+            TokenCommand.self, VersionCommand.self, ChunkCommand.self, MeasureCommand.self,
+            MapReduceCommand.self, SearchCommand.self,
             ConsensusCommand.self, ExportCommand.self, LineageCommand.self, ImportCommand.self, AuditCommand.self,
             BackupCommand.self,
             RestoreCommand.self, EraseCommand.self, PersonCommand.self, MediaCommand.self,

@@ -4,6 +4,9 @@ internal import DatasetReader
 ///
 /// To add a check, conform a type to this protocol and list it in `Measures.checks`. Describe tabular results with a
 /// `FindingTable`.
+///
+/// A check runs unchanged on one machine and on a cluster. It summarises the parts of the data, and judges the merged
+/// summaries; `Job` states the rules for such code.
 protocol Check: Sendable {
     /// The name used in reports and on the command line, for example `leakage.group`.
     var id: String { get }
@@ -11,26 +14,40 @@ protocol Check: Sendable {
     /// The configurable limits that the verdict depends on.
     var thresholds: [Threshold] { get }
 
+    /// - Throws: `Pending`, until a distributed job has computed every summary that the check needs.
+    func measure(_ data: PartitionedData) throws -> Finding
+}
+
+/// A check that needs all rows in one process. Distributed jobs skip it.
+protocol InMemoryCheck: Check {
     func measure(_ data: MeasuredData) -> Finding
 }
 
+extension InMemoryCheck {
+    func measure(_ data: PartitionedData) throws -> Finding {
+        try data.parts.whole.map { measure($0) } ?? .skipped("this check runs only on one machine, in quorum measure")
+    }
+}
+
 /// The outcome of running a check.
-enum Finding {
+enum Finding: Codable {
     /// The check does not apply to the dataset, for the stated reason.
     case skipped(String)
     case measured(Measurement)
 }
 
 /// What a check found. `values` goes into the JSON report, and `advice` is shown only for a warning or failure.
-struct Measurement {
+struct Measurement: Codable {
     var verdict: Verdict
     var summary: String
     var advice: String?
     var values: ReportValue
     var examples: [ReportValue] = []
     var figures: [Figure] = []
-    /// Lists all rows that the finding is about, or nil if it is not about rows. It is called only on request.
-    var rows: (() -> [FlaggedRow])?
+    /// Lists all rows that the finding is about, on request. Nil if it is not about rows, or in a distributed job.
+    var rows: (() -> [FlaggedRow])? = nil
+
+    private enum CodingKeys: CodingKey { case verdict, summary, advice, values, examples, figures }
 }
 
 extension Check {

@@ -98,13 +98,4 @@ extension MeasuredData {
         return Double(bytes) >= Self.minTextBytes * Double(max(1, rows))
             && Double(valueCodes(name).count) > max(Self.maxCategories, Self.maxCategoryShare * Double(rows))
     }
-
-    /// The columns that a variant compares.
-    func comparedColumns(_ variant: Variant) -> [String] {
-        switch variant {
-        case .raw, .normalised: input.comparedColumns
-        case .features: input.comparedColumns.filter { $0 != roles.label?.column }
-        case .prompts: [roles.text?.column].compactMap { $0 }
-        }
-    }
 }

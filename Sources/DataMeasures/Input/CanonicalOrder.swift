@@ -21,6 +21,10 @@ enum CanonicalOrder {
     /// Each copy of a row is placed independently, so any prefix is a uniform sample of rows, duplicates included.
     static func of(_ hashes: [UInt64]) -> [Int] { indices(hashes).map { Int($0) } }
 
+    /// The key by which a row is sorted, given how many earlier rows have the same hash.
+    @inline(__always)
+    static func key(of hash: UInt64, copy: UInt64) -> UInt64 { ByteHash.hash(word: hash, seed: copy) }
+
     /// The same order as `of(_:)`, in 32-bit indices.
     ///
     /// - Parameter onDuplicate: Called with each index whose hash also occurs earlier.
@@ -34,7 +38,7 @@ enum CanonicalOrder {
             ordinal = hash == last ? ordinal + 1 : 0
             last = hash
             if ordinal > 0 { onDuplicate(Int(index)) }
-            keys[Int(index)] = ByteHash.hash(word: hash, seed: ordinal)
+            keys[Int(index)] = key(of: hash, copy: ordinal)
         }
         return RadixSort.sortedIndices(keys)
     }

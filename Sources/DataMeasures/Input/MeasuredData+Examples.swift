@@ -1,6 +1,15 @@
 internal import DatasetReader
 internal import TableIO
 
+extension MeasurementContext {
+    /// The columns that an example shows.
+    var exampleColumns: [String] {
+        [roles.id, roles.label].compactMap { $0?.column } + (roles.text.map { [$0.column] } ?? shownWithoutText)
+    }
+
+    fileprivate var shownWithoutText: [String] { Array(outline.comparedColumns.prefix(6)) }
+}
+
 extension MeasuredData {
     /// The fields that locate and identify a row in a report example.
     func example(split: Int, row: Int) -> [ReportValue.Member] {
@@ -12,7 +21,7 @@ extension MeasuredData {
         if let text = roles.text?.column {
             members.append(.init(name: "text", value: ReportValue(table[text]?.text(row).map(Excerpt.of))))
         } else {
-            let cells = input.comparedColumns.prefix(6).map { table[$0]?.text(row) ?? "" }
+            let cells = shownWithoutText.map { table[$0]?.text(row) ?? "" }
             members.append(.init(name: "text", value: .text(Excerpt.of(cells.joined(separator: " | ")))))
         }
         if let label = roles.label.flatMap({ table[$0.column]?.text(row) }) {

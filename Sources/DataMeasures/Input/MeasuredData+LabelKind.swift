@@ -3,35 +3,11 @@ internal import TableIO
 
 /// Distinguishes class labels from regression targets, such as prices.
 extension MeasuredData {
-    /// A numeric label with more distinct values than this is treated as continuous.
-    private static let maxClasses = 20
-    /// The limit that replaces `maxClasses` if most labels are unique.
-    private static let maxRareClasses = 10
     private static let continuousLabelBins = 10
-
-    func computeLabelIsContinuous() -> Bool {
-        guard let label = labelColumn, let codes = labelCodes, codes.count > Self.maxRareClasses else { return false }
-        let rows = codes.codes.reduce(0) { $0 + $1.count { $0 >= 0 } }
-        guard codes.count > Self.maxClasses || codes.count * 2 > rows else { return false }
-        let columns = columns(named: label)
-        guard columns.allSatisfy({ !$0.isBoolean && $0.asNumbers() != nil }) else { return false }
-        return codes.count * 2 > rows || !Self.areNumberedClasses(columns)
-    }
-
-    /// Whether the labels are nearly consecutive integers from 0 or 1. These are class numbers, however many there are.
-    private static func areNumberedClasses(_ columns: [Column]) -> Bool {
-        let numbers = Set(columns.flatMap { $0.asNumbers() ?? [] }.filter { !$0.isNaN })
-        guard let first = numbers.min(), let last = numbers.max(), numbers.allSatisfy({ $0 == $0.rounded() }) else {
-            return false
-        }
-        // At least 90 % of the integers in the range must occur.
-        return (first == 0 || first == 1) && Double(numbers.count) * 10 >= 9 * (last - first + 1)
-    }
 
     /// The reason to skip a check that needs classes, or nil if the labels are classes.
     var reasonForNoClasses: String? {
-        guard labelIsContinuous, let label = labelColumn, let codes = labelCodes else { return nil }
-        return "'\(label)' is a continuous target with \(Wording.count(codes.count)) different values, not a class"
+        labelCodes.flatMap { LabelKind(ValueCounts($0)).reasonForNoClasses(in: labelColumn!) }
     }
 
     /// The labels of all splits, if they are classes.

@@ -1,58 +1,36 @@
 internal import DatasetReader
 internal import TableIO
 
-/// The dataset being measured, with a cache of the derived data that checks share.
+/// The rows that one process holds, with a cache of the derived data that checks share.
+///
+/// On one machine these are all rows. In a distributed job they are one part, or a sample, and only `outline` describes
+/// the whole dataset.
 ///
 /// Reading fills the cache, so this class is not thread-safe. Splits are identified by their index in `splits`.
-final class MeasuredData {
-    /// A definition of row equality.
-    enum Variant: String {
-        /// The compared columns as written.
-        case raw
-        /// The compared columns, ignoring differences in case, white space and Unicode composition.
-        case normalised
-        /// All compared columns but the label.
-        case features
-        /// Only the prompt, ignoring the response.
-        case prompts
-    }
+final class MeasuredData: MeasurementContext {
+    typealias Variant = RowEquality
 
     let input: Dataset
+    let outline: DatasetOutline
     let settings: MeasureSettings
     private var groups: [Variant: RowGroups] = [:]
     private var chanceShares: [Variant: Double] = [:]
     private let cache: ColumnCache
 
-    init(_ input: Dataset, settings: MeasureSettings) {
+    /// - Parameter outline: The whole dataset, if `input` is only a part of it.
+    init(_ input: Dataset, of outline: DatasetOutline? = nil, settings: MeasureSettings) {
         self.input = input
+        self.outline = outline ?? DatasetOutline(input)
         self.settings = settings
         cache = ColumnCache(input.splits, threads: settings.threads)
     }
 
     var splits: [Dataset.Split] { input.splits }
-    var roles: ColumnRoles { input.roles }
 
     /// Whether the label is a regression target rather than a class.
-    private(set) lazy var labelIsContinuous = computeLabelIsContinuous()
+    private(set) lazy var labelIsContinuous = labelCodes.map { LabelKind(ValueCounts($0)).isContinuous } ?? false
     /// Whether the texts are sentences rather than names or categories.
     private(set) lazy var textIsProse = computeTextIsProse()
-
-    /// The variants that apply to this dataset.
-    private(set) lazy var variants: [Variant] = {
-        let compared = input.comparedColumns
-        guard !compared.isEmpty else { return [] }
-        var variants = [Variant.raw]
-        let hasText = splits.contains { split in
-            compared.contains { name in
-                guard case .utf8 = split.table[name]?.storage else { return false }
-                return true
-            }
-        }
-        if hasText { variants.append(.normalised) }
-        if let label = roles.label?.column, compared.contains(label), compared.count > 1 { variants.append(.features) }
-        if roles.answer != nil, compared.count > 1 { variants.append(.prompts) }
-        return variants
-    }()
 
     /// Groups equal rows across all splits.
     func rowGroups(_ variant: Variant) -> RowGroups {
@@ -104,15 +82,6 @@ final class MeasuredData {
         return computed
     }
 
-    /// The variants that compare only the model's input and not the label.
-    var inputVariants: [Variant] {
-        guard let label = roles.label?.column, input.comparedColumns.contains(label) else { return variants }
-        return variants.filter { $0 == .features }
-    }
-
-    /// Whether the text is the model's only input.
-    var inputIsText: Bool { input.comparedColumns.filter { $0 != roles.label?.column } == [roles.text?.column] }
-
     /// The near-duplicate texts, or nil if there is no prose to compare.
     private(set) lazy var similarRows: SimilarRows? = {
         guard reasonForNoProse == nil, let text = roles.text?.column else { return nil }
@@ -160,8 +129,6 @@ final class MeasuredData {
         return recordings == nil ? "recordings are not decoded here" : "no recording could be decoded"
     }
 
-    var reasonForNoTexts: String { input.comparisonNote ?? MissingInput.texts.reason }
-
     /// The dictionary encoding of a column that every split has.
     func valueCodes(_ column: String) -> ValueCodes { cache.codes(column) }
 
@@ -176,20 +143,6 @@ final class MeasuredData {
 
     /// The rows of a split in `CanonicalOrder`. Any prefix is a random sample.
     func canonicalOrder(_ split: Int) -> [Int32] { cache.canonicalOrder(split) }
-
-    /// Whether every split has the column.
-    func hasColumn(_ column: String) -> Bool { cache.hasColumn(column) }
-
-    /// The first split whose name starts with "train", or else the first split.
-    var trainingSplit: Int { splits.firstIndex { $0.name.lowercased().hasPrefix("train") } ?? 0 }
-
-    /// Whether the column has a role, such as label, text, identifier or group.
-    func hasRole(_ column: String) -> Bool {
-        [roles.label, roles.text, roles.answer, roles.id, roles.time, roles.audio, roles.split].contains {
-            $0?.column == column
-        }
-            || roles.groups.contains { $0.column == column }
-    }
 
     /// The column from each split that has it, converted to a common numeric type if needed.
     func columns(named name: String) -> [Column] { cache.columns(name) }

@@ -5,8 +5,8 @@ enum ComparisonNotes {
     private static let maxNames = 8
 
     /// Returns sentences without a final period.
-    static func sentences(_ data: MeasuredData) -> [String] {
-        let compared = data.input.comparedColumns
+    static func sentences(_ data: PartitionedData) -> [String] {
+        let compared = data.outline.comparedColumns
         guard !compared.isEmpty else { return ["rows are not compared: \(data.reasonForNoComparison)"] }
         if let text = data.roles.text, compared == [text.column], hasOthers(data, than: text.column) {
             let reason = data.roles.textIsAnswer ? ", since it holds the annotators' answers" : ""
@@ -16,11 +16,11 @@ enum ComparisonNotes {
         return ["rows are compared by \(columns) \(names(compared))"] + exclusions(data, compared)
     }
 
-    private static func hasOthers(_ data: MeasuredData, than column: String) -> Bool {
+    private static func hasOthers(_ data: PartitionedData, than column: String) -> Bool {
         data.splits.contains { $0.columnNames.contains { $0 != column } }
     }
 
-    private static func exclusions(_ data: MeasuredData, _ compared: [String]) -> [String] {
+    private static func exclusions(_ data: PartitionedData, _ compared: [String]) -> [String] {
         var seen = Set(compared)
         var groups: [(reason: String, columns: [String])] = []
         for column in data.splits.flatMap(\.columnNames) where seen.insert(column).inserted {
@@ -35,9 +35,9 @@ enum ComparisonNotes {
         return ["not compared: " + groups.map { "\(names($0.columns)) (\($0.reason))" }.joined(separator: ", ")]
     }
 
-    private static func reason(_ column: String, _ data: MeasuredData) -> String {
+    private static func reason(_ column: String, _ data: PartitionedData) -> String {
         if let id = data.roles.id, id.column == column {
-            let canChange = id.choice != .given && data.input.source == nil
+            let canChange = id.choice != .given && data.outline.source == nil
             return "identifies rows" + (canChange ? "; --id none compares it" : "")
         }
         if data.roles.conversationSources.contains(column) { return "its prompts and answers are compared instead" }

@@ -28,8 +28,8 @@ public enum Figure: Equatable, Sendable {
 }
 
 /// A grouped bar chart that compares proportions across several series.
-public struct PairedBars: Equatable, Sendable {
-    public struct Bar: Equatable, Sendable {
+public struct PairedBars: Equatable, Codable, Sendable {
+    public struct Bar: Equatable, Codable, Sendable {
         public let label: String
         /// One proportion per series, from 0 to 1.
         public let shares: [Double]
@@ -41,7 +41,7 @@ public struct PairedBars: Equatable, Sendable {
 }
 
 /// A matrix drawn as a grid of colored cells.
-public struct HeatMap: Equatable, Sendable {
+public struct HeatMap: Equatable, Codable, Sendable {
     public let title: String
     public let rows: [String]
     public let columns: [String]
@@ -52,8 +52,8 @@ public struct HeatMap: Equatable, Sendable {
 }
 
 /// A log-log scatter plot with a fitted line.
-public struct Scatter: Equatable, Sendable {
-    public struct Point: Equatable, Sendable {
+public struct Scatter: Equatable, Codable, Sendable {
+    public struct Point: Equatable, Codable, Sendable {
         public let x: Double
         public let y: Double
     }

@@ -46,7 +46,7 @@ public struct Report: Equatable, Sendable {
 }
 
 /// The outcome of a check, ordered by severity.
-public enum Verdict: String, Sendable, CaseIterable, Comparable {
+public enum Verdict: String, Codable, Sendable, CaseIterable, Comparable {
     case skipped, pass, warn, fail
 
     public static func < (a: Verdict, b: Verdict) -> Bool { a.rank < b.rank }

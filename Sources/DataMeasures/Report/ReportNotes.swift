@@ -5,27 +5,27 @@ enum ReportNotes {
     private static let maxFiles = 5
 
     /// Returns sentences without a final period, starting with the dataset reader's notes.
-    static func sentences(_ data: MeasuredData, _ checks: [CheckResult]) -> [String] {
+    static func sentences(_ data: PartitionedData, _ checks: [CheckResult]) -> [String] {
         let comparesRows = checks.contains { check in
             ["duplicates.", "leakage."].contains { check.id.hasPrefix($0) }
         }
         // Omit a skip reason that `ComparisonNotes` already states.
-        let isCompared = !data.input.comparedColumns.isEmpty
+        let isCompared = !data.outline.comparedColumns.isEmpty
         let skipped = checks.filter { check in
             check.verdict == .skipped && (isCompared || !comparesRows || check.summary != data.reasonForNoComparison)
         }
-        return data.input.notes + leftOut(data.input) + (comparesRows ? ComparisonNotes.sentences(data) : [])
+        return data.outline.notes + leftOut(data.outline) + (comparesRows ? ComparisonNotes.sentences(data) : [])
             + label(data)
-            + MissingInputNotes(skipped, suggestsOptions: data.input.source == nil).sentences
+            + MissingInputNotes(skipped, suggestsOptions: data.outline.source == nil).sentences
     }
 
-    private static func leftOut(_ input: Dataset) -> [String] {
+    private static func leftOut(_ input: DatasetOutline) -> [String] {
         guard !input.leftOut.isEmpty else { return [] }
         let more = input.leftOut.count > maxFiles ? " and \(Wording.count(input.leftOut.count - maxFiles)) more" : ""
         return ["files that were not measured: " + input.leftOut.prefix(maxFiles).joined(separator: ", ") + more]
     }
 
-    private static func label(_ data: MeasuredData) -> [String] {
+    private static func label(_ data: PartitionedData) -> [String] {
         guard let label = data.roles.label else { return [] }
         guard label.choice != .given else { return ["the label is column '\(label.column)'"] }
         return ["the label is column '\(label.column)', found \(label.choice.rawValue); use --label to choose another"]

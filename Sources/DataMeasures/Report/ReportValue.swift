@@ -1,5 +1,7 @@
 /// A JSON value whose objects preserve the order of their members.
-public enum ReportValue: Equatable, Sendable {
+///
+/// Its `Codable` form only passes it between processes. `Report.json()` writes the documented JSON.
+public enum ReportValue: Equatable, Codable, Sendable {
     case null
     case bool(Bool)
     case integer(Int)
@@ -9,7 +11,7 @@ public enum ReportValue: Equatable, Sendable {
     case list([ReportValue])
     case object([Member])
 
-    public struct Member: Equatable, Sendable {
+    public struct Member: Equatable, Codable, Sendable {
         public let name: String
         public let value: ReportValue
     }

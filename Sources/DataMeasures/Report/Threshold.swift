@@ -1,5 +1,3 @@
-internal import DatasetReader
-
 /// A configurable limit at which a check warns or fails.
 ///
 /// `Measures.thresholds` lists them all, and a thresholds file can override their defaults. Sample sizes and limits
@@ -19,9 +17,4 @@ public struct Threshold: Sendable, Equatable {
         self.meaning = meaning
         self.range = range
     }
-}
-
-extension MeasuredData {
-    /// The value of a threshold in this run.
-    subscript(_ threshold: Threshold) -> Double { settings.thresholds[threshold.name] ?? threshold.defaultValue }
 }

@@ -1,11 +1,6 @@
 internal import DatasetReader
 
 extension MeasuredData {
-    /// Whether a split keeps the rows that it shares with another. Training does, or else the earlier split.
-    func keepsSharedRows(_ split: Int, over other: Int) -> Bool {
-        split == trainingSplit || other != trainingSplit && split < other
-    }
-
     /// Flags rows of the split `from` that have a match in the split `other`.
     func leakedRows(
         _ rows: [Int], from: Int, in other: Int, kind: String, column: String? = nil,

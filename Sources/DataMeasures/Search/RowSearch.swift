@@ -22,7 +22,7 @@ struct RowSearch {
     init(_ data: MeasuredData) {
         rowCounts = data.splits.map(\.rowCount)
         threads = data.settings.threads
-        columns = data.input.comparedColumns.map { name in
+        columns = data.outline.comparedColumns.map { name in
             let numbers = data.columns(named: name).compactMap { $0.asNumbers() }
             guard numbers.count == data.splits.count else { return .codes(data.valueCodes(name).codes) }
             let finite = numbers.joined().lazy.filter(\.isFinite)

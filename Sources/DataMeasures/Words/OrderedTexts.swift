@@ -10,13 +10,38 @@ struct OrderedTexts: Sendable {
     let order: [Int32]
     /// Whether each row duplicates an earlier one.
     private let isCopy: [Bool]
+    private let totalCount: Int
     private let distinctCount: Int
 
     init(_ column: Column, threads: Int) {
         let text = column.asText()
+        let hashes = Self.hashes(column, threads: threads)
+        self.text = text
+        self.hashes = hashes
+        let rows = (0..<Int32(column.count)).filter { !column.isNull(Int($0)) }
+        var isCopy = [Bool](repeating: false, count: column.count)
+        let indices = CanonicalOrder.indices(rows.map { hashes[Int($0)] }) { isCopy[Int(rows[$0])] = true }
+        order = indices.map { rows[Int($0)] }
+        totalCount = rows.count
+        distinctCount = rows.count - isCopy.count { $0 }
+        self.isCopy = isCopy
+    }
+
+    /// The texts of a sample that was drawn elsewhere, from `available` texts.
+    init(_ column: Column, sample rows: [Int], available: Int, threads: Int) {
+        text = column.asText()
+        hashes = Self.hashes(column, threads: threads)
+        order = rows.map { Int32($0) }
+        isCopy = Array(repeating: false, count: column.count)
+        (totalCount, distinctCount) = (available, available)
+    }
+
+    /// The hash of each row's normalised text, or 0 if it has none.
+    static func hashes(_ column: Column, threads: Int) -> [UInt64] {
+        let text = column.asText()
         let parts = threads * 4
         let length = (column.count + parts - 1) / parts
-        let pieces = parallelMap(parts, threads: threads) { part in
+        return parallelMap(parts, threads: threads) { part in
             var normalised: [UInt8] = []
             return text.withCells { cells in
                 (min(part * length, column.count)..<min((part + 1) * length, column.count)).map { row -> UInt64 in
@@ -26,19 +51,10 @@ struct OrderedTexts: Sendable {
                     return normalised.withUnsafeBytes { ByteHash.hash($0, seed: 0) }
                 }
             }
-        }
-        let hashes = pieces.flatMap { $0 }
-        self.text = text
-        self.hashes = hashes
-        let rows = (0..<Int32(column.count)).filter { !column.isNull(Int($0)) }
-        var isCopy = [Bool](repeating: false, count: column.count)
-        let indices = CanonicalOrder.indices(rows.map { hashes[Int($0)] }) { isCopy[Int(rows[$0])] = true }
-        order = indices.map { rows[Int($0)] }
-        distinctCount = rows.count - isCopy.count { $0 }
-        self.isCopy = isCopy
+        }.flatMap { $0 }
     }
 
-    func count(distinct: Bool) -> Int { distinct ? distinctCount : order.count }
+    func count(distinct: Bool) -> Int { distinct ? distinctCount : totalCount }
 
     /// The indices into `order` of up to `limit` texts, optionally skipping duplicates.
     func sampleIndices(_ limit: Int, distinct: Bool) -> some Sequence<Int> {

@@ -54,3 +54,20 @@ struct TextSample: Sendable {
         self.available = available
     }
 }
+
+/// Distinguishes prose from names, titles and categories, to which language checks do not apply.
+extension TextSample {
+    /// The number of texts that suffices for `isProse`.
+    static let sizeForProse = 1000
+    /// The minimum mean length of prose. Names and titles are shorter.
+    private static let minMeanWords = 6.0
+    /// The minimum fraction of distinct texts in prose, which rules out long category names.
+    private static let minDistinctShare = 0.1
+
+    /// Whether the texts are long and varied enough to be sentences.
+    var isProse: Bool {
+        let words = texts.reduce(0) { $0 + $1.words.count }
+        return Double(words) >= Self.minMeanWords * Double(texts.count)
+            && Double(Set(texts.map(\.hash)).count) >= Self.minDistinctShare * Double(texts.count)
+    }
+}

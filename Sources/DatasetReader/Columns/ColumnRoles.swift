@@ -1,10 +1,10 @@
 public import TableIO
 
 /// Which columns of a dataset are its label, text, ID and so on.
-public struct ColumnRoles: Equatable, Sendable {
+public struct ColumnRoles: Equatable, Codable, Sendable {
     /// A column, and how it got its role.
-    public struct Role: Equatable, Sendable {
-        public enum Choice: String, Sendable {
+    public struct Role: Equatable, Codable, Sendable {
+        public enum Choice: String, Codable, Sendable {
             case given
             case byName = "by its name"
             case byValues = "by its values"
@@ -45,7 +45,7 @@ public struct ColumnRoles: Equatable, Sendable {
     package var disabled: Set<Kind> = []
 
     /// A role whose detection can be disabled.
-    package enum Kind: Sendable {
+    package enum Kind: String, Codable, Sendable {
         case label, text, id
     }
 

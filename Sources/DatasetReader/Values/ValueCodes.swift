@@ -67,6 +67,19 @@ package struct ValueCodes: Sendable {
         }
     }
 
+    /// The values of all codes, in the type in which they are compared.
+    package var values: Column {
+        var rows = [[Int]](repeating: [], count: columns.count)
+        for location in locations { rows[Int(location.table)].append(Int(location.row)) }
+        var next = rows.reduce(into: [0]) { $0.append($0.last! + $1.count) }
+        let order = locations.map { location in
+            defer { next[Int(location.table)] += 1 }
+            return next[Int(location.table)]
+        }
+        let joined = Column.joined(zip(columns, rows).map { $0.rows($1) })
+        return count == 0 ? columns[0].rows([]) : joined.rows(order)
+    }
+
     /// The number of rows in `table` with each code.
     package func counts(table: Int) -> [Int] {
         var counts = [Int](repeating: 0, count: count)

@@ -3,7 +3,7 @@ internal import Glibc
 internal import QuorumCore
 
 /// A discrete power-law fit, p(x) = x^-alpha / zeta(alpha, xmin) for x ≥ xmin (Clauset, Shalizi and Newman 2009).
-package struct PowerLaw: Sendable {
+package struct PowerLaw: Codable, Sendable {
     package let alpha: Double
     package let xmin: Int
     /// The Kolmogorov–Smirnov distance between the tail of the data and the fit.

@@ -34,14 +34,8 @@ struct MeasureCommand: AsyncParsableCommand {
     @OptionGroup(title: "Memory")
     var memory: MemoryOptions
 
-    @Option(help: ArgumentHelp("Write the report as JSON; - for standard output.", valueName: "file"))
-    var json: String?
-
-    @Option(help: ArgumentHelp("Write the report as one HTML page; - for standard output.", valueName: "file"))
-    var html: String?
-
-    @Option(help: ArgumentHelp("Write the report as Markdown; - for standard output.", valueName: "file"))
-    var markdown: String?
+    @OptionGroup
+    var output: ReportOptions
 
     @Option(
         help: ArgumentHelp("List all rows that each check flags, as CSV files in a new folder.", valueName: "dir"))
@@ -49,9 +43,6 @@ struct MeasureCommand: AsyncParsableCommand {
 
     @Flag(help: "Print all thresholds with their defaults and meanings, in the format of --thresholds.")
     var printThresholds = false
-
-    @Option(help: ArgumentHelp("An earlier report (JSON), to show what changed since.", valueName: "file"))
-    var compare: String?
 
     @Option(
         help: ArgumentHelp(
@@ -71,34 +62,19 @@ struct MeasureCommand: AsyncParsableCommand {
                 + "removed from the other splits instead. May be repeated.", valueName: "split"))
     var keep: [String] = []
 
-    @Option(
-        help: ArgumentHelp(
-            "When to exit with 1: a comma-separated list of fail, warn, new, none, checks or check families. "
-                + "For example, leakage matches warnings and failures, leakage:fail only failures, and leakage:new "
-                + "only findings that are not in the --compare report.",
-            valueName: "list"))
-    var failOn = "fail"
-
-    @Flag(help: "Print only errors.")
-    var quiet = false
-
     @Flag(help: "Write lines such as \"progress 0.25 STEP\" to standard error.")
     var progress = false
 
     private var shouldClean: Bool { writeClean != nil || cleanPlan != nil }
 
-    private var outputFiles: [(option: String, path: String?)] {
-        [("--html", html), ("--markdown", markdown), ("--json", json), ("--clean-plan", cleanPlan)]
-    }
-
     func run() async throws {
         if printThresholds { return print(ThresholdFile.template, terminator: "") }
-        let status = StatusLine(isShown: !quiet && json != StandardOutput.name, printsLines: progress)
+        let status = StatusLine(isShown: !output.quiet && !output.printsJSON, printsLines: progress)
         do {
-            try memory.apply(json: json == StandardOutput.name)
-            let gate = try gate()
+            try memory.apply(json: output.printsJSON)
+            let gate = try output.gate()
             let settings = try checks.settings(memory: memory.bytes)
-            let isSilent = try checkOutputs() || quiet
+            let isSilent = try checkOutputs() || output.quiet
             let rowFolder = try rows.map { try FlaggedRowFolder($0) }
             status.show("Reading \(data.source)", fraction: 0)
             // With a memory limit, read on one thread: parallel reading allocates blocks too small to spill to disk.
@@ -112,9 +88,9 @@ struct MeasureCommand: AsyncParsableCommand {
                 }
                 status.clear()
                 try recordings?.checkComplete()
-                if let compare { report.comparison = try ReportComparison(report, with: compare) }
-                report.gateFailures = gate.failures(in: report)
-                try write(report, rowFolder, isSilent: isSilent)
+                try output.write(&report, gate: gate)
+                try rowFolder?.publish()
+                if !isSilent { output.printSummary(report, alsoWritten: rows) }
                 if shouldClean {
                     status.show("Cleaning", fraction: Double(report.checks.count) / Double(report.checks.count + 1))
                     let summary = try clean(input, settings)
@@ -123,12 +99,12 @@ struct MeasureCommand: AsyncParsableCommand {
                 }
                 status.finish()
                 if let usageSummary = memory.usageSummary, !isSilent { print(usageSummary) }
-                try enforceGate(report, gate)
+                try output.enforceGate(report, gate)
             }
         } catch {
             status.clear()
             guard let failure = CommandFailure(error) else { throw error }
-            try failure.report(json: json == StandardOutput.name)
+            try failure.report(json: output.printsJSON)
         }
     }
 
@@ -144,34 +120,7 @@ struct MeasureCommand: AsyncParsableCommand {
             + (writeClean == nil ? "" : " (changes.csv)")
     }
 
-    private func gate() throws -> Gate {
-        let gate: Gate
-        do {
-            gate = try Gate(parsing: failOn)
-        } catch {
-            throw CommandFailure("usage", "--fail-on: \(error)")
-        }
-        guard !gate.needsComparison || compare != nil else {
-            throw CommandFailure(
-                "usage", "--fail-on: new findings are relative to an earlier report; pass one with --compare")
-        }
-        return gate
-    }
-
-    /// Exits with 1 if the report fails `--fail-on`, and prints the reasons that the report itself does not show.
-    private func enforceGate(_ report: Report, _ gate: Gate) throws {
-        let failures = gate.failures(in: report)
-        for failure in failures where !failure.couldRun || (gate.needsComparison && !quiet) {
-            let message =
-                failure.couldRun
-                ? "failed: \(failure.id): \(failure.reason)"
-                : "error: --fail-on names \(failure.id), which could not run: \(failure.reason)"
-            FileHandle.standardError.write(Data((TerminalText.plain(message) + "\n").utf8))
-        }
-        if !failures.isEmpty { throw ExitCode(1) }
-    }
-
-    /// Validates the output options. A report may overwrite only another report, because any other file could be data.
+    /// Validates the output options.
     ///
     /// - Returns: Whether a report goes to standard output, in which case nothing else may be printed there.
     private func checkOutputs() throws -> Bool {
@@ -185,28 +134,12 @@ struct MeasureCommand: AsyncParsableCommand {
         guard rows != StandardOutput.name else {
             throw CommandFailure("usage", "--rows writes one file per check; name a folder")
         }
-        let paths = outputFiles.map(\.path) + [rows, writeClean]
+        let files = output.files + [("--clean-plan", cleanPlan)]
+        let paths = files.map(\.path) + [rows, writeClean]
         for case let path? in [rows, cleanPlan]
         where path != StandardOutput.name && paths.count(where: { $0 == path }) > 1 {
             throw CommandFailure("usage", "two outputs would be written to \(path); give each its own path")
         }
-        for (option, path) in outputFiles {
-            guard let path, !ReportFile.mayReplace(path) else { continue }
-            throw CommandFailure(
-                "occupied", "\(option): \(path) already exists and is not a report; choose another file, or remove it",
-                path: path)
-        }
-        return try StandardOutput.isTaken(by: outputFiles)
-    }
-
-    private func write(_ report: Report, _ rowFolder: FlaggedRowFolder?, isSilent: Bool) throws {
-        if let html { try AtomicFile.write(report.html(), to: html) }
-        if let markdown { try AtomicFile.write(Array(report.markdown().utf8), to: markdown) }
-        if let json { try AtomicFile.write(report.json(), to: json) }
-        try rowFolder?.publish()
-        guard !isSilent else { return }
-        let style = TerminalStyle(descriptor: STDOUT_FILENO, environment: ProcessInfo.processInfo.environment)
-        print(report.text(style), terminator: "")
-        for case let path? in [html, markdown, json, rows] { print("Wrote \(path)") }
+        return try ReportOptions.check(files)
     }
 }

@@ -3,13 +3,13 @@ import Foundation
 /// Decides which files a report may overwrite.
 enum ReportFile {
     /// For each format, a string that appears near the start of every report or cleaning plan.
-    private static let signatures = [
+    private static let reportSignatures = [
         #""schema": "quorum.report/"#, "<title>Data report: ", "# Data report: ", "split,position,file,row,to,reason,",
     ]
     private static let headLength = 1024
 
-    /// Whether the path is standard output, a device, or a file that is missing, empty or an earlier report.
-    static func mayReplace(_ path: String) -> Bool {
+    /// Whether the path is standard output, a device, or a file that is missing, empty or has one of the signatures.
+    static func mayReplace(_ path: String, signatures: [String] = reportSignatures) -> Bool {
         guard path != StandardOutput.name else { return true }
         let attributes = try? FileManager.default.attributesOfItem(
             atPath: URL(filePath: path).resolvingSymlinksInPath().path)

@@ -8,19 +8,24 @@ enum AtomicFile {
     ///
     /// - Parameter path: The destination, or `-` for standard output.
     static func write(_ content: some Collection<UInt8>, to path: String) throws {
-        guard path != StandardOutput.name else { return try StandardOutput.write(content) }
+        try write(to: path) { append in try append(Array(content)) }
+    }
+
+    /// Writes the content that `produce` passes to its argument, piece by piece.
+    static func write(to path: String, _ produce: (_ append: ([UInt8]) throws -> Void) throws -> Void) throws {
+        guard path != StandardOutput.name else { return try produce { try StandardOutput.write($0) } }
         let target = URL(filePath: path).resolvingSymlinksInPath().path
         var status = stat()
         let exists = stat(target, &status) == 0
         if exists, status.st_mode & S_IFMT != S_IFREG, status.st_mode & S_IFMT != S_IFDIR {
-            return try writeAndSync(target, flags: O_WRONLY, mode: 0, content, shownAs: path)
+            return try writeAndSync(target, flags: O_WRONLY, mode: 0, shownAs: path, produce)
         }
         let folder = URL(filePath: target).deletingLastPathComponent().path
         let name = URL(filePath: target).lastPathComponent
         let partial = "\(folder)/.\(name).partial-\(getpid())-\(UInt32.random(in: 0 ... .max))"
         do {
             let mode = exists ? status.st_mode & 0o777 : 0o666
-            try writeAndSync(partial, flags: O_WRONLY | O_CREAT | O_EXCL, mode: mode, content, shownAs: path)
+            try writeAndSync(partial, flags: O_WRONLY | O_CREAT | O_EXCL, mode: mode, shownAs: path, produce)
             guard rename(partial, target) == 0 else { throw failure(path) }
             try syncFolder(folder, shownAs: path)
         } catch {
@@ -30,16 +35,15 @@ enum AtomicFile {
     }
 
     private static func writeAndSync(
-        _ path: String, flags: Int32, mode: mode_t, _ content: some Collection<UInt8>, shownAs shown: String
+        _ path: String, flags: Int32, mode: mode_t, shownAs shown: String,
+        _ produce: (_ append: ([UInt8]) throws -> Void) throws -> Void
     ) throws {
         let descriptor = open(path, flags | O_CLOEXEC, mode)
         guard descriptor >= 0 else { throw failure(shown) }
         defer { close(descriptor) }
         let file = FileHandle(fileDescriptor: descriptor, closeOnDealloc: false)
-        do {
-            try file.write(contentsOf: Data(content))
-        } catch {
-            throw failure(shown)
+        try produce { bytes in
+            do { try file.write(contentsOf: bytes) } catch { throw failure(shown) }
         }
         // Pipes and terminals do not support fsync, and do not need it.
         guard fsync(descriptor) == 0 || errno == EINVAL || errno == EROFS else { throw failure(shown) }

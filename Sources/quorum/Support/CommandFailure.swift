@@ -7,6 +7,7 @@ import Foundation
 import Importer
 import LabelServer
 import LabelStore
+import MapReduce
 import MediaStorage
 import Publishing
 
@@ -35,6 +36,7 @@ struct CommandFailure: Error, CustomStringConvertible {
         case let error as CommandFailure: self = error
         case let error as ChunkingError: self.init(error.code.rawValue, error.description, path: error.path)
         case let error as MeasureError: self.init(error.code, error.description, path: error.path)
+        case let error as MapReduceError: self.init(error.code.rawValue, error.description, path: error.path)
         case let error as ExportError:
             self.init(
                 error.code.rawValue, error.gate == nil ? error.description : TerminalText.plain(error.description))

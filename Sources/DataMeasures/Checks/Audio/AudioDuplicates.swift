@@ -2,7 +2,7 @@ internal import DatasetReader
 internal import TableIO
 
 /// `duplicates.audio`: finds duplicate recordings within a split, using the same matching as `leakage.audio`.
-struct AudioDuplicates: Check {
+struct AudioDuplicates: InMemoryCheck {
     let id = "duplicates.audio"
     let title = "Duplicate recordings"
 

@@ -6,7 +6,7 @@ internal import TableIO
 ///
 /// The `pcm` variant finds identical recordings by hashing their samples. The `fingerprint` variant also finds copies
 /// that were re-encoded, trimmed or changed in volume (`FingerprintMatches`).
-struct AudioOverlap: Check {
+struct AudioOverlap: InMemoryCheck {
     let id = "leakage.audio"
     let title = "Duplicate recordings across splits"
 

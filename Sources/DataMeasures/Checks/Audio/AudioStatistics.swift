@@ -5,7 +5,7 @@ internal import TableIO
 /// `stats.audio`: measures the duration, loudness and signal quality of recordings.
 ///
 /// Loudness follows ITU-R BS.1770-4. `AudioProfile` defines the other metrics.
-struct AudioStatistics: Check {
+struct AudioStatistics: InMemoryCheck {
     let id = "stats.audio"
     let title = "Audio quality"
 

@@ -11,7 +11,7 @@ internal import TableIO
 /// To detect Simpson's paradox, a Cochran–Mantel–Haenszel test compares the two extreme groups again, stratified by
 /// each of the first 30 feature columns. The overall and the stratified p-values are adjusted as two separate families
 /// (Benjamini–Hochberg).
-struct LabelRate: Check {
+struct LabelRate: InMemoryCheck {
     let id = "bias.label_rate"
     let title = "Label rates by group"
 

@@ -11,7 +11,7 @@ internal import TableIO
 /// Significance comes from a log-likelihood ratio test (Dunning 1993) on the texts with exactly one of the terms,
 /// adjusted over all words and pairs (Benjamini–Hochberg). The largest differences are reported with 95 % bootstrap
 /// intervals. At most 100,000 texts are sampled, by hash.
-struct TermAssociation: Check {
+struct TermAssociation: InMemoryCheck {
     let id = "bias.npmi"
     let title = "Identity term associations (nPMI)"
 

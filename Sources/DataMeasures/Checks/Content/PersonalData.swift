@@ -10,7 +10,7 @@ internal import TableIO
 ///
 /// Matches are masked in every cell excerpt in the report, but labels and protected groups are shown unmasked. Names
 /// and postal addresses are not detected, so a pass does not prove that there is no personal data.
-struct PersonalData: Check {
+struct PersonalData: InMemoryCheck {
     let id = "privacy.pii"
     let title = "Personal data (PII)"
 

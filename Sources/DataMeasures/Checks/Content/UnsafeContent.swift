@@ -5,7 +5,7 @@ internal import TableIO
 ///
 /// It matches whole words after normalisation and reports row locations, never the texts. A match does not prove
 /// intent: news, medicine and fiction use these words too. Moderation datasets (`ModerationDataset`) always pass.
-struct UnsafeContent: Check {
+struct UnsafeContent: InMemoryCheck {
     let id = "content.unsafe"
     let title = "Unsafe content"
 

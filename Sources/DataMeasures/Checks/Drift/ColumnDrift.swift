@@ -11,7 +11,7 @@ internal import TableIO
 ///
 /// Both the PSI and the p-value must cross their thresholds, because the PSI is noisy in small splits and any
 /// difference is significant in large ones. P-values are adjusted over all columns and pairs (Benjamini–Hochberg).
-struct ColumnDrift: Check {
+struct ColumnDrift: InMemoryCheck {
     let id = "drift.columns"
     let title = "Feature drift"
 

@@ -4,7 +4,7 @@ internal import TableIO
 /// `drift.labels`: finds label distributions that differ between splits, or from the reference.
 ///
 /// It uses the same metrics as `drift.columns` and adds a Wilson interval for each label's share.
-struct LabelDrift: Check {
+struct LabelDrift: InMemoryCheck {
     let id = "drift.labels"
     let title = "Label drift"
 

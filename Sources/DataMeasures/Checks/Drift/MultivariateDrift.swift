@@ -6,7 +6,7 @@ internal import TableIO
 /// This finds shifts that no single column shows (Rabanser, Günnemann, Lipton 2019). Gradient-boosted trees use all
 /// columns and are scored by ROC AUC in 5-fold cross-validation, where 0.5 means indistinguishable. Texts contribute
 /// their length, word count and mean word length. At most 4,000 rows per side are sampled, by hash.
-struct MultivariateDrift: Check {
+struct MultivariateDrift: InMemoryCheck {
     let id = "drift.multivariate"
     let title = "Distribution shift"
 

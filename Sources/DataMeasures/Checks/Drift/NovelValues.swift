@@ -9,7 +9,7 @@ internal import TableIO
 /// more than expected. An unseen label that chance explains is a warning. Continuous labels are ignored, since almost
 /// every value is new. Label distributions are compared with Pearson's chi-square test and Cramér's V (Bergsma's
 /// correction).
-struct NovelValues: Check {
+struct NovelValues: InMemoryCheck {
     let id = "splits.novel"
     let title = "Unseen labels and categories"
 

@@ -10,7 +10,7 @@ internal import TableIO
 /// excess over the mean distance of 199 random permutations, for pairs where this permutation test is significant
 /// (Benjamini–Hochberg over the pairs). Words are ranked by the z-score of their log odds ratio with a Dirichlet prior
 /// (Monroe, Colaresi, Quinn 2008). At most 20,000 texts per side are sampled, by hash.
-struct VocabularyDrift: Check {
+struct VocabularyDrift: InMemoryCheck {
     let id = "drift.vocabulary"
     let title = "Vocabulary drift"
 

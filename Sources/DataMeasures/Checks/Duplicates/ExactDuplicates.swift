@@ -7,7 +7,7 @@ internal import TableIO
 /// three variants: as written (`raw`), after text normalisation (`normalised`) and without the label (`features`).
 ///
 /// Duplicates that chance explains pass. Repeated transcripts (`textIsAnswer`) only warn, since the audio may differ.
-struct ExactDuplicates: Check {
+struct ExactDuplicates: InMemoryCheck {
     let id = "duplicates.exact"
     let title = "Exact duplicates"
 
@@ -141,13 +141,5 @@ struct ExactDuplicates: Check {
                     "rows": .list(locations),
                 ])
         }
-    }
-}
-
-extension MeasuredData {
-    var reasonForNoComparison: String {
-        if let note = input.comparisonNote { return note }
-        return input.hasRecordingPaths
-            ? Dataset.rowsAreRecordings : "there is no column to compare rows by"
     }
 }

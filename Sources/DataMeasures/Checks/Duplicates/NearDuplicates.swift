@@ -8,7 +8,7 @@ internal import TableIO
 /// verified against their shingles (64-bit hashes), so every reported pair meets its threshold.
 ///
 /// A class here is a set of identical texts, not a label. A cluster is a set of classes linked as near duplicates.
-struct NearDuplicates: Check {
+struct NearDuplicates: InMemoryCheck {
     let id = "duplicates.near"
     let title = "Near duplicates"
 

@@ -11,7 +11,7 @@ internal import TableIO
 /// - Garbled or invisible characters.
 /// - Texts whose log length is more than eight robust standard deviations from the median, if they make up at most 1 %
 ///   of the distinct values.
-struct InconsistentValues: Check {
+struct InconsistentValues: InMemoryCheck {
     let id = "integrity.values"
     let title = "Inconsistent values"
 

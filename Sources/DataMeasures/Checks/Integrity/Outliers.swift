@@ -11,7 +11,7 @@ internal import TableIO
 /// Each outlier is reported with its most extreme column, measured in robust standard deviations (`RobustSpread`). That
 /// unit is the larger of 1.4826 times the median absolute deviation and 1.2533 times the mean nonzero absolute
 /// deviation. Both equal the standard deviation for normal data.
-struct Outliers: Check {
+struct Outliers: InMemoryCheck {
     let id = "integrity.outliers"
     let title = "Outliers"
 

@@ -4,7 +4,7 @@ internal import TableIO
 
 /// `labels.workers`: estimates each annotator's reliability, with the Dawid–Skene model for labels and the word error
 /// rate against the consensus for transcripts.
-struct AnnotatorReliability: Check {
+struct AnnotatorReliability: InMemoryCheck {
     let id = "labels.workers"
     let title = "Annotator reliability"
 

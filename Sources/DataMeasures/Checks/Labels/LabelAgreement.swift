@@ -6,7 +6,7 @@ internal import TableIO
 ///
 /// The thresholds follow Krippendorff (2004): labels are reliable at an alpha of 0.8 or more, and support no
 /// conclusions below 0.667.
-struct LabelAgreement: Check {
+struct LabelAgreement: InMemoryCheck {
     let id = "labels.agreement"
     let title = "Inter-annotator agreement"
 

@@ -5,7 +5,7 @@ internal import TableIO
 ///
 /// Either one of the labels is wrong, or the input lacks the information that determines the label. Missing labels
 /// never conflict.
-struct LabelConflicts: Check {
+struct LabelConflicts: InMemoryCheck {
     let id = "labels.conflicts"
     let title = "Conflicting labels"
 

@@ -10,7 +10,7 @@ internal import TableIO
 ///
 /// The probabilities must be out-of-sample, for example from cross-validation. The result matches cleanlab's
 /// `find_label_issues(filter_by="confident_learning")`, and cleanlab's other filters are reported too.
-struct LabelErrors: Check {
+struct LabelErrors: InMemoryCheck {
     let id = "labels.errors"
     let title = "Likely label errors"
 

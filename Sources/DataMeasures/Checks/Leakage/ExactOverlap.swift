@@ -5,7 +5,7 @@ internal import TableIO
 ///
 /// Rows are matched by a 64-bit hash and verified byte for byte, so the counts are exact. If there are non-integer
 /// numbers, rows are also compared within a tolerance (`NumericOverlap`).
-struct ExactOverlap: Check {
+struct ExactOverlap: InMemoryCheck {
     let id = "leakage.exact_overlap"
     let title = "Duplicate rows across splits"
 

@@ -1,5 +1,4 @@
 internal import DatasetReader
-internal import TableIO
 
 /// `leakage.group`: finds speakers, users, documents or sources that appear in more than one split.
 ///
@@ -14,21 +13,23 @@ struct GroupLeakage: Check {
         let column: ColumnRoles.Role
         let from: Int
         let other: Int
-        var groups = 0
-        var rows = 0
-        /// The shared values with the most rows in `from`.
-        var values: [(value: String, rows: Int)] = []
+        let shared: SharedValues
+
+        var groups: Int { shared.distinct }
+        var rows: Int { shared.rows }
     }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: PartitionedData) throws -> Finding {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
         let columns = data.roles.groups.filter { data.hasColumn($0.column) }
         guard !columns.isEmpty else {
             return .missingInput(.groups)
         }
-        let overlaps = columns.flatMap { column in
-            data.splitPairs.map { overlap(data, column, $0.from, $0.other) }
-        }
+        let overlaps = try columns.mapTogether { column in
+            zip(data.splitPairs, try data.sharedValues(column.column).get()).map { pair, shared in
+                Overlap(column: column, from: pair.from, other: pair.other, shared: shared)
+            }
+        }.flatMap { $0 }
         let found = overlaps.filter { $0.groups > 0 }
         let verdict: Verdict =
             found.isEmpty ? .pass : found.contains { $0.column.choice == .given } ? .fail : .warn
@@ -40,28 +41,10 @@ struct GroupLeakage: Check {
                     + "the same split.",
                 values: ["columns": table.values(overlaps)], examples: examples(found, data),
                 figures: [table.figure("Groups shared between splits", overlaps)],
-                rows: { data.leakedRows(sharing: columns.map(\.column)) }))
+                rows: try data.flaggedRows { $0.leakedRows(sharing: columns.map(\.column)) }))
     }
 
-    private func overlap(
-        _ data: MeasuredData, _ column: ColumnRoles.Role, _ from: Int, _ other: Int
-    ) -> Overlap {
-        let codes = data.valueCodes(column.column)
-        let counts = codes.counts(table: from)
-        let others = codes.counts(table: other)
-        var overlap = Overlap(column: column, from: from, other: other)
-        var shared = [Int](repeating: 0, count: counts.count)
-        for code in counts.indices where counts[code] > 0 && others[code] > 0 {
-            overlap.groups += 1
-            overlap.rows += counts[code]
-            shared[code] = counts[code]
-        }
-        overlap.values = codes.mostFrequent(shared, limit: data.settings.exampleLimit)
-            .map { (codes.value($0), shared[Int($0)]) }
-        return overlap
-    }
-
-    private func summary(_ found: [Overlap], _ columns: [ColumnRoles.Role], _ data: MeasuredData) -> String {
+    private func summary(_ found: [Overlap], _ columns: [ColumnRoles.Role], _ data: PartitionedData) -> String {
         let names = columns.map { "'\($0.column)'" }.joined(separator: ", ")
         guard !found.isEmpty else { return "no value of \(names) appears in more than one split" }
         let worst = found.max { a, b in
@@ -74,7 +57,7 @@ struct GroupLeakage: Check {
             + "\(Wording.count(data.splits[worst.from].rowCount)) \(data.splits[worst.from].name) rows"
     }
 
-    private func table(_ data: MeasuredData) -> FindingTable<Overlap> {
+    private func table(_ data: PartitionedData) -> FindingTable<Overlap> {
         [
             .text("column", heading: "Column") { $0.column.column },
             .text("from", heading: "Split") { data.splits[$0.from].name },
@@ -85,9 +68,9 @@ struct GroupLeakage: Check {
         ]
     }
 
-    private func examples(_ found: [Overlap], _ data: MeasuredData) -> [ReportValue] {
+    private func examples(_ found: [Overlap], _ data: PartitionedData) -> [ReportValue] {
         found.flatMap { overlap in
-            overlap.values.map { value in
+            overlap.shared.top.sorted.map { value in
                 [
                     "split": .text(data.splits[overlap.from].name), "in": .text(data.splits[overlap.other].name),
                     "column": .text(overlap.column.column), "value": .text(Excerpt.of(value.value)),

@@ -5,7 +5,7 @@ internal import TableIO
 ///
 /// Numeric identifiers get a Kruskal–Wallis test by label, with continuous labels binned into deciles. `effect` is
 /// epsilon squared: the fraction of the rank variance that the labels explain.
-struct IndexLeakage: Check {
+struct IndexLeakage: InMemoryCheck {
     let id = "leakage.index"
     let title = "Identifier leakage"
 

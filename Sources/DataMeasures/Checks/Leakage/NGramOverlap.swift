@@ -9,7 +9,7 @@ internal import TableIO
 ///
 /// Boilerplate such as a system prompt is ignored. That is any passage in more than 10 distinct texts of one side, or
 /// in most texts of a small dataset (`Boilerplate`).
-struct NGramOverlap: Check {
+struct NGramOverlap: InMemoryCheck {
     let id = "leakage.ngram"
     let title = "N-gram contamination"
 

@@ -5,7 +5,7 @@ internal import TableIO
 ///
 /// Matching works as in `duplicates.near`, by the overlap of shingles. Identical texts are included, and are also
 /// counted in `equal_rows`. A class here is a set of identical texts, not a label.
-struct NearOverlap: Check {
+struct NearOverlap: InMemoryCheck {
     let id = "leakage.near_overlap"
     let title = "Near duplicates across splits"
 

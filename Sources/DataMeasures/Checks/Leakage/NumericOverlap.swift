@@ -91,7 +91,7 @@ struct NumericOverlap {
     /// Returns the compared numeric columns that have non-integer values.
     private static func columns(_ data: MeasuredData) -> [NumberColumn] {
         let exact = Set(([data.roles.time] + data.roles.groups).compactMap { $0?.column })
-        let names = data.input.comparedColumns.filter { !exact.contains($0) }
+        let names = data.outline.comparedColumns.filter { !exact.contains($0) }
         let columns = names.map { data.columns(named: $0) }
         let share = max(0, data[Self.tolerance])
         return parallelMap(names.count, threads: data.settings.threads) { index -> NumberColumn? in
@@ -136,7 +136,7 @@ struct NumericOverlap {
     private static func exactGroups(
         _ data: MeasuredData, _ numeric: [String], _ cells: [[Double]], _ locations: [(split: Int32, row: Int32)]
     ) -> [Int32] {
-        let names = data.input.comparedColumns.filter { !numeric.contains($0) }
+        let names = data.outline.comparedColumns.filter { !numeric.contains($0) }
         var parts: [ComparedColumn] = []
         if !names.isEmpty {
             let groups = data.rowGroups(by: names, normalised: false).groupOfRow

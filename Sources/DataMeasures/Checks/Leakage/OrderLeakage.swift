@@ -6,7 +6,7 @@ internal import TableIO
 /// A Kruskal–Wallis test compares row numbers by label, with continuous labels binned into deciles. `effect` is epsilon
 /// squared: the fraction of the rank variance that the labels explain. A join count test (Moran 1948) finds labels that
 /// come in blocks: it counts adjacent rows with equal labels and reports a z-score against random orders.
-struct OrderLeakage: Check {
+struct OrderLeakage: InMemoryCheck {
     let id = "leakage.order"
     let title = "Row order leakage"
 

@@ -10,7 +10,7 @@ internal import TableIO
 /// Oversampling repeats most rows of a class about equally often, whereas natural repeats such as greetings are very
 /// uneven, so only evenly repeated classes are flagged. Text-only data can repeat evenly on its own and gets at most a
 /// warning.
-struct OversamplingLeakage: Check {
+struct OversamplingLeakage: InMemoryCheck {
     let id = "leakage.oversampling"
     let title = "Oversampling before splitting"
 

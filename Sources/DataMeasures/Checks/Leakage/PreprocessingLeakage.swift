@@ -5,7 +5,7 @@ internal import TableIO
 ///
 /// A scaler fitted on all rows leaks test statistics into training. It leaves a trace: across all splits the column has
 /// mean 0 and standard deviation 1, or ranges from exactly 0 to exactly 1, but in the training split alone it does not.
-struct PreprocessingLeakage: Check {
+struct PreprocessingLeakage: InMemoryCheck {
     let id = "leakage.preprocessing"
     let title = "Preprocessing leakage"
 

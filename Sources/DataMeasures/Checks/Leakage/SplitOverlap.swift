@@ -86,10 +86,3 @@ struct SplitOverlap<Variant: RawRepresentable<String> & Sendable>: Sendable {
         ]
     }
 }
-
-extension MeasuredData {
-    /// All ordered pairs of different splits.
-    var splitPairs: [(from: Int, other: Int)] {
-        splits.indices.flatMap { from in splits.indices.filter { $0 != from }.map { (from, $0) } }
-    }
-}

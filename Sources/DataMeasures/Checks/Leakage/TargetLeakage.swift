@@ -16,7 +16,7 @@ internal import TableIO
 ///
 /// At most 100,000 labeled rows are sampled, by hash, and the accuracy interval reflects the sampling error. Candidate
 /// words are chosen from at most 256 MiB of text and evaluated on all sampled rows.
-struct TargetLeakage: Check {
+struct TargetLeakage: InMemoryCheck {
     let id = "leakage.target"
     let title = "Label leakage"
 

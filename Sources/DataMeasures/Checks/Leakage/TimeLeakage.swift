@@ -5,7 +5,7 @@ internal import TableIO
 ///
 /// A forecasting model must not train on the future. Times are ISO 8601 (`TimeParser`) or numbers. Random splits mix
 /// times by design, so the check fails only if the user specified the time column, and warns otherwise.
-struct TimeLeakage: Check {
+struct TimeLeakage: InMemoryCheck {
     let id = "leakage.time"
     let title = "Temporal leakage"
 

@@ -11,7 +11,7 @@ internal import TableIO
 ///
 /// Missing values are dropped pairwise. P-values are also reported adjusted over all pairs (Benjamini–Hochberg). At
 /// most 100,000 rows are sampled, by hash.
-struct CorrelatedColumns: Check {
+struct CorrelatedColumns: InMemoryCheck {
     let id = "pairs.correlation"
     let title = "Correlated columns"
 

@@ -2,7 +2,7 @@ internal import DatasetReader
 internal import TableIO
 
 /// `stats.columns`: reports exact summary statistics for each column.
-struct ColumnStatistics: Check {
+struct ColumnStatistics: InMemoryCheck {
     let id = "stats.columns"
     let title = "Column statistics"
 

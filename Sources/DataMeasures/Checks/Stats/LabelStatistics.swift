@@ -2,7 +2,7 @@ internal import DatasetReader
 internal import Glibc
 
 /// `stats.labels`: reports the label distribution and class imbalance.
-struct LabelStatistics: Check {
+struct LabelStatistics: InMemoryCheck {
     let id = "stats.labels"
     let title = "Label distribution"
 

@@ -9,7 +9,7 @@ internal import TableIO
 /// normalisation count once per split and share a fold, so no model scores a text that it was trained on. An outlier
 /// has at least five words and a log perplexity more than five robust standard deviations above the median. At most
 /// 10,000 texts are sampled, by hash.
-struct Perplexity: Check {
+struct Perplexity: InMemoryCheck {
     let id = "stats.perplexity"
     let title = "Text outliers (perplexity)"
 

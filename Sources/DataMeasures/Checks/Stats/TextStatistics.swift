@@ -3,7 +3,7 @@ internal import TableIO
 
 /// `stats.text`: reports text lengths, vocabulary, frequent n-grams and languages. Only the language shares are
 /// estimates.
-struct TextStatistics: Check {
+struct TextStatistics: InMemoryCheck {
     let id = "stats.text"
     let title = "Text statistics"
 

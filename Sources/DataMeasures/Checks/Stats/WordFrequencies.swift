@@ -25,21 +25,27 @@ struct WordFrequencies: Check {
     private static let maxTexts = 200_000
     private static let points = 60
 
-    private struct Fit {
+    private struct Fit: Codable {
         let split: String
         let vocabulary: Int
         let texts: Int
         let totalTexts: Int
         let law: PowerLaw
         let p: Double
-        /// For each frequency (`value`) in ascending order, the number of distinct words that have it.
-        let histogram: [(value: Int, count: Int)]
+        /// The number of distinct words that have each frequency.
+        let wordsByFrequency: [Int: Int]
+
+        var histogram: [(value: Int, count: Int)] { WordFrequencies.histogram(wordsByFrequency) }
     }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: PartitionedData) throws -> Finding {
         guard let name = data.roles.text?.column, data.hasColumn(name) else { return .skipped(data.reasonForNoTexts) }
-        if let reason = data.reasonForNoProse { return .skipped(reason) }
-        let fits = data.splits.indices.compactMap { fit($0, data) }
+        if let reason = try data.reasonForNoProse() { return .skipped(reason) }
+        let fits = try data.splits.indices.mapTogether { split in
+            try data.textSample([split], maxTexts: Self.maxTexts).result("\(id).\(split)") {
+                fit($0.sample, split: data.splits[split].name, threads: data.settings.threads)
+            }.get()
+        }.compactMap { $0 }
         guard let worst = fits.max(by: { abs($0.law.alpha - 2) < abs($1.law.alpha - 2) }) else {
             return .skipped("no split has \(Wording.count(Self.minWords)) distinct words")
         }
@@ -56,19 +62,22 @@ struct WordFrequencies: Check {
                 values: ["column": .text(name), "splits": table.values(fits)], figures: fits.map(chart)))
     }
 
-    private func fit(_ split: Int, _ data: MeasuredData) -> Fit? {
-        let sample = data.textSample([split], maxTexts: Self.maxTexts)
+    private func fit(_ sample: TextSample, split: String, threads: Int) -> Fit? {
         guard sample.vocabulary >= Self.minWords else { return nil }
         var counts = [Int](repeating: 0, count: sample.vocabulary)
         for text in sample.texts { for word in text.words { counts[Int(word)] += 1 } }
         var wordsByFrequency: [Int: Int] = [:]
         for count in counts { wordsByFrequency[count, default: 0] += 1 }
-        let histogram = wordsByFrequency.map { (value: $0.key, count: $0.value) }.sorted { $0.value < $1.value }
+        let histogram = Self.histogram(wordsByFrequency)
         guard let law = PowerLaw(histogram) else { return nil }
         return Fit(
-            split: data.splits[split].name, vocabulary: sample.vocabulary, texts: sample.texts.count,
+            split: split, vocabulary: sample.vocabulary, texts: sample.texts.count,
             totalTexts: sample.available[0], law: law,
-            p: law.goodnessOfFit(histogram, rounds: Self.rounds, threads: data.settings.threads), histogram: histogram)
+            p: law.goodnessOfFit(histogram, rounds: Self.rounds, threads: threads), wordsByFrequency: wordsByFrequency)
+    }
+
+    private static func histogram(_ counts: [Int: Int]) -> [(value: Int, count: Int)] {
+        counts.map { (value: $0.key, count: $0.value) }.sorted { $0.value < $1.value }
     }
 
     private var table: FindingTable<Fit> {

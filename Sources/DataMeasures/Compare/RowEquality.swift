@@ -1,0 +1,44 @@
+internal import DatasetReader
+
+/// A definition of when two rows are equal. Reports call it a variant.
+enum RowEquality: String, Codable {
+    /// The compared columns as written.
+    case raw
+    /// The compared columns, ignoring differences in case, white space and Unicode composition.
+    case normalised
+    /// All compared columns but the label.
+    case features
+    /// Only the prompt, ignoring the response.
+    case prompts
+}
+
+extension MeasurementContext {
+    /// The definitions that apply to this dataset.
+    var variants: [RowEquality] {
+        let compared = outline.comparedColumns
+        guard !compared.isEmpty else { return [] }
+        var variants = [RowEquality.raw]
+        let hasText = outline.splits.indices.contains { split in
+            compared.contains { outline.type(of: $0, in: split) == .utf8 }
+        }
+        if hasText { variants.append(.normalised) }
+        if let label = roles.label?.column, compared.contains(label), compared.count > 1 { variants.append(.features) }
+        if roles.answer != nil, compared.count > 1 { variants.append(.prompts) }
+        return variants
+    }
+
+    /// The definitions that compare only the model's input and not the label.
+    var inputVariants: [RowEquality] {
+        guard let label = roles.label?.column, outline.comparedColumns.contains(label) else { return variants }
+        return variants.filter { $0 == .features }
+    }
+
+    /// The columns that a definition compares.
+    func comparedColumns(_ variant: RowEquality) -> [String] {
+        switch variant {
+        case .raw, .normalised: outline.comparedColumns
+        case .features: outline.comparedColumns.filter { $0 != roles.label?.column }
+        case .prompts: [roles.text?.column].compactMap { $0 }
+        }
+    }
+}

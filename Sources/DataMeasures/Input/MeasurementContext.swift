@@ -1,0 +1,66 @@
+internal import DatasetReader
+
+/// What is known about a dataset and a run without looking at rows. Splits are identified by their index.
+protocol MeasurementContext {
+    var outline: DatasetOutline { get }
+    var settings: MeasureSettings { get }
+}
+
+extension MeasurementContext {
+    var roles: ColumnRoles { outline.roles }
+
+    /// The value of a threshold in this run.
+    subscript(_ threshold: Threshold) -> Double { settings.thresholds[threshold.name] ?? threshold.defaultValue }
+
+    // MARK: - Splits
+
+    /// The first split whose name starts with "train", or else the first split.
+    var trainingSplit: Int { outline.splits.firstIndex { $0.name.lowercased().hasPrefix("train") } ?? 0 }
+
+    /// All ordered pairs of different splits.
+    var splitPairs: [(from: Int, other: Int)] {
+        outline.splits.indices.flatMap { from in outline.splits.indices.filter { $0 != from }.map { (from, $0) } }
+    }
+
+    /// Whether a split keeps the rows that it shares with another. Training does, or else the earlier split.
+    func keepsSharedRows(_ split: Int, over other: Int) -> Bool {
+        split == trainingSplit || other != trainingSplit && split < other
+    }
+
+    // MARK: - Columns
+
+    /// Whether every split has the column.
+    func hasColumn(_ column: String) -> Bool {
+        outline.splits.indices.allSatisfy { outline.type(of: column, in: $0) != nil }
+    }
+
+    /// Whether the column has a role, such as label, text, identifier or group.
+    func hasRole(_ column: String) -> Bool {
+        ([roles.label, roles.text, roles.answer, roles.id, roles.time, roles.audio, roles.split] + roles.groups)
+            .contains { $0?.column == column }
+    }
+
+    /// The label column, if any split has it. A test split may be unlabeled.
+    var labelColumn: String? { outline.splits.indices.contains(where: hasLabels) ? roles.label?.column : nil }
+
+    func hasLabels(_ split: Int) -> Bool { roles.label.flatMap { outline.type(of: $0.column, in: split) } != nil }
+
+    /// Whether the text is the model's only input.
+    var inputIsText: Bool { comparedColumns(.features) == [roles.text?.column] }
+
+    // MARK: - Reasons to skip a check
+
+    var reasonForNoTexts: String { outline.comparisonNote ?? MissingInput.texts.reason }
+
+    var reasonForNoComparison: String {
+        outline.comparisonNote
+            ?? (outline.hasRecordingPaths ? Dataset.rowsAreRecordings : "there is no column to compare rows by")
+    }
+
+    func reasonForNoProse(textIsProse: () throws -> Bool) rethrows -> String? {
+        guard outline.comparisonNote == nil, let text = roles.text?.column, hasColumn(text) else {
+            return reasonForNoTexts
+        }
+        return try textIsProse() ? nil : "'\(text)' holds names or short phrases, not sentences"
+    }
+}

@@ -1,0 +1,59 @@
+package import DatasetReader
+package import MapReduce
+internal import TableIO
+
+/// A measurement that runs as rounds of tasks. It holds what every task must know, and is stored in the plan.
+package struct MeasureJob: Codable {
+    private let layout: PartLayout
+    private let roles: ColumnRoles
+    private let separator: UInt8?
+    private let hasHeader: Bool?
+    private let encoding: String?
+    private let sheet: String?
+    private let exactLabels: Bool
+    private let checks: Set<String>?
+    private let exampleLimit: Int
+    private let thresholds: [String: Double]
+    private let identityTerms: [String]?
+    private let lexicon: [String: [String]]
+
+    package init(_ layout: PartLayout, roles: ColumnRoles, options: ReadingOptions, settings: MeasureSettings) {
+        self.layout = layout
+        self.roles = roles
+        (separator, hasHeader) = (options.tables.separator, options.tables.hasHeader)
+        (encoding, sheet, exactLabels) = (options.tables.encoding, options.tables.sheet, options.exactLabels)
+        (checks, exampleLimit, thresholds) = (settings.checks, settings.exampleLimit, settings.thresholds)
+        (identityTerms, lexicon) = (settings.identityTerms, settings.lexicon)
+    }
+
+    package init(_ plan: Plan) throws { self = try plan.options(as: MeasureJob.self) }
+
+    /// Returns the plan of the first round.
+    package func start(buckets: Int?) throws -> Plan {
+        try rounds().start(options: self, parts: layout.partCount, buckets: buckets)
+    }
+
+    /// The report of a job that is done.
+    package func report(_ plan: Plan) throws -> Report { try rounds().output(of: plan)(plan.seconds) }
+
+    /// The measurement, whose output makes the report when it is given the running time.
+    ///
+    /// - Parameter input: The file with the part of a map task, if the plan does not list it.
+    package func rounds(input: String? = nil, threads: Int = 1) -> Rounds<(_ seconds: Double) -> Report> {
+        let settings = MeasureSettings(
+            checks: checks, threads: threads, exampleLimit: exampleLimit, thresholds: thresholds,
+            identityTerms: identityTerms, lexicon: lexicon)
+        let options = ReadingOptions(
+            tables: TableOptions(separator: separator, hasHeader: hasHeader, encoding: encoding, sheet: sheet),
+            exactLabels: exactLabels)
+        return Rounds { job in
+            let dataset = try PartitionedDataset(
+                layout, input: input, roles: roles, options: options, threads: threads, job: job)
+            let data = PartitionedData(dataset, settings: settings)
+            let results = try Measures.checks(chosenBy: settings).mapTogether { check in
+                check.result(of: try job.remember("finding.\(check.id)") { try check.measure(data) })
+            }
+            return { Report(of: data, results, seconds: $0) }
+        }
+    }
+}

@@ -1,0 +1,53 @@
+internal import DatasetReader
+
+/// The dataset as checks see it: an outline of the whole, and rows that can be reached only through `parts`.
+///
+/// On one machine there is one part, which holds all rows.
+final class PartitionedData: MeasurementContext {
+    let outline: DatasetOutline
+    let settings: MeasureSettings
+    let parts: Partitioned<MeasuredData>
+
+    init(_ dataset: PartitionedDataset, settings: MeasureSettings) {
+        outline = dataset.outline
+        self.settings = settings
+        parts = dataset.parts.map { MeasuredData($0, of: dataset.outline, settings: settings) }
+    }
+
+    var splits: [DatasetOutline.Split] { outline.splits }
+
+    /// The number of rows in all splits.
+    var rowCount: Int { splits.reduce(0) { $0 + $1.rowCount } }
+
+    /// The value for `Measurement.rows`. Complete lists of rows are made only on one machine.
+    func flaggedRows(_ list: @escaping (MeasuredData) -> [FlaggedRow]) throws -> (() -> [FlaggedRow])? {
+        try parts.whole.map { whole in { list(whole) } }
+    }
+
+    /// The distinct values of a column that at least one split has, counted by split. Each is in one bucket.
+    func valueCounts(_ column: String) -> Partitioned<ValueCounts> {
+        parts.map { ValueCounts($0.paddedCodes(column)) }.shuffledByValue("values.\(column)", tables: splits.count)
+    }
+
+    /// Nil if no split has labels.
+    func labelKind() throws -> LabelKind? {
+        try labelColumn.map { try valueCounts($0).reduce("label_kind") { LabelKind($0) }.get() }
+    }
+
+    /// Whether the label is a regression target rather than a class.
+    func labelIsContinuous() throws -> Bool { try labelKind()?.isContinuous ?? false }
+
+    /// The reason to skip a check that needs classes, or nil if the labels are classes.
+    func reasonForNoClasses() throws -> String? { try labelKind()?.reasonForNoClasses(in: labelColumn!) }
+
+    /// Whether the texts are sentences rather than names or categories. A column chosen by the user always qualifies.
+    func textIsProse() throws -> Bool {
+        guard let text = roles.text, hasColumn(text.column) else { return false }
+        guard text.choice != .given else { return true }
+        let sample = try textSample([trainingSplit], maxTexts: TextSample.sizeForProse)
+        return try sample.result("text_is_prose") { $0.sample.isProse }.get()
+    }
+
+    /// The reason to skip a check that needs prose, or nil if the dataset has prose.
+    func reasonForNoProse() throws -> String? { try reasonForNoProse(textIsProse: textIsProse) }
+}

@@ -1,0 +1,79 @@
+internal import TableIO
+
+/// The parts of a distributed job, numbered through the splits and then the reference.
+package struct PartLayout: Codable, Sendable {
+    struct Split: Codable, Sendable {
+        let name: String
+        let partCount: Int
+        /// The file of each part; empty if the engine supplies the parts.
+        var files: [String] = []
+        /// The path to display.
+        var origin: String?
+
+        init(name: String, partCount: Int) { (self.name, self.partCount) = (name, partCount) }
+
+        init(name: String, files: [String], origin: String) {
+            (self.name, partCount, self.files) = (name, files.count, files)
+            self.origin = files.count == 1 ? files[0] : origin
+        }
+    }
+
+    let splits: [Split]
+    let reference: Split?
+    private(set) var leftOut: [String] = []
+
+    /// Parts that the engine supplies.
+    package init(counts: [(split: String, parts: Int)], referenceParts: Int?) throws(DatasetError) {
+        var names: Set<String> = []
+        for (name, parts) in counts {
+            try DataLayout.checkName(name, "--parts")
+            guard names.insert(name).inserted, 1...Plan.maxTasks ~= parts else {
+                throw DatasetError(
+                    "usage", "--parts", "name split '\(name)' once, with 1 to \(Plan.maxTasks) parts")
+            }
+        }
+        guard 1...Plan.maxTasks ~= referenceParts ?? 1 else {
+            throw DatasetError("usage", "--reference-parts", "give 1 to \(Plan.maxTasks) parts")
+        }
+        splits = counts.map { Split(name: $0.split, partCount: $0.parts) }
+        reference = referenceParts.map { Split(name: "reference", partCount: $0) }
+    }
+
+    /// One part for each file of a file pattern, or of a folder with splits.
+    package init(_ path: String, configuration: String?, reference: String?) throws(DatasetError) {
+        let layout = try DataLayout.find(path, configuration: configuration)
+        splits = layout.splits.map { Split(name: $0.name, files: $0.files, origin: $0.origin) }
+        self.reference = try Self.reference(reference)
+        leftOut = layout.leftOut
+    }
+
+    /// One part for each file of the listed splits.
+    package init(_ listed: [(split: String, paths: [String])], reference: String?) throws(DatasetError) {
+        var splits: [Split] = []
+        for (name, paths) in listed {
+            splits.append(Split(name: name, files: try DataLayout.files(paths), origin: paths.joined(separator: ", ")))
+        }
+        self.splits = splits
+        self.reference = try Self.reference(reference)
+    }
+
+    private static func reference(_ path: String?) throws(DatasetError) -> Split? {
+        guard let path else { return nil }
+        return Split(name: "reference", files: try DataLayout.files([path]), origin: path)
+    }
+
+    /// The splits, followed by the reference if there is one.
+    var tables: [Split] { splits + [reference].compactMap { $0 } }
+
+    package var partCount: Int { tables.reduce(0) { $0 + $1.partCount } }
+
+    /// The index into `tables` that a part belongs to, and its file if the layout knows it.
+    func locate(_ part: Int) -> (table: Int, file: String?) {
+        var index = part
+        for (table, split) in tables.enumerated() {
+            if index < split.partCount { return (table, split.files.isEmpty ? nil : split.files[index]) }
+            index -= split.partCount
+        }
+        preconditionFailure("There is no part \(part)")
+    }
+}

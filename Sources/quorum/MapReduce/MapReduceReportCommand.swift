@@ -1,0 +1,27 @@
+import ArgumentParser
+import DataMeasures
+import MapReduce
+
+/// `quorum mapreduce report`: writes the report of a finished job.
+struct MapReduceReportCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "report", abstract: "Write the report of a job that is done, and exit as quorum measure does.")
+
+    @Option(help: ArgumentHelp("The last plan of the job.", valueName: "file"))
+    var plan: String
+
+    @OptionGroup
+    var output: ReportOptions
+
+    func run() throws {
+        try MapReduceCommand.reportingFailure(json: output.printsJSON) {
+            let gate = try output.gate()
+            let isSilent = try ReportOptions.check(output.files) || output.quiet
+            let plan = try Plan(readingFrom: plan)
+            var report = try MeasureJob(plan).report(plan)
+            try output.write(&report, gate: gate)
+            if !isSilent { output.printSummary(report) }
+            try output.enforceGate(report, gate)
+        }
+    }
+}

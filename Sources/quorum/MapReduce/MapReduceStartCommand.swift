@@ -1,0 +1,84 @@
+import ArgumentParser
+import DataMeasures
+import DatasetReader
+import MapReduce
+
+/// `quorum mapreduce start`: writes the first plan of a job.
+struct MapReduceStartCommand: ParsableCommand {
+    struct PartCount: ExpressibleByArgument {
+        let split: String
+        let parts: Int
+
+        init?(argument: String) {
+            let fields = argument.split(separator: "=", maxSplits: 1)
+            guard fields.count == 2, let parts = Int(fields[1]) else { return nil }
+            (split, self.parts) = (String(fields[0]), parts)
+        }
+    }
+
+    static let configuration = CommandConfiguration(
+        commandName: "start", abstract: "Write the plan of a job's first round. Each data file is one part.")
+
+    @Argument(help: ArgumentHelp("A glob pattern or folder with the whole dataset.", valueName: "data"))
+    var data: String?
+
+    @Option(help: ArgumentHelp("The file to write the plan to.", valueName: "file"))
+    var plan: String
+
+    @Option(
+        help: ArgumentHelp(
+            "Instead of files: a split and its number of parts, which the tasks get with --input. May be repeated.",
+            valueName: "split=n"))
+    var parts: [PartCount] = []
+
+    @Option(help: ArgumentHelp("With --parts: the number of parts of the reference data.", valueName: "n"))
+    var referenceParts: Int?
+
+    @Option(help: ArgumentHelp("The number of reduce tasks (default: one per 128 MB of data).", valueName: "n"))
+    var buckets: Int?
+
+    @OptionGroup(title: "Splits")
+    var splits: SplitOptions
+
+    @OptionGroup(title: "Columns")
+    var columns: ColumnOptions
+
+    @OptionGroup(title: "Files")
+    var files: FileOptions
+
+    @OptionGroup(title: "Checks")
+    var checks: CheckOptions
+
+    @Flag(help: "Distinguish labels that differ only in case, surrounding whitespace, or as 1 and 1.0.")
+    var exactLabels = false
+
+    @Flag(help: "Print errors as JSON too.")
+    var json = false
+
+    func run() throws {
+        try MapReduceCommand.reportingFailure(json: json) {
+            try MapReduceCommand.checkOutput(plan, option: "--plan")
+            let job = MeasureJob(
+                try layout(), roles: columns.roles,
+                options: ReadingOptions(tables: files.tables, exactLabels: exactLabels),
+                settings: try checks.settings(memory: nil))
+            try AtomicFile.write(try job.start(buckets: buckets).encoded(), to: plan)
+        }
+    }
+
+    private func layout() throws -> PartLayout {
+        guard [data != nil, !splits.files.isEmpty, !parts.isEmpty].count(where: { $0 }) == 1 else {
+            throw CommandFailure(
+                "usage", "pass exactly one of a pattern or folder, files per split (--train, --test), and --parts")
+        }
+        guard parts.isEmpty ? referenceParts == nil : columns.reference == nil else {
+            throw CommandFailure("usage", "use --reference with files, and --reference-parts with --parts")
+        }
+        if let data { return try PartLayout(data, configuration: splits.configuration, reference: columns.reference) }
+        guard parts.isEmpty else {
+            return try PartLayout(counts: parts.map { ($0.split, $0.parts) }, referenceParts: referenceParts)
+        }
+        try splits.checkNames()
+        return try PartLayout(splits.files, reference: columns.reference)
+    }
+}

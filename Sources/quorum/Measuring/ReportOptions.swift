@@ -1,0 +1,88 @@
+import ArgumentParser
+import DataMeasures
+import Foundation
+
+/// Options that say where a report goes, and which findings make the command fail.
+struct ReportOptions: ParsableArguments {
+    @Option(help: ArgumentHelp("Write the report as JSON; - for standard output.", valueName: "file"))
+    var json: String?
+
+    @Option(help: ArgumentHelp("Write the report as one HTML page; - for standard output.", valueName: "file"))
+    var html: String?
+
+    @Option(help: ArgumentHelp("Write the report as Markdown; - for standard output.", valueName: "file"))
+    var markdown: String?
+
+    @Option(help: ArgumentHelp("An earlier report (JSON), to show what changed since.", valueName: "file"))
+    var compare: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "When to exit with 1: a comma-separated list of fail, warn, new, none, checks or check families. "
+                + "For example, leakage matches warnings and failures, leakage:fail only failures, and leakage:new "
+                + "only findings that are not in the --compare report.",
+            valueName: "list"))
+    var failOn = "fail"
+
+    @Flag(help: "Print only errors.")
+    var quiet = false
+
+    var printsJSON: Bool { json == StandardOutput.name }
+
+    var files: [(option: String, path: String?)] { [("--html", html), ("--markdown", markdown), ("--json", json)] }
+
+    /// Validates output files. A report may overwrite only another report, because any other file could be data.
+    ///
+    /// - Returns: Whether one goes to standard output, in which case nothing else may be printed there.
+    static func check(_ files: [(option: String, path: String?)]) throws -> Bool {
+        for (option, path) in files {
+            guard let path, !ReportFile.mayReplace(path) else { continue }
+            throw CommandFailure(
+                "occupied", "\(option): \(path) already exists and is not a report; choose another file, or remove it",
+                path: path)
+        }
+        return try StandardOutput.isTaken(by: files)
+    }
+
+    /// Adds the comparison and the outcome of the gate to a report, and writes its files.
+    func write(_ report: inout Report, gate: Gate) throws {
+        if let compare { report.comparison = try ReportComparison(report, with: compare) }
+        report.gateFailures = gate.failures(in: report)
+        if let html { try AtomicFile.write(report.html(), to: html) }
+        if let markdown { try AtomicFile.write(Array(report.markdown().utf8), to: markdown) }
+        if let json { try AtomicFile.write(report.json(), to: json) }
+    }
+
+    func printSummary(_ report: Report, alsoWritten other: String? = nil) {
+        let style = TerminalStyle(descriptor: STDOUT_FILENO, environment: ProcessInfo.processInfo.environment)
+        print(report.text(style), terminator: "")
+        for case let path? in [html, markdown, json, other] { print("Wrote \(path)") }
+    }
+
+    func gate() throws -> Gate {
+        let gate: Gate
+        do {
+            gate = try Gate(parsing: failOn)
+        } catch {
+            throw CommandFailure("usage", "--fail-on: \(error)")
+        }
+        guard !gate.needsComparison || compare != nil else {
+            throw CommandFailure(
+                "usage", "--fail-on: new findings are relative to an earlier report; pass one with --compare")
+        }
+        return gate
+    }
+
+    /// Exits with 1 if the report fails `--fail-on`, and prints the reasons that the report itself does not show.
+    func enforceGate(_ report: Report, _ gate: Gate) throws {
+        let failures = gate.failures(in: report)
+        for failure in failures where !failure.couldRun || (gate.needsComparison && !quiet) {
+            let message =
+                failure.couldRun
+                ? "failed: \(failure.id): \(failure.reason)"
+                : "error: --fail-on names \(failure.id), which could not run: \(failure.reason)"
+            FileHandle.standardError.write(Data((TerminalText.plain(message) + "\n").utf8))
+        }
+        if !failures.isEmpty { throw ExitCode(1) }
+    }
+}
