@@ -1,0 +1,66 @@
+internal import DatasetReader
+internal import TableIO
+
+/// Stands for the content of a row in every task of a job.
+///
+/// It is a 128-bit hash. Among 10¹¹ rows, two different ones share a key with a probability of about 10⁻¹⁷.
+struct RowKey: Hashable, Comparable, Codable, BitwiseCopyable, Sendable {
+    let high: UInt64
+    let low: UInt64
+
+    static func < (a: RowKey, b: RowKey) -> Bool { (a.high, a.low) < (b.high, b.low) }
+}
+
+extension RowKey {
+    private static let seeds: (high: UInt64, low: UInt64) = (0x243f_6a88_85a3_08d3, 0x1319_8a2e_0370_7344)
+
+    /// The keys of the rows of one table.
+    static func of(_ columns: [ComparedColumn], rowCount: Int) -> [RowKey] {
+        var high = [UInt64](repeating: seeds.high, count: rowCount)
+        var low = [UInt64](repeating: seeds.low, count: rowCount)
+        for column in columns {
+            column.fold(into: &high)
+            column.fold(into: &low)
+        }
+        return zip(high, low).map { RowKey(high: $0, low: $1) }
+    }
+
+    /// A key that only the row with this address has.
+    init(uniqueTo address: RowAddress) {
+        let word = UInt64(address.ordinal)
+        let table = UInt64(address.table) + 1
+        high = ByteHash.hash(word: word, seed: ByteHash.hash(word: table, seed: ~Self.seeds.high))
+        low = ByteHash.hash(word: word, seed: ByteHash.hash(word: table, seed: ~Self.seeds.low))
+    }
+}
+
+extension MeasuredData {
+    /// The key of each row, by split. Rows have the same key if `rowGroups(variant)` would group them.
+    func rowKeys(_ variant: RowEquality) -> [[RowKey]] {
+        rowKeys(by: comparedColumns(variant), normalised: variant == .normalised)
+    }
+
+    /// The keys that correspond to `rowGroups(by:normalised:)`.
+    func rowKeys(by names: [String], normalised: Bool) -> [[RowKey]] {
+        let compared = names.map { uncodedColumn($0, normalised: normalised) }
+        return splits.indices.map { split in
+            let columns = compared.map { $0[split] }
+            var keys = RowKey.of(columns, rowCount: splits[split].rowCount)
+            // Blank rows are not duplicates.
+            guard columns.count > 1, columns.allSatisfy({ $0.validity.contains(false) }) else { return keys }
+            for row in keys.indices where columns.allSatisfy({ !$0.validity[row] }) {
+                keys[row] = RowKey(uniqueTo: address(split, row: row))
+            }
+            return keys
+        }
+    }
+
+    /// Like `comparedColumn`, but without value codes, so that cells have the same hash in every task.
+    func uncodedColumn(_ name: String, normalised: Bool) -> [ComparedColumn] {
+        let columns = columns(named: name)
+        let isText = columns.allSatisfy(\.isUTF8)
+        return ComparedColumn.unified(columns).map {
+            normalised && isText ? $0.normalised(threads: settings.threads) : $0
+        }
+    }
+}
