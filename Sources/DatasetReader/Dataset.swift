@@ -104,6 +104,9 @@ public struct Dataset: Sendable {
             if let origins { origins.row(withOrdinal: ordinal) } else { ordinal }
         }
 
+        /// The index of a row in the input of the map task that read it. On one machine, this is its `position`.
+        package func inputRow(_ row: Int) -> Int { origins?.inputRows[row] ?? position(row) }
+
         /// The 0-based row in its file.
         package func fileRow(_ row: Int) -> Int { location(row).row }
 

@@ -1,11 +1,20 @@
 internal import DatasetReader
 
-extension MeasuredData {
+private let rowsAreVotes =
+    "rows are votes, and votes on the same task share their text and position; measure the consensus instead"
+
+extension PartitionedData {
     /// The reason to skip checks that treat rows as independent examples, or `nil` if the rows are not votes.
+    func reasonRowsAreVotes() throws -> String? {
+        guard let task = outline.voteTaskColumn else { return nil }
+        return try valueCounts(task).reduce("votes.tasks") { $0.count }.get() < rowCount ? rowsAreVotes : nil
+    }
+}
+
+extension MeasuredData {
+    /// The same as `PartitionedData.reasonRowsAreVotes()`, if this holds all rows.
     var reasonRowsAreVotes: String? {
-        guard let votes = input.votes, hasColumn(votes.task), hasColumn(votes.worker) else { return nil }
-        let rows = splits.reduce(0) { $0 + $1.rowCount }
-        guard valueCodes(votes.task).count < rows else { return nil }
-        return "rows are votes, and votes on the same task share their text and position; measure the consensus instead"
+        guard let task = outline.voteTaskColumn else { return nil }
+        return valueCodes(task).count < splits.reduce(0) { $0 + $1.rowCount } ? rowsAreVotes : nil
     }
 }

@@ -33,6 +33,8 @@ package struct DatasetOutline: Codable, Sendable {
     package let hasRecordingPaths: Bool
     /// Where the votes come from; nil if there are none.
     package let votesOrigin: String?
+    /// The column with the task of each row, if the rows of every split are votes.
+    package let voteTaskColumn: String?
     package let source: String?
     package let comparisonNote: String?
     package let bookkeeping: Set<String>
@@ -48,6 +50,9 @@ package struct DatasetOutline: Codable, Sendable {
         comparedColumns = dataset.comparedColumns
         hasRecordingPaths = dataset.hasRecordingPaths
         votesOrigin = dataset.votes?.origin
+        voteTaskColumn = dataset.votes.flatMap { votes in
+            dataset.splits.allSatisfy { $0.table[votes.task] != nil && $0.table[votes.worker] != nil } ? votes.task : nil
+        }
         source = dataset.source
         comparisonNote = dataset.comparisonNote
         bookkeeping = dataset.bookkeeping

@@ -65,7 +65,8 @@ package struct PartitionedDataset {
             let split = outline.tables[part.table]
             tables[part.table] = Dataset.Split(name: split.name, table: part.file.table, files: split.files)
             tables[part.table].origins = RowOrigins(
-                ordinals: rows.map { start + $0 }, files: rows.map { _ in Int32(earlier.count) }, rows: Array(rows))
+                ordinals: rows.map { start + $0 }, files: rows.map { _ in Int32(earlier.count) }, rows: Array(rows),
+                inputRows: Array(rows))
             return Dataset(tables: tables, of: outline)
         }
     }

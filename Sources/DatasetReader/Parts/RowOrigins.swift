@@ -6,15 +6,20 @@ package struct RowOrigins: Codable, Sendable {
     var files: [Int32] = []
     /// The 0-based row in the file.
     var rows: [Int] = []
+    /// The index in the input of the map task that read the row.
+    var inputRows: [Int] = []
 
     func taking(_ taken: [Int]) -> RowOrigins {
-        RowOrigins(ordinals: taken.map { ordinals[$0] }, files: taken.map { files[$0] }, rows: taken.map { rows[$0] })
+        RowOrigins(
+            ordinals: taken.map { ordinals[$0] }, files: taken.map { files[$0] }, rows: taken.map { rows[$0] },
+            inputRows: taken.map { inputRows[$0] })
     }
 
     mutating func append(_ other: RowOrigins) {
         ordinals += other.ordinals
         files += other.files
         rows += other.rows
+        inputRows += other.inputRows
     }
 
     /// - Complexity: O(log *n*).
