@@ -61,7 +61,8 @@ class Job:
         outputs = [self.records / f"{header['round']}-{number}" for number in range(header["tasks"])]
         for number, output in enumerate(outputs):
             part = ["--input", self.inputs[number]] if self.inputs and header["step"] == "map" else []
-            mapreduce("task", "--plan", self.plan, "--number", number, "--records", self.records, "--out", output, *part)
+            mapreduce("task", "--plan", self.plan, "--number", number, "--records", self.records, *part,
+                      "--out", output)
         return outputs
 
     def finish(self):
@@ -88,7 +89,8 @@ def write_parts(folder, splits, parts=3, suffix=".parquet"):
     for name, table in splits.items():
         bounds = (numpy.linspace(0, 1, parts + 1) ** 1.5 * len(table)).round().astype(int)
         for part in range(parts):
-            write(table.iloc[bounds[part]:bounds[part + 1]].reset_index(drop=True), folder / f"{name}-{part:03}{suffix}")
+            rows = table.iloc[bounds[part]:bounds[part + 1]]
+            write(rows.reset_index(drop=True), folder / f"{name}-{part:03}{suffix}")
         pattern = folder / f"{name}-*{suffix}"
         options += ["--reference", pattern] if name == "reference" else ["--named-split", f"{name}={pattern}"]
     return options

@@ -1,4 +1,4 @@
-"""The interface of `quorum mapreduce`: rounds, retries, merging in a tree, and what it says when something is missing."""
+"""The interface of `quorum mapreduce`: rounds, retries, merging in a tree, and its errors."""
 
 import random
 

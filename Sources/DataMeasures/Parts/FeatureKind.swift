@@ -1,0 +1,71 @@
+internal import DatasetReader
+internal import TableIO
+
+/// How statistics treat a column. This is decided over all of its rows.
+enum FeatureKind: Equatable {
+    case numbers
+    /// `count` is the number of distinct values.
+    case categories(count: Int)
+
+    /// Text is categorical if the number or the share of distinct values is at most this.
+    fileprivate static let maxCategories = 20
+    fileprivate static let maxCategoryShare = 0.05
+}
+
+extension PartitionedData {
+    /// The feature columns that all of the tables have, with their kinds, in column order.
+    ///
+    /// Text, identifier, time, group, split and bookkeeping columns are excluded, and so is the label unless asked for.
+    ///
+    /// - Parameter tables: Indices into the splits; one more than the last for the reference.
+    func featureKinds(in tables: [Int], label: Bool) throws -> [(name: String, kind: FeatureKind)] {
+        let unused =
+            [roles.id, roles.text, roles.answer, roles.time, roles.split] + roles.groups + roles.otherIDs
+            + (label ? [] : [roles.label])
+        let excluded = Set(unused.compactMap { $0?.column }).union(outline.bookkeeping).union(roles.conversationSources)
+        let names = outline.tables[tables[0]].columnNames.filter { name in
+            !excluded.contains(name) && !roles.isProbability(name) && !roles.containsLabel(name)
+                && tables.allSatisfy { outline.type(of: name, in: $0) != nil }
+        }
+        return try names.mapTogether { name in try featureKind(name, in: tables).map { (name, $0) } }.compactMap { $0 }
+    }
+
+    /// The kind of a column that all of the tables have. Nil for free text, dates and binary columns.
+    func featureKind(_ name: String, in tables: [Int]) throws -> FeatureKind? {
+        let types = tables.map { outline.type(of: name, in: $0)! }
+        guard !types.contains(.binary) else { return nil }
+        if !types.contains(.bool), try tables.mapTogether({ try areNumbers(name, in: $0) }).allSatisfy({ $0 }) {
+            return .numbers
+        }
+        let count = try distinctCount(name, in: tables)
+        let rows = tables.reduce(0) { $0 + outline.tables[$1].rowCount }
+        let limit = max(Double(FeatureKind.maxCategories), FeatureKind.maxCategoryShare * Double(rows))
+        return Double(count) <= limit ? .categories(count: count) : nil
+    }
+
+    /// Whether `Column.asNumbers()` succeeds on all rows of a table's column.
+    func areNumbers(_ name: String, in table: Int) throws -> Bool {
+        guard outline.type(of: name, in: table) == .utf8 else { return outline.type(of: name, in: table) != .binary }
+        return try parts.reduce("parts_with_text.\(table).\(name)") {
+            $0.input[table: table].table[name]!.isText ? 1 : 0
+        }.get() == 0
+    }
+
+    /// The distinct values of a column that all of the tables have, counted by table in the order of `tables`.
+    ///
+    /// Unlike `valueCounts(_:)`, this can include the reference.
+    func valueCounts(_ name: String, in tables: [Int]) -> Partitioned<ValueCounts> {
+        parts.map { part in ValueCounts(ValueCodes(tables.map { part.input[table: $0].table[name]! })) }
+            .shuffledByValue("values.\(name).\(tables.map(String.init).joined(separator: "+"))", tables: tables.count)
+    }
+
+    private func distinctCount(_ name: String, in tables: [Int]) throws -> Int {
+        let operation = "distinct.\(name).\(tables.map(String.init).joined(separator: "+"))"
+        guard hasColumn(name), !tables.contains(splits.count) else {
+            return try valueCounts(name, in: tables).reduce(operation) { $0.count }.get()
+        }
+        return try valueCounts(name).reduce(operation) { values in
+            (0..<values.count).count { code in tables.contains { values.counts[$0][code] > 0 } }
+        }.get()
+    }
+}
