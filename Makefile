@@ -1,6 +1,6 @@
 # Each target first installs what it needs (scripts/setup.sh).
 .PHONY: help demo test test-readers test-spark serve build package test-install image generate format lint
-.PHONY: bench bench-audio bench-export bench-measures bench-server chaos
+.PHONY: bench bench-audio bench-export bench-measures bench-server bench-spark chaos
 
 SWIFT_PATHS = Package.swift Sources Tests examples/swift/Package.swift examples/swift/Sources
 
@@ -59,6 +59,11 @@ bench-server: ## Label cycles per second with 1 to 256 clients, 10,000 and 1,000
 	@scripts/build.sh release
 	@.venv/bin/python Benchmarks/labeling.py --tasks 10000 1000000 --clients 1 8 32 256 \
 	    --dispatches $(or $(DISPATCHES),100000) $(if $(LABEL_STUDIO),--label-studio)
+
+bench-spark: ## quorum_data.spark on two local executors, compared with the plain command; ten times the data
+	@scripts/setup.sh spark
+	@scripts/build.sh release
+	@.venv/readers/spark/bin/python Benchmarks/spark.py
 
 chaos: ## Two servers and two workers on one PostgreSQL and one S3, one killed every few seconds (CHAOS_SECONDS=300)
 	@scripts/setup.sh

@@ -112,6 +112,15 @@ def differences(actual, expected, path="report"):
         yield f"{path}: {actual!r:.300} instead of {expected!r:.300}"
 
 
+def without_paths(report):
+    """A report without the patterns and hashes of its files, which an engine that supplies the rows does not know."""
+    inputs = [
+        split | {"path": None, "sha256": None, "files": [file | {"sha256": None} for file in split["files"]]}
+        for split in report["inputs"]
+    ]
+    return report | {"inputs": inputs}
+
+
 def assert_same_report(actual, expected):
     found = list(differences(actual | {"seconds": 0}, expected | {"seconds": 0}))
     assert not found, "\n".join(found[:20])

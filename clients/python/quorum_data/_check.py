@@ -38,7 +38,9 @@ class CheckResult(Generic[FrameT]):
         1
     """
 
-    def __init__(self, result: Mapping[str, Any], rows_csv: str | None, inputs: Inputs, splits: Sequence[str]) -> None:
+    def __init__(
+        self, result: Mapping[str, Any], rows_csv: str | None, inputs: Inputs | None, splits: Sequence[str]
+    ) -> None:
         self.id: str = result["id"]
         self.verdict: Verdict = result["verdict"]
         self.summary: str = result["summary"]
@@ -46,7 +48,7 @@ class CheckResult(Generic[FrameT]):
         self.values: dict[str, Any] = result["values"]
         self.examples: list[dict[str, Any]] = result["examples"]
         self._rows_csv = rows_csv
-        self._inputs = inputs
+        self._local_inputs = inputs
         self._splits = splits
 
     @property
@@ -125,6 +127,15 @@ class CheckResult(Generic[FrameT]):
 
     def _repr_html_(self) -> str:
         return _html.container(_html.check_table([self]))
+
+    @property
+    def _inputs(self) -> Inputs:
+        if self._local_inputs is None:
+            raise TypeError(
+                f"{self.id}: a report from Spark has no complete list of rows; see .examples, "
+                "or remove duplicates and leakage with quorum_data.spark.clean()"
+            )
+        return self._local_inputs
 
     @cached_property
     def _details(self) -> ColumnValues:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import warnings
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any, Generic, cast
 
@@ -17,7 +17,7 @@ from ._source import Source
 from ._types import Column, Columns, Data, FrameT, Split, StrPath
 
 #: The splits into which the program divides a single table.
-_NEW_SPLITS = ["train", "validation", "test"]
+NEW_SPLITS = ["train", "validation", "test"]
 
 
 class CleanResult(Generic[FrameT]):
@@ -145,7 +145,7 @@ def clean(
 
     names = list(inputs.sources) if inputs.has_named_splits else [part["split"] for part in report["inputs"]]
     if len(names) == 1:
-        names = _NEW_SPLITS
+        names = NEW_SPLITS
     _warn_about_losses(plan)
     if out is not None and not returns_frames:
         files: dict[str, Any] = {file.stem: file for file in Path(expand(out)).iterdir()}
@@ -169,14 +169,18 @@ def _warn_about_losses(plan: ColumnValues) -> None:
         dropped = routes[split, None]
         # Dividing a single table moves every row, which is no loss.
         moved = size - dropped - routes[split, split] if len(sizes) > 1 else 0
-        if dropped + moved > size / 2:
-            advice = ", and pass keep= for a split that must not change" if len(sizes) > 1 else ""
-            warnings.warn(
-                f"{split} loses {dropped + moved:,} of its {size:,} rows ({dropped:,} dropped, {moved:,} moved); "
-                f"rows that are equal by chance count as duplicates too, so review .changes{advice}",
-                QuorumWarning,
-                stacklevel=3,
-            )
+        warn_about_loss(split, size, dropped, moved, can_keep=len(sizes) > 1, stacklevel=4)
+
+
+def warn_about_loss(split: str, size: int, dropped: int, moved: int, *, can_keep: bool, stacklevel: int) -> None:
+    if dropped + moved > size / 2:
+        advice = ", and pass keep= for a split that must not change" if can_keep else ""
+        warnings.warn(
+            f"{split} loses {dropped + moved:,} of its {size:,} rows ({dropped:,} dropped, {moved:,} moved); "
+            f"rows that are equal by chance count as duplicates too, so review .changes{advice}",
+            QuorumWarning,
+            stacklevel=stacklevel,
+        )
 
 
 def _assemble(split: str, plan: ColumnValues, inputs: Inputs) -> Any:
@@ -204,16 +208,24 @@ def _move(adapter: Adapter, frame: Any, destination: Source, origin: Source, pos
     result = adapter.append(frame, rows)
 
     types = adapter.column_types(result)
-    problems = [
-        *(f"have no '{name}'" for name in sorted(wanted - present)),
-        *(f"lose '{name}'" for name in sorted(present - wanted)),
-        *(f"change the type of '{name}'" for name, old in adapter.column_types(frame).items() if types[name] != old),
-    ]
-    if problems:
-        warnings.warn(
-            f"rows that move from {origin.name} to {destination.name} {' and '.join(problems)}; "
-            "give the splits the same columns and types, or name one in keep= so that no rows move between them",
-            QuorumWarning,
-            stacklevel=4,
-        )
+    changed = [name for name, old in adapter.column_types(frame).items() if types[name] != old]
+    if message := misfit_warning(origin.name, present, destination.name, wanted, changed):
+        warnings.warn(message, QuorumWarning, stacklevel=4)
     return result
+
+
+def misfit_warning(
+    origin: str, present: Iterable[str], destination: str, wanted: Iterable[str], changed: Iterable[str]
+) -> str | None:
+    """Describe how moved rows with the columns `present` do not fit a split with the columns `wanted`."""
+    problems = [
+        *(f"have no '{name}'" for name in sorted(set(wanted) - set(present))),
+        *(f"lose '{name}'" for name in sorted(set(present) - set(wanted))),
+        *(f"change the type of '{name}'" for name in changed),
+    ]
+    if not problems:
+        return None
+    return (
+        f"rows that move from {origin} to {destination} {' and '.join(problems)}; "
+        "give the splits the same columns and types, or name one in keep= so that no rows move between them"
+    )

@@ -96,7 +96,7 @@ class Inputs:
     def _part(self, source: Source, details: ColumnValues) -> Any:
         adapter = self.adapter
         taken = {name for other in self.sources.values() for name in other.column_names}
-        columns = {_unused_name(name, taken): values for name, values in details.items()}
+        columns = {unused_name(name, taken): values for name, values in details.items()}
         if type(source.adapter) is not type(adapter):
             return adapter.from_columns(columns, index=details["position"])
         return adapter.prepend_columns(adapter.take(source.frame, details["position"]), columns)
@@ -144,7 +144,7 @@ def _is_row_or_path(value: object) -> bool:
     return isinstance(value, Mapping | os.PathLike)
 
 
-def _unused_name(name: str, taken: set[str]) -> str:
+def unused_name(name: str, taken: set[str]) -> str:
     while name in taken:
         name = f"quorum_{name}"
     return name

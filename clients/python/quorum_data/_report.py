@@ -37,7 +37,7 @@ class Report(Generic[FrameT]):
     """
 
     def __init__(
-        self, document: dict[str, Any], html: str, markdown: str, rows_csv: Mapping[str, str], inputs: Inputs
+        self, document: dict[str, Any], html: str, markdown: str, rows_csv: Mapping[str, str], inputs: Inputs | None
     ) -> None:
         self.verdict: Verdict = document["verdict"]
         self.passed: bool = document["gate"]["passed"]

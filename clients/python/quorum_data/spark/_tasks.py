@@ -63,7 +63,7 @@ def _binary_size(value: object) -> int:
 @contextmanager
 def spark_job(session: SparkSession, description: str) -> Iterator[None]:
     """On the driver: describe the jobs of the block in Spark's UI, and raise a task's `CommandError` as such."""
-    context = session.sparkContext
+    context: Any = session.sparkContext
     previous = context.getLocalProperty(_DESCRIPTION)
     context.setLocalProperty(_DESCRIPTION, description)
     try:

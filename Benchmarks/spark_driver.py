@@ -1,0 +1,117 @@
+"""One run of quorum_data.spark.measure on two local executors, for spark.py: spark_driver.py FOLDER
+
+Measures FOLDER/train and FOLDER/test with a partition for each file, and writes the report and the costs to
+FOLDER/spark.json. Starting Spark is not counted.
+"""
+
+import json
+import logging
+import os
+import re
+import resource
+import sys
+import threading
+import time
+from collections import Counter
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+import psutil
+from pyspark.sql import SparkSession
+
+from common import QUORUM, ROOT
+
+PACKAGES = str(ROOT / "clients/python")
+sys.path.insert(0, PACKAGES)
+
+import quorum_data.spark  # noqa: E402
+
+
+class ProcessorTime(threading.Thread):
+    """The processor time of this process and its descendants. They are sampled, since Spark ends idle workers."""
+
+    def __init__(self) -> None:
+        super().__init__(daemon=True)
+        self._seen: dict[int, tuple[float, float]] = {}
+        self._sampling = 0.0
+
+    def run(self) -> None:
+        while True:
+            time.sleep(0.5)
+            self._sample()
+            self._sampling = time.thread_time()
+
+    def totals(self) -> tuple[float, float]:
+        """Seconds in Spark and Python, and in the program."""
+        self._sample()
+        own, children = zip(*self._seen.values(), strict=True)
+        return sum(own) - self._sampling, sum(children)
+
+    def _sample(self) -> None:
+        for process in [psutil.Process(), *psutil.Process().children(recursive=True)]:
+            with suppress(psutil.NoSuchProcess):
+                # The program's time goes to the Python process that waits for it.
+                if process.name() != QUORUM.name:
+                    times = process.cpu_times()
+                    self._seen[process.pid] = times.user + times.system, times.children_user + times.children_system
+
+
+class Rounds(logging.Handler):
+    def __init__(self) -> None:
+        super().__init__()
+        self.lines: list[str] = []
+        self.channels: Counter[str] = Counter()
+
+    def emit(self, record: Any) -> None:
+        self.lines.append(record.getMessage())
+        self.channels.update(record.channels)
+
+
+def peak_mb(pid: int) -> float:
+    return int(re.findall(r"VmHWM:\s*(\d+)", Path(f"/proc/{pid}/status").read_text())[0]) / 1024
+
+
+def start_spark() -> Any:
+    os.environ.update(PYSPARK_PYTHON=sys.executable, PYTHONPATH=PACKAGES, QUORUM_BIN=str(QUORUM))
+    os.environ.update(SPARK_LOCAL_IP="127.0.0.1", SPARK_SCALA_VERSION="2.13")
+    settings: dict[str, Any] = {
+        "spark.driver.host": "127.0.0.1",
+        "spark.driver.memory": "512m",
+        "spark.ui.enabled": "false",
+        "spark.ui.showConsoleProgress": "false",
+        # Neither divide files nor combine them.
+        "spark.sql.files.maxPartitionBytes": "1g",
+        "spark.sql.files.openCostInBytes": "1g",
+    }
+    session = SparkSession.builder.master("local-cluster[2,1,1024]").config(map=settings).getOrCreate()
+    session.range(2, numPartitions=2).mapInArrow(lambda batches: batches, "id long").collect()
+    return session
+
+
+def main(folder: Path) -> None:
+    session, rounds, clock = start_spark(), Rounds(), ProcessorTime()
+    logger = logging.getLogger("quorum_data.spark")
+    logger.setLevel(logging.INFO)
+    logger.addHandler(rounds)
+    clock.start()
+
+    before, start = clock.totals(), time.perf_counter()
+    train, test = (session.read.parquet(str(folder / split)) for split in ("train", "test"))
+    report = quorum_data.spark.measure(train, test)
+    wall = time.perf_counter() - start
+    spark_cpu, program_cpu = (now - then for now, then in zip(clock.totals(), before, strict=True))
+
+    memory = {
+        "JVM": peak_mb(session.sparkContext._gateway.proc.pid),
+        "Python": peak_mb(os.getpid()),
+        "program": resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss / 1024,
+    }
+    costs = {"wall": wall, "spark_cpu": spark_cpu, "program_cpu": program_cpu, "driver_mb": memory}
+    result = {"report": report.to_dict(), "rounds": rounds.lines, "channels": rounds.channels, **costs}
+    (folder / "spark.json").write_text(json.dumps(result))
+    session.stop()
+
+
+if __name__ == "__main__":
+    main(Path(sys.argv[1]))

@@ -1,0 +1,41 @@
+"""`quorum_data.spark.clean` keeps, drops and moves the rows that `quorum_data.clean` does."""
+
+import pandas
+import pytest
+
+from mapreduce_support import write_parts
+from python_support import quorum_data
+from quorum_data.spark import clean
+from spark_support import leaky_splits
+
+
+def rows(frame):
+    table = frame if isinstance(frame, pandas.DataFrame) else frame.toPandas()
+    return list(table.columns), sorted(table.fillna("").itertuples(index=False, name=None))
+
+
+def assert_same(cleaned, expected):
+    assert repr(cleaned) == repr(expected)
+    assert list(cleaned.splits) == list(expected.splits)
+    for ours, theirs in zip(cleaned, expected, strict=True):
+        assert rows(ours) == rows(theirs)
+
+
+@pytest.mark.parametrize("keep", [(), "test"])
+@pytest.mark.filterwarnings("ignore::quorum_data.AmbiguousIndexWarning")
+def test_splits_are_cleaned_as_on_one_machine(spark, tmp_path, keep):
+    splits = {name: table.drop(columns="user") for name, table in leaky_splits().items()}
+    write_parts(tmp_path, splits)
+    train, test = (spark.read.parquet(f"{tmp_path}/{name}-*.parquet") for name in splits)
+    cleaned = clean(train.repartition(2), test, label="label", keep=keep, buckets=2)
+    expected = quorum_data.clean(splits, label="label", keep=keep)
+    assert_same(cleaned, expected)
+    assert len(expected.changes) == 45
+    assert rows(cleaned.changes) == rows(expected.changes[cleaned.changes.columns])
+
+
+@pytest.mark.parametrize("has_split_column", [False, True])
+def test_one_frame_is_divided_as_on_one_machine(spark, has_split_column):
+    table = pandas.concat([rows.assign(fold=split) for split, rows in leaky_splits().items()], ignore_index=True)
+    table = table.drop(columns=["user"] if has_split_column else ["user", "fold"])
+    assert_same(clean(spark.createDataFrame(table), label="label"), quorum_data.clean(table, label="label"))

@@ -1,0 +1,159 @@
+"""`quorum_data.spark.measure` gives the report of one machine, whatever happens to partitions and executors."""
+
+import datetime
+import decimal
+import logging
+import os
+import signal
+
+import pandas
+import psutil
+import pyarrow as pa
+import pyarrow.parquet as pq
+import pytest
+
+from mapreduce_support import assert_same_report, without_paths, write_parts
+from python_support import quorum_data
+from quorum_data.spark import measure
+from spark_support import failing_once, leaky_splits, reviews, stored_rdds
+
+FEW_CHECKS = {"checks": ["leakage.group", "leakage.exact_overlap", "duplicates.exact", "stats.zipf"], "label": "label"}
+
+
+@pytest.fixture(scope="module")
+def folder(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("reviews") / "new 100%"
+    folder.mkdir()
+    write_parts(folder, leaky_splits())
+    return folder
+
+
+def read(spark, folder):
+    return [spark.read.parquet(f"{folder}/{split}-*.parquet") for split in ("train", "test")]
+
+
+def on_one_machine(folder, **options):
+    return quorum_data.measure(train=folder / "train-*.parquet", test=folder / "test-*.parquet", **options)
+
+
+def assert_same(report, expected):
+    assert_same_report(without_paths(report.to_dict()), without_paths(expected.to_dict()))
+
+
+def test_the_report_is_that_of_one_machine(spark, folder):
+    before = stored_rdds(spark)
+    report = measure(*read(spark, folder), label="label", buckets=3)
+    assert_same(report, on_one_machine(folder, label="label"))
+    assert not report and report["leakage.exact_overlap"].verdict == "fail"
+    assert "leakage.exact_overlap" in report.to_html() and "leakage.exact_overlap" in report.to_markdown()
+    assert stored_rdds(spark) <= before
+    with pytest.raises(TypeError, match="no complete list of rows"):
+        _ = report["duplicates.exact"].rows
+
+
+def test_shuffled_rows_keep_their_file_and_row_when_a_task_fails(spark, folder, tmp_path):
+    train, test = read(spark, folder)
+    with failing_once(spark, tmp_path, "*task*--records*") as has_failed:
+        report = measure(train.repartition(3), test.repartition(4, "label"), buckets=2, **FEW_CHECKS)
+    assert has_failed()
+    assert_same(report, on_one_machine(folder, **FEW_CHECKS))
+
+
+def test_a_sorted_frame_is_measured_in_its_order(spark):
+    train, test = (table.sort_values("text", ascending=False) for table in leaky_splits().values())
+    frames = [spark.createDataFrame(table.sample(frac=1, random_state=1)) for table in (train, test)]
+    report = measure(*(frame.sort("text", ascending=False) for frame in frames), **FEW_CHECKS)
+    assert_same(report, quorum_data.measure(train=train, test=test, **FEW_CHECKS))
+
+
+def test_a_split_column_and_a_reference(spark):
+    table = pandas.concat([rows.assign(fold=split) for split, rows in leaky_splits().items()], ignore_index=True)
+    reference = table[["text"]][5:25]
+    options = {"split": "fold", "checks": ["leakage.exact_overlap", "leakage.ngram_overlap"], "fail_on": "none"}
+    report = measure(spark.createDataFrame(table), reference=spark.createDataFrame(reference), **options)
+    assert report and report.splits == {"train": 615, "test": 230}
+    assert_same(report, quorum_data.measure(table, reference=reference, **options))
+
+
+def test_types_are_read_as_on_one_machine(spark, tmp_path):
+    numbers = [number % 37 for number in range(80)]
+    times = [datetime.datetime(2024, 3, 1) + datetime.timedelta(hours=23 * number) for number in numbers]
+    table = pa.table({
+        "price.net": pa.array([decimal.Decimal(number) / 4 for number in numbers], pa.decimal128(9, 2)),
+        "instant": pa.array(times, pa.timestamp("us", "UTC")),
+        "local time": pa.array(times, pa.timestamp("us")),
+        "day": [time.date() for time in times],
+        "tags": [["a", "b"][: number % 3] for number in numbers],
+        "meta": [{"lang": "en", "score": number} for number in numbers],
+        "counts": pa.array([[("a", number)] for number in numbers], pa.map_(pa.string(), pa.int32())),
+        "blob": [bytes([255, number]) for number in numbers],
+        "ratio": pa.array([number / 7 if number else None for number in numbers], pa.float32()),
+        "position": pa.array(numbers, pa.int8()),
+    })
+    pq.write_table(table, tmp_path / "types.parquet", row_group_size=20)
+    options = {"checks": ["stats.columns", "duplicates.exact"]}
+    # The one file becomes several partitions, some of them empty.
+    settings = {"spark.sql.session.timeZone": "Asia/Tokyo", "spark.sql.files.maxPartitionBytes": "3000"}
+    try:
+        for name, value in settings.items():
+            spark.conf.set(name, value)
+        report = measure(spark.read.parquet(str(tmp_path / "types.parquet")), **options)
+    finally:
+        for name in settings:
+            spark.conf.unset(name)
+    assert_same(report, quorum_data.measure(tmp_path / "types.parquet", **options))
+
+
+def test_a_frequent_text_is_not_shuffled_row_by_row(spark, caplog):
+    rows = 100_000
+    frame = spark.range(rows, numPartitions=2).selectExpr("if(id % 1000 = 0, concat('text ', id), '') AS text")
+    with caplog.at_level(logging.INFO, "quorum_data.spark"):
+        report = measure(frame, text="text", checks="duplicates.exact", buckets=2)
+    assert_same(report, quorum_data.measure(frame.toArrow(), text="text", checks="duplicates.exact"))
+    rounds = [record.channels for record in caplog.records if record.name == "quorum_data.spark"]
+    assert 0 < sum(size for channels in rounds for name, size in channels.items() if name != "summary") < rows
+
+
+def test_a_bad_value_is_named_by_file_and_row(spark, tmp_path):
+    texts = pa.array([b"fine"] * 7 + [b"bad \xff"] + [b"fine"] * 2).view(pa.string())
+    pq.write_table(pa.table({"text": ["fine"] * 10}), tmp_path / "a.parquet")
+    pq.write_table(pa.table({"text": texts}), tmp_path / "b.parquet")
+    before = stored_rdds(spark)
+    with pytest.raises(quorum_data.CommandError, match=r"b\.parquet.*row [78]\b") as caught:
+        measure(spark.read.parquet(str(tmp_path)).coalesce(1))
+    assert "\n" not in str(caught.value)
+    assert stored_rdds(spark) <= before
+
+
+def test_mistakes_are_refused(spark):
+    frame = spark.createDataFrame(reviews(1, 5))
+    for options, code in [({"label": "stars"}, "unknown_column"), ({"fail_on": "nothing"}, "usage")]:
+        with pytest.raises(quorum_data.CommandError) as caught:
+            measure(frame, **options)
+        assert caught.value.code == code
+    with pytest.raises(quorum_data.CommandError, match="test: the table has no rows"):
+        measure(frame, frame.where("price < 0"))
+    with pytest.raises(TypeError, match="test must be a Spark data frame"):
+        measure(frame, "test.parquet")
+
+
+def test_a_killed_executor_changes_nothing(spark, folder, caplog):
+    driver = psutil.Process(spark.sparkContext._gateway.proc.pid)
+    executors = [child for child in driver.children() if "CoarseGrainedExecutorBackend" in " ".join(child.cmdline())]
+    killed = []
+
+    def kill_when_records_are_stored(record):
+        if not killed and len(record.channels) > 1:
+            os.kill(executors[0].pid, signal.SIGKILL)
+            killed.append(executors[0])
+        return True
+
+    logger = logging.getLogger("quorum_data.spark")
+    logger.addFilter(kill_when_records_are_stored)
+    try:
+        with caplog.at_level(logging.INFO, logger.name):
+            report = measure(*read(spark, folder), buckets=2, **FEW_CHECKS)
+    finally:
+        logger.removeFilter(kill_when_records_are_stored)
+    assert not killed[0].is_running()
+    assert_same(report, on_one_machine(folder, **FEW_CHECKS))

@@ -1,0 +1,149 @@
+"""`clean`: remove duplicates and leakage on a cluster."""
+
+import warnings
+from collections.abc import Iterator, Mapping, Sequence
+
+from pyspark.sql import DataFrame
+from pyspark.sql import functions as F
+from pyspark.sql.types import StringType
+
+from .._clean import NEW_SPLITS, misfit_warning, warn_about_loss
+from .._command import Command
+from .._errors import QuorumWarning
+from .._inputs import unused_name
+from ._changes import Changes
+from ._dataset import Data, Dataset, Thresholds
+from ._frames import quoted
+from ._split import Split
+from ._tasks import spark_job
+
+
+class CleanResult:
+    """The cleaned splits, as lazy data frames. Unpack it like a tuple, or index it by a split's name.
+
+    Attributes:
+        splits: The splits by name, in the order in which they unpack.
+    """
+
+    def __init__(self, splits: dict[str, DataFrame], inputs: Mapping[str, Split], changes: Changes) -> None:
+        self.splits = splits
+        self._inputs = list(inputs.values())
+        self._changes = changes
+
+    @property
+    def changes(self) -> DataFrame:
+        """The rows that were dropped or moved, with the `reason`. `to` is the new split, or null for a dropped row."""
+        taken = {name for source in self._inputs for name in source.columns}
+        details = [F.col(name).alias(unused_name(name, taken)) for name in ("split", "to", "reason")]
+        frames = [
+            self._changes.joined(source).where(F.col("reason").isNotNull()).select(*details, *source.restored())
+            for source in self._inputs
+        ]
+        return _concatenated(frames)
+
+    def __getitem__(self, split: str) -> DataFrame:
+        return self.splits[split]
+
+    def __contains__(self, split: object) -> bool:
+        return split in self.splits
+
+    def __iter__(self) -> Iterator[DataFrame]:
+        return iter(self.splits.values())
+
+    def __len__(self) -> int:
+        return len(self.splits)
+
+    def __repr__(self) -> str:
+        routes = [self._changes.routes(source) for source in self._inputs]
+        sizes = ", ".join(f"{split} {sum(counts[split] for counts in routes):,}" for split in self.splits)
+        dropped = sum(counts[None] for counts in routes)
+        changed = sum(count for (_, _, has_reason), count in self._changes.counts.items() if has_reason)
+        return f"<CleanResult: {sizes}; {dropped:,} dropped, {changed - dropped:,} moved>"
+
+
+def clean(
+    train: Data,
+    test: DataFrame | None = None,
+    *,
+    validation: DataFrame | None = None,
+    keep: str | Sequence[str] = (),
+    label: str | None = None,
+    text: str | None = None,
+    id: str | None = None,
+    split: str | None = None,
+    group: str | Sequence[str] | None = None,
+    exact_labels: bool = False,
+    thresholds: Thresholds | None = None,
+    buckets: int | None = None,
+) -> CleanResult:
+    """Drop duplicate rows, and move related rows into one split, so that the splits no longer overlap.
+
+    The arguments are those of `quorum_data.clean` and `quorum_data.spark.measure`.
+
+    Returns:
+        The splits, in the order train, validation, test, or in that of the mapping that was passed. They read the
+        input again whenever they are used, so write them elsewhere before you replace it.
+
+    Raises:
+        CommandError: The data cannot be cleaned.
+
+    Warns:
+        QuorumWarning: A split loses over half its rows, or moved rows do not fit the columns of their new split.
+
+    Example:
+        >>> train, test = quorum_data.spark.clean(train, test, label="stars", keep="test")
+        >>> train.write.parquet("s3a://reviews/clean/train")
+    """
+    with Command("mapreduce start") as start, Command("mapreduce report") as report:
+        start.add_options(keep=[keep] if isinstance(keep, str) else list(keep), checks="none")
+        start.add_flags(clean=True, exact_labels=exact_labels)
+        dataset = Dataset("quorum clean", train, validation, test)
+        roles = dict(label=label, text=text, id=id, split=split, group=group)
+        job, plan = dataset.start(start, roles, thresholds, buckets)
+        with job:
+            job.run()
+            with spark_job(dataset.session, "quorum clean: list the changes"):
+                changes = Changes.of(job, dataset.session, dataset.splits.values())
+        report.add_options(plan=plan, fail_on="none", json="-")
+        document = report.run()
+
+    inputs = dataset.splits
+    names = list(inputs) if len(inputs) > 1 else [part["split"] for part in document["inputs"]]
+    for source in inputs.values():
+        routes = changes.routes(source)
+        moved = source.size - routes[None] - routes[source.name] if len(inputs) > 1 else 0
+        warn_about_loss(source.name, source.size, routes[None], moved, can_keep=len(names) > 1, stacklevel=3)
+
+    # The split column would name the old split of each moved row.
+    split_role = document["settings"]["columns"]["split"]
+    frames = {}
+    for name in names if len(names) > 1 else NEW_SPLITS:
+        frame = _assemble(name, inputs, changes)
+        frames[name] = frame.drop(quoted(split_role["column"])) if split_role else frame
+    return CleanResult(frames, inputs, changes)
+
+
+def _assemble(name: str, inputs: Mapping[str, Split], changes: Changes) -> DataFrame:
+    """Return a split's remaining rows, followed by those that move to it."""
+    own = inputs.get(name) or next(iter(inputs.values()))
+    sources = [own, *(source for source in inputs.values() if source is not own and changes.routes(source)[name])]
+    frames = [changes.joined(source).where(F.col("to") == name).select(*source.restored()) for source in sources]
+    types = dict(frames[0].dtypes)
+    for source, frame in zip(sources[1:], frames[1:], strict=True):
+        new_types = dict(_concatenated([frames[0], frame]).dtypes)
+        changed = [column for column in own.columns if new_types[column] != types[column]]
+        if message := misfit_warning(source.name, source.columns, own.name, own.columns, changed):
+            warnings.warn(message, QuorumWarning, stacklevel=3)
+    return _concatenated(frames).select(*map(quoted, own.columns))
+
+
+def _concatenated(frames: Sequence[DataFrame]) -> DataFrame:
+    """A column that is text in any frame becomes text. Spark would parse the text instead, which can fail."""
+    texts = {field.name for frame in frames for field in frame.schema if isinstance(field.dataType, StringType)}
+    result, *others = (
+        frame.withColumns({name: quoted(name).cast("string") for name in frame.columns if name in texts})
+        for frame in frames
+    )
+    for frame in others:
+        result = result.unionByName(frame, allowMissingColumns=True)
+    return result
