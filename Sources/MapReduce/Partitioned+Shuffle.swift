@@ -5,6 +5,8 @@ internal import CoreAlgorithms
 package struct Buckets: Sendable {
     package let count: Int
 
+    package init(of job: Job) { count = job.bucketCount }
+
     /// The bucket of a key. It is hashed again, so that the keys of one bucket have no bits in common.
     package func bucket(of key: UInt64) -> Int {
         Int(ByteHash.hash(word: key, seed: 0x6275_636b_6574).multipliedFullWidth(by: UInt64(count)).high)
@@ -34,7 +36,7 @@ extension Partitioned {
         let shuffle = Operation(
             name: name, step: step, inputs: inputs,
             work: .records { send in
-                let pieces = try divide(try self.element(), Buckets(count: job.bucketCount))
+                let pieces = try divide(try self.element(), Buckets(of: job))
                 for bucket in pieces.keys.sorted() { try send(bucket, try CBOR.encode(pieces[bucket]!)) }
             })
         return Partitioned(job: job, step: .reduce, inputs: [shuffle]) {

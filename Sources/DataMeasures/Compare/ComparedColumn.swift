@@ -43,6 +43,20 @@ struct ComparedColumn: Sendable {
         }
     }
 
+    /// Like `coded`, but with a hash of each value instead of its code. Hashes are the same in every task.
+    static func hashed(_ codes: ValueCodes, _ columns: [Column], normalised: Bool) -> [ComparedColumn] {
+        var hashes = [UInt64](repeating: 0, count: codes.count)
+        var bytes: [UInt8] = []
+        codes.forEachValue { code, cell in
+            bytes.removeAll(keepingCapacity: true)
+            if normalised { TextNormaliser.append(cell, to: &bytes) } else { bytes += cell }
+            hashes[code] = bytes.withUnsafeBytes { ByteHash.hash($0, seed: 0) }
+        }
+        return zip(codes.codes, columns).map { codes, column in
+            ComparedColumn(cells: .words(codes.map { $0 < 0 ? 0 : hashes[Int($0)] }), validity: column.validity)
+        }
+    }
+
     /// The same cells, normalised if they are text.
     func normalised(threads: Int) -> ComparedColumn {
         guard case .bytes(let column) = cells else { return self }

@@ -18,6 +18,8 @@ struct NearbyRows {
     private let memberships: [UInt64]
     /// For each point, a bit set of the splits that contain it or a match.
     private var matchedSplits: [UInt64]
+    /// Whether each point is searched only as a match for the others. Empty if none is.
+    private let isGuest: [Bool]
     /// The number of 64-bit words in each bit set.
     private let wordsPerSet: Int
     private let splits: Int
@@ -37,7 +39,8 @@ struct NearbyRows {
     private static let sampleSize = 1024
 
     /// - Parameter splitSets: For each point, a bit set of the splits that contain it, in ⌈`splits` / 64⌉ words.
-    init(columns: [[Double]], tolerances: [Double], relative: Double, memberships splitSets: [UInt64], splits: Int) {
+    init(columns: [[Double]], tolerances: [Double], relative: Double, memberships splitSets: [UInt64], splits: Int, isGuest: [Bool]) {
+        self.isGuest = isGuest
         self.columns = columns
         self.tolerances = tolerances
         self.relative = relative
@@ -92,11 +95,12 @@ struct NearbyRows {
     func widened(_ factor: Double) -> NearbyRows {
         NearbyRows(
             columns: columns, tolerances: tolerances.map { $0 * factor }, relative: relative * factor,
-            memberships: memberships,
-            splits: splits)
+            memberships: memberships, splits: splits, isGuest: isGuest)
     }
 
-    /// The number of matching pairs between two splits.
+    func isHome(_ point: Int) -> Bool { isGuest.isEmpty || !isGuest[point] }
+
+    /// The number of matching pairs between two splits, without those whose point in `from` is a guest.
     func matchCount(_ from: Int, _ other: Int) -> Int { matchCounts[from * splits + other] }
 
     /// Whether a split contains the point or a match.
@@ -204,8 +208,8 @@ struct NearbyRows {
         let (pointSplits, otherSplits) = (splits(of: point), splits(of: other))
         for a in pointSplits {
             for b in otherSplits where a != b {
-                matchCounts[a * splits + b] += 1
-                matchCounts[b * splits + a] += 1
+                if isHome(point) { matchCounts[a * splits + b] += 1 }
+                if isHome(other) { matchCounts[b * splits + a] += 1 }
             }
         }
     }

@@ -10,6 +10,18 @@ struct RowGroups: Sendable {
 
     var groupCount: Int { sizes.first?.count ?? 0 }
 
+    /// The first row of each group.
+    var firstRows: [(split: Int32, row: Int32)] {
+        var locations: [(split: Int32, row: Int32)] = []
+        locations.reserveCapacity(groupCount)
+        for (split, groups) in groupOfRow.enumerated() {
+            for (row, group) in groups.enumerated() where Int(group) == locations.count {
+                locations.append((Int32(split), Int32(row)))
+            }
+        }
+        return locations
+    }
+
     /// - Parameter columns: The unified columns of each split, in the same order for every split.
     /// - Complexity: Expected O(*n*) in the size of the data.
     init(_ columns: [[ComparedColumn]], rowCounts: [Int], threads: Int) {

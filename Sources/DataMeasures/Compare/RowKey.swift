@@ -25,6 +25,11 @@ extension RowKey {
         return zip(high, low).map { RowKey(high: $0, low: $1) }
     }
 
+    /// The key of the same content followed by a word.
+    func adding(_ word: UInt64) -> RowKey {
+        RowKey(high: ByteHash.hash(word: word, seed: high), low: ByteHash.hash(word: word, seed: low))
+    }
+
     /// A key that only the row with this address has.
     init(uniqueTo address: RowAddress) {
         let word = UInt64(address.ordinal)

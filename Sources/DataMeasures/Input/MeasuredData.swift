@@ -14,7 +14,6 @@ final class MeasuredData: MeasurementContext {
     let outline: DatasetOutline
     let settings: MeasureSettings
     private var groups: [Variant: RowGroups] = [:]
-    private var chanceShares: [Variant: Double] = [:]
     private let cache: ColumnCache
 
     /// - Parameter outline: The whole dataset, if `input` is only a part of it.
@@ -63,23 +62,12 @@ final class MeasuredData: MeasurementContext {
     }
 
     /// A column of each split, prepared for comparison across splits.
-    func comparedColumn(_ name: String, normalised: Bool) -> [ComparedColumn] {
+    private func comparedColumn(_ name: String, normalised: Bool) -> [ComparedColumn] {
         let columns = columns(named: name)
-        let isText = columns.allSatisfy(\.isUTF8)
-        if isText, let codes = cache.cachedCategories(name) {
-            return ComparedColumn.coded(codes, columns, normalised: normalised)
+        guard columns.allSatisfy(\.isUTF8), let codes = cache.cachedCategories(name) else {
+            return uncodedColumn(name, normalised: normalised)
         }
-        return ComparedColumn.unified(columns).map {
-            normalised && isText ? $0.normalised(threads: settings.threads) : $0
-        }
-    }
-
-    /// The ratio of equal row pairs expected by chance to those observed. It can exceed 1.
-    func chanceShare(_ variant: Variant) -> Double {
-        if let cached = chanceShares[variant] { return cached }
-        let computed = computeChanceShare(variant)
-        chanceShares[variant] = computed
-        return computed
+        return ComparedColumn.coded(codes, columns, normalised: normalised)
     }
 
     /// The near-duplicate texts, or nil if there is no prose to compare.

@@ -9,6 +9,8 @@ struct LabelClasses {
     let names: [String]
     /// The number of rows, by split and class.
     let counts: [[Int]]
+    /// The hash of each class's text.
+    let hashes: [UInt64]
     private let column: String
     private let indices: [Label: Int32]
 
@@ -25,6 +27,7 @@ struct LabelClasses {
             return counts
         }.get().sorted { $0.key.bytes.lexicographicallyPrecedes($1.key.bytes) }
         names = found.map { String(decoding: $0.key.bytes, as: UTF8.self) }
+        hashes = found.map { $0.key.bytes.withUnsafeBytes { ByteHash.hash($0, seed: 0) } }
         counts = data.splits.indices.map { split in found.map { $0.value[split] } }
         indices = Dictionary(uniqueKeysWithValues: zip(found.map(\.key), 0...))
     }

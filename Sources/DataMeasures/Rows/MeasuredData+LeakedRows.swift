@@ -13,13 +13,14 @@ extension MeasuredData {
 
     /// Flags each row once per other split, under the first of `overlaps` that contains it.
     func leakedRows<Variant>(
-        _ overlaps: [SplitOverlap<Variant>], group: (SplitOverlap<Variant>, _ row: Int) -> FlaggedRow.Group?
+        _ overlaps: [SplitOverlap<Variant>], rows: (SplitOverlap<Variant>) -> [Int],
+        group: (SplitOverlap<Variant>, _ row: Int) -> FlaggedRow.Group?
     ) -> [FlaggedRow] {
         splitPairs.flatMap { from, other in
             var seen: Set<Int> = []
             return overlaps.filter { $0.from == from && $0.other == other }.flatMap { overlap in
-                let rows = overlap.rows.filter { seen.insert($0).inserted }
-                return leakedRows(rows, from: from, in: other, kind: overlap.variant.rawValue) { group(overlap, $0) }
+                let new = rows(overlap).filter { seen.insert($0).inserted }
+                return leakedRows(new, from: from, in: other, kind: overlap.variant.rawValue) { group(overlap, $0) }
             }
         }
     }

@@ -24,7 +24,8 @@ package enum NumericTolerance {
         return distance.isFinite ? distance : 0
     }
 
-    private static func sortedDistinct(_ numbers: [[Double]]) -> [Double] {
+    /// The distinct finite values in ascending order.
+    package static func sortedDistinct(_ numbers: [[Double]]) -> [Double] {
         var sorted = RadixSort.sorted(numbers.flatMap { $0.filter(\.isFinite) })
         var end = 0
         for number in sorted where end == 0 || sorted[end - 1] != number {

@@ -15,17 +15,27 @@ struct AudioOverlap: InMemoryCheck {
     func measure(_ data: MeasuredData) -> Finding {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
         guard let groups = data.recordingGroups else { return .skipped(data.reasonForNoRecordings) }
-        let overlaps = Overlap.all(
-            of: data, RecordingGroups.Variant.allCases, label: data.answerColumn, groups: groups.groups)
+        let grouped = Dictionary(
+            uniqueKeysWithValues: RecordingGroups.Variant.allCases.map { ($0, Self.grouped(groups.groups($0))) })
+        let labels = data.answerColumn.map { data.valueCodes($0) }
+        let overlaps = RecordingGroups.Variant.allCases.flatMap { variant in
+            data.splitPairs.map { pair in
+                let shared = SharedRows(grouped[variant]!, from: pair.from, other: pair.other, labels: labels, limit: 0)
+                return Overlap(pair, variant, shared.count, conflicting: shared.labels.labeled - shared.labels.same)
+            }
+        }
+        func rows(_ overlap: Overlap) -> [Int] {
+            grouped[overlap.variant]!.sharedEntries(from: overlap.from, other: overlap.other)
+        }
         // Overlap with the training split is the worst, then the largest share.
         func rank(_ overlap: Overlap) -> (Int, Double) {
-            (overlap.other == data.trainingSplit && !overlap.rows.isEmpty ? 1 : 0, overlap.share(data))
+            (overlap.other == data.trainingSplit && overlap.rows > 0 ? 1 : 0, overlap.share(data))
         }
         let worst = overlaps.filter { $0.variant == .fingerprint }.max { rank($0) < rank($1) }!
         let table = Overlap.table(data)
         return .measured(
             Measurement(
-                verdict: worst.rows.isEmpty ? .pass : .fail, summary: summary(worst, overlaps, groups, data),
+                verdict: worst.rows == 0 ? .pass : .fail, summary: summary(worst, overlaps, groups, data),
                 advice:
                     "Drop the recordings from \(data.splits[worst.from].name), and split so that a recording and all "
                     + "its versions stay together.",
@@ -34,20 +44,30 @@ struct AudioOverlap: InMemoryCheck {
                     "undecoded": .integer(groups.undecoded),
                     "method": RecordingGroups.method,
                 ],
-                examples: worst.rows.prefix(data.settings.exampleLimit).map { example($0, worst, groups, data) },
+                examples: rows(worst).prefix(data.settings.exampleLimit).map { example($0, worst, groups, data) },
                 figures: [table.figure("Recordings shared between splits", overlaps)],
-                rows: { data.leakedRows(overlaps) { FlaggedRow.Group(groups.similar[$0.from][$1]) } }))
+                rows: { data.leakedRows(overlaps, rows: rows) { FlaggedRow.Group(groups.similar[$0.from][$1]) } }))
+    }
+
+    /// - Parameter groups: The group of each row, by split. A row with a negative group equals no other.
+    private static func grouped(_ groups: [[Int32]]) -> GroupedRows {
+        let keys = groups.enumerated().map { split, groups in
+            groups.enumerated().map { row, group in
+                group < 0 ? RowKey(uniqueTo: RowAddress(table: split, ordinal: row)) : RowKey(group: group)
+            }
+        }
+        return GroupedRows(RowGroups(keys: [keys]))
     }
 
     private func summary(
         _ worst: Overlap, _ overlaps: [Overlap], _ groups: RecordingGroups, _ data: MeasuredData
     ) -> String {
-        guard !worst.rows.isEmpty else { return "no recording appears in more than one split" + groups.caveats }
+        guard worst.rows > 0 else { return "no recording appears in more than one split" + groups.caveats }
         let equal = overlaps.first { $0.variant == .pcm && $0.from == worst.from && $0.other == worst.other }
         let from = data.splits[worst.from]
-        return "\(Wording.count(worst.rows.count)) of \(Wording.count(from.rowCount)) \(from.name) recordings "
-            + "\(worst.rows.count == 1 ? "is" : "are") also in \(data.splits[worst.other].name), "
-            + "\(Wording.count(equal?.rows.count ?? 0)) of them with identical samples" + groups.caveats
+        return "\(Wording.count(worst.rows)) of \(Wording.count(from.rowCount)) \(from.name) recordings "
+            + "\(worst.rows == 1 ? "is" : "are") also in \(data.splits[worst.other].name), "
+            + "\(Wording.count(equal?.rows ?? 0)) of them with identical samples" + groups.caveats
     }
 
     private func example(

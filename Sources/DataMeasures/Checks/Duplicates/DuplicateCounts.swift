@@ -14,18 +14,21 @@ struct DuplicateCounts<Variant: RawRepresentable<String>> {
     var surplus: Int { rows - groups }
 
     /// The surplus as a fraction of the split's rows.
-    func share(_ data: MeasuredData) -> Double { Double(surplus) / Double(max(1, data.splits[split].rowCount)) }
+    func share(_ data: some MeasurementContext) -> Double {
+        Double(surplus) / Double(max(1, data.outline.splits[split].rowCount))
+    }
 
-    static func table(_ data: MeasuredData) -> FindingTable<Self> {
-        [
-            .text("split", heading: "Split") { data.splits[$0.split].name },
+    static func table(_ data: some MeasurementContext) -> FindingTable<Self> {
+        let splits = data.outline.splits
+        return [
+            .text("split", heading: "Split") { splits[$0.split].name },
             .text("variant", heading: "Comparison") { $0.variant.rawValue },
             .count("groups", heading: "Groups") { $0.groups },
             .count("rows", heading: "Rows") { $0.rows },
             .count("surplus_rows", heading: "Redundant rows") { $0.surplus },
             .count("conflicting_groups", heading: "Groups with conflicting labels") { $0.conflicting },
             .proportion("surplus_interval", heading: "Duplicate rate") {
-                ($0.surplus, of: data.splits[$0.split].rowCount)
+                ($0.surplus, of: splits[$0.split].rowCount)
             },
         ]
     }

@@ -1,13 +1,12 @@
 internal import DatasetReader
-internal import TableIO
 
 /// `duplicates.exact`: finds duplicate rows within a split.
 ///
-/// Rows are matched by a 64-bit hash and verified byte for byte, so the counts are exact. They are compared in up to
-/// three variants: as written (`raw`), after text normalisation (`normalised`) and without the label (`features`).
+/// Rows are compared byte for byte on one machine, and by their `RowKey` in a distributed job. There are up to three
+/// variants: as written (`raw`), after text normalisation (`normalised`) and without the label (`features`).
 ///
 /// Duplicates that chance explains pass. Repeated transcripts (`textIsAnswer`) only warn, since the audio may differ.
-struct ExactDuplicates: InMemoryCheck {
+struct ExactDuplicates: Check {
     let id = "duplicates.exact"
     let title = "Exact duplicates"
 
@@ -16,22 +15,30 @@ struct ExactDuplicates: InMemoryCheck {
         "share of redundant rows above which the check fails; so many duplicates skew every metric")
     var thresholds: [Threshold] { [Self.maxSurplus] }
 
-    private typealias Count = DuplicateCounts<MeasuredData.Variant>
+    /// The number of rows that an example lists.
+    private static let maxListedRows = 20
 
-    func measure(_ data: MeasuredData) -> Finding {
+    private typealias Count = DuplicateCounts<RowEquality>
+
+    func measure(_ data: PartitionedData) throws -> Finding {
         guard !data.variants.isEmpty else { return .skipped(data.reasonForNoComparison) }
-        var counts: [Count] = []
-        for variant in data.variants where variant != .prompts {
-            for split in data.splits.indices { counts.append(count(data, split, variant)) }
+        let variants = data.variants.filter { $0 != .prompts }
+        let found = try variants.mapTogether { try data.duplicateGroups($0).get() }
+        var counts = zip(variants, found).flatMap { variant, splits in
+            splits.enumerated().map {
+                Count(split: $0, variant: variant, groups: $1.groups, rows: $1.rows, conflicting: $1.conflicting)
+            }
         }
+        let (ignoresLabels, chance) = try together(
+            { try counts.contains { $0.conflicting > 0 } && data.labelIsContinuous() },
+            {
+                try counts.filter { $0.surplus > 0 }.mapTogether { count in
+                    (count: count, matches: try ChanceMatches(data, from: [count.split], in: [count.split], count.variant))
+                }
+            })
+        if ignoresLabels { for index in counts.indices { counts[index].conflicting = 0 } }
         let worst = counts.filter { $0.variant != .features }.max { $0.share(data) < $1.share(data) }!
         let conflicting = counts.map(\.conflicting).max() ?? 0
-        let chance = counts.filter { $0.surplus > 0 }.map { count in
-            (
-                count: count,
-                matches: ChanceMatches(data, from: [count.split], in: [count.split], count.variant)
-            )
-        }
         let verdict: Verdict =
             chance.allSatisfy { !$0.matches.exceedsChance }
             ? .pass
@@ -46,9 +53,9 @@ struct ExactDuplicates: InMemoryCheck {
                             .map { "; \($0.matches.explanation)" } ?? "" : ""),
                 advice: advice(data),
                 values: ["splits": table.values(counts)],
-                examples: verdict == .pass ? [] : examples(worst, counts, data),
+                examples: verdict == .pass ? [] : try examples(worst, counts, data),
                 figures: [table.figure("Duplicate rows by split", counts)],
-                rows: { flaggedRows(data) }))
+                rows: try data.flaggedRows(flaggedRows)))
     }
 
     /// Omits rows that differ only in their label. Neither is redundant, and `labels.conflicts` lists them.
@@ -66,34 +73,7 @@ struct ExactDuplicates: InMemoryCheck {
         return rows.keepingFirstOfEachGroup()
     }
 
-    private func count(_ data: MeasuredData, _ split: Int, _ variant: MeasuredData.Variant) -> Count {
-        let groups = data.rowGroups(variant)
-        var count = Count(split: split, variant: variant)
-        for size in groups.sizes[split] where size > 1 {
-            count.groups += 1
-            count.rows += Int(size)
-        }
-        guard count.groups > 0, let label = data.roles.label?.column, data.hasColumn(label), !data.labelIsContinuous
-        else {
-            return count
-        }
-        let labels = data.valueCodes(label).codes[split]
-        // The first label seen in each group, or -2 if there is none yet.
-        var first = [Int32](repeating: -2, count: groups.groupCount)
-        var isConflicting = [Bool](repeating: false, count: groups.groupCount)
-        for (row, group) in groups.groupOfRow[split].enumerated() where labels[row] >= 0 {
-            let firstLabel = first[Int(group)]
-            if firstLabel == -2 {
-                first[Int(group)] = labels[row]
-            } else if firstLabel != labels[row] {
-                isConflicting[Int(group)] = true
-            }
-        }
-        count.conflicting = isConflicting.count { $0 }
-        return count
-    }
-
-    private func summary(_ worst: Count, _ conflicting: Int, _ counts: [Count], _ data: MeasuredData) -> String {
+    private func summary(_ worst: Count, _ conflicting: Int, _ counts: [Count], _ data: PartitionedData) -> String {
         let noun = data.roles.textIsAnswer ? "transcript" : "row"
         guard counts.contains(where: { $0.surplus > 0 }) else { return "no \(noun) occurs twice in a split" }
         guard worst.surplus > 0 else {
@@ -112,33 +92,26 @@ struct ExactDuplicates: InMemoryCheck {
         return repeats + qualifier + conflicts
     }
 
-    private func advice(_ data: MeasuredData) -> String {
+    private func advice(_ data: PartitionedData) -> String {
         data.roles.textIsAnswer
             ? "Several recordings have the same transcript. Make sure that no recording was uploaded twice."
             : "Keep one row from each group. Review groups with conflicting labels before choosing."
     }
 
     /// Returns the first row of each of the largest groups.
-    private func examples(_ worst: Count, _ counts: [Count], _ data: MeasuredData) -> [ReportValue] {
+    private func examples(_ worst: Count, _ counts: [Count], _ data: PartitionedData) throws -> [ReportValue] {
         let shown = worst.surplus > 0 ? worst : counts.first { $0.surplus > 0 } ?? worst
-        let groups = data.rowGroups(shown.variant)
-        let sizes = groups.sizes[shown.split]
-        let largest = sizes.indices.filter { sizes[$0] > 1 }
-            .sorted { (sizes[$1], $0) < (sizes[$0], $1) }.prefix(data.settings.exampleLimit)
-        var rows: [Int32: [Int]] = [:]
-        let wanted = Set(largest.map { Int32($0) })
-        for (row, group) in groups.groupOfRow[shown.split].enumerated() where wanted.contains(group) {
-            rows[group, default: []].append(row)
-        }
-        return largest.map { group in
-            let members = rows[Int32(group)]!
-            let locations = members.prefix(20).map { data.splits[shown.split].reportedLocation(of: $0) }
-            return ReportValue(
-                data.example(split: shown.split, row: members[0]),
+        let largest = try data.duplicateGroups(shown.variant).get()[shown.split].largest.sorted
+        let members = try data.firstRows(
+            "\(id).examples", shown.variant, in: shown.split, withKeys: largest.map { [$0.first.key] },
+            limit: Self.maxListedRows)
+        return zip(largest, members).map { group, rows in
+            ReportValue(
+                rows[0].description.example,
                 adding: [
                     "variant": .text(shown.variant.rawValue),
-                    "times": .integer(members.count),
-                    "rows": .list(locations),
+                    "times": .integer(group.size),
+                    "rows": .list(rows.map(\.description.location)),
                 ])
         }
     }

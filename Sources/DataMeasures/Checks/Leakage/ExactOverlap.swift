@@ -1,11 +1,10 @@
 internal import DatasetReader
-internal import TableIO
 
 /// `leakage.exact_overlap`: finds rows that appear in more than one split.
 ///
-/// Rows are matched by a 64-bit hash and verified byte for byte, so the counts are exact. If there are non-integer
+/// Rows are compared byte for byte on one machine, and by their `RowKey` in a distributed job. If there are non-integer
 /// numbers, rows are also compared within a tolerance (`NumericOverlap`).
-struct ExactOverlap: InMemoryCheck {
+struct ExactOverlap: Check {
     let id = "leakage.exact_overlap"
     let title = "Duplicate rows across splits"
 
@@ -20,7 +19,7 @@ struct ExactOverlap: InMemoryCheck {
     private static let significance = 0.01
 
     /// How rows are compared: as written, after text normalisation, without the label, by the prompt alone, or with a
-    /// numeric tolerance. All but the last must have the raw values of `MeasuredData.Variant`.
+    /// numeric tolerance. All but the last must have the raw values of `RowEquality`.
     private enum Variant: String {
         case raw, normalised, features, prompts, tolerance
     }
@@ -52,6 +51,8 @@ struct ExactOverlap: InMemoryCheck {
         /// Set only for the `tolerance` variant.
         let numeric: NumericOverlap.Matches?
         var chance: ChanceMatches?
+        /// The first distinct rows. Not set for the `tolerance` variant.
+        var first: [TwinRows] = []
         /// The number of rows whose duplicate also has the same identifier, or `nil` if there is no identifier column.
         var sameIdentifier: Int?
 
@@ -59,11 +60,15 @@ struct ExactOverlap: InMemoryCheck {
         var expectedByChance: Double? { chance.flatMap { $0.expected > 0.01 ? $0.expected : nil } }
     }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: PartitionedData) throws -> Finding {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
         guard !data.variants.isEmpty else { return .skipped(data.reasonForNoComparison) }
-        let numeric = NumericOverlap(data)
-        let overlaps = assess(data, numeric)
+        let (numeric, exact) = try together(
+            { try NumericOverlap(data) }, { try data.variants.mapTogether { try assess($0, data) } })
+        let inexact = zip(data.splitPairs, numeric?.matches ?? []).map { pair, matches in
+            Assessment(overlap: Overlap(pair, .tolerance, matches.count), severity: severity(matches), numeric: matches)
+        }
+        let overlaps = exact.flatMap { $0 } + inexact
         let assessment = worst(overlaps, data)
         let worst = assessment.overlap
         let isComplete = overlaps.allSatisfy { $0.numeric?.isComplete ?? true }
@@ -74,31 +79,26 @@ struct ExactOverlap: InMemoryCheck {
             // If the texts are transcripts, equal rows may still be different recordings.
             case .rows: data.roles.textIsAnswer ? .warn : .fail
             }
-        let examples = assessment.severity <= .chance ? [] : worst.rows.prefix(data.settings.exampleLimit)
+        let examples = assessment.severity <= .chance ? [] : try examples(assessment, numeric, data)
+        let nearRows = try inexact.map { try numeric!.matchingRows(from: $0.overlap.from, other: $0.overlap.other) }
         let table = table(data)
         return .measured(
             Measurement(
                 verdict: verdict,
                 summary: summary(assessment, data) + (isComplete ? "" : Self.incomplete), advice: advice(worst, data),
                 values: ["pairs": table.values(overlaps)],
-                examples: examples.map { row in
-                    ReportValue(
-                        data.example(split: worst.from, row: row),
-                        adding: [
-                            "in": .text(data.splits[worst.other].name),
-                            "variant": .text(worst.variant.rawValue),
-                            "twin_row": duplicate(of: row, worst, numeric, data),
-                        ])
-                },
+                examples: examples,
                 figures: [
                     table.figure("Rows shared between splits", overlaps),
                     matrix(overlaps.map(\.overlap), data),
                 ],
-                rows: { flaggedRows(overlaps.map(\.overlap), data) }))
+                rows: try data.flaggedRows { flaggedRows(overlaps.map(\.overlap), nearRows, $0) }))
     }
 
     /// Rows share a group if any exact comparison links them. Matches within the tolerance have no group.
-    private func flaggedRows(_ overlaps: [Overlap], _ data: MeasuredData) -> [FlaggedRow] {
+    ///
+    /// - Parameter nearRows: The rows that match within the tolerance, for each of `splitPairs`.
+    private func flaggedRows(_ overlaps: [Overlap], _ nearRows: [[Int]], _ data: MeasuredData) -> [FlaggedRow] {
         let raw = data.rowGroups(.raw)
         var linked = UnionFind(count: raw.groupCount)
         for variant in data.variants where variant != .raw {
@@ -112,37 +112,38 @@ struct ExactOverlap: InMemoryCheck {
                 }
             }
         }
-        return data.leakedRows(overlaps) { overlap, row in
+        let pairs = data.splitPairs
+        return data.leakedRows(overlaps) { overlap in
+            guard let variant = RowEquality(rawValue: overlap.variant.rawValue) else {
+                return nearRows[pairs.firstIndex { $0 == (overlap.from, overlap.other) }!]
+            }
+            return GroupedRows(data.rowGroups(variant)).sharedEntries(from: overlap.from, other: overlap.other)
+        } group: { overlap, row in
             overlap.variant == .tolerance ? nil : FlaggedRow.Group(linked.find(raw.groupOfRow[overlap.from][row]))
         }
     }
 
-    private func assess(_ data: MeasuredData, _ numeric: NumericOverlap?) -> [Assessment] {
-        let label = data.roles.label.map(\.column).flatMap { data.hasColumn($0) ? $0 : nil }
-        let exact = data.variants.flatMap { compared in
-            Overlap.all(of: data, [Variant(rawValue: compared.rawValue)!], label: label) { _ in
-                data.rowGroups(compared).groupOfRow
-            }
-        }
+    /// Assesses each of `splitPairs`.
+    private func assess(_ variant: RowEquality, _ data: PartitionedData) throws -> [Assessment] {
         let id = data.roles.id.map(\.column).flatMap { data.hasColumn($0) ? $0 : nil }
-        return exact.map { overlap in
-            guard !overlap.rows.isEmpty else { return Assessment(overlap: overlap, severity: .nothing, numeric: nil) }
-            let variant = MeasuredData.Variant(rawValue: overlap.variant.rawValue)!
-            let chance = ChanceMatches(data, from: [overlap.from], in: [overlap.other], variant)
+        let (pairs, all) = (data.splitPairs, try data.sharedRows(variant).get())
+        return try all.enumerated().mapTogether { index, shared in
+            let (pair, reported) = (pairs[index], Variant(rawValue: variant.rawValue)!)
+            guard shared.count.rows > 0 else {
+                return Assessment(overlap: Overlap(pair, reported, shared.count), severity: .nothing, numeric: nil)
+            }
+            let sameIdentifier = id.map { data.countRows(withSame: $0, variant) }
+            let sameLabel = shared.areLabelsKnown ? nil : data.countRows(withSame: data.labelColumn!, variant)
+            let chance = try ChanceMatches(data, from: [pair.from], in: [pair.other], variant)
+            let conflicting = shared.labels.labeled - (try sameLabel?.get()[index] ?? shared.labels.same)
+            let overlap = Overlap(pair, reported, shared.count, conflicting: conflicting)
             let isSmall = overlap.share(data) <= data[Self.maxShare]
             let severity: Severity =
-                !chance.exceedsChance
-                ? .chance : overlap.variant == .features ? .features : isSmall ? .fewRows : .rows
+                !chance.exceedsChance ? .chance : variant == .features ? .features : isSmall ? .fewRows : .rows
             return Assessment(
-                overlap: overlap, severity: severity, numeric: nil, chance: chance,
-                sameIdentifier: id.map { overlap.count(withSame: $0, data.rowGroups(variant).groupOfRow, data) })
+                overlap: overlap, severity: severity, numeric: nil, chance: chance, first: shared.first.sorted,
+                sameIdentifier: try sameIdentifier?.get()[index])
         }
-            + (numeric?.matches ?? []).map { matches in
-                Assessment(
-                    overlap: Overlap(
-                        from: matches.from, other: matches.other, variant: .tolerance, rows: matches.rows,
-                        distinct: matches.distinct), severity: severity(matches), numeric: matches)
-            }
     }
 
     /// Rates only the inexact matches, since other variants cover the exact ones. They indicate leakage if there are
@@ -157,7 +158,7 @@ struct ExactOverlap: InMemoryCheck {
     }
 
     /// Picks the overlap for the summary: by severity, then whole rows before features, then overlap with training.
-    private func worst(_ overlaps: [Assessment], _ data: MeasuredData) -> Assessment {
+    private func worst(_ overlaps: [Assessment], _ data: PartitionedData) -> Assessment {
         func rank(_ assessment: Assessment) -> (Severity, Int, Int, Double) {
             (
                 assessment.severity, assessment.overlap.variant == .features ? 0 : 1,
@@ -167,7 +168,7 @@ struct ExactOverlap: InMemoryCheck {
         return overlaps.max { rank($0) < rank($1) }!
     }
 
-    private func table(_ data: MeasuredData) -> FindingTable<Assessment> {
+    private func table(_ data: PartitionedData) -> FindingTable<Assessment> {
         let tolerance: FindingTable<NumericOverlap.Matches> = [
             .number("by_chance") { $0.byChance }, .pValue("p") { $0.p }, .json("complete") { .bool($0.isComplete) },
         ]
@@ -179,14 +180,14 @@ struct ExactOverlap: InMemoryCheck {
         ]
     }
 
-    private func summary(_ assessment: Assessment, _ data: MeasuredData) -> String {
+    private func summary(_ assessment: Assessment, _ data: PartitionedData) -> String {
         let worst = assessment.overlap
         let noun = data.roles.textIsAnswer ? "transcript" : worst.variant == .prompts ? "prompt" : "row"
         guard assessment.severity > .nothing else { return "no \(noun) appears in more than one split" }
-        guard !worst.rows.isEmpty else { return "no \(noun) of a split was found in another one" }
+        guard worst.rows > 0 else { return "no \(noun) of a split was found in another one" }
         let from = data.splits[worst.from]
-        let rows = "\(Wording.count(worst.rows.count)) of \(Wording.count(from.rowCount)) \(from.name) \(noun)s "
-        let verb = worst.rows.count == 1 ? "is" : "are"
+        let rows = "\(Wording.count(worst.rows)) of \(Wording.count(from.rowCount)) \(from.name) \(noun)s "
+        let verb = worst.rows == 1 ? "is" : "are"
         let qualifier =
             switch worst.variant {
             case .raw, .prompts: ""
@@ -204,22 +205,22 @@ struct ExactOverlap: InMemoryCheck {
 
     /// Describes whether the duplicates share identifiers. Rows are compared without them, since copies often get new
     /// ones.
-    private func identifiers(_ assessment: Assessment, _ data: MeasuredData) -> String {
+    private func identifiers(_ assessment: Assessment, _ data: PartitionedData) -> String {
         guard let id = data.roles.id?.column, let count = assessment.sameIdentifier else { return "" }
         switch count {
         case 0: return ", each with another '\(id)'"
-        case assessment.overlap.rows.count: return ", with the same '\(id)'"
+        case assessment.overlap.rows: return ", with the same '\(id)'"
         default: return ", \(Wording.count(count)) of them with the same '\(id)'"
         }
     }
 
-    private func advice(_ worst: Overlap, _ data: MeasuredData) -> String {
+    private func advice(_ worst: Overlap, _ data: PartitionedData) -> String {
         let from = data.splits[worst.from].name
         if data.roles.textIsAnswer {
             return "Different recordings in the two splits have the same transcript. If the model must transcribe "
                 + "unseen sentences, split by text as well."
         }
-        guard !worst.rows.isEmpty else {
+        guard worst.rows > 0 else {
             return "No single numeric column separates the rows well enough to search them. Drop near-constant "
                 + "columns, or set leakage.exact_overlap.tolerance to 0 to compare numbers exactly."
         }
@@ -228,12 +229,12 @@ struct ExactOverlap: InMemoryCheck {
     }
 
     /// Charts the share of each split's rows that are in each other split, after normalisation if there is text.
-    private func matrix(_ overlaps: [Overlap], _ data: MeasuredData) -> Figure {
+    private func matrix(_ overlaps: [Overlap], _ data: PartitionedData) -> Figure {
         let variant: Variant = data.variants.contains(.normalised) ? .normalised : .raw
         let names = data.splits.map(\.name)
         let matches = overlaps.filter { $0.variant == variant }
         func rows(_ from: Int, _ other: Int) -> Int? {
-            matches.first { $0.from == from && $0.other == other }?.rows.count
+            matches.first { $0.from == from && $0.other == other }?.rows
         }
         return .heatMap(
             HeatMap(
@@ -251,18 +252,30 @@ struct ExactOverlap: InMemoryCheck {
                 }))
     }
 
-    /// The first row of the other split that equals `row`.
-    private func duplicate(
-        of row: Int, _ overlap: Overlap, _ numeric: NumericOverlap?, _ data: MeasuredData
-    ) -> ReportValue {
-        let duplicate: Int?
-        if let compared = MeasuredData.Variant(rawValue: overlap.variant.rawValue) {
-            let groups = data.rowGroups(compared).groupOfRow
-            let group = groups[overlap.from][row]
-            duplicate = groups[overlap.other].firstIndex(of: group)
-        } else {
-            duplicate = numeric?.duplicate(of: row, overlap.from, in: overlap.other)
+    /// The first rows of the overlap, each with the first row of the other split that matches it.
+    private func examples(
+        _ assessment: Assessment, _ numeric: NumericOverlap?, _ data: PartitionedData
+    ) throws -> [ReportValue] {
+        let (overlap, limit) = (assessment.overlap, data.settings.exampleLimit)
+        let first =
+            overlap.variant == .tolerance
+            ? try numeric!.firstMatches(from: overlap.from, other: overlap.other, limit: limit) : assessment.first
+        // The first rows all belong to the first groups.
+        let variant = RowEquality(rawValue: overlap.variant.rawValue) ?? .raw
+        let (rows, twins) = try together(
+            {
+                try data.firstRows(
+                    "\(id).examples", variant, in: overlap.from, withKeys: [first.map(\.row.key)], limit: limit)[0]
+            }, { try data.describe("\(id).twins", first.map(\.twin)) })
+        let twinOfKey = Dictionary(first.map { ($0.row.key, $0.twin) }) { first, _ in first }
+        return rows.map { found in
+            ReportValue(
+                found.description.example,
+                adding: [
+                    "in": .text(data.splits[overlap.other].name),
+                    "variant": .text(overlap.variant.rawValue),
+                    "twin_row": twins[twinOfKey[found.row.key]!]!.location,
+                ])
         }
-        return duplicate.map { data.splits[overlap.other].reportedLocation(of: $0) } ?? .null
     }
 }
