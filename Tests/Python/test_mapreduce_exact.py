@@ -30,8 +30,7 @@ def test_texts_with_copies_conflicts_and_an_oversampled_class(tmp_path):
     ])
     splits = split(table, rng, train=0.6, validation=0.2, test=0.2)
     splits["validation"] = splits["validation"][:1]
-    checks, _ = measure_both_ways(tmp_path, splits, *CHECKS, "--text", "text", "--label", "label", "--id", "id",
-                                  parts=2, buckets=2)
+    checks, _ = measure_both_ways(tmp_path, splits, *CHECKS, "--label", "label", "--id", "id", parts=2, buckets=2)
     duplicates, overlap = checks["duplicates.exact"], checks["leakage.exact_overlap"]
     assert duplicates["verdict"] == overlap["verdict"] == "fail"
     assert duplicates["examples"][0]["times"] == splits["train"].value_counts(["text", "label"]).max()
@@ -48,12 +47,12 @@ def test_rounded_copies_are_found_across_the_borders_of_buckets(tmp_path):
         "x": rng.normal(size=rows), "stamp": 1.7e9 + rng.uniform(0, 1e6, rows),
         "sparse": numpy.where(rng.random(rows) < 0.8, rng.choice([0.0, -0.0, numpy.nan, numpy.inf], rows),
                               rng.lognormal(size=rows)),
-        "kind": rng.choice(["p", "q", None], rows), "size": rng.choice(["s", "m", None], rows),
+        "town": rng.choice(["p", "q", None], rows), "street": rng.choice(["s", "m", None], rows),
     })
     copies = table[:1500].astype({"x": "float32", "stamp": "float32"}).astype({"x": float, "stamp": float})
     copies["x"] += rng.uniform(-1e-5, 1e-5, len(copies))
     splits = {"train": table[:4000], "test": pandas.concat([table[4000:], copies, copies[:9], table[1500:1510]])}
-    checks, _ = measure_both_ways(tmp_path, splits, *CHECKS, parts=2)
+    checks, _ = measure_both_ways(tmp_path, splits, *CHECKS, "--label", "street", parts=1, buckets=2)
     overlap = checks["leakage.exact_overlap"]
     assert overlap["verdict"] == "fail"
     assert 700 < pair(overlap, "tolerance")["rows"] < 1400

@@ -20,7 +20,11 @@ struct CellSample: Mergeable, Sendable {
     mutating func merge(_ other: CellSample) {
         for index in cells.indices { cells[index].elements += other.cells[index].elements }
         for index in numbers.indices {
-            if let more = other.numbers[index] { numbers[index]?.elements += more.elements } else { numbers[index] = nil }
+            if let more = other.numbers[index] {
+                numbers[index]?.elements += more.elements
+            } else {
+                numbers[index] = nil
+            }
         }
         keys.elements += other.keys.elements
     }

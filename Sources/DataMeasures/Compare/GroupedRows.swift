@@ -128,7 +128,9 @@ extension RowGroups {
     /// - Parameter keys: At least one kind of key, each by split and row.
     init(keys: [[[RowKey]]]) {
         let columns = keys[0].indices.map { split in
-            keys.flatMap { [ComparedColumn(words: $0[split].map(\.high)), ComparedColumn(words: $0[split].map(\.low))] }
+            keys.flatMap {
+                [ComparedColumn(words: $0[split].map(\.high)), ComparedColumn(words: $0[split].map(\.low))]
+            }
         }
         self.init(columns, rowCounts: keys[0].map(\.count), threads: 1)
     }

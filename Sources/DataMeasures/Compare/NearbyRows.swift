@@ -39,7 +39,10 @@ struct NearbyRows {
     private static let sampleSize = 1024
 
     /// - Parameter splitSets: For each point, a bit set of the splits that contain it, in ⌈`splits` / 64⌉ words.
-    init(columns: [[Double]], tolerances: [Double], relative: Double, memberships splitSets: [UInt64], splits: Int, isGuest: [Bool]) {
+    init(
+        columns: [[Double]], tolerances: [Double], relative: Double, memberships splitSets: [UInt64], splits: Int,
+        isGuest: [Bool]
+    ) {
         self.isGuest = isGuest
         self.columns = columns
         self.tolerances = tolerances

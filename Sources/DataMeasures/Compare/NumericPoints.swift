@@ -11,7 +11,7 @@ struct NumericPoints {
 
     /// - Parameters:
     ///   - cells: The coordinates, by column and point. Missing numbers are NaN.
-    ///   - isGuest: Whether each point is only a copy from another cell of the `ToleranceGrid`. May be empty if none is.
+    ///   - isGuest: Whether each point is only a copy from another cell of the `ToleranceGrid`. Empty if none is.
     init(
         _ rows: GroupedRows, cells: [[Double]], scopes: [Int32], isGuest: [Bool], columns: [ToleranceColumn],
         relative: Double

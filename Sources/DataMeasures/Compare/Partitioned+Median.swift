@@ -1,7 +1,7 @@
 internal import DatasetReader
 
 extension Partitioned where Element == [Double] {
-    /// The number of values in all elements, and the one at index `count / 2` in ascending order. Nil if there are none.
+    /// The number of all values, and the one at index `count / 2` in ascending order, if there is one.
     ///
     /// This is a radix selection. Each round finds 11 more bits, until the remaining values fit into a summary.
     func upperMedian(_ name: String) throws -> (count: Int, value: Double)? {

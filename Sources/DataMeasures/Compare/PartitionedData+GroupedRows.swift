@@ -110,7 +110,11 @@ extension MeasuredData {
                 var code = labels?.codes[split][row] ?? -1
                 if groups.sizes[split][Int(group)] > 1 {
                     if code >= 0, entryOfPair[CodePair.pack(group, code)] == nil {
-                        if labelCounts[Int(group)] < maxLabels { labelCounts[Int(group)] += 1 } else { code = otherCode }
+                        if labelCounts[Int(group)] < maxLabels {
+                            labelCounts[Int(group)] += 1
+                        } else {
+                            code = otherCode
+                        }
                     }
                     if let entry = entryOfPair[CodePair.pack(group, code)] {
                         entries[entry].count += 1

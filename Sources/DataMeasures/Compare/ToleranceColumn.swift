@@ -17,7 +17,9 @@ extension PartitionedData {
         if let whole = try parts.whole {
             let columns = names.map { whole.columns(named: $0) }
             return parallelMap(names.count, threads: settings.threads) { index -> ToleranceColumn? in
-                guard let numbers = Column.numbers(columns[index]), NumberKind(numbers) == .fractions else { return nil }
+                guard let numbers = Column.numbers(columns[index]), NumberKind(numbers) == .fractions else {
+                    return nil
+                }
                 return NumericTolerance.of(numbers, share: share).map {
                     ToleranceColumn(name: names[index], tolerance: $0)
                 }

@@ -57,8 +57,8 @@ struct ToleranceGrid {
         }
     }
 
-    /// Maps values so that those that match are at most 1 apart. The map is linear where the absolute tolerance applies,
-    /// and logarithmic where the relative one does.
+    /// Maps values so that those that match are at most 1 apart. The map is linear where the absolute tolerance
+    /// applies, and logarithmic where the relative one does.
     private func position(of value: Double, on axis: Axis) -> Double {
         guard relative > 0 else { return value }
         let scaled = axis.tolerance.isFinite ? value * relative / axis.tolerance : 0

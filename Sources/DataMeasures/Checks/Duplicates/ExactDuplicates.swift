@@ -33,7 +33,10 @@ struct ExactDuplicates: Check {
             { try counts.contains { $0.conflicting > 0 } && data.labelIsContinuous() },
             {
                 try counts.filter { $0.surplus > 0 }.mapTogether { count in
-                    (count: count, matches: try ChanceMatches(data, from: [count.split], in: [count.split], count.variant))
+                    (
+                        count: count,
+                        matches: try ChanceMatches(data, from: [count.split], in: [count.split], count.variant)
+                    )
                 }
             })
         if ignoresLabels { for index in counts.indices { counts[index].conflicting = 0 } }

@@ -25,7 +25,8 @@ struct ClassRepeats: Mergeable {
     /// Summarises each class.
     static func of(_ grouped: GroupedRows, _ classes: LabelClasses) -> [ClassRepeats] {
         let (splitCount, labels) = (grouped.splitCount, grouped.labels()!)
-        let classOfLabel = Dictionary(zip(classes.hashes.map(GroupedRows.Entry.label(hash:)), 0...)) { first, _ in first }
+        let classOfLabel = Dictionary(zip(classes.hashes.map(GroupedRows.Entry.label(hash:)), 0...)) { first, _ in first
+        }
         let classOfCode = grouped.entryLabels(labels).map { classOfLabel[$0]! }
         var all = Array(repeating: ClassRepeats(splitCount: splitCount), count: classes.count)
         // The rows of each class and group so far, and the last split that had any.

@@ -84,9 +84,10 @@ struct NumericOverlap {
 
         init(_ points: NumericPoints, _ splits: (from: Int, other: Int)) {
             all = MatchCount(points.rows, in: splits.from) { points.hasMatch($0, in: splits.other) }
-            inexact = MatchCount(points.rows, in: splits.from) {
-                points.hasMatch($0, in: splits.other) && points.rows.size(of: $0, in: splits.other) == 0
-            }.rows
+            inexact =
+                MatchCount(points.rows, in: splits.from) {
+                    points.hasMatch($0, in: splits.other) && points.rows.size(of: $0, in: splits.other) == 0
+                }.rows
             pairs = points.search.matchCount(splits.from, splits.other)
             isComplete = points.search.isComplete
         }

@@ -117,7 +117,8 @@ struct OversamplingLeakage: Check {
 
     private func summary(_ worst: ClassOverlap?, _ classes: LabelClasses, _ data: PartitionedData) -> String {
         guard let worst else { return "no minority class shows signs of oversampling before the split" }
-        return "\(Wording.percent(worst.copied, of: worst.rows)) of the rows labeled '\(classes.names[worst.label])' in "
+        return
+            "\(Wording.percent(worst.copied, of: worst.rows)) of the rows labeled '\(classes.names[worst.label])' in "
             + "\(data.splits[worst.from].name) are also in \(data.splits[worst.other].name), against "
             + "\(Wording.percent(worst.otherCopied, of: worst.otherRows)) for other classes; they repeat evenly, "
             + "which suggests oversampling before the split" + (data.inputIsText ? " or naturally common texts" : "")
