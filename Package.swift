@@ -119,6 +119,16 @@ let package = Package(
             swiftSettings: strict
         ),
 
+        // Random tables with planted duplicates and leaks.
+        .target(
+            name: "DataGenerator",
+            dependencies: [
+                "QuorumCore", "CoreAlgorithms", "DatasetReader", "DurableFiles", "Statistics", "TableIO",
+                .product(name: "Yams", package: "Yams"),
+            ],
+            swiftSettings: strict
+        ),
+
         // Levels, loudness and fingerprints of decoded audio.
         .target(
             name: "AudioAnalysis",
@@ -257,7 +267,7 @@ let package = Package(
             name: "quorum",
             dependencies: [
                 "QuorumCore", "AudioChunker", "AudioMeasures", "BoundedMemory", "Consensus", "CSystemCalls",
-                "DataMeasures",
+                "DataGenerator", "DataMeasures",
                 "DatasetReader", "Exporter", "Importer", "LabelServer", "LabelStore", "MapReduce", "MediaStorage",
                 "OTLPTracing", "Publishing", "TableIO",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),

@@ -6,15 +6,12 @@ which a copy in single precision is in another split, beside pandas and scikit-l
 
 import argparse
 import json
-import random
 import tempfile
 import textwrap
 from pathlib import Path
 
-import numpy
-import pandas
-
 from common import ROOT, best, report, require_binary
+from planted import generate
 
 POLARS = textwrap.dedent(
     """
@@ -54,24 +51,10 @@ print((tree.query_radius(test.to_numpy(), 1.0, count_only=True) > 0).sum())
 }
 
 
-def numbers(folder: Path, rows: int) -> tuple[Path, Path, int]:
-    """Nine tenths and a tenth of the rows, twenty columns, a fiftieth of the tenth rounded from rows of the others."""
-    source = numpy.random.default_rng(5)
-    train = source.normal(0, 10.0 ** source.integers(-2, 4, 20), (rows * 9 // 10, 20))
-    test = source.normal(0, 1, (rows // 10, 20)) * train.std(axis=0)
-    copied = len(test) // 50
-    chosen = source.choice(len(train), copied, replace=False)
-    test[source.choice(len(test), copied, replace=False)] = train[chosen].astype(numpy.float32)
-    paths = folder / "train.parquet", folder / "test.parquet"
-    for path, part in zip(paths, (train, test), strict=True):
-        pandas.DataFrame(part, columns=[f"c{place}" for place in range(20)]).to_parquet(path)
-    return *paths, copied
-
-
 def nearby(quorum: Path, rows: int) -> None:
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
-        train, test, copied = numbers(folder, rows)
+        (train, _), (test, _), (_, copied) = generate("numbers", folder, rows).values()
         target = folder / "r.json"
         ours = best([quorum, "measure", "--train", train, "--test", test, "--json", target, "--checks",
                      "leakage.exact_overlap", "--fail-on", "none"])
@@ -85,24 +68,9 @@ def nearby(quorum: Path, rows: int) -> None:
            ["tool", "wall s", "CPU s", "peak MB", "found"], lines)
 
 
-def corpus(folder: Path, count: int) -> tuple[Path, Path]:
-    """Train and test JSONL, of about 140 MB with 120,000 documents; 2 % of the documents copied."""
-    source = random.Random(11)
-    words = ["".join(source.choices("abcdefghijklmnopqrstuvwxyz", k=source.randint(2, 11))) for _ in range(50_000)]
-    documents: list[str] = []
-    for _ in range(count):
-        copied = documents and source.random() < 0.02
-        documents.append(source.choice(documents) if copied else " ".join(source.choices(words, k=160)))
-    paths = folder / "train.jsonl", folder / "test.jsonl"
-    for path, part in zip(paths, (documents[: count * 9 // 10], documents[count * 9 // 10 :]), strict=True):
-        with open(path, "w") as file:
-            file.writelines(json.dumps({"text": text}) + "\n" for text in part)
-    return paths
-
-
 def copies(quorum: Path, documents: int) -> None:
     with tempfile.TemporaryDirectory() as folder:
-        train, test = corpus(Path(folder), documents)
+        (train, _), (test, _), _ = generate("texts", Path(folder), documents, "jsonl").values()
         peer = best([ROOT / ".venv/bin/python", "-c", POLARS, train, test])
         ours = best(
             [quorum, "measure", "--train", train, "--test", test, "--text", "text", "--json", Path(folder) / "r.json",

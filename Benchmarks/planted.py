@@ -1,13 +1,16 @@
 """Data with what measures look for planted in it, the same on every run: texts with duplicates, a table to profile."""
 
 import json
+import tempfile
 from collections.abc import Callable
 from functools import partial
 from pathlib import Path
-from typing import Any
 
 import numpy
 
+from common import require_binary, timed
+
+SCHEMAS = Path(__file__).parent / "schemas"
 LEVELS = (0.95, 0.9, 0.85, 0.8, 0.7, 0.5)
 
 
@@ -32,7 +35,8 @@ def changed(text: list[str], level: float, vocabulary: list[str], random: numpy.
 
 class Corpus:
     """`documents` texts of 25 words and more; a fifth as many more are copies of some: equal, changed by words until a
-    Jaccard index of 5-word shingles is reached, or standing whole in a longer text."""
+    Jaccard index of 5-word shingles is reached, or standing whole in a longer text. `quorum generate` plants only one
+    level of similarity, and no contained texts."""
 
     def __init__(self, documents: int, seed: int = 7):
         random = numpy.random.default_rng(seed)
@@ -74,21 +78,16 @@ class Corpus:
                 len(self.contained & pairs) / len(self.contained))
 
 
+def generate(schema: str, folder: Path, rows: int, format: str = "parquet") -> dict[str, tuple[Path, int]]:
+    """Runs `quorum generate` on a schema in schemas/. Returns the file and the rows of each split, and of the truth."""
+    command = [require_binary(), "generate", SCHEMAS / f"{schema}.yaml", "--out", folder / schema, "--json"]
+    files = json.loads(timed([*command, "--rows", str(rows), "--format", format]).output)["files"]
+    return {file["table"]: (folder / schema / file["path"], file["rows"]) for file in files}
+
+
 def table(path: Path, rows: int) -> None:
-    """Twenty columns of numbers, categories, dates and flags, some of them related, as Parquet."""
+    """The table to profile, as Parquet with a column of timestamps."""
     import pandas
-    random = numpy.random.default_rng(7)
-    columns: dict[str, Any] = {f"num{place}": random.normal(place, 1 + place, rows) for place in range(8)}
-    columns["num1"] = columns["num0"] * 0.8 + random.normal(0, 0.6, rows)
-    columns["num6"] = numpy.exp(columns["num6"] / 8)
-    columns["num7"][random.random(rows) < 0.05] = numpy.nan
-    columns |= {f"int{place}": random.integers(0, 10 ** (place + 1), rows) for place in range(3)}
-    for place, values in enumerate((2, 5, 20, 1000)):
-        names = numpy.array([f"c{place}_{value}" for value in range(values)])
-        columns[f"cat{place}"] = names[numpy.minimum(random.zipf(1.5, rows) - 1, values - 1)]
-    columns["flag"] = random.random(rows) < 0.1
-    columns["const"] = numpy.full(rows, "k")
-    columns["date"] = pandas.Timestamp("2020-01-01") + pandas.to_timedelta(random.integers(0, 10**8, rows), unit="s")
-    columns["id"] = numpy.arange(rows)
-    columns["label"] = numpy.where(columns["num0"] + random.normal(0, 0.3, rows) > 0, "pos", "neg")
-    pandas.DataFrame(columns).to_parquet(path)
+    with tempfile.TemporaryDirectory() as folder:
+        frame = pandas.read_parquet(generate("profile", Path(folder), rows)["data"][0])
+    frame.assign(date=pandas.to_datetime(frame["date"])).to_parquet(path)

@@ -13,7 +13,7 @@ struct Quorum: AsyncParsableCommand {
             TokenCommand.self, VersionCommand.self, ChunkCommand.self, MeasureCommand.self,
             MapReduceCommand.self, SearchCommand.self,
             ConsensusCommand.self, ExportCommand.self, LineageCommand.self, ImportCommand.self, AuditCommand.self,
-            BackupCommand.self,
+            GenerateCommand.self, BackupCommand.self,
             RestoreCommand.self, EraseCommand.self, PersonCommand.self, MediaCommand.self,
         ]
     )

@@ -1,4 +1,4 @@
-"""Measure, clean and search datasets, aggregate votes and chunk recordings.
+"""Measure, clean, search and generate datasets, aggregate votes and chunk recordings.
 
 Example:
     >>> import pandas as pd
@@ -21,6 +21,7 @@ from ._chunk import chunk
 from ._clean import CleanResult, clean
 from ._consensus import ConsensusResult, consensus
 from ._errors import AmbiguousIndexWarning, CommandError, QuorumWarning
+from ._generate import GeneratedData, generate
 from ._measure import measure
 from ._report import Report
 from ._search import search
@@ -32,6 +33,7 @@ __all__ = [
     "Client",
     "CommandError",
     "ConsensusResult",
+    "GeneratedData",
     "JobFailed",
     "QuorumError",
     "QuorumWarning",
@@ -42,6 +44,7 @@ __all__ = [
     "chunk",
     "clean",
     "consensus",
+    "generate",
     "measure",
     "search",
     "testing",
