@@ -80,8 +80,9 @@ class Corpus:
 
 def generate(schema: str, folder: Path, rows: int, format: str = "parquet") -> dict[str, tuple[Path, int]]:
     """Runs `quorum generate` on a schema in schemas/. Returns the file and the rows of each split, and of the truth."""
-    command = [require_binary(), "generate", SCHEMAS / f"{schema}.yaml", "--out", folder / schema, "--json"]
-    files = json.loads(timed([*command, "--rows", str(rows), "--format", format]).output)["files"]
+    run = timed([require_binary(), "generate", SCHEMAS / f"{schema}.yaml", "--out", folder / schema, "--json",
+                 "--rows", str(rows), "--format", format])
+    files = json.loads(run.output)["files"]
     return {file["table"]: (folder / schema / file["path"], file["rows"]) for file in files}
 
 
