@@ -266,7 +266,7 @@ def test_a_column_depends_on_the_seed_but_not_on_its_neighbours():
 
 
 @pytest.mark.parametrize(("format", "reader"), {
-    "csv": lambda path: pl.read_csv(path).to_pandas(),
+    "csv": lambda path: pd.read_csv(path, engine="python", converters={"x": lambda cell: float(cell or "nan")}),
     "jsonl": lambda path: pd.DataFrame(map(json.loads, path.read_bytes().splitlines())),
     "arrow": lambda path: pa.ipc.open_stream(path.read_bytes()).read_pandas(),
 }.items())
