@@ -1,5 +1,5 @@
 /// UTF-8 texts stored back to back. The layout is that of a table column, so columns convert without copying.
-package struct PackedTexts: Sendable {
+package struct PackedTexts: Codable, Sendable {
     /// A view of each row's bytes, valid only inside `withCells`.
     struct Cells {
         fileprivate let bytes: UnsafeRawBufferPointer
@@ -22,7 +22,18 @@ package struct PackedTexts: Sendable {
         self.validity = validity
     }
 
-    var count: Int { offsets.count - 1 }
+    /// Copies rows that have a text from several sources.
+    package init(copying rows: [(source: Int, row: Int)], from sources: [PackedTexts]) {
+        var bytes: [UInt8] = []
+        var offsets = [0]
+        for (source, row) in rows {
+            sources[source].withCells { bytes += $0[row] }
+            offsets.append(bytes.count)
+        }
+        self.init(bytes: bytes, offsets: offsets, validity: [])
+    }
+
+    package var count: Int { offsets.count - 1 }
 
     func isValid(_ row: Int) -> Bool { validity.isEmpty || validity[row] }
 

@@ -2,74 +2,115 @@ internal import DatasetReader
 internal import TableIO
 
 /// Collects example pairs for a report: near duplicates first, then contained texts, then exact duplicates.
-struct SimilarExamples {
-    private let data: MeasuredData
-    private let similar: SimilarRows
+///
+/// Each pairs a row of the split `from` with a row of the split `other`.
+struct SimilarExamples: Mergeable {
+    private enum Kind: Int, Codable {
+        case near, contained, equal
+    }
+
+    /// A class of identical texts in `from`, and one in `other`. All pairs of their rows are examples.
+    private struct Match: Comparable, Codable {
+        let kind: Kind
+        let similarity: Double
+        let key: RowKey
+        let otherKey: RowKey
+        let rank: UInt64
+        let otherRank: UInt64
+        /// The number of pairs of rows, or at least the limit.
+        let pairs: Int
+
+        /// Both directions of a near pair come together.
+        private var order: (Int, Double, UInt64, UInt64, UInt64) {
+            kind == .near
+                ? (kind.rawValue, -similarity, min(rank, otherRank), max(rank, otherRank), rank)
+                : (kind.rawValue, 0, rank, otherRank, 0)
+        }
+
+        static func < (a: Match, b: Match) -> Bool { a.order < b.order }
+    }
+
+    private struct ClassInSplit: Hashable, Codable {
+        let key: RowKey
+        let split: Int
+    }
+
     private let from: Int
     private let other: Int
-    /// The rows of `from` by class, where a class is a set of identical texts. `others` holds those of `other`.
-    private let rows: ClassRows
-    private let others: ClassRows
-    private var examples: [ReportValue] = []
+    private var matches: Smallest<Match>
 
-    /// Returns up to `limit` pairs of a row in split `from` and a row in split `other`.
-    static func of(_ data: MeasuredData, _ similar: SimilarRows, from: Int, other: Int, limit: Int) -> [ReportValue] {
-        var examples = SimilarExamples(data, similar, from, other)
-        examples.collect(limit)
-        return examples.examples
-    }
-
-    private init(_ data: MeasuredData, _ similar: SimilarRows, _ from: Int, _ other: Int) {
-        self.data = data
-        self.similar = similar
-        self.from = from
-        self.other = other
-        rows = ClassRows(similar, split: from)
-        others = from == other ? rows : ClassRows(similar, split: other)
-    }
-
-    private mutating func collect(_ limit: Int) {
-        let near = similar.near.sorted { ($1.similarity, $0.a, $0.b) < ($0.similarity, $1.a, $1.b) }
-        for pair in near {
-            add(pair.a, pair.b, "near", pair.similarity, limit)
-            if from != other { add(pair.b, pair.a, "near", pair.similarity, limit) }
+    init(_ graph: SimilarityGraph, from: Int, other: Int, limit: Int) {
+        var matches = Smallest<Match>(limit: limit)
+        let (sizes, otherSizes, rows) = (graph.sizes[from], graph.sizes[other], graph.rows)
+        func add(_ kind: Kind, _ a: Int, _ b: Int, _ similarity: Double) {
+            let isWithinClass = kind == .equal && from == other
+            guard sizes[a] > (isWithinClass ? 1 : 0), otherSizes[b] > 0 else { return }
+            var pairs = RowPairCount()
+            if isWithinClass { pairs.add(within: sizes[a]) } else { pairs.add(sizes[a], times: otherSizes[b]) }
+            matches.insert(
+                Match(
+                    kind: kind, similarity: similarity, key: rows.key(of: a), otherKey: rows.key(of: b),
+                    rank: rows.rank(of: a), otherRank: rows.rank(of: b), pairs: pairs.value ?? limit))
         }
-        for pair in similar.contained { add(pair.a, pair.b, "contained", pair.similarity, limit) }
-        if from == other {
-            for group in 0..<Int32(similar.classCount) where rows[group].count > 1 { addEqual(rows[group], limit) }
-        } else {
-            for group in 0..<Int32(similar.classCount) { add(group, group, "equal", 1, limit) }
+        for pair in graph.near where graph.owns(pair) {
+            add(.near, Int(pair.a), Int(pair.b), pair.similarity)
+            if from != other { add(.near, Int(pair.b), Int(pair.a), pair.similarity) }
         }
+        for pair in graph.contained where graph.owns(pair) {
+            add(.contained, Int(pair.a), Int(pair.b), pair.similarity)
+        }
+        for textClass in graph.ownClasses { add(.equal, textClass, textClass, 1) }
+        (self.from, self.other, self.matches) = (from, other, matches)
     }
 
-    /// Pairs each row of class `a` with each row of class `b`, until there are `limit` examples.
-    private mutating func add(_ a: Int32, _ b: Int32, _ kind: String, _ similarity: Double, _ limit: Int) {
-        for row in rows[a] {
-            for match in others[b] {
-                guard examples.count < limit else { return }
-                add(Int(row), Int(match), kind, similarity)
+    mutating func merge(_ other: SimilarExamples) { matches.merge(other.matches) }
+
+    /// Looks up the rows, which takes a pass over the data.
+    func reported(_ name: String, _ similar: SimilarClasses, _ data: PartitionedData) throws -> [ReportValue] {
+        let limit = matches.limit
+        var missing = limit
+        let shown = matches.sorted.prefix { match in
+            defer { missing -= min(missing, match.pairs) }
+            return missing > 0
+        }
+        guard !shown.isEmpty else { return [] }
+        let rows = try firstRows(of: shown, name, similar.parts).mapValues(\.sorted)
+        var examples: [ReportValue] = []
+        for match in shown {
+            for row in rows[ClassInSplit(key: match.key, split: from)]! where examples.count < limit {
+                for twin in rows[ClassInSplit(key: match.otherKey, split: other)]!
+                where examples.count < limit && (match.kind != .equal || from != other || row < twin) {
+                    let text = twin.description.example.first { $0.name == "text" }!.value
+                    examples.append(
+                        .object(
+                            row.description.example + [
+                                .init(name: "kind", value: .text("\(match.kind)")),
+                                .init(name: "similarity", value: .number(match.similarity)),
+                                .init(name: "twin_split", value: .text(data.splits[other].name)),
+                                .init(name: "twin_row", value: twin.description.location),
+                                .init(name: "twin_text", value: text),
+                            ]))
+                }
             }
         }
+        return examples
     }
 
-    private mutating func addEqual(_ members: ArraySlice<Int32>, _ limit: Int) {
-        for row in members {
-            for match in members where match > row {
-                guard examples.count < limit else { return }
-                add(Int(row), Int(match), "equal", 1)
+    /// The first rows of each class in the matches: enough for `limit` pairs, even within one class.
+    private func firstRows(
+        of shown: ArraySlice<Match>, _ name: String, _ parts: Partitioned<KeyedPart>
+    ) throws -> [ClassInSplit: Smallest<DescribedRow>] {
+        let wanted = Set(
+            shown.flatMap { [ClassInSplit(key: $0.key, split: from), ClassInSplit(key: $0.otherKey, split: other)] })
+        let limit = min(matches.limit, .max - 1) + 1
+        return try parts.reduce(name) { part in
+            var found: [ClassInSplit: [DescribedRow]] = [:]
+            part.forEachRow { key, split, row in
+                let textClass = ClassInSplit(key: key, split: split)
+                guard wanted.contains(textClass), found[textClass, default: []].count < limit else { return }
+                found[textClass, default: []].append(part.describe(key, split: split, row: row))
             }
-        }
-    }
-
-    private mutating func add(_ row: Int, _ match: Int, _ kind: String, _ similarity: Double) {
-        let text = data.roles.text.flatMap { data.splits[other].table[$0.column]?.text(match) } ?? ""
-        examples.append(
-            .object(
-                data.example(split: from, row: row) + [
-                    .init(name: "kind", value: .text(kind)), .init(name: "similarity", value: .number(similarity)),
-                    .init(name: "twin_split", value: .text(data.splits[other].name)),
-                    .init(name: "twin_row", value: data.splits[other].reportedLocation(of: match)),
-                    .init(name: "twin_text", value: .text(Excerpt.of(text))),
-                ]))
+            return found.mapValues { Smallest($0, limit: limit) }
+        }.get()
     }
 }

@@ -4,7 +4,7 @@ enum SimilarityMethod {
     static let threshold = 0.8
     static let containment = 0.9
 
-    static func reported(_ similar: SimilarRows) -> ReportValue {
+    static func reported(hasOversizedBuckets: Bool) -> ReportValue {
         [
             "threshold": .number(threshold), "containment_threshold": .number(containment),
             "shingles": .text(
@@ -19,7 +19,7 @@ enum SimilarityMethod {
                 }),
             "passage_window": .integer(Winnowing.window),
             "most_texts_a_passage": .integer(PassageIndex.maxTexts),
-            "all_pairs_verified": .bool(!similar.hasOversizedBuckets),
+            "all_pairs_verified": .bool(!hasOversizedBuckets),
         ]
     }
 }

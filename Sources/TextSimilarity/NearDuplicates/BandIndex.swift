@@ -34,21 +34,18 @@ struct BandIndex {
         RadixSort.sort(&keys)
         var pairs: [UInt64] = []
         var oversizedBuckets: [[Int32]] = []
-        var start = 0
-        while start < keys.count {
-            var end = start + 1
-            while end < keys.count, keys[end] >> 32 == keys[start] >> 32 { end += 1 }
-            if end - start > maxBucketSize {
-                oversizedBuckets.append(keys[start..<end].map { Int32(truncatingIfNeeded: $0) })
-            } else if end - start > 1 {
-                for a in start..<end - 1 {
-                    for b in a + 1..<end
-                    where isPlausible(sketches, Int(keys[a] & 0xFFFF_FFFF), Int(keys[b] & 0xFFFF_FFFF)) {
-                        pairs.append(keys[a] << 32 | keys[b] & 0xFFFF_FFFF)
-                    }
+        func key(_ sketch: Int32) -> UInt64 { sketches.bucketKey(of: Int(sketch), band: band) }
+        func hash(_ entry: UInt64) -> UInt64 { entry >> 32 }
+        keys.forEachRun(by: hash) { run in
+            guard run.count > 1 else { return }
+            // The rest of the key separates sketches that share the hash by chance.
+            let sorted = run.map { Int32(truncatingIfNeeded: $0) }.sorted { (key($0), $0) < (key($1), $1) }
+            sorted.forEachRun(by: key) { bucket in
+                guard bucket.count <= maxBucketSize else { return oversizedBuckets.append(Array(bucket)) }
+                bucket.forEachPair { a, b in
+                    if isPlausible(sketches, Int(a), Int(b)) { pairs.append(CodePair.pack(a, b)) }
                 }
             }
-            start = end
         }
         return (pairs, oversizedBuckets)
     }

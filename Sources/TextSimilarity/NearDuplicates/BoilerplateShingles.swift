@@ -6,7 +6,7 @@ internal import CoreAlgorithms
 /// A slot is a position in a template where the content varies, like `{question}` in "Answer this: {question}". Texts
 /// made from one template are compared only by what fills their slots, however short. Edited copies of one text also
 /// share most of their content, but they differ at varying positions, so they are compared in full.
-struct BoilerplateShingles: Sendable {
+package struct BoilerplateShingles: Codable, Sendable {
     private static let sampleSize = 500
     private static let maxShingles = 5000
     /// The number of consecutive common shingles that make a passage. Character shingles need a run, because single
@@ -14,7 +14,7 @@ struct BoilerplateShingles: Sendable {
     private static let minRunLengths: [(kind: Shingles.Kind, count: Int)] = [(.words, 1), (.characters, 12)]
 
     /// Records how often a boilerplate shingle borders on a slot.
-    private struct Neighbours: Sendable {
+    private struct Neighbours: Codable, Sendable {
         var texts = 0
         /// How often the shingle is preceded and followed by text that is not boilerplate.
         var slotsBefore = 0
@@ -28,8 +28,12 @@ struct BoilerplateShingles: Sendable {
     private var neighbours: [UInt64: Neighbours] = [:]
 
     /// Detects boilerplate in a hash-based sample of about 500 distinct texts. Fails if there is none.
-    init?(_ columns: [PackedTexts]) {
-        let texts = Self.sample(columns)
+    ///
+    /// - Parameters:
+    ///   - columns: All texts, or only their `sampledRows`.
+    ///   - rowCount: The number of rows in the dataset.
+    package init?(_ columns: [PackedTexts], rowCount: Int) {
+        let texts = Self.sample(columns, rowCount: rowCount)
         let threshold = Self.minTexts(of: texts.count)
         for (kind, minRun) in Self.minRunLengths {
             let candidates = texts.compactMap { $0[kind] }
@@ -81,17 +85,22 @@ struct BoilerplateShingles: Sendable {
             ? max(Boilerplate.maxTexts + 1, count / 10) : max(Boilerplate.minTexts, count / 2 + 1)
     }
 
+    /// The rows of `texts` that are in the sample of a dataset with `rowCount` rows.
+    package static func sampledRows(of texts: PackedTexts, rowCount: Int) -> [Int] {
+        let step = UInt64(max(1, rowCount / sampleSize))
+        return texts.withCells { cells in
+            (0..<texts.count).filter { texts.isValid($0) && ByteHash.hash(cells[$0], seed: 0) % step == 0 }
+        }
+    }
+
     /// Returns the shingles of each sampled text by kind, in text order.
-    private static func sample(_ columns: [PackedTexts]) -> [[Shingles.Kind: [UInt64]]] {
-        let rows = columns.reduce(0) { $0 + $1.count }
-        let step = UInt64(max(1, rows / sampleSize))
+    private static func sample(_ columns: [PackedTexts], rowCount: Int) -> [[Shingles.Kind: [UInt64]]] {
         var seen: Set<UInt64> = []
         var shingles = Shingles()
         var texts: [[Shingles.Kind: [UInt64]]] = []
         for text in columns {
             text.withCells { cells in
-                for row in 0..<text.count where text.isValid(row) {
-                    guard ByteHash.hash(cells[row], seed: 0) % step == 0 else { continue }
+                for row in sampledRows(of: text, rowCount: rowCount) {
                     shingles.readWords(cells[row])
                     guard let content = shingles.contentHash(cells[row]), seen.insert(content).inserted else {
                         continue

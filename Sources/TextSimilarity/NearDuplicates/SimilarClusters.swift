@@ -22,13 +22,6 @@ package struct SimilarClusters: Sendable {
         self.sizes = sizes
     }
 
-    /// The number of clusters with at least two rows, and the total number of rows in them.
-    package var repeated: (clusters: Int, rows: Int) {
-        sizes.reduce(into: (clusters: 0, rows: 0)) { sum, size in
-            if size > 1 { sum = (sum.clusters + 1, sum.rows + size) }
-        }
-    }
-
     /// The cluster of a class, or nil if that cluster has only one row.
     package func duplicateCluster(_ classIndex: Int32) -> Int32? {
         guard classIndex >= 0 else { return nil }

@@ -12,6 +12,8 @@ package struct SimilarRows: Sendable {
         package let b: Int32
         /// Jaccard similarity, or the share of `a` that is in `b`.
         package let similarity: Double
+
+        package init(a: Int32, b: Int32, similarity: Double) { (self.a, self.b, self.similarity) = (a, b, similarity) }
     }
 
     /// The class of each row, by split, or -1 if the row has no text.
@@ -29,7 +31,7 @@ package struct SimilarRows: Sendable {
 
     /// - Parameter texts: The texts of each split.
     package init(_ texts: [PackedTexts], threads: Int) {
-        let boilerplate = BoilerplateShingles(texts)
+        let boilerplate = BoilerplateShingles(texts, rowCount: texts.reduce(0) { $0 + $1.count })
         let sketches = Sketches(texts, boilerplate: boilerplate, threads: threads)
         let classes = ContentClasses(sketches.contentHashes, rowCounts: texts.map(\.count))
         classOfRow = classes.classOfRow
@@ -50,7 +52,7 @@ package struct SimilarRows: Sendable {
         let sets = ShingleSets(
             sketches, texts, wanted: members.filter { isCandidate[Int($0)] }, boilerplate: boilerplate, threads: threads
         )
-        var verification = Verification(sets: sets, kinds: sketches.kinds) { classes.flat[Int(sketches.rows[Int($0)])] }
+        var verification = Verification(sets: sets, sketches: sketches) { classes.flat[Int($0)] }
         for pair in candidates { verification.compare(Int32(pair >> 32), Int32(pair & 0xFFFF_FFFF)) }
         for bucket in bands.oversizedBuckets {
             // Sort by content hash, so that the choice of leaders does not depend on the order of the rows.
@@ -58,8 +60,8 @@ package struct SimilarRows: Sendable {
                 sketches.contentHashes[Int(sketches.rows[Int($0)])]
                     < sketches.contentHashes[Int(sketches.rows[Int($1)])]
             }
-            verification.compareWithLeaders(byContent, sketches) { candidate in
-                classes.sizes.map { $0[Int(candidate)] > 0 }
+            verification.compareWithLeaders(byContent) { candidate in
+                classes.sizes.indices.filter { classes.sizes[$0][Int(candidate)] > 0 }
             }
         }
         (near, contained) = verification.finished()
@@ -102,79 +104,6 @@ private struct ContentClasses {
             var sizes = [Int32](repeating: 0, count: classOfContent.count)
             for classIndex in rows where classIndex >= 0 { sizes[Int(classIndex)] += 1 }
             return sizes
-        }
-    }
-}
-
-/// Compares candidate pairs exactly and keeps the similar ones.
-private struct Verification {
-    /// The maximum number of texts in an oversized bucket that the others are compared with.
-    private static let maxLeaders = 256
-
-    let sets: ShingleSets
-    let kinds: [Shingles.Kind]
-    /// The class of a sketch.
-    let classOf: (Int32) -> Int32
-    private var near: [UInt64: Double] = [:]
-    private var contained: [UInt64: Double] = [:]
-
-    init(sets: ShingleSets, kinds: [Shingles.Kind], classOf: @escaping (Int32) -> Int32) {
-        self.sets = sets
-        self.kinds = kinds
-        self.classOf = classOf
-    }
-
-    /// Compares two sketches' shingle sets, and records the pair if it is near or contained.
-    ///
-    /// - Returns: Whether the two sketches are near duplicates.
-    @discardableResult
-    mutating func compare(_ a: Int32, _ b: Int32) -> Bool {
-        let overlap = sets.overlap(a, b)
-        let (first, second) = (classOf(a), classOf(b))
-        if overlap.isNear {
-            near[CodePair.pack(min(first, second), max(first, second))] = overlap.jaccard
-            return true
-        }
-        // Containment is not searched for short texts, so ignore cases that the bands find by chance.
-        if kinds[Int(a)] == .words, overlap.isContained, overlap.a != overlap.b {
-            let pair = overlap.a < overlap.b ? CodePair.pack(first, second) : CodePair.pack(second, first)
-            contained[pair] = overlap.containment
-        }
-        return false
-    }
-
-    /// Compares each text with the earlier leaders. A text becomes a leader unless similar leaders already cover every
-    /// split it occurs in.
-    ///
-    /// - Complexity: O(*n* · `maxLeaders`).
-    mutating func compareWithLeaders(
-        _ members: [Int32], _ sketches: Sketches, splitsOf: (Int32) -> [Bool]
-    ) {
-        var leaders: [(sketch: Int32, splits: [Bool])] = []
-        for member in members {
-            let splits = splitsOf(classOf(member))
-            var covered = splits.map { !$0 }
-            for leader in leaders
-            where BandIndex.isPlausible(sketches, Int(member), Int(leader.sketch)) && compare(member, leader.sketch) {
-                for split in covered.indices where leader.splits[split] { covered[split] = true }
-            }
-            if covered.contains(false), leaders.count < Self.maxLeaders { leaders.append((member, splits)) }
-        }
-    }
-
-    func finished() -> (near: [SimilarRows.Pair], contained: [SimilarRows.Pair]) {
-        // Word and character shingles can disagree about a pair. Near duplication takes precedence.
-        let others = contained.filter { pair, _ in
-            let (a, b) = CodePair.unpack(pair)
-            return near[CodePair.pack(min(a, b), max(a, b))] == nil
-        }
-        return (Self.sorted(near), Self.sorted(others))
-    }
-
-    private static func sorted(_ pairs: [UInt64: Double]) -> [SimilarRows.Pair] {
-        pairs.sorted { $0.key < $1.key }.map { pair, similarity in
-            let (a, b) = CodePair.unpack(pair)
-            return SimilarRows.Pair(a: a, b: b, similarity: similarity)
         }
     }
 }

@@ -18,6 +18,8 @@ struct Sketches: Sendable {
     /// The winnowed passages of all sketches, concatenated. `passageEnds` delimits them.
     private(set) var passages: [UInt32] = []
     private(set) var passageEnds: [Int] = []
+    /// The high 32 bits of each of `passages`, if they were asked for.
+    private var passageHighs: [UInt32]?
 
     var count: Int { rows.count }
 
@@ -25,13 +27,34 @@ struct Sketches: Sendable {
         passages[(sketch == 0 ? 0 : passageEnds[sketch - 1])..<passageEnds[sketch]]
     }
 
+    /// The distinct 64-bit passages of a sketch. Requires `widePassages`.
+    func widePassages(of sketch: Int) -> [UInt64] {
+        var wide = passages(of: sketch).indices.map { UInt64(passageHighs![$0]) << 32 | UInt64(passages[$0]) }
+        wide.sortUnique()
+        return wide
+    }
+
+    /// Identifies a sketch's bucket in one band.
+    ///
+    /// Among billions of texts, the 32 bits of the band's hash collide by chance, so the key adds four bytes of the
+    /// band's signature values. Its lowest bit is the kind of shingle.
+    func bucketKey(of sketch: Int, band: Int) -> UInt64 {
+        let first = sketch * Sketcher.permutations + band * Sketcher.rowsPerBand
+        let key = (first..<first + 4).reduce(UInt64(bands[sketch * Sketcher.bands + band])) {
+            $0 << 8 | UInt64(bytes[$1])
+        }
+        return key & ~1 | UInt64(kinds[sketch].rawValue)
+    }
+
     private static let blockLength = 1024
 
     /// - Parameters:
     ///   - columns: The texts of each split. Rows are numbered consecutively across splits.
     ///   - boilerplate: The shingles to exclude.
+    ///   - widePassages: Whether to keep all 64 bits of each passage. One machine has few enough texts for 32.
     /// - Complexity: O(bytes + shingles · permutations).
-    init(_ columns: [PackedTexts], boilerplate: BoilerplateShingles?, threads: Int) {
+    init(_ columns: [PackedTexts], boilerplate: BoilerplateShingles?, widePassages: Bool = false, threads: Int) {
+        passageHighs = widePassages ? [] : nil
         var blocks: [(column: Int, rows: Range<Int>, first: Int)] = []
         var total = 0
         for (index, column) in columns.enumerated() {
@@ -45,6 +68,7 @@ struct Sketches: Sendable {
         let pieces = parallelMap(parts, threads: threads) { [blocks] part in
             let batch = blocks[min(part * perPart, blocks.count)..<min((part + 1) * perPart, blocks.count)]
             var sketches = Sketches()
+            if widePassages { sketches.passageHighs = [] }
             sketches.reserve(batch.reduce(0) { $0 + $1.rows.count })
             var sketcher = Sketcher()
             var shingles = Shingles(excluding: boilerplate)
@@ -94,7 +118,12 @@ struct Sketches: Sendable {
         rows.append(row)
         kinds.append(kind)
         sketcher.append(hashes, salt: UInt64(kind.rawValue), bands: &bands, bytes: &bytes)
-        if kind == .words { Winnowing.append(hashes, to: &passages) }
+        if kind == .words {
+            Winnowing.forEachFingerprint(of: hashes) { passage in
+                passages.append(UInt32(truncatingIfNeeded: passage))
+                passageHighs?.append(UInt32(passage >> 32))
+            }
+        }
         passageEnds.append(passages.count)
     }
 
@@ -106,6 +135,7 @@ struct Sketches: Sendable {
         bands += other.bands
         bytes += other.bytes
         passages += other.passages
+        passageHighs? += other.passageHighs ?? []
         passageEnds += other.passageEnds.map { base + $0 }
     }
 }

@@ -5,8 +5,8 @@
 package enum Winnowing {
     package static let window = 16
 
-    /// Appends the low 32 bits of each of a text's fingerprints.
-    static func append(_ hashes: [UInt64], to passages: inout [UInt32]) {
+    /// Calls `body` with each of a text's fingerprints. They are chosen by their low 32 bits.
+    static func forEachFingerprint(of hashes: [UInt64], _ body: (UInt64) -> Void) {
         guard !hashes.isEmpty else { return }
         hashes.withUnsafeBufferPointer { hashes in
             var minIndex = -1
@@ -20,7 +20,7 @@ package enum Winnowing {
                 } else if low(hashes[end - 1]) <= low(hashes[minIndex]) {
                     minIndex = end - 1
                 }
-                if minIndex != before { passages.append(low(hashes[minIndex])) }
+                if minIndex != before { body(hashes[minIndex]) }
             }
         }
     }

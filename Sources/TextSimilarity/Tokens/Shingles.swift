@@ -57,6 +57,13 @@ package struct Shingles: Sendable {
         return normalised.withUnsafeBytes { ByteHash.hash($0, seed: 0x5348_4f52_54) } & ~1
     }
 
+    /// A second hash of the last text passed to `contentHash`, which extends that to 128 bits.
+    var secondContentHash: UInt64 {
+        let seed: UInt64 = 0x1319_8a2e_0370_7344
+        return usesCharacterShingles
+            ? normalised.withUnsafeBytes { ByteHash.hash($0, seed: seed) } : hasher.contentHash(seed: seed)
+    }
+
     private mutating func normalise(_ text: UnsafeRawBufferPointer) {
         normalised.removeAll(keepingCapacity: true)
         TextNormaliser.append(text, to: &normalised)

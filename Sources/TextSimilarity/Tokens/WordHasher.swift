@@ -16,7 +16,11 @@ package struct WordHasher: Sendable {
     private(set) var unspacedLetters = 0
 
     /// A hash of the whole word sequence.
-    var contentHash: UInt64 { words.reduce(UInt64(words.count)) { ByteHash.hash(word: $1, seed: $0) } }
+    var contentHash: UInt64 { contentHash(seed: 0) }
+
+    func contentHash(seed: UInt64) -> UInt64 {
+        words.reduce(UInt64(words.count) ^ seed) { ByteHash.hash(word: $1, seed: $0) }
+    }
 
     /// Replaces `words` with those of a UTF-8 text. It starts over on an NFC copy only if a scalar may need that.
     mutating func read(_ text: UnsafeRawBufferPointer) {

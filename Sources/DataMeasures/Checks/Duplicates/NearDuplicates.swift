@@ -8,7 +8,7 @@ internal import TableIO
 /// verified against their shingles (64-bit hashes), so every reported pair meets its threshold.
 ///
 /// A class here is a set of identical texts, not a label. A cluster is a set of classes linked as near duplicates.
-struct NearDuplicates: InMemoryCheck {
+struct NearDuplicates: Check {
     let id = "duplicates.near"
     let title = "Near duplicates"
 
@@ -19,27 +19,27 @@ struct NearDuplicates: InMemoryCheck {
 
     private struct ClusterCounts {
         let split: Int
-        var clusters = 0
-        var rows = 0
-        var pairs = 0
-        /// The number of redundant rows that repeat another word for word.
-        var equalSurplus = 0
+        let similar: SimilarWithinSplit
+        let clusters: GroupCount
         /// The number of clusters with more than one label.
-        var conflicting = 0
-        var containedRows = 0
-        var surplus: Int { rows - clusters }
+        let conflicting: Int
+
+        var surplus: Int { clusters.rows - clusters.groups }
+        var equalSurplus: Int { similar.equalSurplus }
+        var containedRows: Int { similar.containedRows }
     }
 
-    func measure(_ data: MeasuredData) -> Finding {
-        guard let similar = data.similarRows else { return .skipped(data.reasonForNoProse ?? data.reasonForNoTexts) }
-        if let reason = data.reasonRowsAreVotes { return .skipped(reason) }
-        let labels = data.classCodes
-        let counts = data.splits.indices.map { count(similar, labels, $0) }
+    func measure(_ data: PartitionedData) throws -> Finding {
+        let (noProse, votes) = try together(data.reasonForNoProse, data.reasonRowsAreVotes)
+        if let reason = noProse ?? votes { return .skipped(reason) }
+        let similar = SimilarClasses(data)
+        let counts = try counts(similar, data)
+        let isOversized = try similar.hasOversizedBuckets.get()
         let worst = counts.max { (share($0, data), $0.containedRows) < (share($1, data), $1.containedRows) }!
         let isClean = counts.allSatisfy { $0.surplus == 0 && $0.containedRows == 0 }
         let verdict: Verdict =
             isClean ? .pass : share(worst, data) > data[Self.maxSurplus] && !data.roles.textIsAnswer ? .fail : .warn
-        let table = table(data, similar)
+        let table = table(data, hasAllPairs: !isOversized)
         return .measured(
             Measurement(
                 verdict: verdict,
@@ -48,15 +48,21 @@ struct NearDuplicates: InMemoryCheck {
                     ? "Several recordings have nearly the same transcript. Make sure that none was uploaded twice."
                     : "Keep one text from each cluster, or the longer text if one contains the other. Review clusters "
                         + "with conflicting labels first.",
-                values: ["splits": table.values(counts), "method": SimilarityMethod.reported(similar)],
-                examples: isClean ? [] : examples(worst, data, similar),
+                values: [
+                    "splits": table.values(counts),
+                    "method": SimilarityMethod.reported(hasOversizedBuckets: isOversized),
+                ],
+                examples: isClean ? [] : try worst.similar.examples.reported("\(id).examples", similar, data),
                 figures: [table.figure("Near duplicates by split", counts)],
-                rows: { data.splits.indices.flatMap { flaggedRows(similar, $0) } }))
+                rows: try data.flaggedRows { whole in
+                    let graph = SimilarityGraph(whole.similarRows!, labels: nil)
+                    return whole.splits.indices.flatMap { flaggedRows(whole.similarRows!, graph, $0) }
+                }))
     }
 
-    private func flaggedRows(_ similar: SimilarRows, _ split: Int) -> [FlaggedRow] {
+    private func flaggedRows(_ similar: SimilarRows, _ graph: SimilarityGraph, _ split: Int) -> [FlaggedRow] {
         let clusters = SimilarClusters(similar, splits: [split])
-        let isContained = similar.containedClasses(in: split)
+        let isContained = graph.containedClasses(in: split)
         let (near, contained) = (FlaggedRow.Reason("near"), FlaggedRow.Reason("contained"))
         var seen: Set<FlaggedRow.Group> = []
         var rows: [FlaggedRow] = []
@@ -74,28 +80,29 @@ struct NearDuplicates: InMemoryCheck {
         return rows
     }
 
-    private func count(_ similar: SimilarRows, _ labels: ValueCodes?, _ split: Int) -> ClusterCounts {
-        let sizes = similar.sizes[split]
-        let clusters = SimilarClusters(similar, splits: [split])
-        var count = ClusterCounts(split: split)
-        (count.clusters, count.rows) = clusters.repeated
-        for size in sizes.lazy.map(Int.init) where size > 1 {
-            count.pairs += size * (size - 1) / 2
-            count.equalSurplus += size - 1
+    private func counts(_ similar: SimilarClasses, _ data: PartitionedData) throws -> [ClusterCounts] {
+        let splits = data.splits.indices
+        let within = similar.graph.reduce("\(id).within") { [limit = data.settings.exampleLimit] graph in
+            splits.map { SimilarWithinSplit(graph, split: $0, exampleLimit: limit) }
         }
-        for pair in similar.near { count.pairs += Int(sizes[Int(pair.a)]) * Int(sizes[Int(pair.b)]) }
-        let isContained = similar.containedClasses(in: split)
-        count.containedRows = sizes.indices.reduce(0) { $0 + (isContained[$1] ? Int(sizes[$1]) : 0) }
-        count.conflicting =
-            LabelConflicts.groups(labels, similar.classOfRow, [split], clusters.duplicateCluster).conflicting
-        return count
+        let (isContinuous, clusters) = try together(data.labelIsContinuous) {
+            try splits.mapTogether { split in
+                try similar.clusters(in: [split])
+                    .reduce("\(id).clusters.\(split)") { ClustersWithinSplit($0, split: split) }.get()
+            }
+        }
+        return try within.get().enumerated().map { split, similar in
+            ClusterCounts(
+                split: split, similar: similar, clusters: clusters[split].repeated,
+                conflicting: isContinuous ? 0 : clusters[split].conflicting)
+        }
     }
 
-    private func share(_ count: ClusterCounts, _ data: MeasuredData) -> Double {
+    private func share(_ count: ClusterCounts, _ data: PartitionedData) -> Double {
         Double(count.surplus) / Double(max(1, data.splits[count.split].rowCount))
     }
 
-    private func summary(_ worst: ClusterCounts, _ data: MeasuredData) -> String {
+    private func summary(_ worst: ClusterCounts, _ data: PartitionedData) -> String {
         let split = data.splits[worst.split]
         let rows = "\(Wording.count(worst.surplus)) of \(Wording.count(split.rowCount, "text")) in \(split.name) "
         let repeats = rows + (worst.surplus == 1 ? "is a near duplicate" : "are near duplicates")
@@ -111,15 +118,15 @@ struct NearDuplicates: InMemoryCheck {
         return repeats + equal + contained + conflicts
     }
 
-    private func table(_ data: MeasuredData, _ similar: SimilarRows) -> FindingTable<ClusterCounts> {
+    private func table(_ data: PartitionedData, hasAllPairs: Bool) -> FindingTable<ClusterCounts> {
         [
             .text("split", heading: "Split") { data.splits[$0.split].name },
             .text("variant") { _ in "near" },
-            .count("groups", heading: "Clusters") { $0.clusters },
-            .count("rows", heading: "Rows") { $0.rows },
+            .count("groups", heading: "Clusters") { $0.clusters.groups },
+            .count("rows", heading: "Rows") { $0.clusters.rows },
             .count("surplus_rows", heading: "Redundant rows") { $0.surplus },
             .count("equal_surplus_rows", heading: "Identical") { $0.equalSurplus },
-            .count("pairs") { similar.hasOversizedBuckets ? nil : $0.pairs },
+            .count("pairs") { hasAllPairs ? $0.similar.pairs.value : nil },
             .count("conflicting_groups", heading: "Clusters with conflicting labels") { $0.conflicting },
             .count("contained_rows", heading: "Contained in a longer text") { $0.containedRows },
             .proportion("surplus_interval", heading: "Duplicate rate") {
@@ -127,10 +134,5 @@ struct NearDuplicates: InMemoryCheck {
             },
             .proportion("contained_interval") { ($0.containedRows, of: data.splits[$0.split].rowCount) },
         ]
-    }
-
-    private func examples(_ worst: ClusterCounts, _ data: MeasuredData, _ similar: SimilarRows) -> [ReportValue] {
-        SimilarExamples.of(
-            data, similar, from: worst.split, other: worst.split, limit: data.settings.exampleLimit)
     }
 }

@@ -5,7 +5,7 @@ internal import TableIO
 ///
 /// Matching works as in `duplicates.near`, by the overlap of shingles. Identical texts are included, and are also
 /// counted in `equal_rows`. A class here is a set of identical texts, not a label.
-struct NearOverlap: InMemoryCheck {
+struct NearOverlap: Check {
     let id = "leakage.near_overlap"
     let title = "Near duplicates across splits"
 
@@ -15,27 +15,25 @@ struct NearOverlap: InMemoryCheck {
             + "short texts match by chance")
     var thresholds: [Threshold] { [Self.failShare] }
 
-    /// Counts the rows of the split `from` that have a near duplicate in the split `other`.
-    private struct Overlap {
-        let from: Int
-        let other: Int
-        var rows = 0
-        var equalRows = 0
-        /// The number of further rows that have no near duplicate, but are contained in a longer text.
-        var containedRows = 0
-        var pairs = 0
-        var conflicting = 0
-    }
+    private typealias Overlap = SimilarAcrossSplits
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: PartitionedData) throws -> Finding {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
-        guard let similar = data.similarRows else { return .skipped(data.reasonForNoProse ?? data.reasonForNoTexts) }
-        let overlaps = data.splitPairs.map { overlap(data, similar, $0.from, $0.other) }
+        if let reason = try data.reasonForNoProse() { return .skipped(reason) }
+        let similar = SimilarClasses(data)
+        let comparesLabels = data.roles.label.map { data.hasColumn($0.column) } ?? false
+        let (splitPairs, limit) = (data.splitPairs, data.settings.exampleLimit)
+        let overlaps = try similar.graph.reduce("\(id).overlaps") { graph in
+            splitPairs.map {
+                Overlap(graph, from: $0.from, other: $0.other, comparesLabels: comparesLabels, exampleLimit: limit)
+            }
+        }.get()
+        let isOversized = try similar.hasOversizedBuckets.get()
         let worst = overlaps.max { rank($0, data) < rank($1, data) }!
         let isClean = overlaps.allSatisfy { $0.rows == 0 && $0.containedRows == 0 }
         let verdict: Verdict =
             isClean ? .pass : share(worst, data) > data[Self.failShare] && !data.roles.textIsAnswer ? .fail : .warn
-        let table = table(data, similar)
+        let table = table(data, hasAllPairs: !isOversized)
         return .measured(
             Measurement(
                 verdict: verdict,
@@ -43,21 +41,19 @@ struct NearOverlap: InMemoryCheck {
                 advice: advice(worst, data),
                 values: [
                     "pairs": table.values(overlaps),
-                    "method": SimilarityMethod.reported(similar),
+                    "method": SimilarityMethod.reported(hasOversizedBuckets: isOversized),
                 ],
-                examples: isClean
-                    ? []
-                    : SimilarExamples.of(
-                        data, similar, from: worst.from, other: worst.other, limit: data.settings.exampleLimit),
+                examples: isClean ? [] : try worst.examples.reported("\(id).examples", similar, data),
                 figures: [table.figure("Near duplicates shared between splits", overlaps)],
-                rows: { flaggedRows(data, similar) }))
+                rows: try data.flaggedRows { flaggedRows($0, $0.similarRows!) }))
     }
 
     private func flaggedRows(_ data: MeasuredData, _ similar: SimilarRows) -> [FlaggedRow] {
         let clusters = SimilarClusters(similar, splits: Array(data.splits.indices))
+        let graph = SimilarityGraph(similar, labels: nil)
         var rows: [FlaggedRow] = []
         for (from, other) in data.splitPairs {
-            let (isNear, isContained) = (similar.nearClasses(in: other), similar.containedClasses(in: other))
+            let (isNear, isContained) = (graph.nearClasses(in: other), graph.containedClasses(in: other))
             let classes = similar.classOfRow[from]
             let texts = classes.indices.filter { classes[$0] >= 0 }
             rows += data.leakedRows(texts.filter { isNear[Int(classes[$0])] }, from: from, in: other, kind: "near") {
@@ -72,55 +68,17 @@ struct NearOverlap: InMemoryCheck {
         return rows
     }
 
-    private func overlap(_ data: MeasuredData, _ similar: SimilarRows, _ from: Int, _ other: Int) -> Overlap {
-        let (sizes, otherSizes) = (similar.sizes[from], similar.sizes[other])
-        var overlap = Overlap(from: from, other: other)
-        let (isNear, isContained) = (similar.nearClasses(in: other), similar.containedClasses(in: other))
-        for pair in similar.near {
-            let (a, b) = (Int(pair.a), Int(pair.b))
-            overlap.pairs += Int(sizes[a]) * Int(otherSizes[b]) + Int(sizes[b]) * Int(otherSizes[a])
-        }
-        for group in sizes.indices {
-            let size = Int(sizes[group])
-            if isNear[group] { overlap.rows += size }
-            if otherSizes[group] > 0 { overlap.equalRows += size }
-            if isContained[group], !isNear[group] { overlap.containedRows += size }
-            overlap.pairs += size * Int(otherSizes[group])
-        }
-        overlap.conflicting = conflicting(data, similar, overlap)
-        return overlap
-    }
-
-    /// Counts the rows whose label differs from that of all their near duplicates in the other split.
-    private func conflicting(_ data: MeasuredData, _ similar: SimilarRows, _ overlap: Overlap) -> Int {
-        guard overlap.rows > 0, let label = data.roles.label?.column, data.hasColumn(label) else { return 0 }
-        let codes = data.valueCodes(label).codes
-        var ownLabels: [Set<Int32>] = Array(repeating: [], count: similar.classCount)
-        for (group, code) in zip(similar.classOfRow[overlap.other], codes[overlap.other]) where group >= 0 && code >= 0
-        {
-            ownLabels[Int(group)].insert(code)
-        }
-        var labels = ownLabels
-        for pair in similar.near {
-            labels[Int(pair.a)].formUnion(ownLabels[Int(pair.b)])
-            labels[Int(pair.b)].formUnion(ownLabels[Int(pair.a)])
-        }
-        return zip(similar.classOfRow[overlap.from], codes[overlap.from]).count { group, code in
-            group >= 0 && code >= 0 && !labels[Int(group)].isEmpty && !labels[Int(group)].contains(code)
-        }
-    }
-
-    private func share(_ overlap: Overlap, _ data: MeasuredData) -> Double {
+    private func share(_ overlap: Overlap, _ data: PartitionedData) -> Double {
         Double(overlap.rows + overlap.containedRows) / Double(max(1, data.splits[overlap.from].rowCount))
     }
 
     /// Ranks overlap with the training split highest, then by share.
-    private func rank(_ overlap: Overlap, _ data: MeasuredData) -> (Int, Double) {
+    private func rank(_ overlap: Overlap, _ data: PartitionedData) -> (Int, Double) {
         let share = share(overlap, data)
         return (share > 0 && overlap.other == data.trainingSplit ? 1 : 0, share)
     }
 
-    private func summary(_ worst: Overlap, _ data: MeasuredData) -> String {
+    private func summary(_ worst: Overlap, _ data: PartitionedData) -> String {
         let from = data.splits[worst.from]
         let other = data.splits[worst.other].name
         let equal = worst.equalRows > 0 ? " (\(Wording.count(worst.equalRows)) word for word)" : ""
@@ -136,7 +94,7 @@ struct NearOverlap: InMemoryCheck {
         return rows + contained + conflicts
     }
 
-    private func advice(_ worst: Overlap, _ data: MeasuredData) -> String {
+    private func advice(_ worst: Overlap, _ data: PartitionedData) -> String {
         data.roles.textIsAnswer
             ? "The two splits have nearly the same transcripts. If the model must transcribe unseen sentences, split "
                 + "by text as well."
@@ -144,14 +102,14 @@ struct NearOverlap: InMemoryCheck {
                 + "\(data.splits[worst.other].name)."
     }
 
-    private func table(_ data: MeasuredData, _ similar: SimilarRows) -> FindingTable<Overlap> {
+    private func table(_ data: PartitionedData, hasAllPairs: Bool) -> FindingTable<Overlap> {
         [
             .text("from", heading: "Split") { data.splits[$0.from].name },
             .text("in", heading: "Also in") { data.splits[$0.other].name },
             .text("variant") { _ in "near" },
             .count("rows", heading: "Rows") { $0.rows },
             .count("equal_rows", heading: "Identical") { $0.equalRows },
-            .count("pairs") { similar.hasOversizedBuckets ? nil : $0.pairs },
+            .count("pairs") { hasAllPairs ? $0.pairs.value : nil },
             .count("conflicting_labels", heading: "Conflicting labels") { $0.conflicting },
             .count("contained_rows", heading: "Contained in a longer text") { $0.containedRows },
             .proportion("rows_interval", heading: "Overlap") { ($0.rows, of: data.splits[$0.from].rowCount) },
