@@ -20,10 +20,8 @@ extension Dataset {
             }
             guard table.rowCount > 0 else { throw DatasetError("empty", name, "the split has no rows; leave it out") }
         }
-        var assembly = try DatasetAssembly(
-            tables.map { Split(name: $0.split, table: $0.table) }, reference: nil, roles: roles, options: options,
-            threads: threads)
-        try assembly.divide()
-        self = try assembly.dataset(leftOut: [])
+        try self.init(
+            assembling: tables.map { Split(name: $0.split, table: $0.table) }, reference: nil, roles: roles,
+            options: options, mayDivide: true, threads: threads)
     }
 }

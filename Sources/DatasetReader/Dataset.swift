@@ -211,22 +211,23 @@ public struct Dataset: Sendable {
     /// except IDs, the split, WebDataset keys and the paths of embedded files. It is empty if rows refer to recordings
     /// by path, since a path says nothing about the content.
     package var comparedColumns: [String] {
+        let files = splits.first?.table.columns.filter { $0.name.hasSuffix(".bytes") && $0.hasValues } ?? []
+        return comparedColumns(embeddedFiles: Set(files.map(\.name)))
+    }
+
+    /// - Parameter embeddedFiles: The columns with the bytes of files, such as images, that Hugging Face `datasets`
+    ///   embeds next to their `path`.
+    func comparedColumns(embeddedFiles: Set<String>) -> [String] {
         if comparisonNote != nil { return [] }
         if let text = roles.text, text.choice == .given || roles.textIsAnswer { return [text.column] }
         if hasRecordingPaths { return [] }
         let excluded = Set([roles.id?.column, roles.split?.column, "__key__"].compactMap { $0 })
             .union(roles.otherIDs.map(\.column)).union(roles.conversationSources)
+            .union(embeddedFiles.map { $0.dropLast(5) + "path" })
         guard let first = splits.first else { return [] }
         return (first.table.derived + first.table.columns).map(\.name).filter { name in
-            !excluded.contains(name) && !roles.isProbability(name) && !isPathOfEmbeddedFile(name)
-                && splits.allSatisfy { $0.table[name] != nil }
+            !excluded.contains(name) && !roles.isProbability(name) && splits.allSatisfy { $0.table[name] != nil }
         }
-    }
-
-    /// Whether a column is the `path` of a file, such as an image, that Hugging Face `datasets` embeds as bytes.
-    private func isPathOfEmbeddedFile(_ column: String) -> Bool {
-        guard column.hasSuffix(".path"), let bytes = splits[0].table[column.dropLast(4) + "bytes"] else { return false }
-        return bytes.hasValues
     }
 
     /// Whether a column holds the paths of recordings.

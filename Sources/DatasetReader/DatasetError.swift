@@ -13,3 +13,13 @@ public struct DatasetError: Error, Equatable, Sendable, CustomStringConvertible 
 
     public var description: String { "\(path): \(message)" }
 }
+
+extension DatasetError {
+    static func noRows(in path: String) -> DatasetError {
+        DatasetError("empty", path, "there are no rows in it; check the program that wrote it")
+    }
+
+    static func noFiles(in path: String, split: String) -> DatasetError {
+        DatasetError("empty", path, "no file is named for split '\(split)'; name one")
+    }
+}

@@ -18,11 +18,9 @@ public enum DatasetFiles {
         let layout = try DataLayout.find(path, configuration: configuration)
         let splits = try read(layout.splits, options, threads: threads)
         if splits.count > 1 { try requireNoSplitColumn(roles, path) }
-        var assembly = try DatasetAssembly(
-            splits, reference: try self.reference(reference, options, threads: threads), roles: roles, options: options,
-            threads: threads)
-        try assembly.divide()
-        return try assembly.dataset(leftOut: layout.leftOut)
+        return try Dataset(
+            assembling: splits, reference: try self.reference(reference, options, threads: threads), roles: roles,
+            options: options, mayDivide: true, leftOut: layout.leftOut, threads: threads)
     }
 
     /// Loads explicitly listed splits.
@@ -40,19 +38,16 @@ public enum DatasetFiles {
             let origin = paths.joined(separator: ", ")
             layouts.append(DataLayout.Split(name: split, files: try DataLayout.files(paths), origin: origin))
         }
-        let assembly = try DatasetAssembly(
-            try read(layouts, options, threads: threads),
+        return try Dataset(
+            assembling: try read(layouts, options, threads: threads),
             reference: try self.reference(reference, options, threads: threads), roles: roles, options: options,
-            threads: threads)
-        return try assembly.dataset(leftOut: [])
+            mayDivide: false, threads: threads)
     }
 
     /// Reads one table, dropping the trailing empty rows that spreadsheets leave. Throws if no rows remain.
     package static func read(_ path: String, options: ReadingOptions = ReadingOptions()) throws(DatasetError) -> Table {
         let table = try DataFile(path, options: options, threads: 1).table.withoutTrailingEmptyRows
-        guard table.rowCount > 0 else {
-            throw DatasetError("empty", path, "there are no rows in it; check the program that wrote it")
-        }
+        guard table.rowCount > 0 else { throw DatasetError.noRows(in: path) }
         return table
     }
 
@@ -80,7 +75,7 @@ public enum DatasetFiles {
             threads: threads)
     }
 
-    private static func requireNoSplitColumn(_ roles: ColumnRoles, _ path: String) throws(DatasetError) {
+    static func requireNoSplitColumn(_ roles: ColumnRoles, _ path: String) throws(DatasetError) {
         guard let column = roles.split, column.choice == .given else { return }
         throw DatasetError(
             "usage", path, "the files already define the splits; leave --split \(column.column) out, or name one file")

@@ -4,14 +4,17 @@ internal import TableIO
 /// Caches the per-column data that several checks need.
 final class ColumnCache {
     private let splits: [Dataset.Split]
+    /// Nil if `splits` hold all rows.
+    private let commonTypes: [String: StorageType]?
     private let threads: Int
     private var codes: [String: ValueCodes] = [:]
     private var hashes: [Int: [UInt64]] = [:]
     private var orders: [Int: [Int32]] = [:]
     private var unified: [String: [Column]] = [:]
 
-    init(_ splits: [Dataset.Split], threads: Int) {
+    init(_ splits: [Dataset.Split], commonTypes: [String: StorageType]?, threads: Int) {
         self.splits = splits
+        self.commonTypes = commonTypes
         self.threads = threads
     }
 
@@ -20,7 +23,7 @@ final class ColumnCache {
     /// The column from each split that has it, converted to a common numeric type if needed.
     func columns(_ name: String) -> [Column] {
         if let cached = unified[name] { return cached }
-        let computed = NumericTypeUnifier.of(splits.compactMap { $0.table[name] })
+        let computed = NumericTypeUnifier.of(splits.compactMap { $0.table[name] }, commonTypes: commonTypes)
         unified[name] = computed
         return computed
     }
@@ -47,7 +50,7 @@ final class ColumnCache {
 
     /// The profiles of each split, in column order.
     private(set) lazy var profiles: [[ColumnProfile]] = {
-        let (splits, cached) = (splits, codes)
+        let (splits, cached, commonTypes) = (splits, codes, commonTypes)
         let columns = Dictionary(grouping: splits.flatMap(\.table.columns), by: \.name)
         // Text columns take longest, so start them first to balance the threads.
         let names = columns.keys.sorted { a, b in
@@ -55,7 +58,7 @@ final class ColumnCache {
             return areTexts[0] != areTexts[1] ? areTexts[0] : a < b
         }
         let computed = parallelMap(names.count, threads: threads) { index in
-            Self.profiles(splits.map { $0.table[names[index]] }, cached[names[index]])
+            Self.profiles(splits.map { $0.table[names[index]] }, cached[names[index]], commonTypes)
         }
         var profiles: [String: [ColumnProfile?]] = [:]
         for (name, computed) in zip(names, computed) {
@@ -67,14 +70,14 @@ final class ColumnCache {
 
     /// Profiles a column in each split. Also returns its encoding if every split has it and it is not numeric.
     private static func profiles(
-        _ columns: [Column?], _ cached: ValueCodes?
+        _ columns: [Column?], _ cached: ValueCodes?, _ commonTypes: [String: StorageType]?
     ) -> (profiles: [ColumnProfile?], codes: ValueCodes?) {
         let numeric = columns.map { $0.flatMap { ColumnProfile(numbersOf: $0) } }
         let present = columns.compactMap { $0 }
         guard present.count == columns.count, numeric.contains(where: { $0 == nil }) else {
             return (zip(columns, numeric).map { column, numbers in numbers ?? column.map { ColumnProfile($0) } }, nil)
         }
-        let codes = cached ?? ValueCodes(NumericTypeUnifier.of(present))
+        let codes = cached ?? ValueCodes(NumericTypeUnifier.of(present, commonTypes: commonTypes))
         return (present.indices.map { numeric[$0] ?? ColumnProfile(present[$0], codes, table: $0) }, codes)
     }
 

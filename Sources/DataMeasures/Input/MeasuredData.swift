@@ -21,7 +21,7 @@ final class MeasuredData: MeasurementContext {
         self.input = input
         self.outline = outline ?? DatasetOutline(input)
         self.settings = settings
-        cache = ColumnCache(input.splits, threads: settings.threads)
+        cache = ColumnCache(input.splits, commonTypes: outline?.commonTypes, threads: settings.threads)
     }
 
     var splits: [Dataset.Split] { input.splits }

@@ -4,12 +4,9 @@ extension ColumnRoles {
     /// Resolves the column names that the user specified against the data.
     ///
     /// Names match ignoring case and surrounding whitespace. `none` disables the label, text or ID role, unless a
-    /// column has that name.
-    ///
-    /// - Parameters:
-    ///   - tables: the splits. Only the label may be missing from some of them.
-    ///   - paths: the path of each split, for errors.
-    func resolved(in tables: [Table], paths: [String]) throws(DatasetError) -> ColumnRoles {
+    /// column has that name. Only the label may be missing from some of the splits.
+    func resolved(in partitioned: PartitionedTables) throws -> ColumnRoles {
+        let (tables, paths) = (partitioned.splits.map(\.table), partitioned.splits.map(\.displayPath))
         var resolved = self
         // Returns the role under the column's actual name. For `none`, it disables `kind` in `resolved` instead.
         func column(_ role: Role?, _ kind: Kind? = nil) throws(DatasetError) -> Role? {
@@ -29,7 +26,7 @@ extension ColumnRoles {
         resolved.text = try column(text, .text)
         resolved.id = try column(id, .id)
         resolved.time = try column(time)
-        resolved.audio = try column(audio.map { Self.audioField($0, in: tables) })
+        resolved.audio = try column(audio.map { try Self.audioField($0, in: partitioned) })
         resolved.split = try column(split)
         resolved.groups = try Self.all(groups, column)
         resolved.protected = try Self.all(protected, column)
@@ -45,11 +42,11 @@ extension ColumnRoles {
     }
 
     /// A Hugging Face `Audio` column is read as `NAME.bytes` and `NAME.path`. Picks the one with the recordings.
-    private static func audioField(_ role: Role, in tables: [Table]) -> Role {
-        guard let first = tables.first, name(role.column, in: first) == nil,
+    private static func audioField(_ role: Role, in tables: PartitionedTables) throws -> Role {
+        guard let first = tables.splits.first?.table, name(role.column, in: first) == nil,
             let bytes = name(role.column + ".bytes", in: first)
         else { return role }
-        let isEmbedded = tables.contains { $0[bytes]?.hasValues == true }
+        let isEmbedded = try tables.hasValues(bytes).get().contains(true)
         return Role(isEmbedded ? bytes : role.column + ".path", role.choice)
     }
 

@@ -86,17 +86,12 @@ public struct ColumnRoles: Equatable, Codable, Sendable {
             let columns = table.columns.map(\.name).joined(separator: ", ")
             throw DatasetError("unknown_column", path, "there is no column '\(name)'; the columns are: \(columns)")
         }
-        try checkTimes(table, path: path)
-    }
-
-    /// Checks the time column, if the user specified one.
-    func checkTimes(_ table: Table, path: String) throws(DatasetError) {
-        guard let time, time.choice == .given, let column = table[time.column],
-            case .broken(let row) = ColumnTimes(column)
-        else { return }
-        throw DatasetError(
-            "bad_time", path,
-            "row \(row): '\((column.text(row) ?? "").prefix(40))' in column '\(time.column)' is not a time; write "
-                + "times as 2024-05-31, 2024-05-31T10:00:00 or 2024-05-31 10:00:00+02:00, or as numbers")
+        let split = Dataset.Split(name: path, table: table)
+        do {
+            try checkTimes(in: PartitionedTables(whole: [split], hasReference: false))
+        } catch {
+            // Nothing else can be thrown, because a local job has no summary to wait for.
+            throw error as! DatasetError
+        }
     }
 }

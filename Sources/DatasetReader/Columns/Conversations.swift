@@ -4,91 +4,114 @@ internal import TableIO
 ///
 /// They become derived columns, so that rows are compared without system prompts, templates or JSON keys.
 enum Conversations {
-    struct Detection {
-        /// The derived columns of each table; empty if existing columns are used directly.
-        var derived: [[Column]] = []
-        let prompt: ColumnRoles.Role
-        let response: ColumnRoles.Role?
-        /// The columns that the derived ones replace.
-        var sources: Set<String> = []
+    /// The columns that prompts and responses are derived from.
+    enum Source: Codable {
+        /// A column whose cells are JSON arrays of chat messages.
+        case chat(String)
+        /// A context column is appended to the prompt.
+        case instruction(prompt: String, context: String)
     }
 
+    struct Detection {
+        /// Nil if existing columns are used directly.
+        var source: Source?
+        let prompt: ColumnRoles.Role
+        let response: ColumnRoles.Role?
+    }
+
+    /// The number of cells that must be chats.
+    private static let chatSampleSize = 20
     private static let promptNames = ["instruction", "prompt", "question"]
     private static let contextNames = ["input", "context"]
     private static let responseNames = ["output", "response", "completion", "answer", "answers", "chosen"]
 
     /// Returns nil if the rows are not conversations.
-    static func find(in tables: [Table]) -> Detection? {
-        let textColumns = tables[0].columns.map(\.name).filter { name in tables.allSatisfy { $0[name]?.isUTF8 == true }
-        }
-        return textColumns.lazy.compactMap { chat($0, tables) }.first ?? instruction(textColumns, tables)
+    static func find(in tables: PartitionedTables) throws -> Detection? {
+        let textColumns = tables.sharedColumns.filter { tables.types(of: $0).allSatisfy { $0 == .utf8 } }
+        let searches: [() throws -> Detection?] = [
+            { try textColumns.firstTogether { try chat($0, tables) } }, { try instruction(textColumns, tables) },
+        ]
+        return try searches.firstTogether { try $0() }
     }
 
-    /// Derives prompts and responses from a column whose cells are JSON arrays of chat messages.
-    private static func chat(_ name: String, _ tables: [Table]) -> Detection? {
-        let columns = tables.map { $0[name]! }
-        guard columns.allSatisfy(startsWithChat) else { return nil }
-        let prompt = "\(name).asked"
-        let response = "\(name).answered"
-        let derived = columns.map { column -> [Column] in
-            guard case .utf8(let text) = column.storage else { return [] }
-            var (questions, answers) = (UTF8Column(), UTF8Column())
-            text.withCells { cells in
-                for row in 0..<text.count {
-                    let messages = column.isNull(row) ? nil : ChatMessages(cells[row])
-                    questions.append(messages?.prompt ?? [])
-                    answers.append(messages?.response ?? [])
-                }
+    private static func chat(_ name: String, _ tables: PartitionedTables) throws -> Detection? {
+        let first = try tables.summaries("chats", of: name, firstCells).get().map(\.sorted)
+        guard first.allSatisfy({ !$0.isEmpty && $0.allSatisfy { $0.isMultiple(of: 2) } }) else { return nil }
+        let source = Source.chat(name)
+        let roles = source.derivedColumns.map { ColumnRoles.Role($0, .byValues) }
+        return Detection(source: source, prompt: roles[0], response: roles[1])
+    }
+
+    /// The first cells that are not null, each as twice its ordinal, plus 1 if it is not a chat.
+    private static func firstCells(_ part: PartColumn) -> Smallest<Int> {
+        var first = Smallest<Int>(limit: chatSampleSize)
+        part.column.asText().withCells { cells in
+            for row in (0..<part.column.count).lazy.filter({ !part.column.isNull($0) }).prefix(chatSampleSize) {
+                let isChat = ChatMessages(cells[row]) != nil
+                first.insert(2 * part.ordinal(row) + (isChat ? 0 : 1))
+                if !isChat { return }
             }
-            return [
-                Column(name: prompt, storage: .utf8(questions), validity: column.validity),
-                Column(name: response, storage: .utf8(answers), validity: column.validity),
-            ]
         }
-        return Detection(
-            derived: derived, prompt: ColumnRoles.Role(prompt, .byValues),
-            response: ColumnRoles.Role(response, .byValues),
-            sources: [name])
+        return first
     }
 
-    private static func startsWithChat(_ column: Column) -> Bool {
-        guard case .utf8(let text) = column.storage else { return false }
-        return text.withCells { cells in
-            let rows = (0..<text.count).lazy.filter { !column.isNull($0) }.prefix(20)
-            return !rows.isEmpty && rows.allSatisfy { ChatMessages(cells[$0]) != nil }
-        }
-    }
-
-    /// Finds Alpaca-style prompt and response columns by name. A context column is appended to the prompt.
-    private static func instruction(_ textColumns: [String], _ tables: [Table]) -> Detection? {
+    /// Finds Alpaca-style prompt and response columns by name.
+    private static func instruction(_ textColumns: [String], _ tables: PartitionedTables) throws -> Detection? {
         func column(_ wanted: [String]) -> String? {
             wanted.lazy.compactMap { word in textColumns.first { ColumnName.snakeCased($0) == word } }.first
         }
-        guard let prompt = column(promptNames), let response = column(responseNames), isFreeText(response, tables)
-        else {
-            return nil
+        guard let prompt = column(promptNames), let response = column(responseNames) else { return nil }
+        let context = column(contextNames)
+        let hasContext = context.map { tables.any("has_text", in: $0) { !$0.asText().bytes.isEmpty } }
+        let responses = try tables.summary("first_responses", of: response) { SampledValues($0, .first(200)) }.get()
+        // The responses must be free text instead of a few classes.
+        guard responses.distinct * 2 > responses.values else { return nil }
+        var source: Source?
+        if let context, try hasContext?.get().contains(true) == true {
+            source = .instruction(prompt: prompt, context: context)
         }
-        guard let context = column(contextNames), tables.contains(where: { hasText($0[context]!) }) else {
-            return Detection(prompt: ColumnRoles.Role(prompt, .byName), response: ColumnRoles.Role(response, .byName))
-        }
-        let name = "\(prompt) + \(context)"
-        let derived = tables.map { [joined($0[prompt]!, $0[context]!, name: name)] }
         return Detection(
-            derived: derived, prompt: ColumnRoles.Role(name, .byName), response: ColumnRoles.Role(response, .byName),
-            sources: [prompt, context])
+            source: source, prompt: ColumnRoles.Role(source?.derivedColumns[0] ?? prompt, .byName),
+            response: ColumnRoles.Role(response, .byName))
     }
+}
 
-    /// Whether the responses are free text instead of a few classes.
-    private static func isFreeText(_ name: String, _ tables: [Table]) -> Bool {
-        let values = tables.flatMap { table in
-            (0..<min(table.rowCount, 200)).compactMap { table[name]!.text($0) }
+extension Conversations.Source {
+    /// The names of the prompt, and of the response if that is derived too.
+    fileprivate var derivedColumns: [String] {
+        switch self {
+        case .chat(let name): ["\(name).asked", "\(name).answered"]
+        case .instruction(let prompt, let context): ["\(prompt) + \(context)"]
         }
-        return Set(values).count * 2 > values.count
     }
 
-    private static func hasText(_ column: Column) -> Bool {
-        guard case .utf8(let text) = column.storage else { return false }
-        return !text.bytes.isEmpty
+    /// The columns that the derived ones replace.
+    var replacedColumns: Set<String> {
+        switch self {
+        case .chat(let name): [name]
+        case .instruction(let prompt, let context): [prompt, context]
+        }
+    }
+
+    /// The derived columns of a table.
+    func columns(of table: Table) -> [Column] {
+        switch self {
+        case .chat(let name): Self.messages(table[name]!, names: derivedColumns)
+        case .instruction(let prompt, let context):
+            [Self.joined(table[prompt]!, table[context]!, name: derivedColumns[0])]
+        }
+    }
+
+    private static func messages(_ column: Column, names: [String]) -> [Column] {
+        var (questions, answers) = (UTF8Column(), UTF8Column())
+        column.asText().withCells { cells in
+            for row in 0..<column.count {
+                let messages = column.isNull(row) ? nil : ChatMessages(cells[row])
+                questions.append(messages?.prompt ?? [])
+                answers.append(messages?.response ?? [])
+            }
+        }
+        return zip(names, [questions, answers]).map { Column(name: $0, storage: .utf8($1), validity: column.validity) }
     }
 
     private static func joined(_ first: Column, _ second: Column, name: String) -> Column {

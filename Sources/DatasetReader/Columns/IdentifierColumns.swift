@@ -7,14 +7,12 @@ internal import TableIO
 enum IdentifierColumns {
     /// With fewer rows, numbers could be consecutive by chance.
     private static let minRows = 20
-    /// The number of rows in the quick first check.
-    private static let sampleSize = 1000
     /// The fraction of the integers between the minimum and maximum that must occur.
     private static let minDensity = 0.8
     private static let codeLength = 4...64
 
     /// A column's position, which helps distinguish an index from an increasing measurement.
-    enum Position {
+    private enum Position {
         /// An unnamed first column, as pandas writes its index.
         case index
         case first
@@ -22,72 +20,98 @@ enum IdentifierColumns {
     }
 
     /// Whether a column's values look like IDs in every split, regardless of its name.
-    static func identifies(_ columns: [Column], _ position: Position) -> Bool {
-        guard position == .index || columns.reduce(0, { $0 + $1.count }) >= minRows,
-            columns.allSatisfy(hasDistinctSample)
+    static func identifies(_ name: String, in tables: PartitionedTables) throws -> Bool {
+        let position = position(of: name, in: tables.splits[0].table)
+        guard position == .index || tables.rowCount >= minRows,
+            tables.types(of: name).allSatisfy({ $0 == .int64 || $0 == .utf8 })
         else { return false }
-        return areRowNumbers(columns, position) || areCodes(columns)
+        let (numbers, codes) = (wholeNumbers(name, in: tables), tables.summary("codes", of: name, Codes.init))
+        guard try tables.firstValues(name).get().allSatisfy({ $0.distinct * 100 >= $0.rows * 99 }) else { return false }
+        return try areRowNumbers(name, numbers.get(), position, in: tables)
+            || codes.get().haveCommonForm && isNearlyUnique(name, in: tables)
     }
 
-    /// Whether at least 90% of the values are distinct.
-    static func isNearlyUnique(_ column: Column) -> Bool {
-        if case .int64(let values) = column.storage, areIncreasing(values) { return true }
-        return ValueCodes([column]).count * 10 >= column.count * 9
+    /// Whether at least 90% of the values of each split are distinct.
+    static func isNearlyUnique(_ name: String, in tables: PartitionedTables) throws -> Bool {
+        try tables.types(of: name).enumerated().mapTogether { split, type -> Bool in
+            if type == .int64, try wholeNumbers(name, in: tables).get()[split].areIncreasing { return true }
+            return try tables.distinctCount(name, in: split) * 10 >= tables.rowCounts[split] * 9
+        }.allSatisfy(\.self)
     }
 
-    private static func areIncreasing(_ values: [Int64]) -> Bool {
-        zip(values, values.dropFirst()).allSatisfy { $0 < $1 }
+    private static func position(of name: String, in table: Table) -> Position {
+        guard table.columns.first?.name == name else { return .later }
+        // Unnamed columns are called `column_N`. If the second one is too, the file just has no header.
+        let isUnnamed = name == "column_1" && table.columns.count > 1 && table.columns[1].name != "column_2"
+        return isUnnamed ? .index : .first
     }
 
-    /// Whether the column holds integers or text, and at least 99% of its first values are distinct.
-    private static func hasDistinctSample(_ column: Column) -> Bool {
-        let rows = Array(0..<min(column.count, sampleSize))
-        switch column.storage {
-        case .bool, .binary, .float64: return false
-        case .int64(let values): return Set(values.prefix(sampleSize)).count * 100 >= rows.count * 99
-        case .utf8: return Set(rows.compactMap { column.text($0) }).count * 100 >= rows.count * 99
-        }
+    private static func wholeNumbers(_ name: String, in tables: PartitionedTables) -> Deferred<[WholeNumbers]> {
+        tables.summaries("whole_numbers", of: name, WholeNumbers.init)
     }
 
     /// Whether the values are a dense range of integers in any order, or an index with gaps.
-    private static func areRowNumbers(_ columns: [Column], _ position: Position) -> Bool {
-        let numbers = columns.compactMap { $0.wholeNumbers(readsCodes: true) }
-        guard numbers.count == columns.count, !columns.contains(where: { $0.validity.contains(false) }) else {
-            return false
+    private static func areRowNumbers(
+        _ name: String, _ splits: [WholeNumbers], _ position: Position, in tables: PartitionedTables
+    ) throws -> Bool {
+        guard splits.allSatisfy({ $0.areWhole && !$0.hasNulls }) else { return false }
+        func areDistinct() throws -> Bool {
+            try splits.indices.mapTogether { split in
+                try splits[split].areIncreasing
+                    || tables.distinctCount(name, in: split, asIntegers: true) == tables.rowCounts[split]
+            }.allSatisfy(\.self)
         }
-        let filled = numbers.filter { !$0.isEmpty }
-        guard filled.allSatisfy({ Set($0).count == $0.count }) else { return false }
-        if position == .index { return true }
-        let all = Set(filled.joined())
-        guard let low = all.min(), let high = all.max(), !TimeValues.couldInclude(low...high, columns[0].name) else {
-            return false
-        }
-        if Double(all.count) >= minDensity * (Double(high) - Double(low) + 1) { return true }
-        return position == .first
-            && filled.allSatisfy(areIncreasing)
+        if position == .index { return try areDistinct() }
+        let filled = splits.filter { $0.low <= $0.high }.sorted { $0.low < $1.low }
+        guard let low = filled.first?.low, let high = filled.map(\.high).max(),
+            !TimeValues.couldInclude(low...high, name)
+        else { return false }
+        if position == .first, splits.allSatisfy(\.areIncreasing) { return true }
+        func isDense(_ count: Int) -> Bool { Double(count) >= minDensity * (Double(high) - Double(low) + 1) }
+        guard isDense(tables.rowCount) else { return false }
+        // Unless the splits overlap and each is too small alone, the numbers are dense if each split's are distinct.
+        let areApart = zip(filled, filled.dropFirst()).allSatisfy { $0.high < $1.low }
+        if areApart || splits.indices.contains(where: { isDense(tables.rowCounts[$0]) }) { return try areDistinct() }
+        let (distinct, count) = try together(areDistinct) { try tables.distinctCount(name, asIntegers: true) }
+        return distinct && isDense(count)
     }
 
-    /// Whether the values are codes with a common length or prefix, such as UUIDs, hashes or `PID-00017`.
-    private static func areCodes(_ columns: [Column]) -> Bool {
-        var lengths: [Int: Int] = [:]
-        var prefix: [UInt8]?
-        var rows = 0
-        for column in columns {
-            guard case .utf8(let text) = column.storage else { return false }
-            let areCodes = text.withCells { cells in
-                for row in 0..<text.count where !column.isNull(row) {
-                    let cell = cells[row]
-                    guard isCode(cell) else { return false }
-                    lengths[cell.count, default: 0] += 1
-                    rows += 1
-                    prefix = prefix.map { Array(zip($0, cell).prefix { $0 == $1 }.map(\.0)) } ?? Array(cell)
+    /// The lengths and the common prefix of cells such as UUIDs, hashes or `PID-00017`.
+    private struct Codes: Mergeable {
+        private static let minPrefix = 2
+
+        /// The number of cells of each length; nil if a cell is not a code.
+        private var lengths: [Int]?
+        /// The first bytes of the cells, until two differ.
+        private var prefixes: Set<[UInt8]> = []
+
+        init(_ parts: [PartColumn]) {
+            var lengths = [Int](repeating: 0, count: codeLength.upperBound + 1)
+            for column in parts.map(\.column) {
+                guard case .utf8(let text) = column.storage else { return }
+                let areCodes = text.withCells { cells in
+                    for row in 0..<text.count where !column.isNull(row) {
+                        guard isCode(cells[row]) else { return false }
+                        lengths[cells[row].count] += 1
+                        if prefixes.count < 2 { prefixes.insert(Array(cells[row].prefix(Self.minPrefix))) }
+                    }
+                    return true
                 }
-                return true
+                guard areCodes else { return }
             }
-            guard areCodes else { return false }
+            self.lengths = lengths
         }
-        guard rows > 0, columns.allSatisfy(isNearlyUnique) else { return false }
-        return (lengths.values.max() ?? 0) * 10 >= rows * 9 || (prefix?.count ?? 0) >= 2
+
+        mutating func merge(_ other: Codes) {
+            if let others = other.lengths { lengths?.merge(others) } else { lengths = nil }
+            for prefix in other.prefixes where prefixes.count < 2 { prefixes.insert(prefix) }
+        }
+
+        /// Whether the cells are codes with a common length or prefix.
+        var haveCommonForm: Bool {
+            guard let lengths, let most = lengths.max(), most > 0 else { return false }
+            return most * 10 >= lengths.reduce(0, +) * 9 || prefixes.count == 1
+        }
     }
 
     /// Whether a cell is an ASCII token that is neither a number nor a time, and has a digit or is too long for a word.

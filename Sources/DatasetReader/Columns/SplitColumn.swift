@@ -5,41 +5,47 @@ enum SplitColumn {
     /// A column with more distinct values is not a split column.
     static let maxSplits = 20
 
-    /// Finds the split column among those that all tables have.
-    static func find(in tables: [Table]) -> ColumnRoles.Role? {
-        let shared = tables[0].columns.map(\.name).filter { name in tables.allSatisfy { $0[name] != nil } }
-        for wanted in RoleNames.splits + RoleNames.splitFlags {
-            for name in shared where ColumnName.snakeCased(name) == wanted && names(tables.map { $0[name]! }) != nil {
-                return ColumnRoles.Role(name, .byName)
-            }
+    /// Finds the split column among those that all splits have, unless the user has specified it.
+    static func find(
+        in tables: PartitionedTables, specified: ColumnRoles.Role? = nil
+    ) throws -> (role: ColumnRoles.Role, values: FewValues)? {
+        if let specified { return (specified, try tables.fewValues(specified.column, limit: maxSplits).get()) }
+        let shared = tables.sharedColumns
+        let byWords = Dictionary(grouping: shared, by: ColumnName.snakeCased)
+        let named = (RoleNames.splits + RoleNames.splitFlags).flatMap { byWords[$0] ?? [] }
+        let texts = shared.filter { tables.types(of: $0).allSatisfy { $0 == .utf8 } }
+        let candidates = named.map { ColumnRoles.Role($0, .byName) } + texts.map { ColumnRoles.Role($0, .byValues) }
+        return try candidates.firstTogether { role -> (role: ColumnRoles.Role, values: FewValues)? in
+            let values = try Self.values(of: role, in: tables).get()
+            guard let names = values.values.flatMap({ Self.names($0, column: role.column) }) else { return nil }
+            return role.choice == .byName || areSplitWords(names.keys.map { $0.lowercased() }) ? (role, values) : nil
         }
-        // Otherwise accept any column whose values are all split names, including a training split.
-        for name in shared {
-            let columns = tables.map { $0[name]! }
-            guard columns.allSatisfy(beginsWithSplits), let names = names(columns) else { continue }
-            let known = names.keys.map { $0.lowercased() }
-            if known.allSatisfy({ SplitWords.ordered.contains($0) }), known.contains(where: { $0.hasPrefix("train") }),
-                Set(known).count > 1
-            {
-                return ColumnRoles.Role(name, .byValues)
-            }
+    }
+
+    private static func values(of role: ColumnRoles.Role, in tables: PartitionedTables) -> Deferred<FewValues> {
+        guard role.choice == .byValues else { return tables.fewValues(role.column, limit: maxSplits) }
+        return tables.summary("split_words", of: role.column) { parts in
+            parts.map(\.column).allSatisfy(beginsWithSplits) ? FewValues(parts, limit: maxSplits) : .tooMany
         }
-        return nil
+    }
+
+    /// A column of any name is accepted if its values are all split names, including a training split.
+    private static func areSplitWords(_ values: [String]) -> Bool {
+        values.allSatisfy { SplitWords.ordered.contains($0) } && values.contains { $0.hasPrefix("train") }
+            && Set(values).count > 1
     }
 
     /// Maps each value to a split name. Returns nil if the values are not split names.
     ///
     /// `Train` and `train` are merged under the more frequent spelling. A flag such as `is_train` yields two splits.
-    static func names(_ columns: [Column]) -> [String: String]? {
-        let codes = ValueCodes(columns)
-        guard codes.count <= maxSplits else { return nil }
-        let words = ColumnName.snakeCased(columns[0].name)
-        let values = (0..<Int32(codes.count)).map(codes.value).filter { !$0.isEmpty }
+    static func names(_ counted: [FewValues.Value], column: String) -> [String: String]? {
+        let words = ColumnName.snakeCased(column)
+        let values = counted.map(\.text).filter { !$0.isEmpty }
         if RoleNames.splitFlags.contains(words) { return flags(values, split: String(words.dropFirst(3))) }
         guard values.allSatisfy({ SplitName.isFileName(trimmed($0)) }),
             values.contains(where: { SplitName.of($0) != nil })
         else { return nil }
-        let spellings = LabelSpellings(columns)
+        let spellings = LabelSpellings(values: counted)
         var names = Dictionary(values.map { ($0, trimmed($0)) }, uniquingKeysWith: { first, _ in first })
         for joined in spellings.merged {
             for other in joined.others { names[other] = trimmed(joined.label) }
@@ -62,9 +68,9 @@ enum SplitColumn {
 
     /// A quick check that the first rows contain only split names.
     private static func beginsWithSplits(_ column: Column) -> Bool {
-        guard case .utf8 = column.storage else { return false }
-        let values = Set((0..<min(column.count, 1000)).compactMap { column.text($0) })
-        return values.allSatisfy { $0.isEmpty || SplitWords.ordered.contains(trimmed($0).lowercased()) }
+        (0..<min(column.count, 1000)).lazy.compactMap(column.text).allSatisfy {
+            $0.isEmpty || SplitWords.ordered.contains(trimmed($0).lowercased())
+        }
     }
 
     private static func trimmed(_ text: String) -> String {

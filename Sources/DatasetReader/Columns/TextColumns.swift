@@ -10,39 +10,51 @@ enum TextColumns {
     private static let maxCapitals = 0.5
 
     /// Whether a column with a text-like name is usable: not numeric, not constant and not mostly empty.
-    static func mayContainText(_ columns: [Column]) -> Bool {
-        guard columns.allSatisfy(\.isText) else { return false }
-        let cells = columns.map { column in (0..<min(column.count, sampleSize)).map { column.text($0) } }.joined()
-        let filled = cells.compactMap { $0 }.filter { !$0.isEmpty }
-        return filled.count * 2 >= cells.count && (Set(filled).count > 1 || cells.count < 3)
+    static func mayContainText(_ name: String, in tables: PartitionedTables) throws -> Bool {
+        guard tables.types(of: name).allSatisfy({ $0 == .utf8 }) else { return false }
+        let first = tables.summary("first_texts", of: name) { SampledValues($0, .first(sampleSize)) }
+        guard try !tables.areNumbers(name).get().contains(true) else { return false }
+        let cells = try first.get()
+        let distinct = cells.distinct - min(1, cells.emptyValues)
+        return (cells.values - cells.emptyValues) * 2 >= cells.rows && (distinct > 1 || cells.rows < 3)
     }
 
     /// The column with the longest cells, if those look like sentences.
-    static func longest(_ names: [String], _ tables: [Table]) -> String? {
+    static func longest(_ names: [String], in tables: PartitionedTables) throws -> String? {
+        let texts = names.filter { tables.types(of: $0).contains(.utf8) }
         var best: (name: String, meanLength: Int)?
-        for name in names {
-            var words = WordStatistics()
-            for table in tables {
-                guard case .utf8(let text) = table[name]!.storage else { continue }
-                text.withCells { cells in
-                    for row in stride(from: 0, to: text.count, by: max(1, text.count / sampleSize)) {
-                        words.read(cells[row])
-                    }
-                }
-            }
+        for (name, statistics) in texts.map({ ($0, tables.summary("sentences", of: $0, WordStatistics.init)) }) {
+            let words = try statistics.get()
             guard words.rows > 0, words.areSentences, words.meanLength > best?.meanLength ?? 0 else { continue }
             best = (name, words.meanLength)
         }
         return best?.name
     }
 
-    private struct WordStatistics {
+    private struct WordStatistics: Mergeable {
         private(set) var rows = 0
         private var bytes = 0
         private var spaces = 0
         private var capitals = 0
         /// Bytes of Chinese, Japanese and Korean characters, whose words are estimated from their length.
         private var cjkBytes = 0
+
+        init(_ parts: [PartColumn]) {
+            for part in parts {
+                guard case .utf8(let text) = part.column.storage else { continue }
+                text.withCells { cells in
+                    for row in part.rows(in: .evenlySpaced(sampleSize)) { read(cells[row]) }
+                }
+            }
+        }
+
+        mutating func merge(_ other: WordStatistics) {
+            rows += other.rows
+            bytes += other.bytes
+            spaces += other.spaces
+            capitals += other.capitals
+            cjkBytes += other.cjkBytes
+        }
 
         var meanLength: Int { bytes / rows }
 
@@ -53,7 +65,7 @@ enum TextColumns {
                 && Double(capitals) <= maxCapitals * words
         }
 
-        mutating func read(_ cell: UnsafeRawBufferPointer) {
+        private mutating func read(_ cell: UnsafeRawBufferPointer) {
             rows += 1
             bytes += cell.count
             var isWordStart = false

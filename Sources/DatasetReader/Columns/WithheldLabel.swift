@@ -3,7 +3,7 @@ internal import TableIO
 /// Finds the label in datasets with an unlabeled split: a column that the first split has and another lacks.
 enum WithheldLabel {
     /// A missing column with a typical label name.
-    static func byName(_ tables: [Table]) -> ColumnRoles.Role? {
+    static func byName(_ tables: PartitionedTables) -> ColumnRoles.Role? {
         let names = missing(tables)
         let named = RoleNames.labels.lazy.compactMap { label in names.first { ColumnName.snakeCased($0) == label } }
             .first
@@ -11,16 +11,20 @@ enum WithheldLabel {
     }
 
     /// The only column that is missing, if it has classes or numbers.
-    static func byValues(_ tables: [Table]) -> ColumnRoles.Role? {
+    static func byValues(_ tables: PartitionedTables) throws -> ColumnRoles.Role? {
         let names = missing(tables)
-        guard names.count == 1, let column = tables[0][names[0]] else { return nil }
-        let codes = ValueCodes([column])
-        let isPredictable = codes.count > 1 && (codes.count * 2 <= column.count || column.asNumbers() != nil)
-        return isPredictable ? ColumnRoles.Role(names[0], .byValues) : nil
+        guard names.count == 1, let name = names.first else { return nil }
+        let (areNumbers, first) = (tables.areNumbers(name), tables.firstValues(name))
+        let few = tables.labelValues(name)
+        if try first.get()[0].distinct > 1, try areNumbers.get()[0] { return ColumnRoles.Role(name, .byValues) }
+        let known = tables.types(of: name).count == 1 ? try few.get().count : nil
+        let count = try known ?? tables.distinctCount(name, in: 0)
+        let isPredictable = try count > 1 && (count * 2 <= tables.rowCounts[0] || areNumbers.get()[0])
+        return isPredictable ? ColumnRoles.Role(name, .byValues) : nil
     }
 
-    private static func missing(_ tables: [Table]) -> [String] {
-        guard tables.count > 1 else { return [] }
-        return tables[0].columns.map(\.name).filter { name in !tables.allSatisfy { $0[name] != nil } }
+    private static func missing(_ tables: PartitionedTables) -> [String] {
+        let shared = Set(tables.sharedColumns)
+        return tables.splits[0].columnNames.filter { !shared.contains($0) }
     }
 }

@@ -10,9 +10,7 @@ extension Dataset.Split {
     package init(
         name: String, files paths: [String], origin: String, haveLabels: Bool, options: ReadingOptions, threads: Int
     ) throws(DatasetError) {
-        guard !paths.isEmpty else {
-            throw DatasetError("empty", origin, "no file is named for split '\(name)'; name one")
-        }
+        guard !paths.isEmpty else { throw DatasetError.noFiles(in: origin, split: name) }
         if paths.allSatisfy({ Recording.isRecording($0) }) {
             self.init(name: name, path: origin, table: AudioManifest.folder(paths, haveLabels: haveLabels))
             return
@@ -22,7 +20,7 @@ extension Dataset.Split {
         var rows = 0
         for path in paths {
             let (file, digest) = try DataFile.read(path, options: options, threads: threads)
-            try Self.check(file, like: files.first)
+            if let first = files.first, !file.mayOmitColumns { try Self.check(file.header, like: first.header) }
             rows += file.table.rowCount
             guard rows < Int(Int32.max) else {
                 throw DatasetError(
@@ -32,9 +30,7 @@ extension Dataset.Split {
             files.append(file)
             summaries.append(Dataset.File(path: path, sha256: digest, rows: file.table.rowCount))
         }
-        guard rows > 0 else {
-            throw DatasetError("empty", origin, "there are no rows in it; check the program that wrote it")
-        }
+        guard rows > 0 else { throw DatasetError.noRows(in: origin) }
         let recordings =
             files.contains { $0.recordings != nil }
             ? files.flatMap { $0.recordings ?? Array(repeating: nil, count: $0.table.rowCount) } : nil
@@ -45,12 +41,11 @@ extension Dataset.Split {
             recordings: recordings)
     }
 
-    /// Requires all files of a split to have the same columns, except in JSON, where keys may be omitted.
-    private static func check(_ file: DataFile, like first: DataFile?) throws(DatasetError) {
-        guard let first, let format = DataFile.Format(path: file.path), format != .table(.jsonl), format != .webDataset
-        else { return }
-        let columns = Set(file.table.columns.map(\.name))
-        let expected = Set(first.table.columns.map(\.name))
+    /// Requires two files of a split to have the same columns.
+    static func check(
+        _ file: (columns: Set<String>, path: String), like first: (columns: Set<String>, path: String)
+    ) throws(DatasetError) {
+        let (columns, expected) = (file.columns, first.columns)
         if let missing = expected.subtracting(columns).sorted().first {
             throw DatasetError(
                 "unknown_column", file.path,
@@ -62,4 +57,11 @@ extension Dataset.Split {
                 "there is a column '\(extra)', which \(first.path) lacks; measure them separately")
         }
     }
+}
+
+extension DataFile {
+    /// Whether the file may have other columns than the rest of its split, as in JSON, where keys may be omitted.
+    var mayOmitColumns: Bool { Format(path: path).map { $0 == .table(.jsonl) || $0 == .webDataset } ?? true }
+
+    fileprivate var header: (columns: Set<String>, path: String) { (Set(table.columns.map(\.name)), path) }
 }

@@ -9,16 +9,17 @@ package struct DatasetOutline: Codable, Sendable {
 
     package struct Split: Codable, Sendable {
         package let name: String
-        package var path: String?
-        package var sha256: String?
-        package var rowCount: Int
-        package var files: [Dataset.File]
+        package let path: String?
+        package let sha256: String?
+        package let rowCount: Int
+        package let files: [Dataset.File]
         package let columns: [Field]
         /// Columns computed from others, which are found by name but are not in `columns`.
         package let derived: [Field]
 
-        init(_ split: Dataset.Split) {
-            (name, path, sha256, rowCount, files) = (split.name, split.path, split.sha256, split.rowCount, split.files)
+        init(_ split: Dataset.Split, rowCount: Int) {
+            (name, path, sha256, files) = (split.name, split.path, split.sha256, split.files)
+            self.rowCount = rowCount
             columns = split.table.columns.map { Field(name: $0.name, type: StorageType($0)) }
             derived = split.table.derived.map { Field(name: $0.name, type: StorageType($0)) }
         }
@@ -26,8 +27,8 @@ package struct DatasetOutline: Codable, Sendable {
         package var columnNames: [String] { columns.map(\.name) }
     }
 
-    package var splits: [Split]
-    package var reference: Split?
+    package let splits: [Split]
+    package let reference: Split?
     package let roles: ColumnRoles
     package let comparedColumns: [String]
     package let hasRecordingPaths: Bool
@@ -38,20 +39,29 @@ package struct DatasetOutline: Codable, Sendable {
     package let source: String?
     package let comparisonNote: String?
     package let bookkeeping: Set<String>
-    package var leftOut: [String]
-    package var notes: [String]
+    package let leftOut: [String]
+    package let notes: [String]
+    /// The columns that `NumericTypeUnifier` converts, with their new types. Nil on one machine, which decides that
+    /// when it needs a column.
+    package let commonTypes: [String: StorageType]?
     /// The columns of each of `tables` by name, because tables can have thousands.
     private let types: [[String: StorageType]]
 
-    package init(_ dataset: Dataset) {
-        splits = dataset.splits.map(Split.init)
-        reference = dataset.reference.map(Split.init)
+    package init(_ dataset: Dataset) { self.init(dataset, rowCounts: dataset.tables.map(\.rowCount), facts: nil) }
+
+    /// - Parameter facts: Needed if `dataset` lacks the rows.
+    init(_ dataset: Dataset, rowCounts: [Int], facts: WholeColumnFacts?) {
+        splits = zip(dataset.splits, rowCounts).map { Split($0, rowCount: $1) }
+        reference = dataset.reference.map { Split($0, rowCount: rowCounts[dataset.splits.count]) }
+        commonTypes = facts?.commonTypes
         roles = dataset.roles
-        comparedColumns = dataset.comparedColumns
+        comparedColumns =
+            facts.map { dataset.comparedColumns(embeddedFiles: $0.embeddedFiles) } ?? dataset.comparedColumns
         hasRecordingPaths = dataset.hasRecordingPaths
         votesOrigin = dataset.votes?.origin
         voteTaskColumn = dataset.votes.flatMap { votes in
-            dataset.splits.allSatisfy { $0.table[votes.task] != nil && $0.table[votes.worker] != nil } ? votes.task : nil
+            dataset.splits.allSatisfy { $0.table[votes.task] != nil && $0.table[votes.worker] != nil }
+                ? votes.task : nil
         }
         source = dataset.source
         comparisonNote = dataset.comparisonNote

@@ -21,6 +21,8 @@ package struct PartLayout: Codable, Sendable {
     let splits: [Split]
     let reference: Split?
     private(set) var leftOut: [String] = []
+    /// Whether a single split may hold votes or be divided by a column. Files that the user assigns to a split are not.
+    private(set) var mayDivide = true
 
     /// Parts that the engine supplies.
     package init(counts: [(split: String, parts: Int)], referenceParts: Int?) throws(DatasetError) {
@@ -54,6 +56,7 @@ package struct PartLayout: Codable, Sendable {
             splits.append(Split(name: name, files: try DataLayout.files(paths), origin: paths.joined(separator: ", ")))
         }
         self.splits = splits
+        mayDivide = false
         self.reference = try Self.reference(reference)
     }
 
@@ -67,13 +70,32 @@ package struct PartLayout: Codable, Sendable {
 
     package var partCount: Int { tables.reduce(0) { $0 + $1.partCount } }
 
-    /// The index into `tables` that a part belongs to, and its file if the layout knows it.
-    func locate(_ part: Int) -> (table: Int, file: String?) {
+    /// What errors call the whole dataset.
+    var origin: String { splits.map { $0.origin ?? $0.name }.joined(separator: ", ") }
+
+    /// The index into `tables` that a part belongs to, its index there, and its file if the layout knows it.
+    func locate(_ part: Int) -> (table: Int, index: Int, file: String?) {
         var index = part
         for (table, split) in tables.enumerated() {
-            if index < split.partCount { return (table, split.files.isEmpty ? nil : split.files[index]) }
+            if index < split.partCount { return (table, index, split.files.isEmpty ? nil : split.files[index]) }
             index -= split.partCount
         }
         preconditionFailure("There is no part \(part)")
+    }
+
+    /// What errors call a part.
+    func name(ofPart part: Int) -> String {
+        let place = locate(part)
+        return place.file ?? "part \(part) (\(tables[place.table].name))"
+    }
+
+    /// Rejects splits whose files are not tables.
+    func checkFiles() throws(DatasetError) {
+        for split in tables {
+            guard let origin = split.origin, split.files.allSatisfy({ Recording.isRecording($0) }) else { continue }
+            guard !split.files.isEmpty else { throw DatasetError.noFiles(in: origin, split: split.name) }
+            throw DatasetError(
+                "not_supported", origin, "recordings without a manifest are not measured in parts; use quorum measure")
+        }
     }
 }

@@ -1,32 +1,51 @@
-internal import TableIO
-
-/// Converts one column across all splits, using conventions inferred from the whole dataset.
+/// Decides how to convert one column across all splits, using conventions inferred from the whole dataset.
 struct ColumnConverter: Sendable {
+    typealias Decision = (conversion: Conversion, notes: [String])
+
     /// One per table; nil if unknown.
-    let decimalSeparators: [NumberFormat.DecimalSeparator?]
+    private let decimalSeparators: [NumberFormat.DecimalSeparator?]
     /// How to read dates whose own column is ambiguous.
-    let isDayFirst: Bool
-    let missing: MissingCells
+    private let isDayFirst: Bool
+    private let missing: MissingCells
 
-    /// `columns` has each table's converted column, or nil if it is unchanged. It may be empty if none changed.
-    typealias Result = (columns: [Column?], notes: [String])
+    /// - Parameters:
+    ///   - columns: all text columns.
+    ///   - separators: the field separator of each table that comes from delimited files.
+    init(_ columns: [InferredColumn], separators: [UInt8?]) {
+        decimalSeparators = DecimalSeparators.likely(columns, fieldSeparators: separators)
+        isDayFirst = columns.contains { column in
+            if case .dates(let dates) = column.type { dates.orders.contains(.dayMonthYear) } else { false }
+        }
+        missing = MissingCells(
+            words: columns.reduce(into: []) { $0.formUnion($1.missingMarkers) },
+            emptyIsMissing: separators.contains { $0 != nil })
+    }
 
-    func read(_ columns: [Column?], _ kind: InferredType) -> Result {
-        switch kind {
-        case .unchanged: return keptAsText(columns)
+    /// - Parameter rewrite: tries a rewriting on all cells.
+    func decide(
+        _ column: InferredColumn, _ rewrite: (Conversion.Rewriting) throws -> RewrittenEvidence
+    ) rethrows -> Decision {
+        let evidence = column.evidence
+        switch column.type {
+        case .unchanged: return (keptAsText(evidence), [])
         case .mostlyNumbers(let first, let count):
             let others = count == 1 ? "" : " and \(count - 1) more"
             let note =
                 "holds numbers except for '\(first.prefix(40))'\(others), so the cells were read as text; clean them"
-            return (keptAsText(columns).columns, [note])
+            return (keptAsText(evidence), [note])
         case .plainNumbers(let plain):
-            if plain.hasPoints, decimalSeparators.contains(.comma),
-                let evidence = DecimalSeparators.grouped(columns, decimalSeparators)
-            {
-                return numbers(columns, evidence, missing: [])
+            let scans = evidence.details!.tables
+            if plain.hasPoints, decimalSeparators.contains(.comma) {
+                let points = scans.map(\.points.value)
+                if DecimalSeparators.areGrouped(points, decimalSeparators) {
+                    return try numbers(evidence, points, missing: [], rewrite)
+                }
             }
-            return (plain.hasVariantForms || anyIsNumeric(columns) ? numbers(columns) ?? [] : [], [])
-        case .numbers(let evidence, let words): return numbers(columns, evidence, missing: words)
+            guard plain.hasVariantForms || evidence.anyIsNumeric,
+                let types = numericTypes(evidence, scans.map(\.numbers))
+            else { return (.unchanged, []) }
+            return (.numbers(nil, types: types), [])
+        case .numbers(let separators, let words): return try numbers(evidence, separators, missing: words, rewrite)
         case .dates(let dates):
             var notes = [dates.note].compactMap { $0 }
             if dates.isAmbiguous {
@@ -34,38 +53,33 @@ struct ColumnConverter: Sendable {
                     "has days and months that can't be told apart; they were read \(isDayFirst ? "day" : "month") first"
                 )
             }
-            return (dates.read(isDayFirst: isDayFirst), notes)
+            return (dates.conversion(isDayFirst: isDayFirst).map { .dates($0) } ?? .unchanged, notes)
         }
     }
 
-    private func keptAsText(_ columns: [Column?]) -> Result { (columns.map { $0.flatMap(missing.marked) }, []) }
+    private func keptAsText(_ evidence: ValueEvidence) -> Conversion {
+        let isMarked = evidence.lengths.map { missing.mayMark($0.value) }
+        return isMarked.contains(true) ? .missing(missing, isMarked: isMarked) : .unchanged
+    }
 
     /// Converts localised numbers, with each table's own separators. If that fails in any table, all stay text.
     private func numbers(
-        _ columns: [Column?], _ evidence: [NumberFormat.Evidence], missing words: Set<String>
-    ) -> Result {
+        _ evidence: ValueEvidence, _ separators: [NumberFormat.Evidence], missing words: Set<String>,
+        _ rewrite: (Conversion.Rewriting) throws -> RewrittenEvidence
+    ) rethrows -> Decision {
         // If a file is ambiguous, fall back on the same column in the other files.
-        let separators = Set(evidence.compactMap(\.provenSeparator))
-        let common = separators.count == 1 ? separators.first : nil
-        var formats: [NumberFormat] = []
-        var plain: [Column?] = []
-        for (table, column) in columns.enumerated() {
-            guard let format = evidence[table].format(hint: decimalSeparators[table] ?? common) else {
-                return keptAsText(columns)
-            }
-            formats.append(format)
-            guard let column, column.isUTF8 else {
-                plain.append(nil)
-                continue
-            }
-            guard let converted = format.plainColumn(column, missing: words) else { return keptAsText(columns) }
-            plain.append(converted)
-        }
+        let proven = Set(separators.compactMap(\.provenSeparator))
+        let common = proven.count == 1 ? proven.first : nil
+        let formats = zip(separators, decimalSeparators).compactMap { $0.format(hint: $1 ?? common) }
+        guard formats.count == separators.count else { return (keptAsText(evidence), []) }
+        let rewriting = Conversion.Rewriting(formats: formats, missing: words)
+        let rewritten = try rewrite(rewriting)
+        guard rewritten.failures == 0 else { return (keptAsText(evidence), []) }
         // Plain numbers can stay text, unless equal values could then differ, as `3` and `3.0` do.
-        let hasVariantForms = PlainNumbers(plain.compactMap { $0 })?.hasVariantForms ?? true
-        guard let read = hasVariantForms || anyIsNumeric(columns) ? numbers(plain) : plain else {
-            return keptAsText(columns)
-        }
+        let hasVariantForms = PlainNumbers(rewritten.plain)?.hasVariantForms ?? true
+        let texts: [StorageType?] = evidence.types.map { $0 == .utf8 ? .utf8 : nil }
+        guard let types = hasVariantForms || evidence.anyIsNumeric ? numericTypes(evidence, rewritten.numbers) : texts
+        else { return (keptAsText(evidence), []) }
         var notes: [String] = []
         if let format = formats.first(where: \.isAmbiguous) {
             notes.append(
@@ -77,23 +91,18 @@ struct ColumnConverter: Sendable {
             let listed = words.sorted().map { "'\($0)'" }.joined(separator: " and ")
             notes.append("has \(listed) among numbers, treated as missing values")
         }
-        return (read, notes)
+        return (.numbers(rewriting, types: types), notes)
     }
 
-    /// Whether any file stores the column as numbers. Text in the others must then be converted to be comparable.
-    private func anyIsNumeric(_ columns: [Column?]) -> Bool { columns.contains { $0?.isNumeric == true } }
-
-    /// Converts text columns of plain numbers. Returns nil if a cell is not a number.
-    private func numbers(_ columns: [Column?]) -> [Column?]? {
-        var read: [Column?] = []
-        for column in columns {
-            guard let column, column.isUTF8 else {
-                read.append(nil)
-                continue
-            }
-            guard let numbers = NumberColumn.read(column) else { return nil }
-            read.append(numbers)
+    /// The type that each table's plain numbers get, if they are text. Returns nil if a cell is not a number.
+    private func numericTypes(
+        _ evidence: ValueEvidence, _ numbers: [LazySummary<NumberColumn.Summary>]
+    ) -> [StorageType?]? {
+        var types = [StorageType?](repeating: nil, count: numbers.count)
+        for table in numbers.indices where evidence.types[table] == .utf8 {
+            guard let type = numbers[table].value.type else { return nil }
+            types[table] = type
         }
-        return read
+        return types
     }
 }

@@ -1,7 +1,7 @@
 internal import TableIO
 
 /// Samples a column across all splits to see whether it may hold numbers or dates.
-struct ColumnSample {
+struct ColumnSample: Mergeable {
     enum Kind { case plainNumbers, localisedNumbers, dates, mostlyNumbers, other }
 
     /// Cells sampled per split.
@@ -9,40 +9,61 @@ struct ColumnSample {
     /// More distinct words than this among numbers are real values, not missing-value markers.
     private static let maxWords = 2
 
-    /// The number of cells sampled, and how many were plain numbers, localised numbers and dates.
-    private var (sampled, plain, localised, dates) = (0, 0, 0, 0)
+    /// The number of text cells sampled, and how many were plain numbers, localised numbers and dates.
+    private var texts = 0
+    private var plainTexts = 0
+    private var localised = 0
+    private var dates = 0
+    /// The tables in which the column has more than nulls.
+    private(set) var tablesWithValues: Set<Int> = []
+    /// Those of them in which it is not text, and in which it is numeric. Each counts as one sampled cell.
+    private var typedTables: Set<Int> = []
+    private var numericTables: Set<Int> = []
     /// The first few distinct cells that are neither numbers nor dates.
     private var words: Set<String> = []
     private var spellings: Set<ISO8601Cell.Spelling> = []
     /// The byte lengths of ISO 8601 cells, plus 0 if there is a localised date.
     private var lengths: Set<Int> = []
 
-    init(_ columns: [Column]) {
-        for column in columns {
-            guard case .utf8(let text) = column.storage else {
-                add(column)
+    init(_ parts: [PartColumn]) {
+        for part in parts where part.column.hasValues {
+            tablesWithValues.insert(part.table)
+            guard case .utf8(let text) = part.column.storage else {
+                typedTables.insert(part.table)
+                if part.column.isNumeric { numericTables.insert(part.table) }
                 continue
             }
             text.withCells { cells in
-                for row in stride(from: 0, to: text.count, by: max(1, text.count / Self.size))
-                where !column.isNull(row) && !MissingMarkers.contains(cells[row]) {
+                for row in part.rows(in: .evenlySpaced(Self.size))
+                where !part.column.isNull(row) && !MissingMarkers.contains(cells[row]) {
                     add(cells[row])
                 }
             }
         }
     }
 
-    /// Counts a whole column that is not text as one sampled cell.
-    private mutating func add(_ column: Column) {
-        guard column.hasValues else { return }
-        sampled += 1
-        if column.isNumeric { plain += 1 }
+    mutating func merge(_ other: ColumnSample) {
+        texts += other.texts
+        plainTexts += other.plainTexts
+        localised += other.localised
+        dates += other.dates
+        tablesWithValues.formUnion(other.tablesWithValues)
+        typedTables.formUnion(other.typedTables)
+        numericTables.formUnion(other.numericTables)
+        for word in other.words where words.count <= Self.maxWords { words.insert(word) }
+        spellings.formUnion(other.spellings)
+        lengths.formUnion(other.lengths)
     }
 
+    private var sampled: Int { texts + typedTables.count }
+    private var plain: Int { plainTexts + numericTables.count }
+
+    var isEmpty: Bool { sampled == 0 }
+
     private mutating func add(_ cell: UnsafeRawBufferPointer) {
-        sampled += 1
+        texts += 1
         if NumberParser.isNumber(cell) {
-            plain += 1
+            plainTexts += 1
         } else if let text = ISO8601Cell(cell) {
             dates += 1
             spellings.insert(text.spelling)

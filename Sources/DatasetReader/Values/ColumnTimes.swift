@@ -10,10 +10,11 @@ package enum ColumnTimes {
 
     /// - Parameter column: ISO 8601 text, or numbers in any unit.
     package init(_ column: Column) {
-        if let numbers = column.asNumbers() {
-            self = .numbers(numbers)
-            return
-        }
+        self = column.asNumbers().map { .numbers($0) } ?? ColumnTimes(dateTimes: column)
+    }
+
+    /// - Parameter column: ISO 8601 text.
+    init(dateTimes column: Column) {
         guard case .utf8(let text) = column.storage else {
             self = .broken(row: 0)
             return

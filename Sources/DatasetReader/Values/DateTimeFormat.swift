@@ -1,10 +1,21 @@
 /// The shortest ISO 8601 format that represents a set of values exactly: `2024-05-31` if all are at midnight,
 /// `2024-05-31 10:30` if none has seconds.
-struct DateTimeFormat {
+struct DateTimeFormat: Mergeable {
     private var hasTime = false
     private var hasSeconds = false
     /// 0, 3, 6 or 9.
     private var fractionDigits = 0
+
+    init() {}
+
+    init(_ numbers: [Double], in unit: NumericTime) {
+        for number in numbers where !number.isNaN { add(unit.dateTime(number)) }
+    }
+
+    mutating func merge(_ other: DateTimeFormat) {
+        (hasTime, hasSeconds) = (hasTime || other.hasTime, hasSeconds || other.hasSeconds)
+        fractionDigits = max(fractionDigits, other.fractionDigits)
+    }
 
     /// Increases the precision as needed to represent `dateTime`.
     mutating func add(_ dateTime: DateTimeValue) {

@@ -2,53 +2,62 @@ internal import TableIO
 
 /// Infers each file's decimal separator from all of its columns.
 enum DecimalSeparators {
-    /// Cells sampled per column.
-    private static let sampleSize = 100
+    /// The separators in some evenly spaced cells of one table's column.
+    struct Sample: Mergeable {
+        private static let size = 100
+
+        private var areNumbers = true
+        private var evidence = NumberFormat.Evidence()
+
+        init(_ part: PartColumn?) {
+            guard let part, case .utf8(let text) = part.column.storage else { return }
+            text.withCells { cells in
+                for row in part.rows(in: .evenlySpaced(Self.size)) where areNumbers {
+                    guard !part.column.isNull(row), !MissingMarkers.contains(cells[row]) else { continue }
+                    if let number = LocalisedNumber(cells[row]) { evidence.add(number) } else { areNumbers = false }
+                }
+            }
+        }
+
+        mutating func merge(_ other: Sample) {
+            areNumbers = areNumbers && other.areNumbers
+            evidence.merge(other.evidence)
+        }
+
+        var hasDecimalPoints: Bool { areNumbers && evidence.provenSeparator == .point }
+    }
 
     /// The likely separator of each table, or nil if there is no evidence.
-    static func likely(_ tables: [Table], _ kinds: [InferredType]) -> [NumberFormat.DecimalSeparator?] {
-        tables.indices.map { index in
-            let hasCommas = kinds.contains { kind in
-                if case .numbers(let evidence, _) = kind { evidence[index].provenSeparator == .comma } else { false }
+    static func likely(_ columns: [InferredColumn], fieldSeparators: [UInt8?]) -> [NumberFormat.DecimalSeparator?] {
+        fieldSeparators.indices.map { table in
+            let hasCommas = columns.contains { column in
+                guard case .numbers(let evidence, _) = column.type else { return false }
+                return evidence[table].provenSeparator == .comma
             }
             if hasCommas { return .comma }
             // Locales with a decimal comma separate fields with semicolons.
-            guard tables[index].separator == UInt8(ascii: ";") else { return nil }
-            return tables[index].columns.contains(where: hasDecimalPoints) ? .point : .comma
+            guard fieldSeparators[table] == UInt8(ascii: ";") else { return nil }
+            return columns.contains { $0.evidence.sampledSeparators[table].value.hasDecimalPoints } ? .point : .comma
         }
     }
 
-    private static func hasDecimalPoints(_ column: Column) -> Bool {
-        guard case .utf8(let text) = column.storage else { return false }
+    /// How a column of plain numbers uses points.
+    static func points(in column: Column?) -> NumberFormat.Evidence {
         var evidence = NumberFormat.Evidence()
-        let areNumbers = text.withCells { cells in
-            for row in stride(from: 0, to: text.count, by: max(1, text.count / sampleSize)) {
-                guard !column.isNull(row), !MissingMarkers.contains(cells[row]) else { continue }
-                guard let number = LocalisedNumber(cells[row]) else { return false }
-                evidence.add(number)
-            }
-            return true
+        guard let column, case .utf8(let text) = column.storage, text.bytes.contains(UInt8(ascii: ".")) else {
+            return evidence
         }
-        return areNumbers && evidence.provenSeparator == .point
+        text.withCells { cells in
+            for row in 0..<text.count where !column.isNull(row) {
+                if let number = LocalisedNumber(cells[row]) { evidence.add(number) }
+                if evidence.provenSeparator != nil { return }
+            }
+        }
+        return evidence
     }
 
-    /// Checks whether numbers such as `1.234` are thousands because their file uses decimal commas. Returns the
-    /// evidence if so.
-    static func grouped(_ columns: [Column?], _ likely: [NumberFormat.DecimalSeparator?]) -> [NumberFormat.Evidence]? {
-        var found: [NumberFormat.Evidence] = []
-        var areGrouped = false
-        for (column, separator) in zip(columns, likely) {
-            var evidence = NumberFormat.Evidence()
-            if let column, case .utf8(let text) = column.storage {
-                text.withCells { cells in
-                    for row in 0..<text.count where !column.isNull(row) && evidence.provenSeparator == nil {
-                        if let number = LocalisedNumber(cells[row]) { evidence.add(number) }
-                    }
-                }
-            }
-            areGrouped = areGrouped || separator == .comma && evidence.format(hint: .comma)?.isAmbiguous == true
-            found.append(evidence)
-        }
-        return areGrouped ? found : nil
+    /// Whether numbers such as `1.234` are thousands because their file uses decimal commas.
+    static func areGrouped(_ points: [NumberFormat.Evidence], _ likely: [NumberFormat.DecimalSeparator?]) -> Bool {
+        zip(points, likely).contains { $1 == .comma && $0.format(hint: .comma)?.isAmbiguous == true }
     }
 }

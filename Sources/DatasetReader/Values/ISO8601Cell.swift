@@ -3,12 +3,13 @@ internal import QuorumCore
 /// A cell in ISO 8601 format: a date with an optional time and zone, or a time of day alone. The default zone is UTC.
 struct ISO8601Cell {
     /// The variant of the format. Cells with the same spelling can be compared as bytes.
-    struct Spelling: Hashable {
+    struct Spelling: Hashable, Codable {
         let hasDate: Bool
         fileprivate var separator: UInt8?
         fileprivate var hasSeconds = false
         fileprivate var fractionDigits = 0
-        fileprivate var zone = ISO8601Parser.Zone.Notation.absent
+        fileprivate var hasZone = false
+        fileprivate var hasOffset = false
     }
 
     private static let leniency: ISO8601Parser.Leniency = [.singleDigitHour, .decimalComma, .trailingColon]
@@ -33,8 +34,8 @@ struct ISO8601Cell {
         .utc(zone: parsed.zone.secondsFromUTC)
         spelling = Spelling(
             hasDate: true, separator: parsed.separator, hasSeconds: time.hasSeconds,
-            fractionDigits: time.fractionDigits,
-            zone: parsed.zone.notation)
+            fractionDigits: time.fractionDigits, hasZone: parsed.zone.notation != .absent,
+            hasOffset: parsed.zone.notation == .offset)
     }
 
     /// Parses a time of day to nanoseconds since midnight.

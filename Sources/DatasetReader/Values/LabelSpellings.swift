@@ -5,60 +5,50 @@ package import TableIO
 /// `true`.
 ///
 /// `01` and `1` stay distinct, since a leading zero marks a code.
-package struct LabelSpellings: Sendable {
+package struct LabelSpellings: Codable, Sendable {
     /// One label that was spelled in several ways.
-    package struct MergedLabel: Equatable, Sendable {
+    package struct MergedLabel: Equatable, Codable, Sendable {
         /// The canonical spelling: the most frequent, then the shortest, then lowercase before uppercase.
         package let label: String
         package let others: [String]
     }
 
     /// A column with more distinct values holds texts or measurements, not labels.
-    private static let maxLabels = 10_000
+    static let maxLabels = 10_000
 
     package let merged: [MergedLabel]
-    /// Maps each value code to the code of its canonical spelling.
-    private let canonical: [Int32]
-    private let codes: ValueCodes
+    /// Maps each of the other spellings to the canonical one.
+    private var canonical: [[UInt8]: [UInt8]] = [:]
 
     /// - Parameter columns: the label column of each table, of any type.
     package init(_ columns: [Column]) {
-        codes = ValueCodes(columns)
-        let codes = codes
-        let counts = columns.indices.reduce(into: [Int](repeating: 0, count: codes.count)) { sums, table in
-            for (code, count) in codes.counts(table: table).enumerated() { sums[code] += count }
-        }
-        var groups: [String: [Int32]] = [:]
-        guard codes.count <= Self.maxLabels else {
-            (merged, canonical) = ([], [])
-            return
-        }
-        for code in 0..<Int32(codes.count) { groups[Self.key(codes.value(code)), default: []].append(code) }
-        var canonical = (0..<Int32(codes.count)).map { $0 }
+        let parts = columns.indices.map { PartColumn(whole: columns[$0], table: $0) }
+        self.init(values: FewValues(parts, limit: Self.maxLabels).values ?? [])
+    }
+
+    init(values: [FewValues.Value]) {
         var joined: [MergedLabel] = []
-        for group in groups.values where group.count > 1 {
-            let spellings = group.map { (code: $0, text: codes.value($0), count: counts[Int($0)]) }.sorted {
+        for group in Dictionary(grouping: values, by: { Self.key($0.text) }).values where group.count > 1 {
+            let spellings = group.map { (bytes: $0.bytes, text: $0.text, count: $0.count) }.sorted {
                 ($1.count, $0.text.count, $1.text) < ($0.count, $1.text.count, $0.text)
             }
-            for spelling in spellings { canonical[Int(spelling.code)] = spellings[0].code }
+            for spelling in spellings.dropFirst() { canonical[spelling.bytes] = spellings[0].bytes }
             joined.append(MergedLabel(label: spellings[0].text, others: spellings.dropFirst().map(\.text)))
         }
-        self.canonical = canonical
-        self.merged = joined.sorted { $0.label < $1.label }
+        merged = joined.sorted { $0.label < $1.label }
     }
 
     /// Replaces each label with its canonical spelling.
     package func applied(to columns: [Column]) -> [Column] {
         guard !merged.isEmpty else { return columns }
-        return columns.enumerated().map { table, column in
-            var texts = UTF8Column()
-            for code in codes.codes[table] {
-                if code < 0 {
-                    texts.append(EmptyCollection<UInt8>())
-                } else {
-                    codes.withValue(canonical[Int(code)]) { texts.append($0) }
-                }
+        return columns.map { column in
+            let codes = ValueCodes([column])
+            let labels = (0..<Int32(codes.count)).map { code in
+                let label = codes.withValue(code) { Array($0) }
+                return canonical[label] ?? label
             }
+            var texts = UTF8Column()
+            for code in codes.codes[0] { texts.append(code < 0 ? [] : labels[Int(code)]) }
             return Column(name: column.name, storage: .utf8(texts), validity: column.validity)
         }
     }

@@ -6,7 +6,7 @@ internal import QuorumCore
 ///
 /// Whether the day or the month comes first is decided per column.
 struct LocalisedDate {
-    enum Order {
+    enum Order: Int, Codable {
         /// Also used whenever the month is spelled out.
         case yearMonthDay
         /// A month alone, as in `2005-01`.

@@ -1,7 +1,7 @@
 internal import TableIO
 
 /// Marks text cells as null if they are empty or match a missing-value marker found in the dataset's numeric columns.
-struct MissingCells {
+struct MissingCells: Codable {
     /// In a text column, these are legitimate values.
     private static let meaningfulWords: Set<String> = ["none", "unknown", "missing", "nil"]
 
@@ -19,27 +19,30 @@ struct MissingCells {
         self.emptyIsMissing = emptyIsMissing
     }
 
+    /// Whether `marked` applies to a table's column and could change it.
+    func mayMark(_ lengths: @autoclosure () -> CellLengths) -> Bool {
+        // If the column contains `+`, then `-` is a value too.
+        maxLength > 0 ? !lengths().hasPlus : emptyIsMissing && lengths().hasEmpty
+    }
+
     /// The column with matching cells set to null, or nil if nothing changes.
     func marked(_ column: Column) -> Column? {
-        guard emptyIsMissing || maxLength > 0, case .utf8(let text) = column.storage else { return nil }
+        guard case .utf8(let text) = column.storage else { return nil }
         var missingRows: [Int] = []
-        let hasPlusValue = text.withCells { cells in
+        text.withCells { cells in
             for row in 0..<text.count {
                 let cell = cells[row]
                 guard cell.count <= maxLength, !column.isNull(row) else { continue }
                 if cell.isEmpty {
                     if emptyIsMissing { missingRows.append(row) }
-                } else if !cell[0].isASCIIDigit {
-                    // If the column contains `+`, then `-` is a value too.
-                    if cell.count == 1, cell[0] == UInt8(ascii: "+") { return true }
-                    if words.contains(where: { word in word.withUnsafeBytes { $0.hasBytes(of: cell) } }) {
-                        missingRows.append(row)
-                    }
+                } else if !cell[0].isASCIIDigit,
+                    words.contains(where: { word in word.withUnsafeBytes { $0.hasBytes(of: cell) } })
+                {
+                    missingRows.append(row)
                 }
             }
-            return false
         }
-        guard !hasPlusValue, !missingRows.isEmpty else { return nil }
+        guard !missingRows.isEmpty else { return nil }
         var validity = column.validity.isEmpty ? Array(repeating: true, count: column.count) : column.validity
         for row in missingRows { validity[row] = false }
         return Column(name: column.name, storage: column.storage, validity: validity)

@@ -1,6 +1,6 @@
 /// The decimal and grouping separators of a column, inferred from all of its values.
-struct NumberFormat: Equatable {
-    enum DecimalSeparator: UInt8 {
+struct NumberFormat: Equatable, Codable {
+    enum DecimalSeparator: UInt8, Codable {
         case point = 0x2E
         case comma = 0x2C
     }
@@ -10,11 +10,17 @@ struct NumberFormat: Equatable {
     let isAmbiguous: Bool
 
     /// How commas and points are used in the values seen so far.
-    struct Evidence {
+    struct Evidence: Mergeable {
         /// The separators seen as a decimal mark (`1,5`), between groups (`1,234,567`), and as either (`1,234`).
         private var decimal: Set<DecimalSeparator> = []
         private var grouping: Set<DecimalSeparator> = []
         private var ambiguous: Set<DecimalSeparator> = []
+
+        mutating func merge(_ other: Evidence) {
+            decimal.formUnion(other.decimal)
+            grouping.formUnion(other.grouping)
+            ambiguous.formUnion(other.ambiguous)
+        }
 
         mutating func add(_ number: LocalisedNumber) {
             let digits = number.digits.prefix { $0 != UInt8(ascii: "e") }

@@ -1,10 +1,11 @@
-internal import TableIO
-
 /// A numeric encoding of time: spreadsheet serial days (45000 is 15 March 2023), or Unix time in seconds, milliseconds,
 /// microseconds or nanoseconds.
-enum NumericTime {
+enum NumericTime: Equatable, Codable {
     case serialDays
     case sinceEpoch(perSecond: Double)
+
+    private static let unitsPerSecond = [1e9, 1e6, 1e3, 1]
+    static let all: [NumericTime] = [.serialDays] + unitsPerSecond.map { .sinceEpoch(perSecond: $0) }
 
     /// 1927 to 2119, so that years and small numbers are not mistaken for dates.
     private static let days = 10_000.0...80_000.0
@@ -22,20 +23,25 @@ enum NumericTime {
     }
 
     /// Infers the encoding from the range of values. Returns nil if there are none or they are not plausible times.
-    init?(_ numbers: some Sequence<Double>) {
-        var (low, high) = (Double.infinity, -Double.infinity)
-        for number in numbers where !number.isNaN { (low, high) = (min(low, number), max(high, number)) }
-        guard low <= high else { return nil }
-        if Self.days.contains(low), Self.days.contains(high) {
+    init?(_ range: NumberRange) {
+        if Self.serialDays.admits(range) {
             self = .serialDays
             return
         }
-        let largest = max(abs(low), abs(high))
+        let largest = max(abs(range.low), abs(range.high))
         // Only one unit puts the largest value between 1973 and 2100.
-        guard let unit = [1e9, 1e6, 1e3, 1].first(where: { largest >= Self.minSeconds * $0 }),
-            Self.seconds.contains(low / unit), Self.seconds.contains(high / unit)
+        guard let unit = Self.unitsPerSecond.first(where: { largest >= Self.minSeconds * $0 }),
+            Self.sinceEpoch(perSecond: unit).admits(range)
         else { return nil }
         self = .sinceEpoch(perSecond: unit)
+    }
+
+    /// Whether there are numbers, and all are plausible times in this encoding.
+    func admits(_ range: NumberRange) -> Bool {
+        switch self {
+        case .serialDays: Self.days.contains(range.low) && Self.days.contains(range.high)
+        case .sinceEpoch(let unit): Self.seconds.contains(range.low / unit) && Self.seconds.contains(range.high / unit)
+        }
     }
 
     func dateTime(_ number: Double) -> DateTimeValue {

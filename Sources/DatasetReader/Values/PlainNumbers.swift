@@ -16,11 +16,12 @@ struct PlainNumbers {
     var hasVariantForms: Bool { hasExponents || decimals == nil && hasTrailingZeros }
 
     /// Returns nil if any cell is not a plain number.
-    init?(_ columns: [Column]) {
+    ///
+    /// - Parameter tables: the scan of each table's column.
+    init?(_ tables: [LazySummary<Scan>]) {
         var isFirst = true
-        for column in columns {
-            guard case .utf8(let text) = column.storage, !text.bytes.isEmpty else { continue }
-            guard let next = PlainNumbers(text) else { return nil }
+        for table in tables where !table.value.isEmpty {
+            guard let next = PlainNumbers(table.value) else { return nil }
             if isFirst {
                 self = next
                 isFirst = false
@@ -34,28 +35,57 @@ struct PlainNumbers {
         }
     }
 
-    private init?(_ text: UTF8Column) {
-        let (notation, points, pluses) = text.bytes.withUnsafeBufferPointer(Self.scanBytes)
-        guard notation != .invalid else { return nil }
-        hasExponents = notation == .exponents
-        hasPoints = points > 0
+    private init?(_ scan: Scan) {
+        guard scan.notation != .invalid else { return nil }
+        hasExponents = scan.notation == .exponents
+        hasPoints = scan.points > 0
         decimals = 0
-        guard notation != .unsigned || hasPoints else { return }
-        let ends = text.withCells { cells in Self.ends(text, cells) }
-        guard let ends else { return nil }
-        decimals = ends.decimals
-        allHavePlus = !hasExponents && pluses == ends.cells
-        hasExponents = hasExponents || pluses > 0 && !allHavePlus
+        guard scan.notation != .unsigned || hasPoints else { return }
+        let ends = scan.ends.value
+        guard ends.areDigits else { return nil }
+        decimals = ends.isUniform ? ends.decimals : nil
+        allHavePlus = !hasExponents && scan.pluses == ends.cells
+        hasExponents = hasExponents || scan.pluses > 0 && !allHavePlus
         guard decimals == nil else { return }
         // `3.0` is a variant form only if some cells have no decimal point, so that `3` could occur too.
         hasTrailingZeros =
-            ends.haveZeros && text.withCells { Self.haveTrailingZeros(text.count, $0) }
-            || ends.havePointZero
-                && points < ends.cells
+            ends.haveZeros && scan.partsWithTrailingZeros.value > 0 || ends.havePointZero && scan.points < ends.cells
+    }
+}
+
+extension PlainNumbers {
+    /// The characters in the cells of one table.
+    struct Scan: Mergeable {
+        fileprivate var isEmpty: Bool
+        fileprivate var notation: Notation
+        fileprivate var points: Int
+        fileprivate var pluses: Int
+        fileprivate var ends: LazySummary<Ends>
+        fileprivate var partsWithTrailingZeros: LazySummary<Int>
+
+        /// - Parameter column: counts as empty unless it is text.
+        init(_ column: Column?) {
+            let text = column.flatMap { $0.isUTF8 ? $0.asText() : nil } ?? UTF8Column()
+            isEmpty = text.bytes.isEmpty
+            (notation, points, pluses) = text.bytes.withUnsafeBufferPointer(PlainNumbers.scanBytes)
+            ends = LazySummary { text.withCells { Ends(text.count, $0) } }
+            partsWithTrailingZeros = LazySummary {
+                text.withCells { PlainNumbers.haveTrailingZeros(text.count, $0) } ? 1 : 0
+            }
+        }
+
+        mutating func merge(_ other: Scan) {
+            isEmpty = isEmpty && other.isEmpty
+            if other.notation.rawValue > notation.rawValue { notation = other.notation }
+            points += other.points
+            pluses += other.pluses
+            ends.merge(other.ends)
+            partsWithTrailingZeros.merge(other.partsWithTrailingZeros)
+        }
     }
 
-    /// What a column contains besides digits and points.
-    private enum Notation { case unsigned, signed, exponents, invalid }
+    /// What a column contains besides digits and points. Each case includes those before it.
+    fileprivate enum Notation: Int, Codable { case unsigned, signed, exponents, invalid }
 
     /// Classifies the bytes of all cells in one pass, ignoring cell boundaries.
     private static func scanBytes(_ bytes: UnsafeBufferPointer<UInt8>) -> (Notation, points: Int, pluses: Int) {
@@ -76,32 +106,46 @@ struct PlainNumbers {
         return (isOther ? .invalid : hasExponent ? .exponents : isSigned ? .signed : .unsigned, points, pluses)
     }
 
-    /// Inspects the end of each cell. Returns nil if a cell does not end in a digit, such as `-` or `...`.
-    ///
-    /// The result has the number of decimal places if all cells share it, the number of non-empty cells, and whether
-    /// any cell ends like `3.50` or `10` (`haveZeros`) or like `3.0` (`havePointZero`).
-    private static func ends(
-        _ text: UTF8Column, _ cells: CellBytes
-    ) -> (decimals: Int?, cells: Int, haveZeros: Bool, havePointZero: Bool)? {
+    /// How the non-empty cells end.
+    fileprivate struct Ends: Mergeable {
+        /// False if a cell does not end in a digit, such as `-` or `...`.
+        var areDigits = true
+        /// The number of decimal places in the first cell, and whether all others have as many.
         var decimals: Int?
         var isUniform = true
-        var (count, haveZeros, havePointZero) = (0, false, false)
-        for row in 0..<text.count {
-            let cell = cells[row]
-            let last = cell.count - 1
-            guard last >= 0 else { continue }
-            guard cell[last].isASCIIDigit else { return nil }
-            if decimals == nil { decimals = cell.lastIndex(of: UInt8(ascii: ".")).map { last - $0 } ?? 0 }
-            if isUniform, let decimals {
-                isUniform =
-                    decimals == 0
-                    ? !cell.contains(UInt8(ascii: ".")) : decimals <= last && cell[last - decimals] == UInt8(ascii: ".")
+        var cells = 0
+        /// Whether any cell ends like `3.50` or `10`, and like `3.0`.
+        var haveZeros = false
+        var havePointZero = false
+
+        init(_ count: Int, _ texts: CellBytes) {
+            let point = UInt8(ascii: ".")
+            for row in 0..<count {
+                let cell = texts[row]
+                let last = cell.count - 1
+                guard last >= 0 else { continue }
+                guard cell[last].isASCIIDigit else {
+                    areDigits = false
+                    return
+                }
+                if decimals == nil { decimals = cell.lastIndex(of: point).map { last - $0 } ?? 0 }
+                if isUniform, let decimals {
+                    isUniform =
+                        decimals == 0 ? !cell.contains(point) : decimals <= last && cell[last - decimals] == point
+                }
+                cells += 1
+                guard cell[last] == 0x30, last > 0 else { continue }
+                if cell[last - 1] == point { havePointZero = true } else { haveZeros = true }
             }
-            count += 1
-            guard cell[last] == 0x30, last > 0 else { continue }
-            if cell[last - 1] == UInt8(ascii: ".") { havePointZero = true } else { haveZeros = true }
         }
-        return (isUniform ? decimals : nil, count, haveZeros, havePointZero)
+
+        mutating func merge(_ other: Ends) {
+            areDigits = areDigits && other.areDigits
+            decimals = decimals ?? other.decimals
+            isUniform = isUniform && other.isUniform && decimals == other.decimals ?? decimals
+            cells += other.cells
+            (haveZeros, havePointZero) = (haveZeros || other.haveZeros, havePointZero || other.havePointZero)
+        }
     }
 
     /// Whether any number with two or more decimal places ends in zero.

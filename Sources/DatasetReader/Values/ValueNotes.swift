@@ -2,8 +2,15 @@
 struct ValueNotes {
     private var notes: [(text: String, names: [String])] = []
 
-    /// - Parameter text: the rest of a sentence that starts with the column's name, such as `has Unix timestamps`.
-    mutating func add(_ text: String, column: String) {
+    /// - Parameter columns: each column's name and notes. A note is the rest of a sentence that starts with the name,
+    ///   such as `has Unix timestamps`.
+    init(_ columns: some Sequence<(String, [String])>) {
+        for (name, notes) in columns {
+            for note in notes { add(note, column: name) }
+        }
+    }
+
+    private mutating func add(_ text: String, column: String) {
         if let index = notes.firstIndex(where: { $0.text == text }) {
             notes[index].names.append("'\(column)'")
         } else {

@@ -10,7 +10,7 @@ extension DetectedVotes {
         let values = NormalisedValues([labelTable], threads: 1)
         // An empty answer is kept among text labels, but is missing among numbers.
         let numbers = values.columns[0][original.name].flatMap { column in
-            column.isNumeric || NumberColumn.read(column) != nil ? column : nil
+            column.isNumeric || NumberColumn(column) != nil ? column : nil
         }
         let column = (numbers ?? original).withWholeNumbers
         let spellings = LabelSpellings([column])

@@ -1,0 +1,31 @@
+internal import TableIO
+
+extension Dataset {
+    /// Assembles a dataset from raw tables in memory.
+    ///
+    /// - Parameter mayDivide: whether a single table may hold votes or several splits.
+    init(
+        assembling splits: [Split], reference: Split?, roles: ColumnRoles, options: ReadingOptions, mayDivide: Bool,
+        leftOut: [String] = [], threads: Int
+    ) throws(DatasetError) {
+        var tables = splits + [reference].compactMap { $0 }
+        for index in splits.indices { tables[index].audioRoot = options.audioRoot }
+        do {
+            let assembly = try DatasetAssembly(
+                PartitionedTables(whole: tables, hasReference: reference != nil), roles: roles, options: options,
+                mayDivide: mayDivide, threads: threads)
+            tables = try assembly.tables.parts.whole!
+            self.init(
+                splits: reference == nil ? tables : tables.dropLast(), votes: assembly.votes, roles: assembly.roles,
+                reference: reference == nil ? nil : tables.last, leftOut: leftOut, notes: assembly.notes)
+        } catch {
+            // Nothing else can be thrown, because a local job has no summary to wait for.
+            throw error as! DatasetError
+        }
+    }
+}
+
+extension Dataset.Split {
+    /// What errors and notes call the split.
+    var displayPath: String { path ?? name }
+}

@@ -1,0 +1,197 @@
+internal import TableIO
+
+/// Turns raw tables into a dataset: aligns columns, normalises values and detects roles, the same way for every
+/// command, on one machine and in a distributed job.
+///
+/// Every round of a job reads all data. So a step that has to wait first lets the later steps ask for their summaries,
+/// which stay valid unless it goes on to edit the tables.
+struct DatasetAssembly {
+    private(set) var tables: PartitionedTables
+    private(set) var roles: ColumnRoles
+    /// In a distributed job, the votes have no rows.
+    private(set) var votes: Dataset.Votes?
+    private(set) var notes: [String]
+    /// Nil on one machine.
+    private(set) var facts: WholeColumnFacts?
+    private let options: ReadingOptions
+    private let mayDivide: Bool
+
+    /// - Parameter mayDivide: whether a single table may hold votes or several splits.
+    /// - Throws: if a specified column does not exist or is invalid, or the splits share no column.
+    init(_ raw: PartitionedTables, roles: ColumnRoles, options: ReadingOptions, mayDivide: Bool, threads: Int) throws {
+        tables = raw
+        self.roles = roles
+        self.options = options
+        self.mayDivide = mayDivide && raw.splits.count == 1
+        notes = raw.readingNotes
+        tables.apply(.alignNames)
+        try tables.checkSharedColumns()
+        try addNestedFields()
+        self.roles = try roles.resolved(in: tables)
+        try normaliseValues(threads: threads)
+        let rule: SplitDivision.Rule?
+        do {
+            rule = try examineRows()
+        } catch let pending as Pending {
+            askAhead()
+            throw pending
+        }
+        if let rule, let division = try SplitDivision(rule, in: tables) { tables.apply(.divide(division)) }
+        try finish()
+    }
+
+    /// Runs the steps after `normaliseValues` on a copy, only for the summaries that they ask for.
+    private func askAhead() {
+        var copy = self
+        _ = try? copy.examineRows()
+        try? copy.finish()
+    }
+
+    // MARK: - Columns and values
+
+    /// Derives a column for each specified name that refers to a nested field.
+    private mutating func addNestedFields() throws {
+        let names = roles.specifiedColumns.filter { $0.contains(".") }
+        guard tables.shapes.contains(where: { shape in names.contains { shape.table.column(named: $0) == nil } })
+        else { return }
+        if let whole = try tables.parts.whole { return replace(whole.map { $0.withNestedFields(names) }) }
+        let found = try tables.summary("nested_fields") { part in
+            part.map { split in
+                Dictionary(
+                    uniqueKeysWithValues: split.withNestedFields(names).table.derived.map { ($0.name, MixedTypes($0)) })
+            }
+        }.get()
+        let fields = zip(found, tables.rowCounts).map { types, rowCount in
+            types.keys.sorted().map { DatasetOutline.Field(name: $0, type: types[$0]!.joined(rowCount: rowCount)) }
+        }
+        tables.apply(.addNestedFields(fields))
+    }
+
+    private mutating func normaliseValues(threads: Int) throws {
+        if let whole = try tables.parts.whole {
+            let values = NormalisedValues(whole.map(\.table), threads: threads)
+            replace(zip(whole, values.columns).map { $0.replacing($1) })
+            notes += values.notes
+        } else {
+            let conversions = try ValueConversions(tables, askAhead: askAhead)
+            if !conversions.isEmpty { tables.apply(.convertValues(conversions)) }
+            notes += conversions.notes
+        }
+    }
+
+    /// Swaps in tables that one machine has converted while it examined them, to spare a second pass.
+    private mutating func replace(_ whole: [Dataset.Split]) {
+        tables = PartitionedTables(whole: whole, hasReference: tables.hasReference)
+    }
+
+    // MARK: - Splits and votes
+
+    /// Checks the time column and looks for votes. Returns the rule by which a single table is divided, if any.
+    private mutating func examineRows() throws -> SplitDivision.Rule? {
+        let (tables, roles, mayDivide) = (tables, roles, mayDivide)
+        return try together(
+            { try roles.checkTimes(in: tables) },
+            { mayDivide ? try together({ try findVotes() }, { try findDivision() }).1 : nil }
+        ).1
+    }
+
+    private mutating func findVotes() throws {
+        let specified = VoteColumns.Names(label: roles.label?.column)
+        guard let whole = try tables.parts.whole else {
+            let source = try VoteSource.find(in: tables, specified)
+            votes = source?.votes(Table(columns: []))
+            return
+        }
+        guard let found = DetectedVotes(whole[0].table, specified) else { return }
+        let (labels, tasks) = (found.table[found.columns.label]!, found.table[found.columns.task]!)
+        votes = VoteSource(found.columns)
+            .votes(found.table, areTranscripts: TranscriptLabels.areTranscripts(labels, tasks: tasks))
+        notes += found.notes
+    }
+
+    /// The split column, or else the folders of the recordings if the files name no split.
+    private mutating func findDivision() throws -> SplitDivision.Rule? {
+        let tables = tables
+        if let (role, values) = try SplitColumn.find(in: tables, specified: roles.split) {
+            roles.split = role
+            return try SplitDivision.Rule(column: role.column, values: values, in: tables)
+        }
+        guard tables.shapes[0].name == DataLayout.unnamed,
+            let audio = try (roles.audio ?? RecordingColumn.find(in: tables))?.column,
+            tables.types(of: audio) == [.utf8]
+        else { return nil }
+        return .folders(column: audio)
+    }
+
+    // MARK: - Roles and labels
+
+    /// Detects the remaining roles, and makes the changes that follow from them.
+    private mutating func finish() throws {
+        // Later edits change only a few columns, so all summaries are of the tables as they are now.
+        let examined = tables
+        let (labels, facts) = try together(
+            { () throws -> [FewValues.Value]? in
+                try findRoles(in: examined)
+                return try labelValues(in: examined)
+            }, { examined.isLocal ? nil : try WholeColumnFacts(examined) })
+        self.facts = facts
+        if let audio = roles.audio?.column { tables.apply(.resolveRecordingPaths(column: audio)) }
+        if let labels { try mergeSpellings(of: labels) }
+        if !options.exactLabels { mergeVoteSpellings() }
+    }
+
+    /// Also adds a note if labels are missing.
+    private mutating func findRoles(in examined: PartitionedTables) throws {
+        let detection = RoleDetection(roles, in: examined)
+        let suggestsLabel = !roles.disabled.contains(.label) && votes == nil
+        try detection.detectAll(mayBeConversations: votes == nil, suggestsLabel: suggestsLabel)
+        roles = detection.roles
+        if let source = detection.conversations { tables.apply(.addConversations(source)) }
+        if let label = roles.label?.column {
+            let unlabeled = examined.splits.filter { $0.table[label] == nil }.map(\.name)
+            if !unlabeled.isEmpty {
+                notes.append(
+                    "\(unlabeled.joined(separator: ", ")) \(unlabeled.count == 1 ? "has" : "have") no '\(label)': "
+                        + "checks that need labels on both sides are skipped")
+            }
+        } else if !roles.textIsAnswer, let likely = detection.likelyLabel {
+            notes.append("no label was found; if it is '\(likely)', add --label \(Self.shellQuoted(likely))")
+        }
+    }
+
+    /// The labels, if they may have several spellings.
+    private func labelValues(in examined: PartitionedTables) throws -> [FewValues.Value]? {
+        guard !options.exactLabels, let label = roles.label?.column, !examined.isNumeric(label) else { return nil }
+        return try examined.labelValues(label).get().values
+    }
+
+    /// Gives each label one spelling in all splits.
+    private mutating func mergeSpellings(of labels: [FewValues.Value]) throws {
+        let (spellings, label) = (LabelSpellings(values: labels), roles.label!.column)
+        guard !spellings.merged.isEmpty else { return }
+        tables.apply(.mergeSpellings(spellings, column: label))
+        notes.append(spellings.note(column: label))
+        guard !tables.isLocal else { return }
+        let merged = spellings.applied(to: [Column(name: label, storage: .utf8(UTF8Column(labels.map(\.text))))])
+        let type = merged[0].isText ? nil : try NumericTypeUnifier.commonType(of: label, in: tables)
+        facts?.commonTypes[label] = type
+    }
+
+    private mutating func mergeVoteSpellings() {
+        guard let votes, !votes.areTranscripts, let column = votes.table[votes.label], !column.isNumeric else {
+            return
+        }
+        let spellings = LabelSpellings([column])
+        guard !spellings.merged.isEmpty else { return }
+        self.votes = votes.replacing(label: spellings.applied(to: [column])[0])
+        if roles.label?.column != votes.label { notes.append(spellings.note(column: votes.label)) }
+    }
+
+    private static func shellQuoted(_ name: String) -> String {
+        let isPlain = name.unicodeScalars.allSatisfy {
+            $0.properties.isAlphabetic || "0123456789_-.".unicodeScalars.contains($0)
+        }
+        return isPlain
+            ? name : "'" + name.split(separator: "'", omittingEmptySubsequences: false).joined(separator: "'\\''") + "'"
+    }
+}

@@ -1,0 +1,44 @@
+internal import TableIO
+
+/// A change that has been decided for a whole dataset, and that every part makes to its own rows.
+enum TableEdit: Codable {
+    case alignNames
+    /// Derives these columns in each table.
+    case addNestedFields([[DatasetOutline.Field]])
+    case convertValues(ValueConversions)
+    /// Divides the only split.
+    case divide(SplitDivision)
+    case addConversations(Conversations.Source)
+    case resolveRecordingPaths(column: String)
+    case mergeSpellings(LabelSpellings, column: String)
+
+    /// - Parameter tables: The splits, followed by the reference if there is one.
+    func applied(to tables: [Dataset.Split], hasReference: Bool) -> [Dataset.Split] {
+        func editingSplits(_ edit: (Dataset.Split) -> Dataset.Split) -> [Dataset.Split] {
+            hasReference ? tables.dropLast().map(edit) + tables.suffix(1) : tables.map(edit)
+        }
+        func replacing(_ name: String, _ replacement: (Column, Dataset.Split) -> Column?) -> [Dataset.Split] {
+            editingSplits { split in
+                split.table[name].flatMap { replacement($0, split) }.map { split.replacing([name: $0]) } ?? split
+            }
+        }
+        switch self {
+        case .alignNames: return zip(tables, AlignedColumns.renamed(tables.map(\.table))).map { $0.replacing($1) }
+        case .addNestedFields(let fields):
+            return zip(tables, fields).map { split, fields in
+                split.deriving(
+                    fields.map { field in
+                        split.table.nestedField(field.name)?.widened(to: field.type)
+                            ?? field.type.nulls(split.rowCount, name: field.name)
+                    })
+            }
+        case .convertValues(let conversions):
+            return zip(tables, conversions.columns(of: tables.map(\.table))).map { $0.replacing($1) }
+        case .divide(let division): return division.splits(of: tables[0]) + tables.dropFirst()
+        case .addConversations(let source): return editingSplits { $0.deriving(source.columns(of: $0.table)) }
+        case .resolveRecordingPaths(let name): return replacing(name) { RecordingPaths.resolved($0, in: $1) }
+        case .mergeSpellings(let spellings, let name):
+            return replacing(name) { column, _ in spellings.applied(to: [column])[0] }
+        }
+    }
+}

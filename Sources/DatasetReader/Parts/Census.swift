@@ -1,0 +1,86 @@
+internal import TableIO
+
+/// What the first round of a job finds out about the parts. It has a few words for each part and source file.
+struct Census: Mergeable {
+    struct Part: Codable {
+        let number: Int
+        let checksum: UInt64
+        let sha256: String?
+        let runs: [PartFile.Run]
+    }
+
+    /// Where something first appears, such as a column in a part's header.
+    struct Rank: Comparable, Mergeable {
+        let part: Int
+        var index = 0
+
+        static func < (a: Rank, b: Rank) -> Bool { (a.part, a.index) < (b.part, b.index) }
+
+        mutating func merge(_ other: Rank) { self = min(self, other) }
+    }
+
+    struct Note: Hashable, Codable {
+        let code: String
+        let message: String
+    }
+
+    /// One split, or the reference.
+    struct Tally: Mergeable {
+        var parts: [Part]
+        var columns: [String: Rank] = [:]
+        var types: [String: MixedTypes] = [:]
+        /// The sorted column names of the first part, and of the parts that must have the same.
+        var headers: [[String]: Rank] = [:]
+        var notes: [Note: Rank] = [:]
+        var separators: Set<UInt8?> = []
+        var hasRecordings = false
+
+        mutating func merge(_ other: Tally) {
+            parts += other.parts
+            columns.merge(other.columns)
+            types.merge(other.types)
+            headers.merge(other.headers)
+            notes.merge(other.notes)
+            separators.formUnion(other.separators)
+            hasRecordings = hasRecordings || other.hasRecordings
+        }
+    }
+
+    /// By index into the layout's tables.
+    private(set) var tables: [Int: Tally]
+    /// The size of the cells in memory.
+    private(set) var bytes: Int
+
+    init(_ part: PartFile, number: Int, of layout: PartLayout) {
+        let (table, place) = (part.table, layout.locate(number))
+        var tally = Tally(parts: [Part(number: number, checksum: part.checksum, sha256: part.sha256, runs: part.runs)])
+        // Engines write empty parts in any way, so these have no say in the columns.
+        if place.file != nil || table.rowCount > 0 {
+            for (index, column) in table.columns.enumerated().reversed() {
+                tally.columns[column.name] = Rank(part: number, index: index)
+                tally.types[column.name] = MixedTypes(column)
+            }
+            if !part.mayOmitColumns || place.file != nil && place.index == 0 {
+                tally.headers[tally.columns.keys.sorted()] = Rank(part: number)
+            }
+            for (index, note) in table.notes.enumerated().reversed() {
+                tally.notes[Note(code: note.code.rawValue, message: note.message)] = Rank(part: number, index: index)
+            }
+            tally.separators = [table.separator]
+            tally.hasRecordings = part.recordings != nil
+        }
+        tables = [place.table: tally]
+        bytes = table.columns.reduce(0) { sum, column in
+            switch column.storage {
+            case .utf8(let cells), .binary(let cells): sum + cells.bytes.count + 8 * cells.count
+            case .int64, .float64: sum + 8 * column.count
+            case .bool: sum + column.count
+            }
+        }
+    }
+
+    mutating func merge(_ other: Census) {
+        tables.merge(other.tables)
+        bytes += other.bytes
+    }
+}
