@@ -63,7 +63,10 @@ def test_a_crowd_of_similar_texts_stays_spread_out(tmp_path):
     assert from_train["rows"] > 1500 and from_test["rows"] == 2
     sizes = job.bytes_by_bucket()
     assert max(sizes["similar.texts"].values()) < 1.2 * min(sizes["similar.texts"].values())
-    assert max(sizes["similar.pool_texts"].values()) < max(sizes["similar.texts"].values())
+    # A text has 25 bands of 16 bytes, but each shard sends only 256 texts of a crowded band.
+    assert sum(sizes["similar.bands"].values()) < 0.8 * 2000 * 25 * 16
+    # Only 256 of them, at 24 bytes each, are gathered to choose its leaders.
+    assert sum(sizes["similar.pools"].values()) < 0.25 * 2000 * 25 * 24
 
 
 def test_conflicts_in_a_table_with_an_unlabeled_split(tmp_path):
