@@ -8,7 +8,7 @@ import pyarrow
 import pyarrow.feather
 import pytest
 
-from mapreduce_support import Job, assert_same_report, mapreduce, measure_both_ways, write_parts
+from mapreduce_support import Job, assert_same_report, mapreduce, measure_both_ways, without_paths, write_parts
 from measure_support import measure
 
 GROUPS = ("--checks", "leakage.group")
@@ -132,13 +132,21 @@ def test_origins_order_and_name_the_rows(tmp_path, numbered):
     pieces = [table[30:50], pandas.DataFrame(), table[50:60]]
     parts = [pandas.concat([table[60:], table[:30]]), *(reversed(pieces) if numbered else pieces)]
     report = supplied(tmp_path, parts, *GROUPS).finish().report()
-    expected = measure(tmp_path / "data-*.parquet", *GROUPS)
-    for split in expected["inputs"]:
-        split["path"] = None
-        for file in split["files"]:
-            file["sha256"] = None
-    assert_same_report(report, expected)
+    assert_same_report(report, without_paths(measure(tmp_path / "data-*.parquet", *GROUPS)))
     assert report["checks"][0]["examples"]
+
+
+def test_shuffled_rows_keep_their_order_unless_some_are_missing(tmp_path):
+    table = reviews(60)[["author", "sex"]]
+    table.to_parquet(tmp_path / "data.parquet")
+    table = table.assign(__quorum_file=str(tmp_path / "data.parquet"), __quorum_row=range(60))
+    options = ("--checks", "duplicates.exact,labels.agreement,stats.audio", "--text", "author")
+    report = supplied(tmp_path, [table[1::2], table[::2]], *options).finish().report()
+    assert_same_report(without_paths(report), without_paths(measure(tmp_path / "data.parquet", *options)))
+
+    (tmp_path / "filtered").mkdir()
+    report = supplied(tmp_path / "filtered", [table[3::2], table[::2]], "--checks", "none").finish().report()
+    assert "ordered by part" in report["notes"][0]
 
 
 def failure(job):
@@ -174,7 +182,10 @@ def test_a_part_must_not_change(tmp_path):
 
 def test_votes_are_recognised_but_not_measured(tmp_path):
     votes = pandas.DataFrame({"task": [1, 2, 3] * 2, "worker": list("aaabbb"), "label": list("xyxxyy")})
-    report = supplied(tmp_path, [votes[:3], votes[3:]], "--checks", "labels.agreement,leakage.order").finish().report()
+    votes["text"] = [f"this is the text of task number {task}" for task in votes["task"]]
+    options = ("--checks", "labels.agreement,duplicates.near", "--text", "text")
+    report = supplied(tmp_path, [votes[:3], votes[3:]], *options).finish().report()
     assert report["settings"]["votes"] == "columns 'task', 'worker' and 'label' of the file"
     summaries = {check["id"]: check["summary"] for check in report["checks"]}
     assert "only on one machine" in summaries["labels.agreement"]
+    assert summaries["duplicates.near"].startswith("rows are votes")

@@ -21,11 +21,18 @@ protocol Check: Sendable {
 /// A check that needs all rows in one process. Distributed jobs skip it.
 protocol InMemoryCheck: Check {
     func measure(_ data: MeasuredData) -> Finding
+
+    /// What the dataset lacks, if the check would be skipped on one machine too.
+    func missingInput(in outline: DatasetOutline) -> MissingInput?
 }
 
 extension InMemoryCheck {
+    func missingInput(in outline: DatasetOutline) -> MissingInput? { nil }
+
     func measure(_ data: PartitionedData) throws -> Finding {
-        try data.parts.whole.map { measure($0) } ?? .skipped("this check runs only on one machine, in quorum measure")
+        if let whole = try data.parts.whole { return measure(whole) }
+        return missingInput(in: data.outline).map(Finding.missingInput)
+            ?? .skipped("this check runs only on one machine, in quorum measure")
     }
 }
 

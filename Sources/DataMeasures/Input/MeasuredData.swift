@@ -98,7 +98,7 @@ final class MeasuredData: MeasurementContext {
 
     /// The measured recordings, or nil if there are none or no decoder was supplied.
     private(set) lazy var recordings: SplitRecordings? = {
-        guard let reader = settings.audio, hasRecordings else { return nil }
+        guard let reader = settings.audio, outline.hasRecordings else { return nil }
         return SplitRecordings(self, reader: reader)
     }()
 
@@ -107,13 +107,8 @@ final class MeasuredData: MeasurementContext {
         $0.hasProfiles ? RecordingGroups($0, threads: settings.threads) : nil
     }
 
-    private var hasRecordings: Bool {
-        if splits.contains(where: { $0.recordings != nil }) { return true }
-        return roles.audio.map { hasColumn($0.column) } ?? false
-    }
-
     var reasonForNoRecordings: String {
-        guard hasRecordings else { return input.recordingsNote ?? MissingInput.recordings.reason }
+        guard outline.hasRecordings else { return input.recordingsNote ?? MissingInput.recordings.reason }
         return recordings == nil ? "recordings are not decoded here" : "no recording could be decoded"
     }
 

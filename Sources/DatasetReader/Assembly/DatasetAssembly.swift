@@ -36,7 +36,10 @@ struct DatasetAssembly {
             askAhead()
             throw pending
         }
-        if let rule, let division = try SplitDivision(rule, in: tables) { tables.apply(.divide(division)) }
+        if let rule, let division = try SplitDivision(rule, in: tables) {
+            tables.apply(.divide(division))
+            if division.reorders { notes.append(RowOrigins.reorderingNote) }
+        }
         try finish()
     }
 

@@ -11,8 +11,9 @@ struct SplitDivision: Codable {
 
     /// The rows that one part has of one file and one split.
     private struct Run: BitwiseCopyable {
-        /// The ordinal of the first row in the undivided table.
+        /// The ordinals of the first and last row in the undivided table.
         let first: Int
+        let last: Int
         let count: Int
     }
 
@@ -28,6 +29,9 @@ struct SplitDivision: Codable {
     private let runs: [Packed<Run>]
 
     var rowCounts: [Int] { runs.map { $0.elements.reduce(0) { $0 + $1.count } } }
+
+    /// Whether parts interleave, so that the rows of a split are not in the order of the undivided table.
+    var reorders: Bool { runs.contains { zip($0.elements, $0.elements.dropFirst()).contains { $0.last > $1.first } } }
 
     /// Returns nil if the rule is by folders, unless every folder names a split and there are at least two.
     ///
@@ -63,11 +67,12 @@ struct SplitDivision: Codable {
         }
     }
 
+    /// - Precondition: `rows` is not empty.
     private static func runs(_ rows: [Int], in table: Dataset.Split) -> [Run] {
-        guard let origins = table.origins else { return rows.prefix(1).map { Run(first: $0, count: rows.count) } }
+        guard let origins = table.origins else { return [Run(first: rows[0], last: rows.last!, count: rows.count)] }
         let starts = rows.indices.filter { $0 == 0 || origins.files[rows[$0]] != origins.files[rows[$0 - 1]] }
         return zip(starts, starts.dropFirst() + [rows.count]).map { start, end in
-            Run(first: origins.ordinals[rows[start]], count: end - start)
+            Run(first: origins.ordinals[rows[start]], last: origins.ordinals[rows[end - 1]], count: end - start)
         }
     }
 }

@@ -32,6 +32,8 @@ package struct DatasetOutline: Codable, Sendable {
     package let roles: ColumnRoles
     package let comparedColumns: [String]
     package let hasRecordingPaths: Bool
+    /// Whether the rows have recordings, in a column or next to the table.
+    package let hasRecordings: Bool
     /// Where the votes come from; nil if there are none.
     package let votesOrigin: String?
     /// The column with the task of each row, if the rows of every split are votes.
@@ -58,6 +60,9 @@ package struct DatasetOutline: Codable, Sendable {
         comparedColumns =
             facts.map { dataset.comparedColumns(embeddedFiles: $0.embeddedFiles) } ?? dataset.comparedColumns
         hasRecordingPaths = dataset.hasRecordingPaths
+        hasRecordings =
+            dataset.splits.contains { $0.recordings != nil }
+            || dataset.roles.audio.map { audio in dataset.splits.allSatisfy { $0.table[audio.column] != nil } } ?? false
         votesOrigin = dataset.votes?.origin
         voteTaskColumn = dataset.votes.flatMap { votes in
             dataset.splits.allSatisfy { $0.table[votes.task] != nil && $0.table[votes.worker] != nil }

@@ -27,6 +27,8 @@ struct JoinedTable: Codable {
     private var files: [Dataset.File] = []
     /// In the order of the files.
     private var placements = Packed<Placement>()
+    /// Whether the rows of some file cannot be put in their order.
+    private var isReordered = false
     private(set) var rowCount = 0
 
     /// - Throws: if the parts differ in their columns, or have no rows.
@@ -76,11 +78,16 @@ struct JoinedTable: Codable {
     /// Appends the rows of one file, ordered by their numbers if they have any, and otherwise by part.
     private mutating func place(_ runs: [(part: Int, run: PartFile.Run)], in path: String?, sha256: String? = nil) {
         let count = runs.reduce(0) { $0 + $1.run.count }
-        let hasRowNumbers = runs.allSatisfy { $0.run.firstRow != nil }
+        let hasRowNumbers = runs.allSatisfy { $0.run.rows != nil }
         let isComplete =
             hasRowNumbers && runs.reduce(0) { $0 &+ $1.run.fingerprint } == PartFile.Run.fingerprint(ofRows: count)
+        let ordered = hasRowNumbers ? runs.sorted { $0.run.rows!.lowerBound < $1.run.rows!.lowerBound } : runs
+        if hasRowNumbers, !isComplete {
+            let ranges = ordered.map { $0.run.rows! }
+            if zip(ranges, ranges.dropFirst()).contains(where: { $0.upperBound > $1.lowerBound }) { isReordered = true }
+        }
         var offset = 0
-        for (part, run) in hasRowNumbers ? runs.sorted(by: { $0.run.firstRow! < $1.run.firstRow! }) : runs {
+        for (part, run) in ordered {
             placements.elements.append(
                 Placement(
                     part: part, file: files.count, fileStart: rowCount, offset: offset, hasRowNumbers: hasRowNumbers,
@@ -117,8 +124,9 @@ struct JoinedTable: Codable {
     }
 
     private func split(_ columns: [Column], origins: RowOrigins, recordings: [Recording?]) -> Dataset.Split {
-        var table = Table(
-            columns: columns, notes: notes.map { TableNote(TableNote.Code(rawValue: $0.code)!, $0.message) })
+        var notes = notes.map { TableNote(TableNote.Code(rawValue: $0.code)!, $0.message) }
+        if isReordered { notes.append(TableNote(.format, RowOrigins.reorderingNote)) }
+        var table = Table(columns: columns, notes: notes)
         table.separator = separator
         var split = Dataset.Split(
             name: name, path: path, sha256: files.count == 1 ? files[0].sha256 : nil, table: table, files: files,

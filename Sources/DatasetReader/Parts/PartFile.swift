@@ -8,8 +8,8 @@ struct PartFile {
         /// Nil if the part does not say.
         var file: String?
         let count: Int
-        /// The lowest row number; nil if the rows have no numbers.
-        var firstRow: Int?
+        /// The lowest and highest row number; nil if the rows have no numbers.
+        var rows: ClosedRange<Int>?
         /// The sum of `term` over the row numbers.
         var fingerprint: UInt64 = 0
 
@@ -57,6 +57,7 @@ struct PartFile {
                 read = (try DataFile(path, options: options, threads: threads), nil)
             }
         } catch {
+            guard path != listed else { throw error }
             guard listed == nil, error.code == TableError.Code.empty.rawValue else {
                 throw DatasetError(error.code, name, error.message.replacingOccurrences(of: path, with: name))
             }
@@ -97,7 +98,7 @@ struct PartFile {
         runs = zip(starts, starts.dropFirst() + [count]).map { start, end in
             Run(
                 file: files[start] == 0 ? nil : sortedNames[files[start]], count: end - start,
-                firstRow: rows[start] < 0 ? nil : rows[start],
+                rows: rows[start] < 0 ? nil : rows[start]...rows[end - 1],
                 fingerprint: rows[start..<end].reduce(0) { $0 &+ Run.term($1) })
         }
         fileRows = rows

@@ -13,6 +13,8 @@ struct AudioDuplicates: InMemoryCheck {
 
     private typealias Count = DuplicateCounts<RecordingGroups.Variant>
 
+    func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.hasRecordings ? nil : .recordings }
+
     func measure(_ data: MeasuredData) -> Finding {
         guard let groups = data.recordingGroups else { return .skipped(data.reasonForNoRecordings) }
         let counts = RecordingGroups.Variant.allCases.flatMap { variant in

@@ -12,6 +12,10 @@ struct AudioOverlap: InMemoryCheck {
 
     private typealias Overlap = SplitOverlap<RecordingGroups.Variant>
 
+    func missingInput(in outline: DatasetOutline) -> MissingInput? {
+        outline.splits.count < 2 ? .splits : outline.hasRecordings ? nil : .recordings
+    }
+
     func measure(_ data: MeasuredData) -> Finding {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
         guard let groups = data.recordingGroups else { return .skipped(data.reasonForNoRecordings) }

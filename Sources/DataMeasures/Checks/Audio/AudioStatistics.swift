@@ -35,6 +35,8 @@ struct AudioStatistics: InMemoryCheck {
         ]
     }
 
+    func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.hasRecordings ? nil : .recordings }
+
     func measure(_ data: MeasuredData) -> Finding {
         guard let recordings = data.recordings else { return .skipped(data.reasonForNoRecordings) }
         guard recordings.profiles.contains(where: { $0.contains { $0 != nil } }) || !recordings.failures.isEmpty else {

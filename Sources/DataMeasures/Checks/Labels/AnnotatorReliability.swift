@@ -15,6 +15,8 @@ struct AnnotatorReliability: InMemoryCheck {
     /// Below this word accuracy, transcripts are almost independent of the recording.
     private static let minWordAccuracy = 0.5
 
+    func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.votesOrigin == nil ? .votes : nil }
+
     func measure(_ data: MeasuredData) -> Finding {
         guard let votes = data.input.votes else {
             return .missingInput(.votes)

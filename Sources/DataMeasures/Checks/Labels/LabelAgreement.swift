@@ -14,6 +14,8 @@ struct LabelAgreement: InMemoryCheck {
     private static let reliableAlpha = 0.8
     private static let tentativeAlpha = 0.667
 
+    func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.votesOrigin == nil ? .votes : nil }
+
     func measure(_ data: MeasuredData) -> Finding {
         guard let votes = data.input.votes else {
             return .missingInput(.votes)
