@@ -30,6 +30,12 @@ extension RowKey {
         RowKey(high: ByteHash.hash(word: word, seed: high), low: ByteHash.hash(word: word, seed: low))
     }
 
+    /// The key of a single value.
+    init(value: UnsafeRawBufferPointer) {
+        high = ByteHash.hash(value, seed: Self.seeds.high)
+        low = ByteHash.hash(value, seed: Self.seeds.low)
+    }
+
     /// A key that only the row with this address has.
     init(uniqueTo address: RowAddress) {
         let word = UInt64(address.ordinal)

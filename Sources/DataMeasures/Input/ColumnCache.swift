@@ -75,10 +75,14 @@ final class ColumnCache {
         let numeric = columns.map { $0.flatMap { ColumnProfile(numbersOf: $0) } }
         let present = columns.compactMap { $0 }
         guard present.count == columns.count, numeric.contains(where: { $0 == nil }) else {
-            return (zip(columns, numeric).map { column, numbers in numbers ?? column.map { ColumnProfile($0) } }, nil)
+            let profiles = zip(columns, numeric).map { column, numbers in
+                numbers ?? column.map { ColumnProfile($0, ValueCounts(ValueCodes([$0])), table: 0) }
+            }
+            return (profiles, nil)
         }
         let codes = cached ?? ValueCodes(NumericTypeUnifier.of(present, commonTypes: commonTypes))
-        return (present.indices.map { numeric[$0] ?? ColumnProfile(present[$0], codes, table: $0) }, codes)
+        let values = ValueCounts(codes)
+        return (present.indices.map { numeric[$0] ?? ColumnProfile(present[$0], values, table: $0) }, codes)
     }
 
     /// The hash of each row of a split.

@@ -14,7 +14,7 @@ package enum ColumnTimes {
     }
 
     /// - Parameter column: ISO 8601 text.
-    init(dateTimes column: Column) {
+    package init(dateTimes column: Column) {
         guard case .utf8(let text) = column.storage else {
             self = .broken(row: 0)
             return

@@ -129,7 +129,7 @@ package struct ValueCodes: Sendable {
 
     /// All codes, sorted by value. The first 16 bytes are compared as one integer before falling back to a full
     /// comparison.
-    private func sortedCodes() -> [Int32] {
+    func sortedCodes() -> [Int32] {
         var order = (0..<Int32(count)).map { code in
             withValue(code) { bytes in
                 var prefix: UInt128 = 0

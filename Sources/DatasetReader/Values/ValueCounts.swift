@@ -28,6 +28,9 @@ package struct ValueCounts: Sendable {
 
     package func forEachValue(_ body: (Int, UnsafeRawBufferPointer) -> Void) { dictionary.forEachValue(body) }
 
+    /// All codes, in the byte order of their values.
+    package var codesInByteOrder: [Int32] { dictionary.sortedCodes() }
+
     /// The codes with the highest `counts`, with ties ordered by value.
     package func mostFrequent(_ counts: [Int], limit: Int, minCount: Int = 1) -> [Int32] {
         dictionary.mostFrequent(counts, limit: limit, minCount: minCount)

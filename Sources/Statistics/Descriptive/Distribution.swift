@@ -21,26 +21,20 @@ package struct Distribution: Sendable {
     @inlinable
     package init?(count: Int, _ value: (Int) -> Double) {
         guard count > 0 else { return nil }
-        self.count = count
-        min = value(0)
-        max = value(count - 1)
         var sum = 0.0
         for index in 0..<count { sum += value(index) }
-        let mean = sum / Double(count)
-        self.mean = mean
-        // The corrected two-pass algorithm: the deviations would sum to zero in exact arithmetic.
-        var sumOfSquares = 0.0
-        var roundingError = 0.0
-        for index in 0..<count {
-            let deviation = value(index) - mean
-            sumOfSquares += deviation * deviation
-            roundingError += deviation
-        }
-        std =
-            count > 1
-            ? ((sumOfSquares - roundingError * roundingError / Double(count)) / Double(count - 1)).squareRoot() : nil
-        quantiles = Self.levels.map { Quantile.of(count: count, $0, value) }
-        histogram = Self.histogram(count: count, low: min, high: max, value)
+        var spread = Spread(mean: sum / Double(count), min: value(0), max: value(count - 1))
+        for index in 0..<count { spread.add(value(index), count: 1) }
+        self.init(count: count, spread, quantiles: Self.levels.map { Quantile.of(count: count, $0, value) })
+    }
+
+    /// - Parameter spread: Has seen all `count` values.
+    @usableFromInline
+    package init(count: Int, _ spread: Spread, quantiles: [Double]) {
+        self.count = count
+        (min, max, mean, histogram) = (spread.min, spread.max, spread.mean, spread.histogram)
+        std = spread.standardDeviation(count: count)
+        self.quantiles = quantiles
     }
 
     package init?(of lengths: [Int]) {
@@ -52,16 +46,5 @@ package struct Distribution: Sendable {
     package init?(of numbers: [Double]) {
         let sorted = RadixSort.sorted(numbers)
         self.init(count: sorted.count) { sorted[$0] }
-    }
-
-    @inlinable
-    static func histogram(count: Int, low: Double, high: Double, _ value: (Int) -> Double) -> [Int] {
-        let bins = 24
-        guard high > low, (high - low).isFinite else { return [] }
-        var counts = [Int](repeating: 0, count: bins)
-        for index in 0..<count {
-            counts[Swift.min(bins - 1, Int((value(index) - low) / (high - low) * Double(bins)))] += 1
-        }
-        return counts
     }
 }

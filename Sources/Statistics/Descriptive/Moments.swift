@@ -1,5 +1,5 @@
 /// The mean, standard deviation and range of a sample. Results can be merged (Chan, Golub and LeVeque 1979).
-package struct Moments: Sendable {
+package struct Moments: Codable, Sendable {
     package private(set) var count: Int
     package private(set) var mean: Double
     private var sumOfSquaredDeviations: Double

@@ -6,6 +6,12 @@ package enum Quantile {
         of(count: sorted.count, level) { sorted[$0] }
     }
 
+    /// The 0-based ranks of the values that a quantile is interpolated from.
+    package static func ranks(count: Int, _ level: Double) -> [Int] {
+        let below = Int(level * Double(count - 1))
+        return [below, min(below + 1, count - 1)]
+    }
+
     /// - Parameter value: Returns the `i`-th smallest value.
     @inlinable
     package static func of(count: Int, _ level: Double, _ value: (Int) -> Double) -> Double {

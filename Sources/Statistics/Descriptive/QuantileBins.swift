@@ -10,13 +10,19 @@ package struct QuantileBins: Sendable {
     ///
     /// - Precondition: `sorted` is ascending, not empty and free of NaNs.
     package init(_ sorted: [Double], bins: Int) {
+        self.init(count: sorted.count, bins: bins) { sorted[$0] }
+    }
+
+    /// - Parameter value: Returns the value with one of `ranks(count:bins:)`.
+    package init(count: Int, bins: Int, _ value: (Int) -> Double) {
+        let values = Self.ranks(count: count, bins: bins).map(value)
         var edges: [Double] = []
-        for bin in 1..<bins {
-            let edge = sorted[bin * sorted.count / bins]
-            if edge > sorted[0], edge != edges.last { edges.append(edge) }
-        }
+        for edge in values.dropFirst() where edge > values[0] && edge != edges.last { edges.append(edge) }
         self.edges = edges
     }
+
+    /// The 0-based rank of the first value of each bin.
+    package static func ranks(count: Int, bins: Int) -> [Int] { (0..<bins).map { $0 * count / bins } }
 
     /// - Complexity: O(log bins).
     @inlinable

@@ -47,24 +47,7 @@ package enum ChiSquare {
     package static func independence(_ table: [[Int]]) -> (
         statistic: Double, freedom: Int, p: Double, cramersV: Double?
     ) {
-        let rows = table.map { $0.reduce(0, +) }
-        let columns = (table.first ?? []).indices.map { column in table.reduce(0) { $0 + $1[column] } }
-        let total = Double(rows.reduce(0, +))
-        let height = rows.count { $0 > 0 }
-        let width = columns.count { $0 > 0 }
-        guard height > 1, width > 1 else { return (0, 0, 1, nil) }
-        var statistic = 0.0
-        for (row, counts) in table.enumerated() where rows[row] > 0 {
-            for (column, count) in counts.enumerated() where columns[column] > 0 {
-                let expected = Double(rows[row]) * Double(columns[column]) / total
-                statistic += (Double(count) - expected) * (Double(count) - expected) / expected
-            }
-        }
-        let freedom = (height - 1) * (width - 1)
-        return (
-            statistic, freedom, survival(statistic, freedom: freedom),
-            correctedCramersV(statistic / total, height, width, total)
-        )
+        PearsonSum(table, rowTotals: table.map { $0.reduce(0, +) }).test
     }
 
     /// The likelihood-ratio test (G-test) of independence. Its p-value is more accurate than Pearson's when counts are
@@ -84,17 +67,5 @@ package enum ChiSquare {
         }
         statistic = max(0, statistic)
         return (statistic, survival(statistic, freedom: (height - 1) * (width - 1)))
-    }
-
-    /// Cramér's V with Bergsma's bias correction (2013).
-    private static func correctedCramersV(_ phiSquared: Double, _ height: Int, _ width: Int, _ total: Double) -> Double?
-    {
-        guard total > 1 else { return nil }
-        let (r, k) = (Double(height), Double(width))
-        let unbiased = max(0, phiSquared - (r - 1) * (k - 1) / (total - 1))
-        let rows = r - (r - 1) * (r - 1) / (total - 1)
-        let columns = k - (k - 1) * (k - 1) / (total - 1)
-        let denominator = min(rows, columns) - 1
-        return denominator > 0 ? (unbiased / denominator).squareRoot() : nil
     }
 }

@@ -1,9 +1,10 @@
 internal import DatasetReader
-internal import TableIO
 
 /// The rate of one label in each group of a protected column.
 struct GroupRates {
     struct Group {
+        /// An index into `ProtectedGroups.values`.
+        let index: Int
         let name: String
         let rows: Int
         /// The number of rows that have the label in question.
@@ -26,6 +27,8 @@ struct GroupRates {
     /// Whether the user specified the column, as opposed to it being detected by name.
     let isSpecified: Bool
     let label: String
+    /// An index into `LabelClasses`.
+    let labelIndex: Int
     /// The groups, largest first.
     let groups: [Group]
     let highest: Group
@@ -34,46 +37,30 @@ struct GroupRates {
     let statistic: Double
     let p: Double
     let cramersV: Double?
-    var adjustments: [Adjustment]
+    var adjustments: [Adjustment] = []
     /// The p-value adjusted for multiple testing, set after all tests have run.
     var adjustedP: Double
 
     var ratio: Double { highest.rate > 0 ? lowest.rate / highest.rate : 1 }
 
     /// Counts `label` in each group, or returns `nil` if fewer than two groups have enough rows.
-    ///
-    /// `codes` and `labels` are the dictionary encodings of the protected column and of the label column.
-    init?(
-        _ role: ColumnRoles.Role, _ codes: ValueCodes, _ labels: ValueCodes, label: Int32, _ confounders: Confounders
-    ) {
-        column = role.column
-        isSpecified = role.choice == .given
-        self.label = labels.value(label)
-        var counts = [[Int]](repeating: [0, 0], count: codes.count)
-        for (groups, rowLabels) in zip(codes.codes, labels.codes) {
-            for (group, rowLabel) in zip(groups, rowLabels) where group >= 0 && rowLabel >= 0 {
-                counts[Int(group)][rowLabel == label ? 0 : 1] += 1
-            }
+    init?(_ protected: ProtectedGroups, _ labels: LabelClasses, label: Int) {
+        column = protected.role.column
+        isSpecified = protected.role.choice == .given
+        self.label = labels.names[label]
+        labelIndex = label
+        let all = protected.counts.enumerated().map { index, counts in
+            Group(index: index, name: protected.values.name(index), rows: counts.reduce(0, +), labeled: counts[label])
         }
-        let used = counts.indices.filter { counts[$0].reduce(0, +) > 0 }
-        func group(_ code: Int) -> Group {
-            Group(name: codes.value(Int32(code)), rows: counts[code].reduce(0, +), labeled: counts[code][0])
-        }
-        let ranked = used.filter { group($0).rows >= Self.minGroupSize }.sorted {
-            (group($0).rate, $0) < (group($1).rate, $1)
-        }
+        let compared = all.filter { $0.rows >= Self.minGroupSize }
+        let ranked = compared.sorted { ($0.rate, $0.index) < ($1.rate, $1.index) }
         guard ranked.count > 1 else { return nil }
-        let (low, high) = (ranked[0], ranked[ranked.count - 1])
-        (lowest, highest) = (group(low), group(high))
-        groups = used.map(group).sorted { ($1.rows, $0.name) < ($0.rows, $1.name) }
+        (lowest, highest) = (ranked[0], ranked[ranked.count - 1])
+        groups = all.sorted { ($1.rows, $0.name) < ($0.rows, $1.name) }
         // Test only the groups with enough rows, so that many tiny groups cannot produce a significant result.
-        let result = ChiSquare.independence(ranked.sorted().map { counts[$0] })
+        let result = ChiSquare.independence(compared.map { [$0.labeled, $0.rows - $0.labeled] })
         (statistic, p, cramersV) = (result.statistic, result.p, result.cramersV)
         adjustedP = p
-        adjustments = confounders.columns.filter { $0.name != role.column }.compactMap { other in
-            let strata = other.strata(codes, labels, label: label, high: Int32(high), low: Int32(low))
-            return MantelHaenszel(strata).map { Adjustment(column: other.name, result: $0, adjustedP: $0.p) }
-        }
     }
 
     /// Returns the stratifications that significantly reverse a significant overall difference (Simpson's paradox).

@@ -1,5 +1,4 @@
 internal import DatasetReader
-internal import TableIO
 
 /// `bias.label_rate`: finds labels whose rate differs between the groups of a protected column.
 ///
@@ -11,7 +10,7 @@ internal import TableIO
 /// To detect Simpson's paradox, a Cochran–Mantel–Haenszel test compares the two extreme groups again, stratified by
 /// each of the first 30 feature columns. The overall and the stratified p-values are adjusted as two separate families
 /// (Benjamini–Hochberg).
-struct LabelRate: InMemoryCheck {
+struct LabelRate: Check {
     let id = "bias.label_rate"
     let title = "Label rates by group"
 
@@ -30,25 +29,28 @@ struct LabelRate: InMemoryCheck {
 
     private static let maxLabels = 20
 
-    func measure(_ data: MeasuredData) -> Finding {
-        guard let label = data.labelColumn, let labels = data.labelCodes?.ordered() else {
-            return .missingInput(.label)
-        }
+    func measure(_ data: PartitionedData) throws -> Finding {
+        guard let label = data.labelColumn else { return .missingInput(.label) }
         let columns = data.roles.protected.filter { data.hasColumn($0.column) && $0.column != label }
         guard !columns.isEmpty else {
             return .missingInput(.protectedColumns)
         }
-        guard (2...Self.maxLabels).contains(labels.count) else {
-            return .skipped("there are \(Wording.count(labels.count)) labels; 2 to \(Self.maxLabels) are needed")
+        let labelCount = try data.valueTotals(label).get().distinct
+        guard (2...Self.maxLabels).contains(labelCount) else {
+            return .skipped("there are \(Wording.count(labelCount)) labels; 2 to \(Self.maxLabels) are needed")
         }
-        let confounders = Confounders(data)
-        let compared = labels.count == 2 ? [Self.rarer(labels)] : Array(0..<Int32(labels.count))
-        var rates = columns.flatMap { role in
-            let groups = data.valueCodes(role.column).ordered()
-            return compared.compactMap { GroupRates(role, groups, labels, label: $0, confounders) }
-        }
+        let (confounders, groups) = try together(
+            { try Confounders(data) },
+            {
+                let labels = try LabelClasses(data)
+                return try columns.mapTogether { try ProtectedGroups($0, labels, data) }
+            })
+        let labels = try LabelClasses(data)
+        var rates = try groups.compactMap { $0 }.mapTogether { try Self.rates($0, labels, confounders, data) }
+            .flatMap { $0 }
+        let omission = omission(zip(columns, groups).filter { $1 == nil }.map(\.0.column))
         guard !rates.isEmpty else {
-            return .skipped("fewer than two groups have at least \(GroupRates.minGroupSize) rows")
+            return .skipped(omission ?? "fewer than two groups have at least \(GroupRates.minGroupSize) rows")
         }
         Self.adjust(&rates)
         let level = data[Self.significance]
@@ -65,24 +67,43 @@ struct LabelRate: InMemoryCheck {
                 verdict: isSerious ? .fail : disparities.isEmpty && !reversed ? .pass : .warn,
                 summary: summary(disparities, rates, level)
                     + Wording.truncationSuffix(
-                        min(Confounders.maxColumns, confounders.available), of: confounders.available, "column"),
+                        min(Confounders.maxColumns, confounders.available), of: confounders.available, "column")
+                    + (omission.map { "; " + $0 } ?? ""),
                 advice:
                     "Check whether the labels or the sampling are biased, since a model may reproduce the bias. Report "
                     + "scores by group. If stratifying by a column reverses the difference, examine that column first.",
                 values: [
                     "columns": table.values(rates),
-                    "adjusted_columns": .integer(confounders.columns.count),
+                    "adjusted_columns": .integer(confounders.count),
                     "of_columns": .integer(confounders.available),
                 ],
                 examples: examples(disparities, data),
                 figures: [table.figure("Lowest and highest label rates", rates)] + charts(columns, rates)))
     }
 
+    private static func rates(
+        _ groups: ProtectedGroups, _ labels: LabelClasses, _ confounders: Confounders, _ data: PartitionedData
+    ) throws -> [GroupRates] {
+        let compared = labels.count == 2 ? [rarer(labels)] : Array(0..<labels.count)
+        var rates = compared.compactMap { GroupRates(groups, labels, label: $0) }
+        for (index, adjustments) in try confounders.adjustments(rates, groups, labels, data).enumerated() {
+            rates[index].adjustments = adjustments
+        }
+        return rates
+    }
+
     /// Returns the rarer of two labels. A tie goes to the one that sorts last, such as `yes` or `1`.
-    private static func rarer(_ labels: ValueCodes) -> Int32 {
-        let counts = labels.codes.indices.map { labels.counts(table: $0) }
-        let (first, second) = (counts.reduce(0) { $0 + $1[0] }, counts.reduce(0) { $0 + $1[1] })
+    private static func rarer(_ labels: LabelClasses) -> Int {
+        let (first, second) = (labels.counts.reduce(0) { $0 + $1[0] }, labels.counts.reduce(0) { $0 + $1[1] })
         return first < second ? 0 : 1
+    }
+
+    /// Says which columns have too many groups for a distributed job.
+    private func omission(_ columns: [String]) -> String? {
+        guard !columns.isEmpty else { return nil }
+        let names = columns.map { "'\($0)'" }.joined(separator: ", ")
+        return "columns with more than \(Wording.count(ProtectedGroups.maxInParts)) groups are compared only on one "
+            + "machine: \(names)"
     }
 
     private static func adjust(_ rates: inout [GroupRates]) {
@@ -105,7 +126,7 @@ struct LabelRate: InMemoryCheck {
             + (disparities.isEmpty ? ": no substantial difference" : "") + (simpson ?? "")
     }
 
-    private func examples(_ disparities: [GroupRates], _ data: MeasuredData) -> [ReportValue] {
+    private func examples(_ disparities: [GroupRates], _ data: PartitionedData) -> [ReportValue] {
         disparities.prefix(data.settings.exampleLimit).map { rate in
             [
                 "column": .text(rate.column), "label": .text(rate.label), "lowest": .text(rate.lowest.name),

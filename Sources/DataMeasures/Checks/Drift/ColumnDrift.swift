@@ -1,5 +1,4 @@
 internal import DatasetReader
-internal import TableIO
 
 /// `drift.columns`: finds columns whose distribution differs between splits, or from the reference.
 ///
@@ -11,7 +10,7 @@ internal import TableIO
 ///
 /// Both the PSI and the p-value must cross their thresholds, because the PSI is noisy in small splits and any
 /// difference is significant in large ones. P-values are adjusted over all columns and pairs (Benjamini–Hochberg).
-struct ColumnDrift: InMemoryCheck {
+struct ColumnDrift: Check {
     let id = "drift.columns"
     let title = "Feature drift"
 
@@ -32,13 +31,16 @@ struct ColumnDrift: InMemoryCheck {
         var drift: FeatureDrift
     }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: PartitionedData) throws -> Finding {
         let pairs = data.driftPairs
         guard !pairs.isEmpty else { return .skipped(data.reasonForNoDrift) }
-        var comparisons = pairs.flatMap { pair in
-            data.features(pair.tables, label: false).compactMap { FeatureDrift($0) }.map {
-                Comparison(pair: pair, drift: $0)
+        let columns = try pairs.mapTogether { pair in
+            try data.featureKinds(in: pair.tables, label: false).map {
+                (pair: pair, column: DriftingColumn($0.name, kind: $0.kind, in: pair))
             }
+        }.flatMap { $0 }
+        var comparisons = zip(columns, try data.drifts(id, of: columns.map(\.column))).compactMap { column, drift in
+            drift.map { Comparison(pair: column.pair, drift: $0) }
         }
         guard !comparisons.isEmpty else { return .skipped("the splits share no numeric or categorical column") }
         let adjusted = BenjaminiHochberg.adjusted(comparisons.map(\.drift.p))
@@ -70,25 +72,17 @@ struct ColumnDrift: InMemoryCheck {
     }
 
     /// Returns the bin whose share changed the most in each drifted column.
-    private func examples(_ drifted: [Comparison], _ data: MeasuredData) -> [ReportValue] {
+    private func examples(_ drifted: [Comparison], _ data: PartitionedData) -> [ReportValue] {
         drifted.prefix(data.settings.exampleLimit).map { comparison in
-            let counts = comparison.drift.counts
-            let totals = (max(1, counts.base.reduce(0, +)), max(1, counts.other.reduce(0, +)))
-            let bin = counts.base.indices.max {
-                abs(change(counts, $0, totals)) < abs(change(counts, $1, totals))
-            }!
+            let bin = comparison.drift.bins.mostChanged
+            let shares = comparison.drift.bins.shares(of: bin)
             return ReportValue(
                 [.init(name: "column", value: .text(comparison.drift.name))] + comparison.pair.reported,
                 adding: [
-                    "values": .text(comparison.drift.bins[bin]),
-                    "share_before": .number(Double(counts.base[bin]) / Double(totals.0)),
-                    "share_after": .number(Double(counts.other[bin]) / Double(totals.1)),
+                    "values": .text(bin.label), "share_before": .number(shares.base),
+                    "share_after": .number(shares.other),
                 ])
         }
-    }
-
-    private func change(_ counts: (base: [Int], other: [Int]), _ bin: Int, _ totals: (Int, Int)) -> Double {
-        Double(counts.other[bin]) / Double(totals.1) - Double(counts.base[bin]) / Double(totals.0)
     }
 
     private var table: FindingTable<Comparison> {

@@ -1,10 +1,9 @@
 internal import DatasetReader
-internal import TableIO
 
 /// `drift.labels`: finds label distributions that differ between splits, or from the reference.
 ///
 /// It uses the same metrics as `drift.columns` and adds a Wilson interval for each label's share.
-struct LabelDrift: InMemoryCheck {
+struct LabelDrift: Check {
     let id = "drift.labels"
     let title = "Label drift"
 
@@ -20,19 +19,20 @@ struct LabelDrift: InMemoryCheck {
 
     private static let maxListed = 100
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: PartitionedData) throws -> Finding {
         guard let label = data.labelColumn else { return .missingInput(.label) }
-        let pairs = data.driftPairs.filter { $0.baseTable[label] != nil && $0.otherTable[label] != nil }
+        let pairs = data.driftPairs.filter { $0.tables.allSatisfy { data.outline.type(of: label, in: $0) != nil } }
         guard !pairs.isEmpty else {
             let unlabeled = data.splits.indices.first { !data.hasLabels($0) }.map { data.splits[$0].name }
             return .skipped(unlabeled.map { "split '\($0)' has no labels to compare" } ?? data.reasonForNoDrift)
         }
-        var found = pairs.compactMap { pair -> (pair: DriftPair, drift: FeatureDrift)? in
-            guard let feature = Feature(pair.tables.map { $0[label]! }), let drift = FeatureDrift(feature) else {
-                return nil
+        let columns = try pairs.mapTogether { pair in
+            try data.featureKind(label, in: pair.tables).map {
+                (pair: pair, column: DriftingColumn(label, kind: $0, in: pair))
             }
-            return (pair, drift)
-        }
+        }.compactMap { $0 }
+        let drifts = try data.drifts(id, of: columns.map(\.column), maxListed: Self.maxListed)
+        var found = zip(columns, drifts).compactMap { column, drift in drift.map { (pair: column.pair, drift: $0) } }
         guard !found.isEmpty else { return .skipped("the splits have no comparable labels") }
         let adjusted = BenjaminiHochberg.adjusted(found.map(\.drift.p))
         for (index, p) in adjusted.enumerated() { found[index].drift.adjustedP = p }
@@ -61,15 +61,13 @@ struct LabelDrift: InMemoryCheck {
     }
 
     private func labelCounts(_ drift: FeatureDrift) -> ReportValue {
-        let (before, after) = drift.counts
-        let (totalBefore, totalAfter) = (before.reduce(0, +), after.reduce(0, +))
-        let table: FindingTable<Int> = [
-            .text("label") { drift.bins[$0] },
-            .count("before") { before[$0] },
-            .count("after") { after[$0] },
-            .proportion("before_interval") { (before[$0], of: totalBefore) },
-            .proportion("after_interval") { (after[$0], of: totalAfter) },
+        let table: FindingTable<BinShift.Bin> = [
+            .text("label") { $0.label },
+            .count("before") { $0.base },
+            .count("after") { $0.other },
+            .proportion("before_interval") { ($0.base, of: drift.bins.baseRows) },
+            .proportion("after_interval") { ($0.other, of: drift.bins.otherRows) },
         ]
-        return table.values(drift.bins.indices.prefix(Self.maxListed))
+        return table.values(drift.bins.listed)
     }
 }

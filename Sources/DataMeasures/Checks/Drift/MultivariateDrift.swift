@@ -54,15 +54,16 @@ struct MultivariateDrift: InMemoryCheck {
     }
 
     private func comparison(_ pair: DriftPair, _ data: MeasuredData) -> Comparison? {
-        let features = data.features(pair.tables, label: false)
-        let hashes = CanonicalOrder.hashes(pair.tables)
+        let tables = pair.tables.map { data.input[table: $0].table }
+        let features = data.features(tables, label: false)
+        let hashes = CanonicalOrder.hashes(tables)
         let samples = hashes.map { Array(CanonicalOrder.of($0).prefix(Self.maxRows)) }
         guard samples.allSatisfy({ $0.count >= Self.minRows }) else { return nil }
         let rows = samples.enumerated().flatMap { side, rows in rows.map { (side: side, row: $0) } }
             .sorted { (hashes[$0.side][$0.row], $0.side) < (hashes[$1.side][$1.row], $1.side) }
         var columns = features.map { (name: $0.name, cells: Self.cells($0, rows)) }
-        if let text = data.roles.text?.column, pair.tables.allSatisfy({ $0[text] != nil }) {
-            columns += Self.textCells(text, pair.tables.map { $0[text]! }, rows)
+        if let text = data.roles.text?.column, tables.allSatisfy({ $0[text] != nil }) {
+            columns += Self.textCells(text, tables.map { $0[text]! }, rows)
         }
         guard !columns.isEmpty else { return nil }
         let binned = BinnedFeatures(columns.map(\.cells))

@@ -1,5 +1,4 @@
 internal import DatasetReader
-internal import Glibc
 internal import TableIO
 
 /// `splits.novel`: finds labels and categories that never occur in training, and compares split sizes and label
@@ -9,7 +8,7 @@ internal import TableIO
 /// more than expected. An unseen label that chance explains is a warning. Continuous labels are ignored, since almost
 /// every value is new. Label distributions are compared with Pearson's chi-square test and Cramér's V (Bergsma's
 /// correction).
-struct NovelValues: InMemoryCheck {
+struct NovelValues: Check {
     let id = "splits.novel"
     let title = "Unseen labels and categories"
 
@@ -25,33 +24,32 @@ struct NovelValues: InMemoryCheck {
     private static let maxDistinctShare = 0.05
     private static let smallCardinality = 20
 
-    /// The values of one column that occur in `split` but not in training. `values` lists only the most frequent.
-    private struct UnseenValues {
+    /// The values of one column that occur in `split` but not in training.
+    private struct Novelty {
         let column: String
         let isLabel: Bool
         let split: Int
-        let values: [(value: String, rows: Int)]
-        let distinct: Int
-        let rows: Int
-        /// The probability of at least this many unseen values in a random split.
-        let p: Double
+        let unseen: UnseenValues
+
+        var distinct: Int { unseen.distinct }
+        var rows: Int { unseen.rows }
+        var p: Double { unseen.p }
     }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    private struct LabelTable: Mergeable {
+        var sum: PearsonSum
+
+        mutating func merge(_ other: LabelTable) { sum.merge(other.sum) }
+    }
+
+    func measure(_ data: PartitionedData) throws -> Finding {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
         let train = data.trainingSplit
         guard data.splits[train].rowCount > 0 else { return .skipped("the training split is empty") }
-        let labels = data.hasLabels(train) && !data.labelIsContinuous ? data.labelCodes : nil
-        var novelties: [UnseenValues] = []
-        for name in data.splits[train].columnNames {
-            let isLabel = name == data.roles.label?.column
-            guard let codes = isLabel ? labels : isCategory(name, data) ? data.valueCodes(name) : nil else { continue }
-            for split in data.splits.indices where split != train && data.splits[split].table[name] != nil {
-                novelties.append(novelty(name, codes, isLabel: isLabel, split, train))
-            }
-        }
+        let (novelties, labelTest) = try together(
+            { try data.splits[train].columnNames.mapTogether { try self.novelties($0, data) }.flatMap { $0 } },
+            { try testLabelDistribution(data) })
         let found = novelties.filter { $0.distinct > 0 && ($0.isLabel || $0.p < data[Self.significance]) }
-        let labelTest = labels.flatMap { testLabelDistribution(data, $0) }
         let isShifted =
             labelTest.map { $0.p < data[Self.significance] && ($0.cramersV ?? 0) >= data[Self.warnCramersV] } ?? false
         let newLabels = found.filter(\.isLabel)
@@ -74,57 +72,58 @@ struct NovelValues: InMemoryCheck {
                 ],
                 examples: examples(found, data),
                 figures: found.isEmpty ? [] : [table.figure("Values not seen in training", found)],
-                rows: { novelties.flatMap { flaggedRows($0, labels, data) } }))
+                rows: try data.flaggedRows { whole in novelties.flatMap { flaggedRows($0, whole) } }))
     }
 
-    private func flaggedRows(_ unseen: UnseenValues, _ labels: ValueCodes?, _ data: MeasuredData) -> [FlaggedRow] {
-        guard unseen.rows > 0, let values = unseen.isLabel ? labels : data.valueCodes(unseen.column) else { return [] }
+    private func flaggedRows(_ unseen: Novelty, _ data: MeasuredData) -> [FlaggedRow] {
+        guard unseen.rows > 0 else { return [] }
+        let values = data.paddedCodes(unseen.column)
         let (codes, trainCounts) = (values.codes[unseen.split], values.counts(table: data.trainingSplit))
         let reason = FlaggedRow.Reason("unseen", column: unseen.column)
         return codes.indices.filter { codes[$0] >= 0 && trainCounts[Int(codes[$0])] == 0 }
             .map { FlaggedRow(split: unseen.split, row: $0, reason: reason) }
     }
 
-    private func isCategory(_ name: String, _ data: MeasuredData) -> Bool {
-        guard data.hasColumn(name), !data.hasRole(name), !data.input.bookkeeping.contains(name),
-            data.splits.allSatisfy({ $0.table[name]!.isText })
-        else { return false }
-        let rows = data.splits.reduce(0) { $0 + $1.rowCount }
-        return Double(data.valueCodes(name).count)
-            <= max(Double(Self.smallCardinality), Self.maxDistinctShare * Double(rows))
+    private func hasClasses(_ data: PartitionedData) throws -> Bool {
+        try data.hasLabels(data.trainingSplit) && !data.labelIsContinuous()
     }
 
-    private func novelty(
-        _ name: String, _ codes: ValueCodes, isLabel: Bool, _ split: Int, _ train: Int
-    ) -> UnseenValues {
-        let trainCounts = codes.counts(table: train)
-        let splitCounts = codes.counts(table: split)
-        let counts = zip(splitCounts, trainCounts).map { $1 > 0 ? 0 : $0 }
-        let top = codes.mostFrequent(counts, limit: 10)
-        // How many values a random split would leave out of training.
-        let (splitRows, trainRows) = (Double(splitCounts.reduce(0, +)), Double(trainCounts.reduce(0, +)))
-        let expected = zip(splitCounts, trainCounts).reduce(0) { sum, rows in
-            rows == (0, 0) ? sum : sum + pow(splitRows / (splitRows + trainRows), Double(rows.0 + rows.1))
-        }
-        let distinct = counts.count { $0 > 0 }
-        return UnseenValues(
-            column: name, isLabel: isLabel, split: split,
-            values: top.filter { counts[Int($0)] > 0 }.map { (codes.value($0), counts[Int($0)]) },
-            distinct: distinct, rows: counts.reduce(0, +),
-            // The upper tail of the Poisson distribution.
-            p: distinct == 0 ? 1 : 1 - ChiSquare.survival(2 * expected, freedom: 2 * distinct))
+    private func isCategory(_ name: String, _ data: PartitionedData) throws -> Bool {
+        guard !data.hasRole(name), !data.outline.bookkeeping.contains(name),
+            data.splits.indices.allSatisfy({ data.outline.type(of: name, in: $0) == .utf8 }),
+            try !data.splits.indices.mapTogether({ try data.areNumbers(name, in: $0) }).contains(true)
+        else { return false }
+        return Double(try data.valueTotals(name).get().distinct)
+            <= max(Double(Self.smallCardinality), Self.maxDistinctShare * Double(data.rowCount))
+    }
+
+    /// Compares each split that has the column with training, if the column holds classes or categories.
+    private func novelties(_ name: String, _ data: PartitionedData) throws -> [Novelty] {
+        let (train, isLabel) = (data.trainingSplit, name == data.roles.label?.column)
+        guard try isLabel ? hasClasses(data) : isCategory(name, data) else { return [] }
+        let splits = data.splits.indices.filter { $0 != train && data.outline.type(of: name, in: $0) != nil }
+        let totals = try data.valueTotals(name).get()
+        let unseen = try data.valueCounts(name).reduce("\(id).unseen.\(name)") { values in
+            splits.map { UnseenValues(values, split: $0, train: train, totals: totals) }
+        }.get()
+        return zip(splits, unseen).map { Novelty(column: name, isLabel: isLabel, split: $0, unseen: $1) }
     }
 
     private func testLabelDistribution(
-        _ data: MeasuredData, _ labels: ValueCodes
-    ) -> (statistic: Double, freedom: Int, p: Double, cramersV: Double?)? {
-        // Sort the labels so that floating-point sums do not depend on row order.
-        let codes = labels.ordered()
+        _ data: PartitionedData
+    ) throws -> (statistic: Double, freedom: Int, p: Double, cramersV: Double?)? {
         let labeled = data.splits.indices.filter(data.hasLabels)
-        return labeled.count < 2 ? nil : ChiSquare.independence(labeled.map { codes.counts(table: $0) })
+        guard labeled.count > 1, let label = data.labelColumn, try hasClasses(data) else { return nil }
+        let totals = try data.valueTotals(label).get()
+        return try data.valueCounts(label).reduce("\(id).label_mix") { values -> LabelTable in
+            // Sort the labels so that floating-point sums do not depend on row order.
+            let codes = values.codesInByteOrder
+            let table = labeled.map { split in codes.map { values.counts[split][Int($0)] } }
+            return LabelTable(sum: PearsonSum(table, rowTotals: labeled.map { totals.rows[$0] }))
+        }.get().sum.test
     }
 
-    private func sizes(_ data: MeasuredData, _ train: Int) -> ReportValue {
+    private func sizes(_ data: PartitionedData, _ train: Int) -> ReportValue {
         .list(
             data.splits.map { split in
                 [
@@ -136,7 +135,7 @@ struct NovelValues: InMemoryCheck {
     }
 
     private func summary(
-        _ found: [UnseenValues], _ newLabels: [UnseenValues], _ isShifted: Bool, _ data: MeasuredData
+        _ found: [Novelty], _ newLabels: [Novelty], _ isShifted: Bool, _ data: PartitionedData
     ) -> String {
         var parts: [String] = []
         let train = data.splits[data.trainingSplit].name
@@ -157,7 +156,7 @@ struct NovelValues: InMemoryCheck {
             : parts.joined(separator: "; ")
     }
 
-    private func table(_ data: MeasuredData) -> FindingTable<UnseenValues> {
+    private func table(_ data: PartitionedData) -> FindingTable<Novelty> {
         [
             .text("column", heading: "Column") { $0.column },
             .json("label") { .bool($0.isLabel) },
@@ -165,13 +164,13 @@ struct NovelValues: InMemoryCheck {
             .count("values", heading: "Values") { $0.distinct },
             .count("rows", heading: "Rows") { $0.rows },
             .proportion("rows_interval") { ($0.rows, of: data.splits[$0.split].rowCount) },
-            .text(heading: "Most common") { $0.values.first.map { Excerpt.of($0.value) } },
+            .text(heading: "Most common") { $0.unseen.top.sorted.first.map { Excerpt.of($0.value) } },
         ]
     }
 
-    private func examples(_ found: [UnseenValues], _ data: MeasuredData) -> [ReportValue] {
+    private func examples(_ found: [Novelty], _ data: PartitionedData) -> [ReportValue] {
         found.flatMap { novelty in
-            novelty.values.map { entry in
+            novelty.unseen.top.sorted.map { entry in
                 [
                     "column": .text(novelty.column), "split": .text(data.splits[novelty.split].name),
                     "value": .text(Excerpt.of(entry.value)), "rows": .integer(entry.rows),

@@ -59,7 +59,7 @@ struct VocabularyDrift: InMemoryCheck {
 
     func measure(_ data: MeasuredData) -> Finding {
         guard let name = data.roles.text?.column, data.hasColumn(name) else { return .skipped(data.reasonForNoTexts) }
-        let pairs = data.driftPairs.filter { $0.baseTable[name] != nil }
+        let pairs = data.driftPairs.filter { data.outline.type(of: name, in: $0.tables[0]) != nil }
         guard !pairs.isEmpty else { return .skipped(data.reasonForNoDrift) }
         var comparisons = pairs.compactMap { comparison($0, data) }
         for (index, p) in BenjaminiHochberg.adjusted(comparisons.map(\.p)).enumerated() {

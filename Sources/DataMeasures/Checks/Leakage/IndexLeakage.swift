@@ -5,7 +5,7 @@ internal import TableIO
 ///
 /// Numeric identifiers get a Kruskal–Wallis test by label, with continuous labels binned into deciles. `effect` is
 /// epsilon squared: the fraction of the rank variance that the labels explain.
-struct IndexLeakage: InMemoryCheck {
+struct IndexLeakage: Check {
     let id = "leakage.index"
     let title = "Identifier leakage"
 
@@ -20,16 +20,21 @@ struct IndexLeakage: InMemoryCheck {
         let rows: Int
     }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: PartitionedData) throws -> Finding {
         guard let role = data.roles.id, data.hasColumn(role.column) else {
             return .missingInput(.identifiers)
         }
-        let overlaps = data.splitPairs.map { overlap(data, role.column, $0.from, $0.other) }
-        let order = order(data, role.column)
+        let shared = data.sharedValues(role.column)
+        let forms = data.parts.reduce("\(id).forms") { $0.splits.map { IdentifierForm($0.table[role.column]!) } }
+        let order = try order(data, role.column, forms)
+        let overlaps = zip(data.splitPairs, try shared.get()).map {
+            Overlap(from: $0.from, other: $0.other, distinct: $1.distinct, rows: $1.rows)
+        }
+        let areRowNumbers = try forms.get().allSatisfy(\.areRowNumbers)
         let predictsLabel = order.map { $0.p < Self.significance && $0.effect >= Self.minEffect } ?? false
         let worst = overlaps.max { $0.rows < $1.rows }
         // Row numbers restart in each file, so they count as overlap only if the user specified the column.
-        let isShared = (worst?.rows ?? 0) > 0 && (role.choice == .given || !areRowNumbers(data, role.column))
+        let isShared = (worst?.rows ?? 0) > 0 && (role.choice == .given || !areRowNumbers)
         let verdict: Verdict = isShared && role.choice == .given ? .fail : isShared || predictsLabel ? .warn : .pass
         var parts: [String] = []
         if isShared, let worst {
@@ -61,51 +66,29 @@ struct IndexLeakage: InMemoryCheck {
                 ],
                 figures: overlaps.isEmpty
                     ? [] : [table.figure("Values of \(role.column) shared between splits", overlaps)],
-                rows: { isShared ? data.leakedRows(sharing: [role.column]) : [] }))
-    }
-
-    /// Returns whether the column numbers each split's rows from 0 or 1.
-    private func areRowNumbers(_ data: MeasuredData, _ column: String) -> Bool {
-        data.splits.allSatisfy { split in
-            guard let numbers = split.table[column]?.wholeNumbers(readsCodes: true), let low = numbers.min(),
-                let high = numbers.max()
-            else {
-                return false
-            }
-            return low <= 1 && low >= 0 && high - low + 1 == numbers.count
-        }
-    }
-
-    private func overlap(_ data: MeasuredData, _ column: String, _ from: Int, _ other: Int) -> Overlap {
-        let codes = data.valueCodes(column)
-        let (counts, others) = (codes.counts(table: from), codes.counts(table: other))
-        let shared = counts.indices.filter { counts[$0] > 0 && others[$0] > 0 }
-        return Overlap(from: from, other: other, distinct: shared.count, rows: shared.reduce(0) { $0 + counts[$1] })
+                rows: try data.flaggedRows { isShared ? $0.leakedRows(sharing: [role.column]) : [] }))
     }
 
     /// Tests all splits together. Returns `nil` if the identifiers are not numeric or there are no labels.
-    private func order(_ data: MeasuredData, _ column: String) -> (statistic: Double, p: Double, effect: Double)? {
-        guard let label = data.roles.label?.column, data.hasColumn(label), let labelBins = data.labelBins else {
-            return nil
-        }
-        var values: [Double] = []
-        var labels: [Int32] = []
-        for split in data.splits.indices {
-            let cells = data.splits[split].table[column]!
-            guard let numbers = cells.asNumbers() ?? cells.wholeNumbers(readsCodes: true)?.map(Double.init) else {
-                return nil
-            }
-            for (number, code) in zip(numbers, labelBins.codes[split]) where code >= 0 && !number.isNaN {
-                values.append(number)
-                labels.append(code)
+    private func order(
+        _ data: PartitionedData, _ column: String, _ forms: Deferred<[IdentifierForm]>
+    ) throws -> (statistic: Double, p: Double, effect: Double)? {
+        guard let label = data.roles.label?.column, data.hasColumn(label) else { return nil }
+        let forms = try forms.get()
+        guard forms.allSatisfy(\.areNumeric), let labels = try LabelBins(data) else { return nil }
+        let rows = data.parts.map { part in
+            labels.labeledKeys(in: part, splits: Array(part.splits.indices)) { split in
+                let numbers = forms[split].numbers(part.splits[split].table[column]!)
+                return { numbers[$0].isNaN ? nil : SortKey.of(numbers[$0]) }
             }
         }
-        let ranked = Ranks(values)
-        return KruskalWallis.test(
-            ranks: ranked.ranks, groups: labels, groupCount: labelBins.count, ties: ranked.ties)
+        let splitters = try Splitters.sampled(
+            id, from: rows, series: 1, rows: data.rowCount, ranges: data.parts.job.bucketCount
+        ) { rows, _ in rows.entries.map(\.key) }
+        return try LabelRanks("\(id).ranks", rows, splitters: splitters[0]).test()
     }
 
-    private func table(_ column: String, _ data: MeasuredData) -> FindingTable<Overlap> {
+    private func table(_ column: String, _ data: PartitionedData) -> FindingTable<Overlap> {
         [
             .text("column") { _ in column },
             .text("from", heading: "Split") { data.splits[$0.from].name },

@@ -1,12 +1,11 @@
 internal import DatasetReader
-internal import TableIO
 
 /// `leakage.order`: tests whether row order predicts the label, as in data that was sorted or collected by class.
 ///
 /// A Kruskal–Wallis test compares row numbers by label, with continuous labels binned into deciles. `effect` is epsilon
 /// squared: the fraction of the rank variance that the labels explain. A join count test (Moran 1948) finds labels that
 /// come in blocks: it counts adjacent rows with equal labels and reports a z-score against random orders.
-struct OrderLeakage: InMemoryCheck {
+struct OrderLeakage: Check {
     let id = "leakage.order"
     let title = "Row order leakage"
 
@@ -31,12 +30,11 @@ struct OrderLeakage: InMemoryCheck {
         }
     }
 
-    func measure(_ data: MeasuredData) -> Finding {
-        guard let labels = data.labelBins else { return .missingInput(.label) }
-        if let reason = data.reasonRowsAreVotes { return .skipped(reason) }
-        let trends = data.splits.indices.filter(data.hasLabels).map { split in
-            Self.trend(data.splits[split].name, labels.codes[split].filter { $0 >= 0 }, labels.count)
-        }
+    func measure(_ data: PartitionedData) throws -> Finding {
+        let (labels, reason) = try together({ try LabelBins(data) }, { try data.reasonRowsAreVotes() })
+        guard let labels else { return .missingInput(.label) }
+        if let reason { return .skipped(reason) }
+        let trends = try data.splits.indices.filter(data.hasLabels).mapTogether { try trend($0, labels, data) }
         let found = trends.filter { $0.isSorted || $0.isInBlocks }
         let worst = found.max { ($0.test?.effect ?? 0) < ($1.test?.effect ?? 0) }
         return .measured(
@@ -47,33 +45,46 @@ struct OrderLeakage: InMemoryCheck {
                 values: ["splits": table.values(trends)], figures: [table.figure("Labels by row order", trends)]))
     }
 
-    private static func trend(_ split: String, _ labels: [Int32], _ labelCount: Int) -> Trend {
-        let test = KruskalWallis.test(
-            ranks: labels.indices.map { Double($0 + 1) }, groups: labels, groupCount: labelCount)
-        return Trend(split: split, rows: labels.count, test: test, neighbours: neighbours(labels, labelCount))
+    private func trend(_ split: Int, _ labels: LabelBins, _ data: PartitionedData) throws -> Trend {
+        let name = "\(id).\(split)"
+        let rows = data.parts.map { part in
+            labels.labeledKeys(in: part, splits: [split]) { split in
+                let rows = part.splits[split]
+                return { UInt64(rows.ordinal($0)) }
+            }
+        }
+        let splitters = Splitters(evenlyUpTo: data.splits[split].rowCount, ranges: data.parts.job.bucketCount)
+        let ranks = LabelRanks(name, rows, splitters: splitters)
+        let neighbours = try Self.neighbours(name, ranks)
+        return Trend(
+            split: data.splits[split].name, rows: try ranks.rowCount(), test: try ranks.test(), neighbours: neighbours)
     }
 
     /// Counts adjacent rows with equal labels and compares the count with its distribution over all permutations.
-    private static func neighbours(_ labels: [Int32], _ labelCount: Int) -> (equal: Int, expected: Double, z: Double)? {
-        guard labels.count > 3 else { return nil }
-        var counts = [Double](repeating: 0, count: labelCount)
-        for label in labels { counts[Int(label)] += 1 }
-        let n = Double(labels.count)
-        let pairs = counts.reduce(0) { $0 + $1 * ($1 - 1) }
-        let triples = counts.reduce(0) { $0 + $1 * ($1 - 1) * ($1 - 2) }
+    private static func neighbours(
+        _ name: String, _ ranks: LabelRanks
+    ) throws -> (equal: Int, expected: Double, z: Double)? {
+        func sumOverClasses(_ term: String, _ value: @escaping (_ size: Double) -> Double) -> Deferred<Double> {
+            ranks.classes.reduce("\(name).\(term)") { $0.reduce(0.0) { $0 + value(Double($1.rows)) } }
+        }
+        let sums = (
+            sumOverClasses("pairs") { $0 * ($0 - 1) }, sumOverClasses("triples") { $0 * ($0 - 1) * ($0 - 2) }
+        )
+        let (pairs, triples) = (try sums.0.get(), try sums.1.get())
+        let n = Double(try ranks.rowCount())
+        guard n > 3 else { return nil }
+        let disjointPairs = try sumOverClasses("disjoint") { size in
+            let classPairs = size * (size - 1)
+            return classPairs * ((size - 2) * (size - 3) + pairs - classPairs)
+        }.get()
         let matchProbability = pairs / (n * (n - 1))
         let expected = (n - 1) * matchProbability
         // The second moment has terms for two adjacent pairs that share a row, and for two that do not.
         let overlapping = 2 * (n - 2) * triples / (n * (n - 1) * (n - 2))
-        let disjoint =
-            (n - 2) * (n - 3)
-            * counts.reduce(0) { sum, count in
-                let classPairs = count * (count - 1)
-                return sum + classPairs * ((count - 2) * (count - 3) + pairs - classPairs)
-            } / (n * (n - 1) * (n - 2) * (n - 3))
+        let disjoint = (n - 2) * (n - 3) * disjointPairs / (n * (n - 1) * (n - 2) * (n - 3))
         let variance = expected + overlapping + disjoint - expected * expected
         guard variance > 1e-9 else { return nil }
-        let equal = zip(labels, labels.dropFirst()).count { $0 == $1 }
+        let equal = try ranks.equalNeighbours()
         return (equal, expected, (Double(equal) - expected) / variance.squareRoot())
     }
 

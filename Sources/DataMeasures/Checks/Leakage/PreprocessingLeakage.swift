@@ -5,7 +5,7 @@ internal import TableIO
 ///
 /// A scaler fitted on all rows leaks test statistics into training. It leaves a trace: across all splits the column has
 /// mean 0 and standard deviation 1, or ranges from exactly 0 to exactly 1, but in the training split alone it does not.
-struct PreprocessingLeakage: InMemoryCheck {
+struct PreprocessingLeakage: Check {
     let id = "leakage.preprocessing"
     let title = "Preprocessing leakage"
 
@@ -22,19 +22,43 @@ struct PreprocessingLeakage: InMemoryCheck {
         let train: Moments
     }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    /// The moments of a column in one split.
+    private struct ColumnMoments: Mergeable {
+        /// Nil if the column is empty or contains anything other than finite numbers.
+        private(set) var moments: Moments?
+        private var isEmpty = false
+
+        init(_ column: Column) {
+            guard let keys = ParsedNumbers(column)?.keys(as: .reals) else { return }
+            isEmpty = keys.isEmpty
+            // Summing in sorted order makes the result independent of row order.
+            moments = Moments(sorted: SortedKeys(keys).keys.map { SortKey.real($0) })
+        }
+
+        mutating func merge(_ other: ColumnMoments) {
+            guard !other.isEmpty else { return }
+            if isEmpty { self = other } else { moments = other.moments.flatMap { moments?.merged(with: $0) } }
+        }
+    }
+
+    func measure(_ data: PartitionedData) throws -> Finding {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
         let train = data.trainingSplit
+        let names = data.splits[train].columnNames.filter {
+            data.hasColumn($0) && !data.hasRole($0) && !data.outline.bookkeeping.contains($0)
+        }
+        let columns = try data.parts.reduce("\(id).moments") { part in
+            names.map { name in part.splits.map { ColumnMoments($0.table[name]!) } }
+        }.get()
         var found: [ScaledColumn] = []
         var measured = 0
-        for name in data.splits[train].columnNames where data.hasColumn(name) && !data.hasRole(name) {
-            if data.input.bookkeeping.contains(name) { continue }
-            let parts = data.splits.map { $0.table[name].flatMap(Moments.init) }
-            guard !parts.contains(where: { $0 == nil }) else { continue }
+        for (name, column) in zip(names, columns) {
+            let splits = column.map(\.moments)
+            guard !splits.contains(where: { $0 == nil }) else { continue }
             measured += 1
-            let all = parts.dropFirst().reduce(parts[0]!) { $0.merged(with: $1!) }
-            if let scaling = Self.scaling(all: all, train: parts[train]!) {
-                found.append(ScaledColumn(name: name, scaling: scaling, all: all, train: parts[train]!))
+            let all = splits.dropFirst().reduce(splits[0]!) { $0.merged(with: $1!) }
+            if let scaling = Self.scaling(all: all, train: splits[train]!) {
+                found.append(ScaledColumn(name: name, scaling: scaling, all: all, train: splits[train]!))
             }
         }
         guard measured > 0 else { return .skipped("no numeric column is in all splits") }

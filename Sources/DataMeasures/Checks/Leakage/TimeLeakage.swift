@@ -5,7 +5,7 @@ internal import TableIO
 ///
 /// A forecasting model must not train on the future. Times are ISO 8601 (`TimeParser`) or numbers. Random splits mix
 /// times by design, so the check fails only if the user specified the time column, and warns otherwise.
-struct TimeLeakage: InMemoryCheck {
+struct TimeLeakage: Check {
     let id = "leakage.time"
     let title = "Temporal leakage"
 
@@ -19,27 +19,23 @@ struct TimeLeakage: InMemoryCheck {
     private struct Overlap {
         let column: String
         let other: Int
-        let laterRows: [Int]
-        /// The earliest time in the other split, as written in the data.
-        let first: String
+        let start: SplitStart
+        /// The number of training rows after the start of the other split.
+        let rows: Int
 
-        var rows: Int { laterRows.count }
+        var first: String { start.text }
     }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: PartitionedData) throws -> Finding {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
         let train = data.trainingSplit
         let specified = data.roles.time?.column
         let names = data.splits[train].columnNames.filter { name in
             specified.map { $0 == name } ?? Self.timeColumnNames.contains(name.lowercased()) && data.hasColumn(name)
         }
-        var overlaps: [Overlap] = []
-        for name in names {
-            for other in data.splits.indices where other != train {
-                let found = Self.overlap(data, name, train, other, isSpecified: specified != nil)
-                if let found { overlaps.append(found) }
-            }
-        }
+        let overlaps = try names.filter(data.hasColumn).mapTogether {
+            try self.overlaps($0, data, isSpecified: specified != nil)
+        }.flatMap { $0 }
         guard !overlaps.isEmpty else { return .missingInput(.times) }
         let worst = overlaps.max { $0.rows < $1.rows }!
         let rows = data.splits[train].rowCount
@@ -55,39 +51,40 @@ struct TimeLeakage: InMemoryCheck {
                     "If the model will predict the future, split by time: train on earlier rows, test on later ones.",
                 values: ["columns": table.values(overlaps)],
                 figures: [table.figure("Training rows later than the start of another split", overlaps)],
-                rows: { overlaps.flatMap { flaggedRows($0, data) } }))
+                rows: try data.flaggedRows { whole in overlaps.flatMap { flaggedRows($0, whole) } }))
     }
 
     private func flaggedRows(_ overlap: Overlap, _ data: MeasuredData) -> [FlaggedRow] {
         let reason = FlaggedRow.Reason("later", column: overlap.column, otherSplit: data.splits[overlap.other].name)
         let train = data.trainingSplit
-        return overlap.laterRows.map { FlaggedRow(split: train, row: $0, reason: reason) }
+        let times = TimeCells(data.splits[train].table[overlap.column]!)[overlap.start.format]!
+        return times.indices.filter { times[$0] > overlap.start.time }
+            .map { FlaggedRow(split: train, row: $0, reason: reason) }
     }
 
-    /// Finds the training rows after the start of the split `other`, or returns `nil` if there are no comparable times.
-    private static func overlap(
-        _ data: MeasuredData, _ name: String, _ train: Int, _ other: Int, isSpecified: Bool
-    ) -> Overlap? {
-        let (trainColumn, otherColumn) = (data.splits[train].table[name]!, data.splits[other].table[name]!)
-        let (times, otherTimes): ([Double], [Double])
-        switch (ColumnTimes(trainColumn), ColumnTimes(otherColumn)) {
-        case (.numbers(let a), .numbers(let b)):
-            // The negated comparison lets missing values (NaN) through.
-            guard isSpecified || b.allSatisfy({ !($0 < minTimestamp) }) else { return nil }
-            (times, otherTimes) = (a, b)
-        case (.dateTimes(let a), .dateTimes(let b)): (times, otherTimes) = (a, b)
-        default: return nil
+    /// Counts the training rows after the start of each other split that has comparable times.
+    private func overlaps(_ name: String, _ data: PartitionedData, isSpecified: Bool) throws -> [Overlap] {
+        let train = data.trainingSplit
+        let training = data.parts.map { TimeCells($0.splits[train].table[name]!) }
+        let summaries = try data.parts.zip(training).reduce("\(id).starts.\(name)") { part, training in
+            part.splits.enumerated().map { index, split in
+                TimeSummary(index == train ? training : TimeCells(split.table[name]!), of: split, column: name)
+            }
+        }.get()
+        let starts = summaries.indices.compactMap { other -> (other: Int, start: SplitStart)? in
+            guard other != train, let start = summaries[other].start, start.format == summaries[train].format,
+                isSpecified || start.format == .dateTimes || start.time >= Self.minTimestamp
+            else { return nil }
+            return (other, start)
         }
-        guard
-            let first = otherTimes.indices.filter({ !otherTimes[$0].isNaN }).min(by: { otherTimes[$0] < otherTimes[$1] }
-            )
-        else { return nil }
-        return Overlap(
-            column: name, other: other, laterRows: times.indices.filter { times[$0] > otherTimes[first] },
-            first: otherColumn.text(first) ?? "")
+        guard !starts.isEmpty else { return [] }
+        let later = try training.reduce("\(id).later.\(name)") { cells in
+            starts.map { _, start in cells[start.format]!.count { $0 > start.time } }
+        }.get()
+        return zip(starts, later).map { Overlap(column: name, other: $0.other, start: $0.start, rows: $1) }
     }
 
-    private func table(_ data: MeasuredData) -> FindingTable<Overlap> {
+    private func table(_ data: PartitionedData) -> FindingTable<Overlap> {
         let train = data.splits[data.trainingSplit]
         return [
             .text("column", heading: "Column") { $0.column },

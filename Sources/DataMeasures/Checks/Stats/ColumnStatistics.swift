@@ -2,7 +2,7 @@ internal import DatasetReader
 internal import TableIO
 
 /// `stats.columns`: reports exact summary statistics for each column.
-struct ColumnStatistics: InMemoryCheck {
+struct ColumnStatistics: Check {
     let id = "stats.columns"
     let title = "Column statistics"
 
@@ -12,12 +12,12 @@ struct ColumnStatistics: InMemoryCheck {
     /// The maximum number of histograms per split.
     private static let maxHistograms = 12
 
-    func measure(_ data: MeasuredData) -> Finding {
-        guard data.splits.contains(where: { !$0.table.columns.isEmpty }) else {
+    func measure(_ data: PartitionedData) throws -> Finding {
+        guard data.splits.contains(where: { !$0.columns.isEmpty }) else {
             return .skipped("there are no columns")
         }
         let splits = data.splits
-        let bySplit = data.profiles
+        let bySplit = try data.profiles()
 
         var notes: [String] = []
         for (split, profiles) in zip(splits, bySplit) where split.rowCount > 1 {
@@ -49,7 +49,7 @@ struct ColumnStatistics: InMemoryCheck {
                         })
                 ],
                 figures: zip(splits, bySplit).flatMap { figures($0.name, $1) },
-                rows: { splits.indices.flatMap { flaggedRows($0, data) } }))
+                rows: try data.flaggedRows { whole in splits.indices.flatMap { flaggedRows($0, whole) } }))
     }
 
     /// Lists each incomplete row once, because a sparse table has far more missing cells than rows.
@@ -70,10 +70,10 @@ struct ColumnStatistics: InMemoryCheck {
         }
     }
 
-    private func overview(_ data: MeasuredData) -> String {
+    private func overview(_ data: PartitionedData) -> String {
         data.splits.map { split in
             "\(split.name): \(Wording.count(split.rowCount, "row")), "
-                + Wording.count(split.table.columns.count, "column")
+                + Wording.count(split.columns.count, "column")
         }.joined(separator: "; ")
     }
 

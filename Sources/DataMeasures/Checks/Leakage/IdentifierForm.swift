@@ -1,0 +1,41 @@
+internal import DatasetReader
+internal import TableIO
+
+/// Whether the identifiers of a split are numbers.
+struct IdentifierForm: Mergeable {
+    private var rows: Int
+    private var areNumbers: Bool
+    /// Whether they are integers, including codes such as `007`.
+    private var areWhole: Bool
+    private var min: Int64
+    private var max: Int64
+
+    init(_ column: Column) {
+        let whole = column.wholeNumbers(readsCodes: true)
+        rows = column.count
+        areNumbers = column.isNumeric || column.asNumbers() != nil
+        areWhole = whole != nil
+        min = whole?.min() ?? .max
+        max = whole?.max() ?? .min
+    }
+
+    mutating func merge(_ other: IdentifierForm) {
+        rows += other.rows
+        areNumbers = areNumbers && other.areNumbers
+        areWhole = areWhole && other.areWhole
+        min = Swift.min(min, other.min)
+        max = Swift.max(max, other.max)
+    }
+
+    var areNumeric: Bool { areNumbers || areWhole }
+
+    /// Whether they number the split's rows from 0 or 1.
+    var areRowNumbers: Bool { areWhole && (min == 0 || min == 1) && max - min == rows - 1 }
+
+    /// Reads some of the split's identifiers.
+    ///
+    /// - Precondition: `areNumeric`.
+    func numbers(_ column: Column) -> [Double] {
+        areNumbers ? column.asNumbers()! : column.wholeNumbers(readsCodes: true)!.map { Double($0) }
+    }
+}

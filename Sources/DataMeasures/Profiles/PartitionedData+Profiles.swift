@@ -1,0 +1,122 @@
+internal import DatasetReader
+internal import TableIO
+
+extension PartitionedData {
+    /// The profile of each column, by split.
+    func profiles() throws -> [[ColumnProfile]] {
+        // One machine parses each column once, and keeps its encoding for other checks.
+        if let whole = try parts.whole { return whole.profiles }
+        let columns = try profiledColumns()
+        let (numeric, others) = try together(
+            { try numericProfiles(columns.flatMap { $0 }) },
+            {
+                try columns.mapTogether { columns in
+                    try columns.mapTogether { $0.numberKind == nil ? try valueProfile($0) : nil }
+                }
+            })
+        return zip(columns, others).map { columns, others in
+            zip(columns, others).map { $1 ?? numeric[$0.name]![$0.split]! }
+        }
+    }
+
+    private func profiledColumns() throws -> [[ProfiledColumn]] {
+        let forms = try parts.reduce("profiles.forms") { $0.splits.map { $0.table.columns.map(ColumnForm.init) } }.get()
+        return try splits.indices.mapTogether { split in
+            try zip(splits[split].columns, forms[split]).mapTogether { field, form in
+                let numbers = form.numbers.flatMap { $0.count > 0 ? $0 : nil }
+                return ProfiledColumn(
+                    name: field.name, split: split, type: field.type, form: form.text,
+                    numberKind: try numbers?.kind { try areUnsigned(field.name, in: split) })
+            }
+        }
+    }
+
+    private func areUnsigned(_ name: String, in split: Int) throws -> Bool {
+        try parts.reduce("profiles.signed_parts.\(split).\(name)") {
+            ParsedNumbers.unsigned($0.splits[split].table[name]!) == nil ? 1 : 0
+        }.get() == 0
+    }
+
+    /// The profiles of the numeric columns by name and split.
+    private func numericProfiles(_ columns: [ProfiledColumn]) throws -> [String: [ColumnProfile?]] {
+        let byName = Dictionary(grouping: columns.filter { $0.numberKind != nil }, by: \.name)
+        let names = byName.keys.sorted()
+        let kinds = names.map { name in
+            splits.indices.map { split in byName[name]!.first { $0.split == split }?.numberKind }
+        }
+        let series = SortedSeries(data: self, name: "profiles.numbers", count: names.count, tables: splits.count) {
+            part, series, split in
+            kinds[series][split].map { ParsedNumbers(part.splits[split].table[names[series]]!)!.keys(as: $0) } ?? []
+        }
+        let summaries = try series.summarise { series, range in
+            kinds[series].enumerated().map { NumberSummary(range, table: $0, kind: $1 ?? .reals) }
+        } then: { (series, range, first: [NumberSummary]) in
+            kinds[series].enumerated().map { first[$0].secondPass(over: range.tables[$0], kind: $1 ?? .reals) }
+        }
+        let profiles = names.indices.map { series in
+            let (first, second) = summaries[series]
+            return splits.indices.map { split in
+                kinds[series][split].map {
+                    ColumnProfile(
+                        names[series], rows: splits[split].rowCount, numbers: first[split], second[split], kind: $0)
+                }
+            }
+        }
+        return Dictionary(uniqueKeysWithValues: zip(names, profiles))
+    }
+
+    private func valueProfile(_ column: ProfiledColumn) throws -> ColumnProfile {
+        let (values, table) =
+            if column.type == .binary {
+                (digestCounts(column), 0)
+            } else if hasColumn(column.name) {
+                (valueCounts(column.name), column.split)
+            } else {
+                (valueCounts(column.name, in: [column.split]), 0)
+            }
+        let summary = try values.reduce("profiles.values.\(column.split).\(column.name)") {
+            ValueSummary($0, table: table, type: column.type, form: column.form)
+        }.get()
+        return ColumnProfile(
+            column.name, rows: splits[column.split].rowCount, values: summary, type: column.type, form: column.form)
+    }
+
+    /// Binary cells can be large and are never shown, so only their hashes are shuffled.
+    private func digestCounts(_ column: ProfiledColumn) -> Partitioned<ValueCounts> {
+        parts.map { part in
+            let cells = part.splits[column.split].table[column.name]!
+            var digests = UTF8Column()
+            cells.asText().withCells { bytes in
+                for row in 0..<cells.count { withUnsafeBytes(of: RowKey(value: bytes[row])) { digests.append($0) } }
+            }
+            let digested = Column(name: column.name, storage: .binary(digests), validity: cells.validity)
+            return ValueCounts(ValueCodes([digested]))
+        }.shuffledByValue("profiles.digests.\(column.split).\(column.name)", tables: 1)
+    }
+}
+
+/// One column of one split.
+private struct ProfiledColumn {
+    let name: String
+    let split: Int
+    let type: StorageType
+    let form: TextForm
+    /// Nil if the column has no numbers, or anything else.
+    let numberKind: SortKeyKind?
+}
+
+private struct ColumnForm: Mergeable {
+    /// Nil if any cell is not a number.
+    private(set) var numbers: ParsedNumbers.Form?
+    private(set) var text: TextForm
+
+    init(_ column: Column) {
+        numbers = ParsedNumbers(column)?.form
+        text = TextForm(column)
+    }
+
+    mutating func merge(_ other: ColumnForm) {
+        if let more = other.numbers { numbers?.merge(more) } else { numbers = nil }
+        text.merge(other.text)
+    }
+}
