@@ -36,20 +36,21 @@ def stored_rdds(spark):
 
 
 @contextmanager
-def failing_once(spark, folder, arguments: str, action: str = "exit 70"):
-    """The first run of the program on an executor whose arguments match a shell pattern does `action` instead.
+def failing(spark, folder, arguments: str, times: int = 1):
+    """On executors, the first runs of the program whose arguments match a shell pattern die as if out of memory.
 
     Yields a function that tells whether that has happened.
     """
-    script, marker = folder / "quorum", folder / "failed"
+    script = folder / "quorum"
     script.write_text(
-        f'#!/bin/sh\ncase "$*" in {arguments}) if mkdir "{marker}" 2>/dev/null; then {action}; fi ;; esac\n'
-        f'exec "{PROGRAM}" "$@"\n'
+        f'#!/bin/sh\ncase "$*" in {arguments}) for run in $(seq {times}); do\n'
+        f'    if mkdir "{folder}/failed-$run" 2>/dev/null; then kill -KILL $$; fi\n'
+        f'done ;; esac\nexec "{PROGRAM}" "$@"\n'
     )
     script.chmod(0o755)
     # Spark starts other Python workers for tasks with other variables.
     spark.sparkContext.environment["QUORUM_BIN"] = os.fspath(script)
     try:
-        yield marker.exists
+        yield (folder / "failed-1").exists
     finally:
         del spark.sparkContext.environment["QUORUM_BIN"]

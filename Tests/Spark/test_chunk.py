@@ -13,7 +13,7 @@ import webdataset
 from export_support import recording
 from python_support import quorum_data
 from quorum_data.spark import chunk
-from spark_support import failing_once
+from spark_support import failing
 
 SETTINGS = {"min": 0.5, "max": 2, "detector": "energy"}
 
@@ -39,7 +39,7 @@ def expected_chunks(paths, name=str):
 
 
 def test_parquet_loads_as_audio_and_survives_a_retry(spark, talks, tmp_path):
-    with failing_once(spark, tmp_path, "*chunk*c.wav") as has_failed:
+    with failing(spark, tmp_path, "*chunk*c.wav") as has_failed:
         result = chunk(talks, tmp_path / "out", pattern="*.wav", shards=2, **SETTINGS)
     assert has_failed()
 

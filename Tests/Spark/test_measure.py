@@ -15,7 +15,7 @@ import pytest
 from mapreduce_support import assert_same_report, without_paths, write_parts
 from python_support import quorum_data
 from quorum_data.spark import measure
-from spark_support import failing_once, leaky_splits, reviews, stored_rdds
+from spark_support import failing, leaky_splits, reviews, stored_rdds
 
 FEW_CHECKS = {"checks": ["leakage.group", "leakage.exact_overlap", "duplicates.exact", "stats.zipf"], "label": "label"}
 
@@ -53,7 +53,7 @@ def test_the_report_is_that_of_one_machine(spark, folder):
 
 def test_shuffled_rows_keep_their_file_and_row_when_a_task_fails(spark, folder, tmp_path):
     train, test = read(spark, folder)
-    with failing_once(spark, tmp_path, "*task*--records*") as has_failed:
+    with failing(spark, tmp_path, "*task*--records*") as has_failed:
         report = measure(train.repartition(3), test.repartition(4, "label"), buckets=2, **FEW_CHECKS)
     assert has_failed()
     assert_same(report, on_one_machine(folder, **FEW_CHECKS))
@@ -115,14 +115,24 @@ def test_a_frequent_text_is_not_shuffled_row_by_row(spark, caplog):
 
 
 def test_a_bad_value_is_named_by_file_and_row(spark, tmp_path):
-    texts = pa.array([b"fine"] * 7 + [b"bad \xff"] + [b"fine"] * 2).view(pa.string())
-    pq.write_table(pa.table({"text": ["fine"] * 10}), tmp_path / "a.parquet")
-    pq.write_table(pa.table({"text": texts}), tmp_path / "b.parquet")
+    days = [f"2024-01-{day:02}" for day in range(1, 31)]
+    for name, cells in ("a", days), ("b", [*days[:7], "soon", *days[8:]]):
+        pq.write_table(pa.table({"day": cells, "text": cells}), tmp_path / f"{name}.parquet")
     before = stored_rdds(spark)
-    with pytest.raises(quorum_data.CommandError, match=r"b\.parquet.*row [78]\b") as caught:
-        measure(spark.read.parquet(str(tmp_path)).coalesce(1))
-    assert "\n" not in str(caught.value)
+    with pytest.raises(quorum_data.CommandError, match=r"b\.parquet: row [78]: 'soon'") as caught:
+        measure(spark.read.parquet(str(tmp_path)), time="day", checks="leakage.time")
+    with pytest.raises(quorum_data.CommandError) as expected:
+        quorum_data.measure(tmp_path / "*.parquet", time="day", checks="leakage.time")
+    assert (str(caught.value), caught.value.code) == (str(expected.value), expected.value.code)
     assert stored_rdds(spark) <= before
+
+
+def test_a_partition_that_keeps_failing_is_named_by_files_and_rows(spark, folder, tmp_path):
+    frame = spark.read.parquet(str(folder / "test-001.parquet"))
+    with failing(spark, tmp_path, "*--input*", times=100), pytest.raises(quorum_data.CommandError) as caught:
+        measure(frame)
+    assert caught.value.code == "killed"
+    assert f"(partition 0 of data: {folder}/test-001.parquet, rows 0 to {frame.count() - 1})" in str(caught.value)
 
 
 def test_mistakes_are_refused(spark):

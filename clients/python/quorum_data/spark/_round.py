@@ -8,6 +8,7 @@ import pyarrow as pa
 from pyspark import Broadcast
 
 from .._command import Command
+from .._errors import CommandError
 from ._records import SCHEMA, Piece, assemble, pieces, pieces_in
 from ._split import Parts
 from ._tasks import arrow_batches, task_context, task_folder
@@ -25,7 +26,11 @@ class Round:
             if part := parts.write(batches, command.input_path(parts.split)):
                 number, path = part
                 command.add_options(number=number, input=path, threads=task_context().cpus())
-                yield from _batches(pieces(self._run(command), self.number, number))
+                try:
+                    records = self._run(command)
+                except CommandError as error:
+                    raise CommandError(f"{error} ({parts.describe(number, path)})", error.code) from None
+                yield from _batches(pieces(records, self.number, number))
 
     def reduce(self, batches: Batches) -> Iterator[pa.RecordBatch]:
         with task_folder() as folder:

@@ -21,6 +21,7 @@ FILE, ROW = "__quorum_file", "__quorum_row"
 #: A row's partition in the upper bits and its index there in the lower ones, as in `monotonically_increasing_id`.
 POSITION = "position"
 INDEX_BITS = 33
+_LISTED_FILES = 3
 
 
 @dataclass(frozen=True)
@@ -47,6 +48,19 @@ class Parts:
         number = self.first + bisect.bisect_left(self.partitions, head[POSITION][0].as_py() >> INDEX_BITS)
         tables = map(self._table, itertools.chain([head], filled))
         return number, write_stream(tables, self._table(head).schema, stem)
+
+    def describe(self, number: int, path: str) -> str:
+        """Say which rows a part has, for an error message. `path` is from `write`."""
+        description = f"partition {self.partitions[number - self.first]} of {self.split}"
+        if FILE not in self.columns or ROW not in self.columns:
+            return description
+        with pa.memory_map(path) as file:
+            table = pa.ipc.open_stream(file).read_all()
+            origins = pa.table({"file": table[FILE].cast(pa.large_string()), "row": table[ROW]})
+            files = origins.group_by("file").aggregate([("row", "min"), ("row", "max")]).sort_by("file").to_pylist()
+        ranges = ["{file}, rows {row_min} to {row_max}".format(**each) for each in files[:_LISTED_FILES]]
+        others = [f"{len(files) - len(ranges):,} more"] if len(files) > len(ranges) else []
+        return f"{description}: {'; '.join(ranges + others)}"
 
     def _table(self, batch: pa.RecordBatch) -> pa.Table:
         columns = dict(zip(self.columns, batch.drop_columns(POSITION).columns, strict=True))
