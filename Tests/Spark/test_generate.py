@@ -5,7 +5,7 @@ import pytest
 
 from python_support import quorum_data
 from quorum_data.spark import generate
-from spark_support import failing_once
+from spark_support import failing
 
 SCHEMA = {
     "rows": {"train": 400, "test": 100},
@@ -37,7 +37,7 @@ def test_frames_have_the_rows_of_one_machine(spark):
 @pytest.mark.parametrize("format", ["parquet", "csv", "jsonl"])
 def test_files_can_be_measured_even_if_a_task_failed(spark, remote, tmp_path, format):
     out = tmp_path / "out"
-    with failing_once(spark, tmp_path, "*--part=1*") as has_failed:
+    with failing(spark, tmp_path, "*--part=1*") as has_failed:
         data = generate(SCHEMA, remote(out), format=format, parts=2)
         assert has_failed()
     assert_same_rows(data)

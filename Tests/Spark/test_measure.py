@@ -69,7 +69,7 @@ def test_a_sorted_frame_is_measured_in_its_order(spark):
 def test_a_split_column_and_a_reference(spark):
     table = pandas.concat([rows.assign(fold=split) for split, rows in leaky_splits().items()], ignore_index=True)
     reference = table[["text"]][5:25]
-    options = {"split": "fold", "checks": ["leakage.exact_overlap", "leakage.ngram_overlap"], "fail_on": "none"}
+    options = {"split": "fold", "checks": ["leakage.exact_overlap", "leakage.ngram"], "fail_on": "none"}
     report = measure(spark.createDataFrame(table), reference=spark.createDataFrame(reference), **options)
     assert report and report.splits == {"train": 615, "test": 230}
     assert_same(report, quorum_data.measure(table, reference=reference, **options))
@@ -149,7 +149,8 @@ def test_mistakes_are_refused(spark):
 
 def test_a_killed_executor_changes_nothing(spark, folder, caplog):
     driver = psutil.Process(spark.sparkContext._gateway.proc.pid)
-    executors = [child for child in driver.children() if "CoarseGrainedExecutorBackend" in " ".join(child.cmdline())]
+    commands = {child: child.as_dict(["cmdline"])["cmdline"] or [] for child in driver.children()}
+    executors = [child for child, command in commands.items() if "--executor-id" in command]
     killed = []
 
     def kill_when_records_are_stored(record):
