@@ -18,14 +18,20 @@ extension PartitionedData {
         let populations = tables.map { table in
             Population(name: "texts.\(table)", table: table) { part in
                 let texts = part.input[table: table].table[column]!
-                let hashes = OrderedTexts.hashes(texts, threads: threads)
-                let rows = hashes.indices.filter { !texts.isNull($0) }
-                return Population.Candidates(rows: rows, hashes: rows.map { hashes[$0] })
+                let digests = OrderedTexts.mapNormalised(texts, threads: threads, null: (hash: 0, size: 0)) {
+                    (hash: OrderedTexts.hash($0), size: $0.count)
+                }
+                let rows = digests.indices.filter { !texts.isNull($0) }
+                return Population.Candidates(
+                    rows: rows, hashes: rows.map { digests[$0].hash }, sizes: rows.map { digests[$0].size })
             }
         }
-        let name = "texts.\(tables.map(String.init).joined(separator: "+")).\(maxTexts)" + (distinct ? ".distinct" : "")
-        return try sample(name, from: populations, limit: maxTexts, distinct: distinct, columns: [column]).map {
-            drawn in
+        let name =
+            "texts.\(tables.map(String.init).joined(separator: "+")).\(maxTexts).\(maxBytes)"
+            + (distinct ? ".distinct" : "")
+        return try sample(
+            name, from: populations, limit: maxTexts, maxSize: maxBytes, distinct: distinct, columns: [column]
+        ).map { drawn in
             let sampler = TextSampler { index in
                 OrderedTexts(
                     drawn.data.input[table: tables[index]].table[column]!, sample: drawn.rows[index],

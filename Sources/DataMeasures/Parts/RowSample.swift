@@ -17,6 +17,8 @@ struct Population {
         /// Nil for all rows.
         var rows: [Int]?
         let hashes: [UInt64]
+        /// The size of each row, if samples are limited by size. Rows with equal hashes must have equal sizes.
+        var sizes: [Int]?
 
         func row(_ index: Int) -> Int { rows?[index] ?? index }
     }
@@ -37,10 +39,12 @@ extension PartitionedData {
     /// Samples up to `limit` rows from each population, and brings them to one task.
     ///
     /// - Parameters:
+    ///   - maxSize: A population's sample ends with the row at which its `sizes` reach this sum. This limits the rows
+    ///     that are sent, so it does not apply on one machine.
     ///   - distinct: Whether only the first row with each hash counts.
     ///   - columns: The columns that are needed besides those in examples, or nil for all.
     func sample(
-        _ name: String, from populations: [Population], limit: Int, distinct: Bool = false,
+        _ name: String, from populations: [Population], limit: Int, maxSize: Int = .max, distinct: Bool = false,
         columns: Set<String>? = nil
     ) throws -> Gathered<RowSample> {
         guard !parts.job.isLocal else {
@@ -50,7 +54,7 @@ extension PartitionedData {
             }
         }
         let selections = try populations.mapTogether {
-            try SampleSelection(from: $0, in: parts, limit: limit, distinct: distinct)
+            try SampleSelection(from: $0, in: parts, limit: limit, maxSize: maxSize, distinct: distinct)
         }
         let columns = columns?.union(exampleColumns)
         let pieces = parts.map { part -> [SamplePiece] in
@@ -74,6 +78,15 @@ extension PartitionedData {
             }
             return RowSample(data: data, rows: rows, available: selections.map(\.available))
         }
+    }
+
+    /// Samples up to `limit` rows from a population, and leaves them in their parts, in no particular order.
+    func sampleInPlace(from population: Population, limit: Int) throws -> Partitioned<(MeasuredData, rows: [Int])> {
+        guard !parts.job.isLocal else {
+            return parts.map { ($0, $0.sample(from: population, limit: limit, distinct: false).rows) }
+        }
+        let selection = try SampleSelection(from: population, in: parts, limit: limit, distinct: false)
+        return parts.map { ($0, try selection.rows(in: $0, from: population).map(\.row)) }
     }
 }
 

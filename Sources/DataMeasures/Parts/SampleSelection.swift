@@ -9,14 +9,17 @@ struct SampleSelection {
     private struct Copies: BitwiseCopyable {
         let hash: UInt64
         let firstOrdinal: Int
-        var count: Int
+        var count: Int32
+        /// The size of each of the rows.
+        let size: Int32
     }
 
     /// One selected row: the `copy`-th of the `Copies` that start at `firstOrdinal`.
     private struct Choice: BitwiseCopyable {
         let key: UInt64
         let firstOrdinal: Int
-        let copy: Int
+        let copy: Int32
+        let size: Int32
     }
 
     private struct Choices: Mergeable {
@@ -29,13 +32,17 @@ struct SampleSelection {
     let available: Int
     private let choices: Deferred<[Choice]>
 
-    init(from population: Population, in parts: Partitioned<MeasuredData>, limit: Int, distinct: Bool) throws {
+    /// - Parameter maxSize: The selection ends with the row at which the population's `sizes` reach this sum.
+    init(
+        from population: Population, in parts: Partitioned<MeasuredData>, limit: Int, maxSize: Int = .max,
+        distinct: Bool
+    ) throws {
         let copies = parts.map { Self.copies(of: population, in: $0).all }
             .shuffled("sample_keys.\(population.name)") { (copies: Copies) in copies.hash }
             .map { $0.sorted { ($0.hash, $0.firstOrdinal) < ($1.hash, $1.firstOrdinal) } }
         let name = population.name + (distinct ? ".distinct" : "")
         available = try copies.reduce("sample_size.\(name)") { copies in
-            distinct ? Set(copies.lazy.map(\.hash)).count : copies.reduce(0) { $0 + $1.count }
+            distinct ? Set(copies.lazy.map(\.hash)).count : copies.reduce(0) { $0 + Int($1.count) }
         }.get()
         // Keys are uniform. With this margin of eight standard deviations, at least `limit` are below the bound.
         let share = (Double(limit) + 8 * Double(limit).squareRoot() + 64) / Double(max(1, available))
@@ -45,7 +52,13 @@ struct SampleSelection {
         }
         _ = try found.get()
         choices = found.map { found in
-            Array(found.all.elements.sorted { ($0.key, $0.firstOrdinal) < ($1.key, $1.firstOrdinal) }.prefix(limit))
+            let sorted = found.all.elements.sorted { ($0.key, $0.firstOrdinal) < ($1.key, $1.firstOrdinal) }
+            var size = 0
+            return Array(
+                sorted.prefix(limit).prefix { choice in
+                    defer { size += Int(choice.size) }
+                    return size < maxSize
+                })
         }
     }
 
@@ -58,8 +71,8 @@ struct SampleSelection {
         let (all, rows) = Self.copies(of: population, in: part)
         var start = 0
         return all.flatMap { copies in
-            defer { start += copies.count }
-            return wanted[copies.firstOrdinal, default: []].map { (rows[start + $0.copy], $0.key) }
+            defer { start += Int(copies.count) }
+            return wanted[copies.firstOrdinal, default: []].map { (rows[start + Int($0.copy)], $0.key) }
         }
     }
 
@@ -78,7 +91,8 @@ struct SampleSelection {
             if all.last?.hash == hash, stretch == lastStretch {
                 all[all.count - 1].count += 1
             } else {
-                all.append(Copies(hash: hash, firstOrdinal: ordinal, count: 1))
+                let size = Int32(clamping: candidates.sizes?[Int(index)] ?? 0)
+                all.append(Copies(hash: hash, firstOrdinal: ordinal, count: 1, size: size))
             }
             lastStretch = stretch
             rows.append(row)
@@ -93,12 +107,13 @@ struct SampleSelection {
         for (index, copies) in sorted.enumerated() {
             if index > 0, sorted[index - 1].hash != copies.hash { earlier = 0 }
             for copy in 0..<(distinct ? (earlier == 0 ? 1 : 0) : copies.count) {
-                let key = CanonicalOrder.key(of: copies.hash, copy: UInt64(earlier + copy))
+                let key = CanonicalOrder.key(of: copies.hash, copy: UInt64(earlier + Int(copy)))
                 if key <= bound {
-                    choices.all.elements.append(Choice(key: key, firstOrdinal: copies.firstOrdinal, copy: copy))
+                    choices.all.elements.append(
+                        Choice(key: key, firstOrdinal: copies.firstOrdinal, copy: copy, size: copies.size))
                 }
             }
-            earlier += copies.count
+            earlier += Int(copies.count)
         }
         return choices
     }

@@ -58,6 +58,13 @@ struct FrequentNGrams {
         return top.entries.map { ($0.nGram.words, $0.count) }
     }
 
+    /// Counts every n-gram that consists only of the chosen words.
+    func all(ofWords isChosen: [Bool]) -> NGramCounts {
+        var counts = NGramCounts()
+        for words in parts { Self.forEach(words, isChosen, length) { counts.add($0) } }
+        return counts
+    }
+
     /// The highest count that at least `number` entries reach, clamped to 1...65,535.
     private static func cutoff(_ counts: [Int32], of number: Int) -> Int32 {
         var histogram = [Int](repeating: 0, count: 1 << 16)

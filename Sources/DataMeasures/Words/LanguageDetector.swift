@@ -5,7 +5,7 @@ internal import DatasetReader
 ///
 /// The library is loaded on first use (docs/decisions/0016-libraries-when-needed.md).
 struct LanguageDetector: Sendable {
-    enum Answer: Hashable {
+    enum Answer: Hashable, Codable {
         /// A BCP 47 tag.
         case language(String)
         /// CLD2 has a guess but is not confident.

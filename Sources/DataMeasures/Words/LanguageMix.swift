@@ -6,34 +6,53 @@ internal import TableIO
 ///
 /// Large columns are sampled down to 2,000 texts, independently of row order. The 95 % margin of error of a share is
 /// then at most 2.2 percentage points.
-struct LanguageMix: Sendable {
+struct LanguageMix: Mergeable {
     static let maxTexts = 2_000
 
     /// The number of texts sampled, out of `available`.
-    let texts: Int
-    let available: Int
-    private(set) var counts: [LanguageDetector.Answer: Int] = [:]
+    private(set) var texts: Int
+    private(set) var available: Int
+    /// The name of the detector, or why a task could not load it.
+    private(set) var detector: String?
+    private(set) var detectorError: String?
+    private var counts: [LanguageDetector.Answer: Int] = [:]
 
-    init(_ text: UTF8Column, validity: [Bool], detector: LanguageDetector, threads: Int) {
-        let rows = (0..<text.count).filter { validity.isEmpty || validity[$0] }
-        let sampled = Self.sample(rows, of: text, threads: threads)
-        let parts = Self.pieces(sampled.count, threads).map { Array(sampled[$0]) }
-        let answers = parallelMap(parts.count, threads: threads) { part in
-            text.withCells { cells in parts[part].map { detector.detect(cells[$0]) } }
+    /// - Parameter sampled: The rows of `column` that are in the sample.
+    fileprivate init(_ column: Column, sampled: [Int], threads: Int) {
+        (texts, available) = (sampled.count, (0..<column.count).count { !column.isNull($0) })
+        let detector: LanguageDetector
+        do { detector = try LanguageDetector() } catch {
+            detectorError = error.reason
+            return
+        }
+        self.detector = detector.name
+        let text = column.asText()
+        let pieces = Self.pieces(sampled.count, threads)
+        let answers = parallelMap(pieces.count, threads: threads) { piece in
+            text.withCells { cells in sampled[pieces[piece]].map { detector.detect(cells[$0]) } }
         }
         for answer in answers.joined() { counts[answer, default: 0] += 1 }
-        (texts, available) = (sampled.count, rows.count)
     }
 
-    private static func sample(_ rows: [Int], of text: UTF8Column, threads: Int) -> [Int] {
-        guard rows.count > maxTexts else { return rows }
-        let parts = pieces(rows.count, threads)
-        let hashes = parallelMap(parts.count, threads: threads) { part in
+    mutating func merge(_ other: LanguageMix) {
+        texts += other.texts
+        available += other.available
+        detector = [detector, other.detector].compactMap { $0 }.min()
+        detectorError = [detectorError, other.detectorError].compactMap { $0 }.min()
+        counts.merge(other.counts, uniquingKeysWith: +)
+    }
+
+    /// The rows that have a text, ordered by the part of it that the detector examines.
+    fileprivate static func candidates(_ column: Column, threads: Int) -> Population.Candidates {
+        let text = column.asText()
+        let rows = (0..<column.count).filter { !column.isNull($0) }
+        let pieces = pieces(rows.count, threads)
+        let hashes = parallelMap(pieces.count, threads: threads) { piece in
             text.withCells { cells in
-                rows[parts[part]].map { ByteHash.hash(LanguageDetector.examinedPrefix(cells[$0]), seed: 0) }
+                rows[pieces[piece]].map { ByteHash.hash(LanguageDetector.examinedPrefix(cells[$0]), seed: 0) }
             }
         }
-        return CanonicalOrder.indices(hashes.flatMap { $0 }).prefix(maxTexts).map { rows[Int($0)] }
+        return Population.Candidates(rows: rows, hashes: hashes.flatMap { $0 })
     }
 
     private static func pieces(_ count: Int, _ threads: Int) -> [Range<Int>] {
@@ -78,5 +97,18 @@ struct LanguageMix: Sendable {
                 "interval", heading: "95 % interval", json: { [.number($0.low), .number($0.high)] }, cell: cell,
                 { ProportionInterval(successes: Double($0), trials: texts) }),
         ]
+    }
+}
+
+extension PartitionedData {
+    /// The languages of a split's texts. Each part examines its own share of the sample, so no text is sent.
+    func languageMix(of column: String, split: Int) throws -> LanguageMix {
+        let (name, threads) = ("languages.\(split).\(column)", settings.threads)
+        let population = Population(name: name, table: split) {
+            LanguageMix.candidates($0.splits[split].table[column]!, threads: threads)
+        }
+        return try sampleInPlace(from: population, limit: LanguageMix.maxTexts).reduce(name) { part, rows in
+            LanguageMix(part.splits[split].table[column]!, sampled: rows, threads: threads)
+        }.get()
     }
 }

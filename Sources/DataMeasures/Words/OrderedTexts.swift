@@ -38,17 +38,26 @@ struct OrderedTexts: Sendable {
 
     /// The hash of each row's normalised text, or 0 if it has none.
     static func hashes(_ column: Column, threads: Int) -> [UInt64] {
+        mapNormalised(column, threads: threads, null: 0) { hash($0) }
+    }
+
+    static func hash(_ normalised: UnsafeRawBufferPointer) -> UInt64 { ByteHash.hash(normalised, seed: 0) }
+
+    /// Computes a value from each row's normalised text. Rows without text get `null`.
+    static func mapNormalised<Value: Sendable>(
+        _ column: Column, threads: Int, null: Value, _ transform: @Sendable (UnsafeRawBufferPointer) -> Value
+    ) -> [Value] {
         let text = column.asText()
         let parts = threads * 4
         let length = (column.count + parts - 1) / parts
         return parallelMap(parts, threads: threads) { part in
             var normalised: [UInt8] = []
             return text.withCells { cells in
-                (min(part * length, column.count)..<min((part + 1) * length, column.count)).map { row -> UInt64 in
-                    guard !column.isNull(row) else { return 0 }
+                (min(part * length, column.count)..<min((part + 1) * length, column.count)).map { row -> Value in
+                    guard !column.isNull(row) else { return null }
                     normalised.removeAll(keepingCapacity: true)
                     TextNormaliser.append(cells[row], to: &normalised)
-                    return normalised.withUnsafeBytes { ByteHash.hash($0, seed: 0) }
+                    return normalised.withUnsafeBytes(transform)
                 }
             }
         }.flatMap { $0 }

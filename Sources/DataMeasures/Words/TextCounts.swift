@@ -89,9 +89,10 @@ struct TextCounts: Sendable {
         }
     }
 
-    /// The letter count of each script, most frequent first.
-    var namedScripts: [(name: String, count: Int)] {
-        scripts.map { (name: icu_script_name($0.key).map { String(cString: $0) } ?? "Unknown", count: $0.value) }
-            .sorted { ($1.count, $0.name) < ($0.count, $1.name) }
+    /// The letter count of each script, by name.
+    var namedScripts: [String: Int] {
+        Dictionary(
+            scripts.map { (icu_script_name($0.key).map { String(cString: $0) } ?? "Unknown", $0.value) },
+            uniquingKeysWith: +)
     }
 }

@@ -15,8 +15,12 @@ struct TopNGrams: Sendable {
     mutating func offer(_ nGram: NGram, count: Int) {
         guard count >= cutoff else { return }
         if entries.count == limit, !comesBefore((nGram, count), entries[limit - 1]) { return }
-        let index = entries.firstIndex { comesBefore((nGram, count), $0) } ?? entries.count
-        entries.insert((nGram, count), at: index)
+        var (low, high) = (0, entries.count)
+        while low < high {
+            let middle = (low + high) / 2
+            if comesBefore((nGram, count), entries[middle]) { high = middle } else { low = middle + 1 }
+        }
+        entries.insert((nGram, count), at: low)
         if entries.count > limit { entries.removeLast() }
     }
 

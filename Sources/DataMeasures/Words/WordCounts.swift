@@ -55,3 +55,48 @@ struct WordCounts: Sendable {
         return list.entries.map { ($0.text, $0.count) }
     }
 }
+
+/// Counts that other tasks can read. An n-gram is spelled out as its words, joined by `separator`.
+extension WordCounts {
+    /// It never occurs in a word, and sorts before every byte that does.
+    static let separator: UInt8 = 0
+
+    /// The count of every word.
+    var spelledWords: StringCounts {
+        spelled(table.counts.enumerated().lazy.map { ([Int32($0.offset)], Int($0.element)) })
+    }
+
+    /// The counts of the most frequent bigrams or trigrams, with a cutoff for all others.
+    func spelledNGrams(_ length: Int, limit: Int) -> StringCounts {
+        let top = FrequentNGrams(sequences, table, length: length).top(limit)
+        var counts = spelled(top)
+        counts.cutoff = top.count == limit ? top[limit - 1].count : 0
+        return counts
+    }
+
+    /// The counts of all bigrams or trigrams that consist only of `words`, or of any words if that is nil.
+    func spelledNGrams(_ length: Int, ofWords words: Set<[UInt8]>?) -> StringCounts {
+        let isChosen = (0..<Int32(vocabulary)).map { code in
+            guard let words else { return true }
+            var word: [UInt8] = []
+            table.appendWord(code, to: &word)
+            return words.contains(word)
+        }
+        let counts = FrequentNGrams(sequences, table, length: length).all(ofWords: isChosen)
+        return spelled(counts.entries.lazy.map { ($0.nGram.words, Int($0.count)) })
+    }
+
+    private func spelled(_ entries: some Sequence<(words: [Int32], count: Int)>) -> StringCounts {
+        var counts = StringCounts()
+        var bytes: [UInt8] = []
+        for entry in entries {
+            bytes.removeAll(keepingCapacity: true)
+            for word in entry.words {
+                if !bytes.isEmpty { bytes.append(Self.separator) }
+                table.appendWord(word, to: &bytes)
+            }
+            counts.append(bytes, count: entry.count)
+        }
+        return counts
+    }
+}

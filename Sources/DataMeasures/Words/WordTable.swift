@@ -33,10 +33,14 @@ struct WordTable: Sendable {
 
     func word(_ code: Int32) -> String {
         var bytes: [UInt8] = []
+        appendWord(code, to: &bytes)
+        return String(decoding: bytes, as: UTF8.self)
+    }
+
+    func appendWord(_ code: Int32, to bytes: inout [UInt8]) {
         for chunk in chunks[starts[Int(code)]..<starts[Int(code) + 1]] {
             withUnsafeBytes(of: chunk.littleEndian) { bytes += $0.prefix { $0 != 0 } }
         }
-        return String(decoding: bytes, as: UTF8.self)
     }
 
     /// Compares two words in Unicode scalar order.

@@ -2,7 +2,7 @@ internal import CoreAlgorithms
 
 /// Summary statistics and a histogram of a sample. The initialisers fail if the sample is empty.
 @usableFromInline
-package struct Distribution: Sendable {
+package struct Distribution: Codable, Sendable {
     @usableFromInline package static let levels = [0.05, 0.25, 0.5, 0.75, 0.95]
 
     @usableFromInline package let count: Int
@@ -41,6 +41,14 @@ package struct Distribution: Sendable {
         var keys = lengths.map { UInt64($0) }
         RadixSort.sort(&keys)
         self.init(count: keys.count) { Double(keys[$0]) }
+    }
+
+    package init?(of table: FrequencyTable) {
+        guard let first = table.entries.first, let last = table.entries.last else { return nil }
+        var spread = Spread(mean: table.sum { $0 } / Double(table.count), min: first.value, max: last.value)
+        for entry in table.entries { spread.add(entry.value, count: entry.count) }
+        let quantiles = Self.levels.map { Quantile.of(count: table.count, $0, table.value(atRank:)) }
+        self.init(count: table.count, spread, quantiles: quantiles)
     }
 
     package init?(of numbers: [Double]) {

@@ -3,6 +3,9 @@ internal import Glibc
 
 /// Robust estimates of location and scale. Both scales equal the standard deviation for normal data.
 package struct RobustSpread: Sendable {
+    private static let medianFactor = 1.4826
+    private static let meanFactor = (Double.pi / 2).squareRoot()
+
     /// The median, or the upper middle value for an even count.
     package let median: Double
     /// The median absolute deviation times 1.4826. It resists outliers, but is 0 if most values are equal.
@@ -17,9 +20,20 @@ package struct RobustSpread: Sendable {
         let middle = sorted[sorted.count / 2]
         let distances = RadixSort.sorted(sorted.map { abs($0 - middle) })
         median = middle
-        medianDeviation = 1.4826 * distances[distances.count / 2]
+        medianDeviation = Self.medianFactor * distances[distances.count / 2]
         let nonzeroCount = max(1, distances.count { $0 > 0 })
         // Divide before summing to avoid overflow.
-        meanDeviation = (Double.pi / 2).squareRoot() * distances.reduce(0) { $0 + $1 / Double(nonzeroCount) }
+        meanDeviation = Self.meanFactor * distances.reduce(0) { $0 + $1 / Double(nonzeroCount) }
+    }
+
+    /// Fails if the sample is empty.
+    package init?(of table: FrequencyTable) {
+        guard table.count > 0 else { return nil }
+        let middle = table.value(atRank: table.count / 2)
+        let distances = FrequencyTable(table.entries.map { (abs($0.value - middle), $0.count) })
+        median = middle
+        medianDeviation = Self.medianFactor * distances.value(atRank: table.count / 2)
+        let nonzeroCount = max(1, distances.sum { $0 > 0 ? 1 : 0 })
+        meanDeviation = Self.meanFactor * distances.sum { $0 / nonzeroCount }
     }
 }

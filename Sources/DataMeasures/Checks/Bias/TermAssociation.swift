@@ -11,7 +11,7 @@ internal import TableIO
 /// Significance comes from a log-likelihood ratio test (Dunning 1993) on the texts with exactly one of the terms,
 /// adjusted over all words and pairs (Benjamini–Hochberg). The largest differences are reported with 95 % bootstrap
 /// intervals. At most 100,000 texts are sampled, by hash.
-struct TermAssociation: InMemoryCheck {
+struct TermAssociation: Check {
     let id = "bias.npmi"
     let title = "Identity term associations (nPMI)"
 
@@ -44,11 +44,15 @@ struct TermAssociation: InMemoryCheck {
         var minDifference: Double { max(interval.low, -interval.high, 0) }
     }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: PartitionedData) throws -> Finding {
         guard let name = data.roles.text?.column, data.hasColumn(name) else { return .skipped(data.reasonForNoTexts) }
-        let sample = data.textSample(
+        let sample = try data.textSample(
             Array(data.splits.indices), maxTexts: Self.maxTexts / data.splits.count,
-            distinct: data.reasonRowsAreVotes != nil)
+            distinct: data.reasonRowsAreVotes() != nil)
+        return try sample.result(id) { finding($0.sample, column: name, data) }.get()
+    }
+
+    private func finding(_ sample: TextSample, column name: String, _ data: PartitionedData) -> Finding {
         let cooccurrences = CooccurrenceCounts(
             sample, terms: data.settings.identityTerms ?? IdentityTerms.defaults, minTexts: Self.minTexts,
             maxTerms: Self.maxTerms)

@@ -1,5 +1,5 @@
 /// Counts the numbers that match a format, how many have a valid checksum, and how many would by chance.
-struct ChecksumTally: Sendable {
+struct ChecksumTally: Codable, BitwiseCopyable, Sendable {
     private(set) var seen = 0
     private(set) var valid = 0
     private(set) var byChance = 0.0

@@ -10,7 +10,7 @@ internal import TableIO
 ///
 /// Matches are masked in every cell excerpt in the report, but labels and protected groups are shown unmasked. Names
 /// and postal addresses are not detected, so a pass does not prove that there is no personal data.
-struct PersonalData: InMemoryCheck {
+struct PersonalData: Check {
     let id = "privacy.pii"
     let title = "Personal data (PII)"
 
@@ -19,71 +19,61 @@ struct PersonalData: InMemoryCheck {
         "valid IBANs, card numbers and national identifiers per row, in excess of chance, above which the check fails")
     var thresholds: [Threshold] { [Self.failShare] }
 
-    /// The matches in one column of one split. A value code is an index into the column's distinct values.
+    /// The matches in one column of one split, without the false positives.
     private struct ColumnScan {
+        /// An index into the scanned columns.
+        let index: Int
         let split: Int
         let column: String
-        let isNumeric: Bool
-        let codeOfRow: [Int32]
-        /// The matches in each value, keyed by value code.
-        var matches: [Int32: ValueMatches] = [:]
         /// The kinds whose matches are false positives, except for card numbers written in groups.
-        var discarded: [PersonalDataKind] = []
+        private(set) var discarded: [PersonalDataKind] = []
         /// The number of rows with each kind of match.
-        var rows: [PersonalDataKind: Int] = [:]
+        private(set) var rows: [PersonalDataKind: Int]
         /// For each kind, the number of valid checksums and the number expected by chance.
-        var tallies: [PersonalDataKind: ChecksumTally] = [:]
-        /// The tally of card numbers written in groups, such as `4111 1111 1111 1111`.
-        var groupedCards = ChecksumTally()
-        /// The number of rows with a card number written in groups.
-        var groupedCardRows = 0
-        /// The first few rows with a match, for the report's examples.
-        var found: [(row: Int, match: Match)] = []
+        private(set) var tallies: [PersonalDataKind: ChecksumTally]
+        private let matches: PersonalDataMatches.Summary
 
-        /// Discards the kinds whose valid checksums are explained by chance, and returns them. Card numbers written in
-        /// groups are always kept.
-        mutating func discardChanceMatches() -> [PersonalDataKind] {
-            let byChance = tallies.filter { _, tally in
-                tally.withoutChecksum == 0 && (tally.isByChance || isNumeric && tally.excess == 0)
-            }
-            for kind in byChance.keys {
-                rows[kind] = kind == .card && groupedCardRows > 0 ? groupedCardRows : nil
+        init(
+            _ scanned: ScannedColumn, index: Int, _ matches: PersonalDataMatches.Summary, _ all: ColumnTallies,
+            in data: PartitionedData
+        ) throws {
+            (self.index, split, column, self.matches) = (index, scanned.split, scanned.name, matches)
+            (rows, tallies) = (matches.rows, all.byKind)
+            // Discard the kinds whose valid checksums are explained by chance, but not card numbers written in groups.
+            for (kind, tally) in all.byKind
+            where tally.withoutChecksum == 0 && (tally.isByChance || scanned.isNumeric && tally.excess == 0) {
+                rows[kind] = kind == .card && matches.groupedCardRows > 0 ? matches.groupedCardRows : nil
                 tallies[kind] = nil
+                discarded.append(kind)
             }
-            if groupedCards.seen > 0 { tallies[.card, default: ChecksumTally()].add(groupedCards) }
-            return Array(byChance.keys)
+            if all.groupedCards.seen > 0 { tallies[.card, default: ChecksumTally()].add(all.groupedCards) }
+            // In a column with negative numbers, a leading plus is a sign and not a dialing prefix.
+            if scanned.isNumeric, rows[.phone] != nil, try scanned.hasNegative(in: data) {
+                rows[.phone] = nil
+                discarded.append(.phone)
+            }
+        }
+
+        /// The first few rows with a match.
+        var examples: [PersonalDataMatches.Example] {
+            matches.examples.filter { $0.key.isGroupedCard || !discarded.contains($0.key.kind) }
+                .flatMap(\.value.sorted).sorted()
         }
     }
 
-    private struct Match {
-        let kind: PersonalDataKind
-        let isGroupedCard: Bool
-        let masked: String
-    }
-
-    /// The matches in one distinct value.
-    private struct ValueMatches {
-        let first: Match
-        let kinds: Set<PersonalDataKind>
-        let hasGroupedCard: Bool
-    }
-
-    func measure(_ data: MeasuredData) -> Finding {
-        let columns = data.splits.enumerated().flatMap { split, part in
-            part.table.columns.filter(\.mayHoldPersonalData).map { (split: split, column: $0) }
-        }
+    func measure(_ data: PartitionedData) throws -> Finding {
+        let columns = try ScannedColumn.all(in: data)
         guard !columns.isEmpty else { return .skipped("there is no column of text or of long numbers") }
-        let limit = data.settings.exampleLimit
-        let shared = Set(columns.map(\.column.name).filter(data.hasColumn)).sorted()
-        let codes = Dictionary(uniqueKeysWithValues: zip(shared, data.valueCodes(shared)))
-        let threads = data.settings.threads
-        let scans = columns.map { split, column in
-            guard let codes = codes[column.name] else {
-                return Self.scanColumn(split, column, ValueCodes([column]), table: 0, limit: limit, threads: threads)
-            }
-            return Self.scanColumn(split, column, codes, table: split, limit: limit, threads: threads)
+        let matches = data.parts.map { [isWhole = data.parts.job.isLocal] part in
+            // Encode the columns in parallel.
+            _ = part.valueCodes(Set(columns.map(\.name).filter(part.hasColumn)).sorted())
+            return columns.enumerated().map { PersonalDataMatches($1, index: $0, in: part, isWhole: isWhole) }
         }
-        let found = scans.filter { !$0.rows.isEmpty }
+        let (summaries, tallies) = try together(
+            { try matches.reduce("\(id).matches") { $0.map(\.summary) }.get() }, { try self.tallies(matches) })
+        let found = try columns.enumerated().mapTogether { index, column in
+            try ColumnScan(column, index: index, summaries[index], tallies[index] ?? ColumnTallies(), in: data)
+        }.filter { !$0.rows.isEmpty }
         let isSerious = found.contains {
             $0.tallies.values.reduce(0) { $0 + $1.excess } > data[Self.failShare]
                 * Double(data.splits[$0.split].rowCount)
@@ -99,101 +89,43 @@ struct PersonalData: InMemoryCheck {
                     "kinds": .list(PersonalDataKind.allCases.map { .text($0.rawValue) }),
                 ],
                 examples: found.flatMap { scan in
-                    scan.found.map { hit in
+                    scan.examples.map { example in
                         ReportValue(
-                            data.splits[scan.split].qualifiedLocation(of: hit.row),
+                            example.location,
                             adding: [
                                 "column": .text(scan.column),
-                                "kind": .text(hit.match.kind.rawValue),
-                                "masked": .text(hit.match.masked),
+                                "kind": .text(example.kind.rawValue),
+                                "masked": .text(example.masked),
                             ])
                     }
-                }.prefix(limit).map { $0 },
+                }.prefix(data.settings.exampleLimit).map { $0 },
                 figures: found.isEmpty ? [] : [table(data).figure("Rows with personal data", found.flatMap(kinds))],
-                rows: { found.flatMap(flaggedRows) }))
+                rows: try matches.whole.map { all in { found.flatMap { flaggedRows($0, all[$0.index]) } } }))
     }
 
-    private func flaggedRows(_ scan: ColumnScan) -> [FlaggedRow] {
+    /// The tallies of the scanned columns, by index. A value counts once, even if several parts have it.
+    private func tallies(_ matches: Partitioned<[PersonalDataMatches]>) throws -> [Int: ColumnTallies] {
+        if let whole = try matches.whole {
+            return Dictionary(uniqueKeysWithValues: whole.enumerated().map { ($0, $1.tallies) })
+        }
+        return try matches.map { $0.flatMap(\.tallyEntries) }
+            .shuffled("\(id).checksums") { (entry: ColumnTallies.Entry) in entry.value.low }
+            .reduce("\(id).tallies") { ColumnTallies.sums(of: $0) }.get()
+    }
+
+    private func flaggedRows(_ scan: ColumnScan, _ matches: PersonalDataMatches) -> [FlaggedRow] {
         let reasons = kinds(scan).map {
             (kind: $0.kind, reason: FlaggedRow.Reason($0.kind.rawValue, column: scan.column))
         }
         var rows: [FlaggedRow] = []
-        for (row, code) in scan.codeOfRow.enumerated() {
-            guard let matches = scan.matches[code] else { continue }
-            for (kind, reason) in reasons where matches.kinds.contains(kind) {
-                guard !scan.discarded.contains(kind) || kind == .card && matches.hasGroupedCard else { continue }
+        for (row, code) in matches.codeOfRow.enumerated() {
+            guard let value = matches.values[code] else { continue }
+            for (kind, reason) in reasons where value.kinds.contains(kind) {
+                guard !scan.discarded.contains(kind) || kind == .card && value.hasGroupedCard else { continue }
                 rows.append(FlaggedRow(split: scan.split, row: row, reason: reason))
             }
         }
         return rows
-    }
-
-    /// The number of batches. It is fixed so that floating-point sums do not depend on the number of threads.
-    private static let batchCount = 64
-
-    /// The matches in one batch of distinct values.
-    private struct BatchMatches: Sendable {
-        var rows: [PersonalDataKind: Int] = [:]
-        var tallies: [PersonalDataKind: ChecksumTally] = [:]
-        var groupedCards = ChecksumTally()
-        var groupedCardRows = 0
-        var byCode: [Int32: ValueMatches] = [:]
-    }
-
-    /// Scans each distinct value of the column once.
-    private static func scanColumn(
-        _ split: Int, _ column: Column, _ codes: ValueCodes, table: Int, limit: Int, threads: Int
-    ) -> ColumnScan {
-        var scan = ColumnScan(
-            split: split, column: column.name, isNumeric: !column.isText, codeOfRow: codes.codes[table])
-        let frequencies = codes.counts(table: table)
-        let length = (codes.count + batchCount - 1) / batchCount
-        let matches = parallelMap(batchCount, threads: threads) { part in
-            search(codes, min(part * length, codes.count)..<min((part + 1) * length, codes.count), frequencies)
-        }
-        for part in matches {
-            scan.groupedCards.add(part.groupedCards)
-            scan.groupedCardRows += part.groupedCardRows
-            scan.rows.merge(part.rows, uniquingKeysWith: +)
-            for (kind, tally) in part.tallies { scan.tallies[kind, default: ChecksumTally()].add(tally) }
-            scan.matches.merge(part.byCode) { first, _ in first }
-        }
-        scan.discarded = scan.discardChanceMatches()
-        // In a column with negative numbers, a leading plus is a sign and not a dialing prefix.
-        if scan.isNumeric, scan.rows[.phone] != nil, codes.hasNegative {
-            scan.rows[.phone] = nil
-            scan.discarded.append(.phone)
-        }
-        guard !scan.rows.isEmpty else { return scan }
-        for (row, code) in codes.codes[table].enumerated() {
-            guard scan.found.count < limit else { break }
-            if let first = scan.matches[code]?.first, first.isGroupedCard || !scan.discarded.contains(first.kind) {
-                scan.found.append((row, first))
-            }
-        }
-        return scan
-    }
-
-    private static func search(_ codes: ValueCodes, _ part: Range<Int>, _ frequencies: [Int]) -> BatchMatches {
-        var matches = BatchMatches()
-        for code in part where frequencies[code] > 0 {
-            codes.withValue(Int32(code)) { cell in
-                let (hits, tallies, groupedCards) = PersonalDataKind.find(in: cell)
-                // Tally a checksum once per distinct value, however many rows repeat it.
-                matches.groupedCards.add(groupedCards)
-                for (kind, tally) in tallies { matches.tallies[kind, default: ChecksumTally()].add(tally) }
-                guard let first = hits.first else { return }
-                let found = ValueMatches(
-                    first: Match(
-                        kind: first.kind, isGroupedCard: first.isGroupedCard,
-                        masked: PersonalDataKind.masked(cell[first.range])),
-                    kinds: Set(hits.map(\.kind)), hasGroupedCard: hits.contains(where: \.isGroupedCard))
-                for kind in found.kinds { matches.rows[kind, default: 0] += frequencies[code] }
-                if found.hasGroupedCard { matches.groupedCardRows += frequencies[code] }
-                matches.byCode[Int32(code)] = found
-            }
-        }
-        return matches
     }
 
     private func summary(_ found: [ColumnScan]) -> String {
@@ -219,14 +151,14 @@ struct PersonalData: InMemoryCheck {
         PersonalDataKind.allCases.compactMap { kind in scan.rows[kind].map { (scan, kind, $0) } }
     }
 
-    private func value(_ scan: ColumnScan, _ data: MeasuredData) -> ReportValue {
+    private func value(_ scan: ColumnScan, _ data: PartitionedData) -> ReportValue {
         [
             "split": .text(data.splits[scan.split].name), "column": .text(scan.column),
             "found": table(data).values(kinds(scan)),
         ]
     }
 
-    private func table(_ data: MeasuredData) -> FindingTable<KindCount> {
+    private func table(_ data: PartitionedData) -> FindingTable<KindCount> {
         [
             .text(heading: "Split") { data.splits[$0.scan.split].name },
             .text(heading: "Column") { $0.scan.column },
@@ -238,33 +170,5 @@ struct PersonalData: InMemoryCheck {
             .number("by_chance") { $0.scan.tallies[$0.kind]?.byChance },
             .count("by_form_alone") { $0.scan.tallies[$0.kind]?.withoutChecksum },
         ]
-    }
-}
-
-extension ValueCodes {
-    /// Whether any value starts with a minus sign.
-    fileprivate var hasNegative: Bool {
-        (0..<Int32(count)).contains { withValue($0) { $0.first == UInt8(ascii: "-") } }
-    }
-}
-
-extension Column {
-    /// The length of the shortest card number.
-    private static let minDigits = 13
-
-    /// Whether the column holds text, long numbers or numbers with a leading plus.
-    fileprivate var mayHoldPersonalData: Bool {
-        switch storage {
-        case .utf8(let text):
-            if isText { return true }
-            return text.withCells { cells in
-                (0..<count).contains { row in
-                    let cell = cells[row]
-                    return cell.count >= Self.minDigits || cell.first == UInt8(ascii: "+")
-                }
-            }
-        case .int64(let values): return values.contains { $0 >= 1_000_000_000_000 }
-        case .binary, .float64, .bool: return false
-        }
     }
 }

@@ -1,7 +1,7 @@
 internal import QuorumCore
 
 /// A kind of personal data, with a scanner that finds it in UTF-8 text.
-enum PersonalDataKind: String, CaseIterable, Sendable {
+enum PersonalDataKind: String, CaseIterable, Codable, Sendable {
     case email, phone, iban, card, ip
     case nationalID = "national_id"
 

@@ -10,7 +10,7 @@ internal import TableIO
 /// excess over the mean distance of 199 random permutations, for pairs where this permutation test is significant
 /// (Benjamini–Hochberg over the pairs). Words are ranked by the z-score of their log odds ratio with a Dirichlet prior
 /// (Monroe, Colaresi, Quinn 2008). At most 20,000 texts per side are sampled, by hash.
-struct VocabularyDrift: InMemoryCheck {
+struct VocabularyDrift: Check {
     let id = "drift.vocabulary"
     let title = "Vocabulary drift"
 
@@ -32,17 +32,19 @@ struct VocabularyDrift: InMemoryCheck {
     private static let maxListed = 20
 
     /// A word's counts in the baseline (`before`) and in the compared split (`after`).
-    private struct WordShift {
+    private struct WordShift: Codable {
         let word: String
         let before: Int
         let after: Int
         let z: Double
     }
 
-    private struct Comparison {
-        let pair: DriftPair
-        let texts: (base: Int, other: Int)
-        let totalTexts: (base: Int, other: Int)
+    private struct Comparison: Codable {
+        /// An index into the compared pairs.
+        let pair: Int
+        /// The numbers of texts in the baseline and in the compared split that were sampled, and that there are.
+        let texts: [Int]
+        let totalTexts: [Int]
         let distance: Double
         /// The mean distance over the random permutations.
         let byChance: Double
@@ -57,11 +59,15 @@ struct VocabularyDrift: InMemoryCheck {
         var excess: Double { distance - byChance }
     }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: PartitionedData) throws -> Finding {
         guard let name = data.roles.text?.column, data.hasColumn(name) else { return .skipped(data.reasonForNoTexts) }
         let pairs = data.driftPairs.filter { data.outline.type(of: name, in: $0.tables[0]) != nil }
         guard !pairs.isEmpty else { return .skipped(data.reasonForNoDrift) }
-        var comparisons = pairs.compactMap { comparison($0, data) }
+        var comparisons = try pairs.enumerated().mapTogether { index, pair in
+            try data.textSample([pair.baseSplit, pair.otherSplit], maxTexts: Self.maxTexts).result("\(id).\(index)") {
+                comparison($0.sample, pair: index, threads: data.settings.threads)
+            }.get()
+        }.compactMap { $0 }
         for (index, p) in BenjaminiHochberg.adjusted(comparisons.map(\.p)).enumerated() {
             comparisons[index].adjustedP = p
         }
@@ -75,19 +81,17 @@ struct VocabularyDrift: InMemoryCheck {
         return .measured(
             Measurement(
                 verdict: verdict,
-                summary: summary(worst, verdict)
-                    + Wording.sampleSuffix(
-                        worst.texts.base + worst.texts.other, of: worst.totalTexts.base + worst.totalTexts.other, "text"
-                    ),
+                summary: summary(worst, pairs[worst.pair], verdict)
+                    + Wording.sampleSuffix(worst.texts.reduce(0, +), of: worst.totalTexts.reduce(0, +), "text"),
                 advice:
                     "Read texts with these words and look for a change of topic, source, language or period. Train on "
                     + "texts like those the model will see in production.",
-                values: ["column": .text(name), "pairs": table.values(comparisons)],
-                examples: verdict == .pass ? [] : examples(worst, data), figures: comparisons.map(figure)))
+                values: ["column": .text(name), "pairs": table(pairs).values(comparisons)],
+                examples: verdict == .pass ? [] : examples(worst, pairs[worst.pair], data),
+                figures: comparisons.map { figure($0, pairs[$0.pair]) }))
     }
 
-    private func comparison(_ pair: DriftPair, _ data: MeasuredData) -> Comparison? {
-        let sample = data.textSample([pair.baseSplit, pair.otherSplit], maxTexts: Self.maxTexts)
+    private func comparison(_ sample: TextSample, pair: Int, threads: Int) -> Comparison? {
         let base = sample.texts.count { $0.table == 0 }
         var (before, after) = (
             [Int](repeating: 0, count: sample.vocabulary), [Int](repeating: 0, count: sample.vocabulary)
@@ -98,12 +102,10 @@ struct VocabularyDrift: InMemoryCheck {
             }
         }
         guard let distance = DistributionDistance.jensenShannon(before, after) else { return nil }
-        let random = randomDistances(
-            sample, base: base, total: zip(before, after).map(+), threads: data.settings.threads)
+        let random = randomDistances(sample, base: base, total: zip(before, after).map(+), threads: threads)
         let p = Double(1 + random.count { $0 >= distance }) / Double(random.count + 1)
         return Comparison(
-            pair: pair, texts: (base, sample.texts.count - base),
-            totalTexts: (sample.available[0], sample.available[1]),
+            pair: pair, texts: [base, sample.texts.count - base], totalTexts: sample.available,
             distance: distance, byChance: random.reduce(0, +) / Double(random.count), p: p, adjustedP: p,
             words: after.reduce(0, +),
             newWords: zip(before, after).reduce(0) { $1.0 == 0 ? $0 + $1.1 : $0 }, shifts: shifts(sample, before, after)
@@ -144,20 +146,20 @@ struct VocabularyDrift: InMemoryCheck {
         }
     }
 
-    private func summary(_ worst: Comparison, _ verdict: Verdict) -> String {
-        let sides = "\(worst.pair.other) and \(worst.pair.base)"
+    private func summary(_ worst: Comparison, _ pair: DriftPair, _ verdict: Verdict) -> String {
+        let sides = "\(pair.other) and \(pair.base)"
         let share = Wording.percent(worst.newWords, of: worst.words)
         return verdict == .pass
-            ? "\(sides) have similar vocabularies (\(share) of the words in \(worst.pair.other) are new)"
+            ? "\(sides) have similar vocabularies (\(share) of the words in \(pair.other) are new)"
             : "\(sides) have different vocabularies: distance \(Wording.decimal(worst.distance)), expected by chance "
-                + "\(Wording.decimal(worst.byChance)); \(share) of the words in \(worst.pair.other) are new"
+                + "\(Wording.decimal(worst.byChance)); \(share) of the words in \(pair.other) are new"
     }
 
-    private var table: FindingTable<Comparison> {
+    private func table(_ pairs: [DriftPair]) -> FindingTable<Comparison> {
         [
-            .group(DriftPair.table) { $0.pair },
-            .json("texts") { [.integer($0.texts.base), .integer($0.texts.other)] },
-            .json("of_texts") { [.integer($0.totalTexts.base), .integer($0.totalTexts.other)] },
+            .group(DriftPair.table) { pairs[$0.pair] },
+            .json("texts") { .list($0.texts.map { .integer($0) }) },
+            .json("of_texts") { .list($0.totalTexts.map { .integer($0) }) },
             .number("jensen_shannon") { $0.distance },
             .number("by_chance") { $0.byChance },
             .pValue("p") { $0.p },
@@ -165,7 +167,7 @@ struct VocabularyDrift: InMemoryCheck {
             .count("words") { $0.words },
             .count("new_words") { $0.newWords },
             .proportion("new_interval") { ($0.newWords, of: $0.words) },
-            .json("moved") { wordTable($0.pair).values($0.shifts) },
+            .json("moved") { wordTable(pairs[$0.pair]).values($0.shifts) },
         ]
     }
 
@@ -178,10 +180,10 @@ struct VocabularyDrift: InMemoryCheck {
         ]
     }
 
-    private func examples(_ worst: Comparison, _ data: MeasuredData) -> [ReportValue] {
+    private func examples(_ worst: Comparison, _ pair: DriftPair, _ data: PartitionedData) -> [ReportValue] {
         worst.shifts.prefix(data.settings.exampleLimit).map {
             ReportValue(
-                worst.pair.reported,
+                pair.reported,
                 adding: [
                     "word": .text($0.word),
                     "before": .integer($0.before),
@@ -190,8 +192,8 @@ struct VocabularyDrift: InMemoryCheck {
         }
     }
 
-    private func figure(_ comparison: Comparison) -> Figure {
-        let title = "Largest word frequency changes from \(comparison.pair.base) to \(comparison.pair.other)"
-        return wordTable(comparison.pair).figure(title, comparison.shifts)
+    private func figure(_ comparison: Comparison, _ pair: DriftPair) -> Figure {
+        let title = "Largest word frequency changes from \(pair.base) to \(pair.other)"
+        return wordTable(pair).figure(title, comparison.shifts)
     }
 }

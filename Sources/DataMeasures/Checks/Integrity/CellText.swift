@@ -47,6 +47,24 @@ extension String {
 
 /// Tests on the raw bytes of a cell.
 enum CellText {
+    private static let missingSpellings: Set<String> = [
+        "", "na", "n/a", "n.a.", "#n/a", "<na>", "null", "(null)", "none", "nil", "nan", "-nan", "-", "--", "?",
+        "missing",
+    ]
+
+    /// Returns whether the cell is a text that stands for a missing value.
+    static func isMissing(_ cell: UnsafeRawBufferPointer) -> Bool {
+        // No spelling of a missing value starts with a digit.
+        guard let first = cell.first, !first.isASCIIDigit else { return cell.isEmpty }
+        // Skip decoding if the cell is longer than any spelling of a missing value.
+        var remaining = 8
+        for byte in cell where byte > 0x20 {
+            remaining -= 1
+            if remaining < 0 { return false }
+        }
+        return missingSpellings.contains(String(decoding: cell, as: UTF8.self).trimmedASCII.lowercased())
+    }
+
     /// Returns whether the cell has ASCII punctuation and otherwise only spaces.
     static func isPunctuation(_ cell: UnsafeRawBufferPointer) -> Bool {
         var hasMark = false

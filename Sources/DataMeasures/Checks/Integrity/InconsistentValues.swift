@@ -11,29 +11,17 @@ internal import TableIO
 /// - Garbled or invisible characters.
 /// - Texts whose log length is more than eight robust standard deviations from the median, if they make up at most 1 %
 ///   of the distinct values.
-struct InconsistentValues: InMemoryCheck {
+struct InconsistentValues: Check {
     let id = "integrity.values"
     let title = "Inconsistent values"
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: PartitionedData) throws -> Finding {
         guard let first = data.splits.first, data.splits.contains(where: { $0.rowCount > 0 }) else {
             return .skipped("there are no rows")
         }
         let names = first.columnNames.filter(data.hasColumn)
-        // Inspect the cells as they appear in the files, before any conversion.
-        let originals = Dictionary(
-            uniqueKeysWithValues: names.map { name in (name, data.splits.map { $0.original(name)! }) })
-        let text = data.roles.text?.column
-        let ignored = data.input.bookkeeping.union([data.roles.split?.column].compactMap { $0 })
-        let texts = names.filter { name in originals[name]!.allSatisfy(\.isUTF8) }
-        let unconverted = texts.filter { name in data.splits.allSatisfy { $0.originals[name] == nil } }
-        var codes = Dictionary(uniqueKeysWithValues: zip(unconverted, data.valueCodes(unconverted)))
-        for name in texts where codes[name] == nil { codes[name] = ValueCodes(originals[name]!) }
-        let codesByName = codes
-        let found = parallelMap(names.count, threads: data.settings.threads) { index in
-            let name = names[index]
-            return ColumnAnomalies(originals[name]!, codesByName[name], isFreeText: name == text)
-        }.filter { !$0.isClean && !ignored.contains($0.name) }
+        let ignored = data.outline.bookkeeping.union([data.roles.split?.column].compactMap { $0 })
+        let found = try inspect(names.filter { !ignored.contains($0) }, data).filter { !$0.isClean }
         let table = ColumnAnomalies.table
         return .measured(
             Measurement(
@@ -41,9 +29,27 @@ struct InconsistentValues: InMemoryCheck {
                 advice:
                     "Use one spelling for each value and for missing values, fix encoding errors at the source, and "
                     + "drop constant columns.",
-                values: ["columns": table.values(found)], examples: examples(found, data),
+                values: ["columns": table.values(found)], examples: examples(found, limit: data.settings.exampleLimit),
                 figures: found.isEmpty ? [] : [table.figure("Columns with inconsistent values", found)],
-                rows: { found.flatMap { codesByName[$0.name].map($0.flaggedRows) ?? [] } }))
+                rows: try data.flaggedRows { whole in found.flatMap { $0.flaggedRows(in: whole) } }))
+    }
+
+    private func inspect(_ names: [String], _ data: PartitionedData) throws -> [ColumnAnomalies] {
+        let text = data.roles.text?.column
+        guard let whole = try data.parts.whole else {
+            return try names.mapTogether { name in
+                try ColumnAnomalies(name, data.parts.map { DistinctCells(name, in: $0) }, isFreeText: name == text)
+            }
+        }
+        let unconverted = names.filter(whole.isUnconvertedText)
+        let codes = Dictionary(zip(unconverted, whole.valueCodes(unconverted))) { first, _ in first }
+        // A job runs on one thread, so each column gets its own.
+        return parallelMap(names.count, threads: data.settings.threads) { [splits = whole.splits] index in
+            let name = names[index]
+            let values = Job().parts { _ in DistinctCells(name, splits, shared: codes[name]) }
+            // Only distributed jobs throw.
+            return try! ColumnAnomalies(name, values, isFreeText: name == text)
+        }
     }
 
     private func summary(_ found: [ColumnAnomalies], _ count: Int) -> String {
@@ -52,19 +58,17 @@ struct InconsistentValues: InMemoryCheck {
             + "'\(worst.name)': \(worst.phrases.joined(separator: ", "))"
     }
 
-    private func examples(_ found: [ColumnAnomalies], _ data: MeasuredData) -> [ReportValue] {
+    private func examples(_ found: [ColumnAnomalies], limit: Int) -> [ReportValue] {
         found.flatMap { column in
-            column.examples.map { example -> ReportValue in
-                let split = data.splits[example.table]
-                let text = split.original(column.name)?.text(example.row).map(Excerpt.of)
-                return ReportValue(
-                    split.qualifiedLocation(of: example.row),
+            column.cells.examples.map { example in
+                ReportValue(
+                    example.location,
                     adding: [
                         "column": .text(column.name),
                         "what": .text(example.kind.rawValue),
-                        "text": ReportValue(text),
+                        "text": ReportValue(example.excerpt),
                     ])
             }
-        }.prefix(data.settings.exampleLimit).map { $0 }
+        }.prefix(limit).map { $0 }
     }
 }

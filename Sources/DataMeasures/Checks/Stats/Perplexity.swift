@@ -9,7 +9,7 @@ internal import TableIO
 /// normalisation count once per split and share a fold, so no model scores a text that it was trained on. An outlier
 /// has at least five words and a log perplexity more than five robust standard deviations above the median. At most
 /// 10,000 texts are sampled, by hash.
-struct Perplexity: InMemoryCheck {
+struct Perplexity: Check {
     let id = "stats.perplexity"
     let title = "Text outliers (perplexity)"
 
@@ -26,11 +26,16 @@ struct Perplexity: InMemoryCheck {
     private static let minTexts = 100
     private static let minWords = 5
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: PartitionedData) throws -> Finding {
         guard let name = data.roles.text?.column, data.hasColumn(name) else { return .skipped(data.reasonForNoTexts) }
-        if let reason = data.reasonForNoProse { return .skipped(reason) }
-        let sample = data.textSample(
+        if let reason = try data.reasonForNoProse() { return .skipped(reason) }
+        let sample = try data.textSample(
             Array(data.splits.indices), maxTexts: Self.maxTexts / data.splits.count, distinct: true)
+        return try sample.result(id) { finding($0.sample, column: name, $0.data) }.get()
+    }
+
+    /// - Parameter data: Holds the sampled rows.
+    private func finding(_ sample: TextSample, column name: String, _ data: MeasuredData) -> Finding {
         guard sample.texts.count >= Self.minTexts else {
             return .skipped("there are fewer than \(Self.minTexts) distinct texts")
         }
@@ -48,6 +53,7 @@ struct Perplexity: InMemoryCheck {
             ? "no outliers; the median perplexity is \(median)"
             : "\(Wording.count(outliers.count, "outlier")) with a perplexity above \(Wording.decimal(exp(limit), 0)) "
                 + "(median \(median))"
+        let flagged = outliers.map { flaggedRow(sample.texts[$0], scores[$0], column: name) }
         return .measured(
             Measurement(
                 verdict: outliers.isEmpty || share < data[Self.warnShare] ? .pass : .warn,
@@ -65,7 +71,7 @@ struct Perplexity: InMemoryCheck {
                     example(sample.texts[$0], scores[$0], data)
                 },
                 figures: [histogram(scores.map { log10($0) })],
-                rows: { outliers.map { flaggedRow(sample.texts[$0], scores[$0], column: name) } }))
+                rows: { flagged }))
     }
 
     private func flaggedRow(_ text: TextSample.Text, _ score: Double, column: String) -> FlaggedRow {

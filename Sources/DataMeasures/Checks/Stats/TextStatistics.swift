@@ -3,7 +3,7 @@ internal import TableIO
 
 /// `stats.text`: reports text lengths, vocabulary, frequent n-grams and languages. Only the language shares are
 /// estimates.
-struct TextStatistics: InMemoryCheck {
+struct TextStatistics: Check {
     let id = "stats.text"
     let title = "Text statistics"
 
@@ -13,41 +13,36 @@ struct TextStatistics: InMemoryCheck {
             + "which the check warns", within: 0...1)
     var thresholds: [Threshold] { [Self.warnLanguageShift] }
 
-    private static let maxListed = 20
-    private static let languageColumns = ["language", "lang", "locale"]
-
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: PartitionedData) throws -> Finding {
         guard let name = data.roles.text?.column, data.hasColumn(name) else {
             return .missingInput(.texts)
         }
+        let (profiles, (allMixes, isProse)) = try together(
+            { try data.splits.indices.mapTogether { try TextProfile(of: name, split: $0, in: data) } },
+            {
+                try together(
+                    { try data.splits.indices.mapTogether { try data.languageMix(of: name, split: $0) } },
+                    { try data.splits.count > 1 && data.textIsProse() })
+            })
+        let detectorError = allMixes.compactMap(\.detectorError).first
+        let mixes = detectorError == nil ? allMixes : nil
         var splits: [ReportValue] = []
         var figures: [Figure] = []
         var notes: [String] = []
         var overview: [String] = []
-        let detector: LanguageDetector?
-        var detectorError: String?
-        do { detector = try LanguageDetector() } catch { (detector, detectorError) = (nil, error.reason) }
-        var mixes: [LanguageMix] = []
-        var emptyRows: [[Int]] = []
-        for split in data.splits {
-            let column = split.table[name]!
-            let text = column.asText()
-            let counts = TextCounts.count(text, validity: column.validity, threads: data.settings.threads)
-            let mix = detector.map {
-                LanguageMix(text, validity: column.validity, detector: $0, threads: data.settings.threads)
-            }
-            if let mix { mixes.append(mix) }
-            splits.append(value(split, name, counts, mix))
-            figures += self.figures(split.name, counts) + (mix.map { languages(split.name, $0) } ?? [])
-            emptyRows.append(counts.emptyRows)
-            let empty = counts.emptyRows.count + split.rowCount - counts.characterLengths.count
+        for (index, split) in data.splits.enumerated() {
+            let (profile, mix) = (profiles[index], mixes?[index])
+            splits.append(value(split, name, profile, mix))
+            figures += self.figures(split.name, profile) + (mix.map { languages(split.name, $0) } ?? [])
+            let empty = profile.totals.empty + split.rowCount - profile.totals.texts
             if empty > 0 { notes.append("\(Wording.count(empty, "row")) in \(split.name) without text") }
             overview.append(
-                "\(split.name): \(Wording.count(counts.words.total, "word")), "
-                    + "\(Wording.count(counts.words.vocabulary)) distinct\(mix.map(mainLanguage) ?? "")")
+                "\(split.name): \(Wording.count(profile.totals.words, "word")), "
+                    + "\(Wording.count(profile.vocabulary.size)) distinct\(mix.map(mainLanguage) ?? "")")
         }
         var advice = notes.isEmpty ? [] : ["Drop the rows without text, or find out where it was lost."]
-        let shifts = shifts(data, mixes)
+        // Language detection is unreliable on names, so only prose is compared.
+        let shifts = isProse ? mixes.map { self.shifts(data, $0) } ?? [] : []
         let largeShifts = shifts.filter { $0.minDifference >= data[Self.warnLanguageShift] }
         if !largeShifts.isEmpty {
             notes += largeShifts.map(\.summary)
@@ -61,10 +56,10 @@ struct TextStatistics: InMemoryCheck {
                 verdict: notes.isEmpty ? .pass : .warn, summary: (notes + overview).joined(separator: "; "),
                 advice: advice.joined(separator: " "),
                 values: [
-                    "column": .text(name), "language_detector": ReportValue(detector?.name),
+                    "column": .text(name), "language_detector": ReportValue(mixes?.first?.detector),
                     "splits": .list(splits), "language_shifts": .list(shifts.map(\.reported)),
                 ], figures: figures,
-                rows: { flaggedRows(name, emptyRows, data) }))
+                rows: try data.flaggedRows { flaggedRows(name, profiles.map(\.emptyRows), $0) }))
     }
 
     private func flaggedRows(_ name: String, _ emptyRows: [[Int]], _ data: MeasuredData) -> [FlaggedRow] {
@@ -78,10 +73,8 @@ struct TextStatistics: InMemoryCheck {
         }
     }
 
-    /// Returns, for each other split, the language whose share differs most from training. Only prose is compared,
-    /// because language detection is unreliable on names.
-    private func shifts(_ data: MeasuredData, _ mixes: [LanguageMix]) -> [LanguageShift] {
-        guard data.textIsProse, mixes.count == data.splits.count else { return [] }
+    /// Returns, for each other split, the language whose share differs most from training.
+    private func shifts(_ data: PartitionedData, _ mixes: [LanguageMix]) -> [LanguageShift] {
         let train = data.trainingSplit
         return mixes.indices.filter { $0 != train }.compactMap {
             LanguageShift(from: mixes[train], to: mixes[$0], split: data.splits[$0].name)
@@ -89,45 +82,33 @@ struct TextStatistics: InMemoryCheck {
     }
 
     private func value(
-        _ split: Dataset.Split, _ name: String, _ counts: TextCounts, _ mix: LanguageMix?
+        _ split: DatasetOutline.Split, _ name: String, _ profile: TextProfile, _ mix: LanguageMix?
     ) -> ReportValue {
-        let words = counts.words
+        let (totals, vocabulary) = (profile.totals, profile.vocabulary)
+        let top = profile.top.enumerated().map { index, nGrams in
+            ReportValue.Member(
+                name: "\(index + 1)",
+                value: .list(nGrams.map { ["text": .text(Excerpt.of($0.text)), "count": .integer($0.count)] }))
+        }
+        let stated = profile.statedLanguages.map { languages in
+            ReportValue.object(languages.map { .init(name: $0.value, value: .integer($0.rows)) })
+        }
         return [
-            "split": .text(split.name), "column": .text(name), "texts": .integer(counts.characterLengths.count),
-            "missing": .integer(split.rowCount - counts.characterLengths.count),
-            "empty": .integer(counts.emptyRows.count), "characters": .integer(counts.characterLengths.reduce(0, +)),
-            "words": .integer(words.total), "vocabulary": .integer(words.vocabulary),
-            "hapaxes": .integer(words.hapaxes),
-            "type_token_ratio": words.total == 0
-                ? .null : .number(Double(words.vocabulary) / Double(words.total)),
+            "split": .text(split.name), "column": .text(name), "texts": .integer(totals.texts),
+            "missing": .integer(split.rowCount - totals.texts),
+            "empty": .integer(totals.empty), "characters": .integer(totals.characters),
+            "words": .integer(totals.words), "vocabulary": .integer(vocabulary.size),
+            "hapaxes": .integer(vocabulary.hapaxes),
+            "type_token_ratio": totals.words == 0 ? .null : .number(Double(vocabulary.size) / Double(totals.words)),
             "length": [
-                "characters": Distribution(of: counts.characterLengths)?.reported ?? .null,
-                "words": Distribution(of: counts.wordLengths)?.reported ?? .null,
+                "characters": profile.characterLengths?.reported ?? .null,
+                "words": profile.wordLengths?.reported ?? .null,
             ],
-            "top": .object(
-                (1...3).map { length in
-                    .init(
-                        name: "\(length)",
-                        value: .list(
-                            words.top(length, limit: Self.maxListed).map {
-                                ["text": .text(Excerpt.of($0.text)), "count": .integer($0.count)]
-                            }))
-                }),
-            "scripts": .object(counts.namedScripts.map { .init(name: $0.name, value: .integer($0.count)) }),
+            "top": .object(top),
+            "scripts": .object(totals.scripts.map { .init(name: $0.name, value: .integer($0.count)) }),
             "languages": mix?.reported ?? .null,
-            "stated_languages": statedLanguages(split.table),
+            "stated_languages": stated ?? .null,
         ]
-    }
-
-    /// Counts rows by the dataset's own language column, or returns `null` if there is none.
-    private func statedLanguages(_ table: Table) -> ReportValue {
-        guard let column = Self.languageColumns.lazy.compactMap({ table[$0] }).first else { return .null }
-        let codes = ValueCodes([column])
-        let counts = codes.counts(table: 0)
-        return .object(
-            codes.mostFrequent(counts, limit: 100).map {
-                .init(name: codes.value($0), value: .integer(counts[Int($0)]))
-            })
     }
 
     /// Returns a summary suffix with the most common language.
@@ -142,9 +123,9 @@ struct TextStatistics: InMemoryCheck {
         return [mix.figure("Languages in \(split)" + Wording.sampleSuffix(mix.texts, of: mix.available, "text"))]
     }
 
-    private func figures(_ split: String, _ counts: TextCounts) -> [Figure] {
+    private func figures(_ split: String, _ profile: TextProfile) -> [Figure] {
         var figures: [Figure] = []
-        if let distribution = Distribution(of: counts.wordLengths) {
+        if let distribution = profile.wordLengths {
             figures.append(Distribution.table.figure("Text length in \(split) (words)", [distribution]))
             if !distribution.histogram.isEmpty {
                 figures.append(
@@ -153,11 +134,11 @@ struct TextStatistics: InMemoryCheck {
                         counts: distribution.histogram))
             }
         }
-        let words = counts.words.top(1, limit: 15)
+        let words = profile.vocabulary.top.prefix(15)
         if !words.isEmpty {
             figures.append(.bars(title: "Most common words in \(split)", words.map { ($0.text, $0.count) }))
         }
-        let scripts = counts.namedScripts
+        let scripts = profile.totals.scripts
         if scripts.count > 1 {
             figures.append(.bars(title: "Letters by script in \(split)", scripts.map { ($0.name, $0.count) }))
         }

@@ -1,0 +1,101 @@
+internal import DatasetReader
+internal import TableIO
+
+/// A way in which a cell differs from the rest of its column.
+enum Anomaly: String, CaseIterable, Codable, Sendable {
+    /// Numbers in a text column, or text in a numeric column.
+    case mixedTypes = "mixed_types"
+    case punctuation
+    case damaged
+    case length
+
+    var phrase: String {
+        switch self {
+        case .mixedTypes: "of a different type from the rest"
+        case .punctuation: "with only punctuation"
+        case .damaged: "with garbled or invisible characters"
+        case .length: "of an unusual length"
+        }
+    }
+}
+
+/// Decides which values of a column are anomalies.
+struct AnomalyRules: Sendable {
+    private static let maxMinorityTypeShare = 0.1
+
+    /// Whether numbers are the rare type, or nil if no type is rare.
+    private let rareIsNumber: Bool?
+    private let lengths: UsualLengths?
+
+    init(_ cells: CellCounts, lengths: UsualLengths?, isFreeText: Bool) {
+        let minority = min(cells.numbers, cells.present - cells.numbers)
+        let isRare = minority > 0 && Double(minority) <= Self.maxMinorityTypeShare * Double(cells.present)
+        rareIsNumber = isRare && !isFreeText ? cells.numbers == minority : nil
+        self.lengths = lengths
+    }
+
+    /// Returns the anomalies of each value that has any, keyed by value code, in the order of `Anomaly.allCases`.
+    func anomalies(in values: DistinctCells) -> [Int: [Anomaly]] {
+        var anomalies: [Int: [Anomaly]] = [:]
+        values.codes?.forEachValue { code, cell in
+            guard !values.isMissing[code] else { return }
+            if values.isNumber[code] == rareIsNumber { anomalies[code, default: []].append(.mixedTypes) }
+            if CellText.isPunctuation(cell) { anomalies[code, default: []].append(.punctuation) }
+            if CellText.isGarbled(cell) { anomalies[code, default: []].append(.damaged) }
+            if lengths?.contains(values.lengths[code]) == false { anomalies[code, default: []].append(.length) }
+        }
+        return anomalies
+    }
+}
+
+/// The cells of a column that have anomalies.
+struct AnomalousCells: Mergeable, Sendable {
+    struct Example: Comparable, Codable, Sendable {
+        let address: RowAddress
+        let kind: Anomaly
+        let location: [ReportValue.Member]
+        let excerpt: String?
+
+        private var rank: Int { Anomaly.allCases.firstIndex(of: kind)! }
+
+        static func < (a: Example, b: Example) -> Bool { (a.address, a.rank) < (b.address, b.rank) }
+    }
+
+    private static let maxExamplesPerKind = 3
+
+    /// The number of rows with each anomaly.
+    private(set) var rows: [Anomaly: Int] = [:]
+    private var first: [Anomaly: Smallest<Example>] = [:]
+
+    /// The first cells with each anomaly, in the order of the rows.
+    var examples: [Example] { first.values.flatMap(\.sorted).sorted() }
+
+    init() {}
+
+    init(_ values: DistinctCells, _ rules: AnomalyRules) {
+        let anomalies = rules.anomalies(in: values)
+        for (code, kinds) in anomalies { for kind in kinds { rows[kind, default: 0] += values.counts[code] } }
+        var wanted = rows.mapValues { min($0, Self.maxExamplesPerKind) }
+        for (table, codes) in (values.codes?.codes ?? []).enumerated() {
+            let split = values.splits[table]
+            for (row, code) in codes.enumerated() {
+                guard !wanted.isEmpty else { return }
+                guard let kinds = anomalies[Int(code)] else { continue }
+                for kind in kinds {
+                    guard let remaining = wanted[kind] else { continue }
+                    wanted[kind] = remaining > 1 ? remaining - 1 : nil
+                    first[kind, default: Smallest(limit: Self.maxExamplesPerKind)].insert(
+                        Example(
+                            address: RowAddress(table: table, ordinal: split.ordinal(row)), kind: kind,
+                            location: split.qualifiedLocation(of: row),
+                            excerpt: split.original(values.name)?.text(row).map(Excerpt.of)))
+                }
+            }
+        }
+    }
+
+    mutating func merge(_ other: AnomalousCells) {
+        rows.merge(other.rows, uniquingKeysWith: +)
+        first.merge(other.first)
+    }
+}

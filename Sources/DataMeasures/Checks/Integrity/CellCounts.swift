@@ -1,0 +1,83 @@
+internal import DatasetReader
+internal import TableIO
+
+/// The facts about a column that decide which of its values count as inconsistent.
+struct CellCounts: Mergeable {
+    /// If this is false, only `isConstant` means anything.
+    private(set) var isText: Bool
+    private var rows: Int
+    /// The number of rows that are not null.
+    private var filled: Int
+    /// The number of rows with a value that does not stand for a missing one. `numbers` of them are numbers.
+    private(set) var present = 0
+    private(set) var numbers = 0
+    /// The shortest and longest length of these values.
+    private(set) var minLength = Int.max
+    private(set) var maxLength = 0
+    /// The highest number of distinct values in any part. The column has at least as many.
+    private(set) var minDistinct: Int
+    /// The number of rows with each text that stands for a missing value.
+    private var missingSpellings: [String: Int] = [:]
+    /// The keys of up to two distinct values.
+    private var someValues: Set<RowKey>
+
+    init(_ values: DistinctCells, isFreeText: Bool) {
+        isText = values.codes != nil
+        rows = values.splits.reduce(0) { $0 + $1.rowCount }
+        filled = values.counts.reduce(0, +)
+        minDistinct = values.counts.count
+        guard let codes = values.codes else {
+            someValues = Self.firstTwoValues(values.splits.map { $0.original(values.name)! })
+            return
+        }
+        someValues = Set((0..<Int32(min(2, codes.count))).map { codes.withValue($0) { RowKey(value: $0) } })
+        for (code, count) in values.counts.enumerated() {
+            guard !values.isMissing[code] else {
+                if !isFreeText { missingSpellings[codes.value(Int32(code)), default: 0] += count }
+                continue
+            }
+            present += count
+            if values.isNumber[code] { numbers += count }
+            minLength = min(minLength, values.lengths[code])
+            maxLength = max(maxLength, values.lengths[code])
+        }
+    }
+
+    private static func firstTwoValues(_ columns: [Column]) -> Set<RowKey> {
+        func keys(_ texts: [String]) -> Set<RowKey> {
+            Set(texts.map { Array($0.utf8).withUnsafeBytes { RowKey(value: $0) } })
+        }
+        var first: String?
+        for column in columns {
+            for row in 0..<column.count {
+                guard let text = column.text(row) else { continue }
+                if let first, first != text { return keys([first, text]) }
+                first = text
+            }
+        }
+        return keys(first.map { [$0] } ?? [])
+    }
+
+    mutating func merge(_ other: CellCounts) {
+        isText = isText && other.isText
+        rows += other.rows
+        filled += other.filled
+        present += other.present
+        numbers += other.numbers
+        minLength = min(minLength, other.minLength)
+        maxLength = max(maxLength, other.maxLength)
+        minDistinct = max(minDistinct, other.minDistinct)
+        missingSpellings.merge(other.missingSpellings, uniquingKeysWith: +)
+        someValues = Set(someValues.union(other.someValues).sorted().prefix(2))
+    }
+
+    var isConstant: Bool { someValues.count == 1 && (isText ? filled : rows) > 1 }
+
+    /// The spellings of missing values and their counts, if there are several. True nulls appear as `(null)`.
+    var nullSpellings: [(spelling: String, rows: Int)] {
+        var spellings = missingSpellings.map { (spelling: $0.key, rows: $0.value) }
+        if rows > filled { spellings.append(("(null)", rows - filled)) }
+        guard isText, spellings.count > 1 else { return [] }
+        return spellings.sorted { ($1.rows, $0.spelling) < ($0.rows, $1.spelling) }
+    }
+}

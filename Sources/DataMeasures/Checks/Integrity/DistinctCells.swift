@@ -1,0 +1,60 @@
+internal import DatasetReader
+internal import TableIO
+
+/// The distinct values of one column in one part, across all splits, as they appear in the files.
+///
+/// A value is identified by its value code, its index in the dictionary encoding and in the arrays.
+struct DistinctCells: Sendable {
+    let name: String
+    let splits: [Dataset.Split]
+    /// Nil if it is not a text column. The arrays are then empty.
+    let codes: ValueCodes?
+    /// The number of rows with each value.
+    let counts: [Int]
+    /// Whether each value stands for a missing one, as `n/a` does.
+    let isMissing: [Bool]
+    let isNumber: [Bool]
+    /// The length of each value in Unicode scalars.
+    let lengths: [Int]
+
+    /// - Parameter shared: The part's cached encoding of the column, if `isUnconvertedText`.
+    init(_ name: String, _ splits: [Dataset.Split], shared: ValueCodes?) {
+        self.name = name
+        self.splits = splits
+        let columns = splits.map { $0.original(name)! }
+        let codes = shared ?? (columns.allSatisfy { $0.isUTF8 || $0.count == 0 } ? ValueCodes(columns) : nil)
+        self.codes = codes
+        var counts = [Int](repeating: 0, count: codes?.count ?? 0)
+        for rows in codes?.codes ?? [] { for code in rows where code >= 0 { counts[Int(code)] += 1 } }
+        var isMissing = [Bool](repeating: false, count: counts.count)
+        var isNumber = isMissing
+        var lengths = [Int](repeating: 0, count: counts.count)
+        codes?.forEachValue { code, cell in
+            isMissing[code] = CellText.isMissing(cell)
+            isNumber[code] = NumberParser.isNumber(cell)
+            lengths[code] = CellText.scalarCount(cell)
+        }
+        (self.counts, self.isMissing, self.isNumber, self.lengths) = (counts, isMissing, isNumber, lengths)
+    }
+
+    init(_ name: String, in part: MeasuredData) {
+        self.init(name, part.splits, shared: part.isUnconvertedText(name) ? part.valueCodes(name) : nil)
+    }
+
+    /// The codes of the values that do not stand for a missing one.
+    var present: some Sequence<Int> { counts.indices.lazy.filter { [isMissing] in !isMissing[$0] } }
+
+    /// The values with their numbers of rows.
+    var stringCounts: StringCounts {
+        var strings = StringCounts()
+        codes?.forEachValue { strings.append($1, count: counts[$0]) }
+        return strings
+    }
+}
+
+extension MeasuredData {
+    /// Whether a column is text that the reader has left as it is in the files.
+    func isUnconvertedText(_ name: String) -> Bool {
+        splits.allSatisfy { $0.originals[name] == nil && $0.table[name]!.isUTF8 }
+    }
+}
