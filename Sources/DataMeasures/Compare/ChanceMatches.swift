@@ -72,12 +72,3 @@ private struct Tally: Mergeable {
         expectedRows += other.expectedRows
     }
 }
-
-extension ChanceMatches {
-    /// For a check that holds all rows.
-    init(_ data: MeasuredData, from: [Int], in others: [Int], _ variant: RowEquality) {
-        let whole = PartitionedData(PartitionedDataset(data.input), settings: data.settings)
-        // A local job has no pending summaries.
-        self = (try? ChanceMatches(whole, from: from, in: others, variant))!
-    }
-}

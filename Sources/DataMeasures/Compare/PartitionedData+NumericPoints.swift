@@ -45,7 +45,8 @@ private struct LocatedPoints: Codable {
     struct Point: BitwiseCopyable {
         let entry: GroupedRows.Entry
         let cell: RowKey
-        let isGuest: Bool
+        /// 0 in the point's home cell.
+        let copy: Int
     }
 
     var points = Packed<Point>()
@@ -67,7 +68,7 @@ private struct LocatedPoints: Codable {
             }
             grid.locate({ numbers[$0][split][row].isNaN ? 0 : numbers[$0][split][row] }, scope: scope, in: &cells)
             for (index, cell) in cells.enumerated() {
-                points.elements.append(Point(entry: entry, cell: cell, isGuest: index > 0))
+                points.elements.append(Point(entry: entry, cell: cell, copy: index))
                 for column in numbers.indices { coordinates[column].elements.append(numbers[column][split][row]) }
             }
         }
@@ -94,6 +95,6 @@ private struct LocatedPoints: Codable {
         return NumericPoints(
             rows, cells: coordinates.map { column in firsts.map { column.elements[$0] } },
             scopes: RowGroups(keys: [[firsts.map { all[$0].cell }]]).groupOfRow[0],
-            isGuest: firsts.map { all[$0].isGuest }, columns: columns, relative: relative)
+            isGuest: firsts.map { all[$0].copy > 0 }, columns: columns, relative: relative)
     }
 }

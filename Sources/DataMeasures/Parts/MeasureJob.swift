@@ -2,7 +2,8 @@ package import DatasetReader
 package import MapReduce
 internal import TableIO
 
-/// A measurement that runs as rounds of tasks. It holds what every task must know, and is stored in the plan.
+/// A measurement or a cleaning that runs as rounds of tasks. It holds what every task must know, and is stored in the
+/// plan.
 package struct MeasureJob: Codable {
     private let layout: PartLayout
     private let roles: ColumnRoles
@@ -16,8 +17,15 @@ package struct MeasureJob: Codable {
     private let thresholds: [String: Double]
     private let identityTerms: [String]?
     private let lexicon: [String: [String]]
+    /// Nil if the job measures.
+    private let keptSplits: [String]?
 
-    package init(_ layout: PartLayout, roles: ColumnRoles, options: ReadingOptions, settings: MeasureSettings) {
+    /// - Parameter keptSplits: If not nil, the job cleans instead of measuring, and leaves these splits unchanged.
+    package init(
+        _ layout: PartLayout, roles: ColumnRoles, options: ReadingOptions, settings: MeasureSettings,
+        cleaningAllBut keptSplits: [String]? = nil
+    ) {
+        self.keptSplits = keptSplits
         self.layout = layout
         self.roles = roles
         (separator, hasHeader) = (options.tables.separator, options.tables.hasHeader)
@@ -33,13 +41,13 @@ package struct MeasureJob: Codable {
         try rounds().start(options: self, parts: layout.partCount, buckets: buckets)
     }
 
-    /// The report of a job that is done.
-    package func report(_ plan: Plan) throws -> Report { try rounds().output(of: plan)(plan.seconds) }
+    /// The report of a job that is done, or nil if the job cleans.
+    package func report(_ plan: Plan) throws -> Report? { try rounds().output(of: plan)(plan.seconds) }
 
     /// The measurement, whose output makes the report when it is given the running time.
     ///
     /// - Parameter input: The file with the part of a map task, if the plan does not list it.
-    package func rounds(input: String? = nil, threads: Int = 1) -> Rounds<(_ seconds: Double) -> Report> {
+    package func rounds(input: String? = nil, threads: Int = 1) -> Rounds<(_ seconds: Double) -> Report?> {
         let settings = MeasureSettings(
             checks: checks, threads: threads, exampleLimit: exampleLimit, thresholds: thresholds,
             identityTerms: identityTerms, lexicon: lexicon)
@@ -50,6 +58,10 @@ package struct MeasureJob: Codable {
             let dataset = try PartitionedDataset(
                 layout, input: input, roles: roles, options: options, threads: threads, job: job)
             let data = PartitionedData(dataset, settings: settings)
+            if let keptSplits {
+                try data.locatingRecordings().writeChanges(keeping: keptSplits)
+                return { _ in nil }
+            }
             let results = try Measures.checks(chosenBy: settings).mapTogether { check in
                 check.result(of: try job.remember("finding.\(check.id)") { try check.measure(data) })
             }

@@ -14,6 +14,10 @@ final class PartitionedData: MeasurementContext {
         parts = dataset.parts.map { MeasuredData($0, of: dataset.outline, settings: settings) }
     }
 
+    init(_ parts: Partitioned<MeasuredData>, of outline: DatasetOutline, settings: MeasureSettings) {
+        (self.parts, self.outline, self.settings) = (parts, outline, settings)
+    }
+
     var splits: [DatasetOutline.Split] { outline.splits }
 
     /// The number of rows in all splits.

@@ -7,11 +7,11 @@ extension Dataset {
     ///
     /// Paths are relative to the file that lists them, so the same path in two splits can refer to different
     /// recordings.
-    var locatingRecordings: Dataset {
+    func locatingRecordings(from workingDirectory: String = FileManager.default.currentDirectoryPath) -> Dataset {
         guard let audio = roles.audio?.column, hasRecordingPaths else { return self }
         return Dataset(
             splits: splits.map { split in
-                split.replacing(audio) { paths in
+                split.replacing(audio, workingDirectory) { paths in
                     Column(
                         name: audio, storage: .binary(UTF8Column(paths.map { $0 ?? "" })),
                         validity: paths.map { $0 != nil })
@@ -26,7 +26,7 @@ extension Dataset {
         let base = URL(filePath: folder).resolvingSymlinksInPath().path.split(separator: "/")
         return Dataset(
             splits: splits.map { split in
-                split.replacing(audio) { paths in
+                split.replacing(audio, FileManager.default.currentDirectoryPath) { paths in
                     let relative = paths.map { path -> String? in
                         guard let parts = path?.split(separator: "/") else { return nil }
                         let common = zip(parts, base).prefix { $0 == $1 }.count
@@ -41,11 +41,24 @@ extension Dataset {
     }
 }
 
+extension PartitionedData {
+    /// The same data with `Dataset.locatingRecordings`. All tasks resolve paths from the same folder.
+    func locatingRecordings() throws -> PartitionedData {
+        guard outline.hasRecordingPaths else { return self }
+        let folder = try parts.job.remember("clean.folder") { FileManager.default.currentDirectoryPath }
+        var located = DatasetOutline(Dataset(joining: [], of: outline).locatingRecordings(from: folder))
+        for split in splits.indices { located.splits[split].rowCount = splits[split].rowCount }
+        let parts = parts.map { [located, settings] in
+            MeasuredData($0.input.locatingRecordings(from: folder), of: located, settings: settings)
+        }
+        return PartitionedData(parts, of: located, settings: settings)
+    }
+}
+
 extension Dataset.Split {
     /// - Parameter column: Builds the new column from each row's absolute recording path, if it has one.
-    fileprivate func replacing(_ audio: String, _ column: ([String?]) -> Column) -> Self {
+    fileprivate func replacing(_ audio: String, _ workingDirectory: String, _ column: ([String?]) -> Column) -> Self {
         guard table[audio]?.isUTF8 == true else { return self }
-        let workingDirectory = FileManager.default.currentDirectoryPath
         let paths = (0..<rowCount).map { row -> String? in
             guard case .file(let path) = recording(of: row, column: audio) else { return nil }
             return path.hasPrefix("/") ? path : workingDirectory + "/" + path

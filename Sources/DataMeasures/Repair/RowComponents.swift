@@ -39,50 +39,47 @@ struct RowComponents {
         }
         self.componentOfGroup = componentOfGroup
         self.members = members
-        let hashes = CanonicalOrder.hashes(data.splits.map(\.table))
+        let hashes = Self.tieBreakers(data)
         var tieBreakers = [UInt64](repeating: 0, count: members.count)
         for split in hashes.indices {
             for (row, group) in equal.groupOfRow[split].enumerated() {
-                tieBreakers[componentOfGroup[Int(group)]] &+= ByteHash.hash(word: hashes[split][row], seed: 0)
+                tieBreakers[componentOfGroup[Int(group)]] &+= hashes[split][row]
             }
         }
         self.tieBreakers = tieBreakers
     }
 
-    /// Assigns each group to the split that holds most of its component, or to training on a tie.
-    func assignByMajority(_ splitOfGroup: [Int], splits: Int, train: Int) -> [Int] {
+    /// A hash of each row, by split. The tie-breaker of a component is the sum over its rows.
+    static func tieBreakers(_ data: MeasuredData) -> [[UInt64]] {
+        CanonicalOrder.hashes(data.splits.map(\.table)).map { $0.map { ByteHash.hash(word: $0, seed: 0) } }
+    }
+
+    /// The order in which components are stratified: largest first.
+    static func order(sizes: [Int], tieBreakers: [UInt64]) -> [Int] {
+        sizes.indices.sorted { (sizes[$1], tieBreakers[$0], $0) < (sizes[$0], tieBreakers[$1], $1) }
+    }
+
+    /// Assigns each group to the split that holds most of its component.
+    func assignByMajority(_ splitOfGroup: [Int], _ rules: CleanRules) -> [Int] {
         let destinations = members.map { groups -> Int in
-            var counts = [Int](repeating: 0, count: splits)
+            var counts = [Int](repeating: 0, count: rules.outputs.count)
             for group in groups { counts[splitOfGroup[group]] += 1 }
-            return counts.indices.max {
-                (counts[$0], $0 == train ? 1 : 0, -$0) < (counts[$1], $1 == train ? 1 : 0, -$1)
-            }!
+            return rules.majority(counts)
         }
         return componentOfGroup.map { destinations[$0] }
     }
 
-    /// Assigns groups to splits by greedy stratification. Components go, largest first, to the split that most needs
-    /// their labels.
-    func assignStratified(_ shares: [Double], labels: [Int32]) -> [Int] {
-        var total: [Int32: Double] = [:]
-        for label in labels { total[label, default: 0] += 1 }
-        var deficits = shares.map { share in total.mapValues { $0 * share } }
+    /// Assigns groups to splits by `Stratification`.
+    func assignStratified(_ stratumOfGroup: [Int], isContinuous: Bool) -> [Int] {
+        var sizes = [Int](repeating: 0, count: (stratumOfGroup.max() ?? 0) + 1)
+        for stratum in stratumOfGroup { sizes[stratum] += 1 }
+        let merged = Stratification.merging(sizes: sizes, isContinuous: isContinuous)
+        var stratification = Stratification(sizes: merged.sizes)
         var destinations = [Int](repeating: 0, count: members.count)
-        let order = members.indices.sorted {
-            (members[$1].count, tieBreakers[$0]) < (members[$0].count, tieBreakers[$1])
-        }
-        for component in order {
-            var counts: [Int32: Double] = [:]
-            for group in members[component] { counts[labels[group], default: 0] += 1 }
-            // The unfilled fraction of each split's quota, weighted by the component's labels.
-            let needs = shares.indices.map { split in
-                counts.sorted { $0.key < $1.key }.reduce(0) { sum, entry in
-                    sum + entry.value * deficits[split][entry.key]! / (total[entry.key]! * shares[split])
-                }
-            }
-            let destination = needs.indices.max { needs[$0] < needs[$1] }!
-            destinations[component] = destination
-            for (label, count) in counts { deficits[destination][label]! -= count }
+        for component in Self.order(sizes: members.map(\.count), tieBreakers: tieBreakers) {
+            var counts: [Int: Int] = [:]
+            for group in members[component] { counts[merged.strata[stratumOfGroup[group]], default: 0] += 1 }
+            destinations[component] = stratification.assign(counts.sorted { $0.key < $1.key }.map { ($0, $1) })
         }
         return componentOfGroup.map { destinations[$0] }
     }

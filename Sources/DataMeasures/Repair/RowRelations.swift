@@ -2,11 +2,20 @@ internal import DatasetReader
 
 /// The relations that force rows into the same split: equal input, a shared group or near-duplicate text.
 struct RowRelations {
+    /// What related rows have in common, other than similar text.
+    enum Definition {
+        case input(RowEquality)
+        case recording(column: String)
+        case group(ColumnRoles.Role)
+
+        /// Whether this is a group column detected by name rather than chosen by the user.
+        var isDetected: Bool { if case .group(let role) = self { role.choice != .given } else { false } }
+    }
+
     /// Rows with the same non-negative code are related.
     struct Relation {
         /// Indexed by split and row.
         let codes: [[Int32]]
-        /// Whether this is a group column detected by name rather than chosen by the user.
         let isDetected: Bool
     }
 
@@ -14,18 +23,24 @@ struct RowRelations {
     private let similar: SimilarRows?
 
     init(_ data: MeasuredData) {
-        var relations: [Relation] = []
-        if data.roles.textIsAnswer || data.variants.isEmpty, let audio = data.roles.audio?.column {
-            relations.append(
-                Relation(codes: data.rowGroups(by: [audio], normalised: false).groupOfRow, isDetected: false))
-        } else if let input = data.inputVariants.last {
-            relations.append(Relation(codes: data.rowGroups(input).groupOfRow, isDetected: false))
+        relations = Self.definitions(data).map { definition in
+            let codes =
+                switch definition {
+                case .input(let variant): data.rowGroups(variant).groupOfRow
+                case .recording(let column): data.rowGroups(by: [column], normalised: false).groupOfRow
+                case .group(let role): data.valueCodes(role.column).codes
+                }
+            return Relation(codes: codes, isDetected: definition.isDetected)
         }
-        for role in data.roles.groups where data.hasColumn(role.column) {
-            relations.append(Relation(codes: data.valueCodes(role.column).codes, isDetected: role.choice != .given))
-        }
-        self.relations = relations
         similar = data.roles.textIsAnswer ? nil : data.similarRows
+    }
+
+    static func definitions(_ data: some MeasurementContext) -> [Definition] {
+        let groups = data.roles.groups.filter { data.hasColumn($0.column) }.map(Definition.group)
+        if data.roles.textIsAnswer || data.variants.isEmpty, let audio = data.roles.audio?.column {
+            return [.recording(column: audio)] + groups
+        }
+        return data.inputVariants.suffix(1).map(Definition.input) + groups
     }
 
     /// The codes of every relation. Text similarity is treated as transitive.

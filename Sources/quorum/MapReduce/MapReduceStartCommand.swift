@@ -52,16 +52,25 @@ struct MapReduceStartCommand: ParsableCommand {
     @Flag(help: "Distinguish labels that differ only in case, surrounding whitespace, or as 1 and 1.0.")
     var exactLabels = false
 
+    @Flag(help: "Instead of measuring, list the rows that cleaning drops or moves, in records of channel 'changes'.")
+    var clean = false
+
+    @Option(help: ArgumentHelp("With --clean: a split to leave unchanged. May be repeated.", valueName: "split"))
+    var keep: [String] = []
+
     @Flag(help: "Print errors as JSON too.")
     var json = false
 
     func run() throws {
         try MapReduceCommand.reportingFailure(json: json) {
             try MapReduceCommand.checkOutput(plan, option: "--plan")
+            guard keep.isEmpty || clean else {
+                throw CommandFailure("usage", "--keep requires --clean; add it, or omit --keep")
+            }
             let job = MeasureJob(
                 try layout(), roles: columns.roles,
                 options: ReadingOptions(tables: files.tables, exactLabels: exactLabels),
-                settings: try checks.settings(memory: nil))
+                settings: try checks.settings(memory: nil), cleaningAllBut: clean ? keep : nil)
             try AtomicFile.write(try job.start(buckets: buckets).encoded(), to: plan)
         }
     }
