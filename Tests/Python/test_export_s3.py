@@ -5,6 +5,7 @@ import io
 import random
 import subprocess
 from contextlib import closing
+from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
@@ -65,6 +66,27 @@ def test_a_killed_multipart_upload_has_no_manifest_and_a_rerun_completes(storage
         publish(folder, *out, env=proxy.environment)
     assert arrived.isdisjoint(proxy.uploads())
     assert stored(storage, "killed") == files_of(folder)
+
+
+def test_a_rerun_aborts_the_unfinished_uploads_on_every_page(storage, exports):
+    folder = exports["text", "jsonl"]
+    manifest = (folder / "manifest.json").read_bytes()
+    storage.client.put_object(BUCKET, "pages/manifest.json.partial", io.BytesIO(manifest), len(manifest))
+
+    def list_one_upload_a_page(request):
+        query = parse_qs(urlsplit(request.target).query, keep_blank_values=True)
+        if "uploads" not in query:
+            return None
+        number = int(query.get("upload-id-marker", [0])[0]) + 1
+        assert query.get("key-marker") == (["pages/a b"] if number > 1 else None)
+        return Response(f"""<ListMultipartUploadsResult><IsTruncated>{str(number < 3).lower()}</IsTruncated>
+            <NextKeyMarker>pages/a b</NextKeyMarker><NextUploadIdMarker>{number}</NextUploadIdMarker>
+            <Upload><Key>pages/a b</Key><UploadId>{number}</UploadId>
+            <Initiated>2020-01-01T00:00:00Z</Initiated></Upload></ListMultipartUploadsResult>""".encode())
+
+    with Proxy(storage, list_one_upload_a_page) as proxy:
+        publish(folder, "--out", f"s3://{BUCKET}/pages", env=proxy.environment)
+    assert [each.target[-1] for each in proxy.requests if each.path.endswith("/a b")] == ["1", "2", "3"]
 
 
 def test_of_two_exports_that_start_together_only_one_gets_the_prefix(storage, exports):

@@ -58,15 +58,22 @@ extension S3MediaStore {
 
     package func abortMultipartUploads(_ prefix: String, before cutoff: Timestamp) async throws {
         let prefix = client.settings.prefix + prefix
-        let request = S3Request(method: .GET, query: [("uploads", ""), ("prefix", prefix)])
-        let page = try document(try await client.sendAndReadBody(request), of: request)
-        let (keys, uploadIDs, startTimes) = (page.all("Key"), page.all("UploadId"), page.all("Initiated"))
-        for (index, key) in keys.enumerated() where index < uploadIDs.count && index < startTimes.count {
-            guard let start = Timestamp(iso8601: startTimes[index]), start < cutoff,
-                key.hasPrefix(prefix)
-            else { continue }
-            await abort(uploadIDs[index], of: String(key.dropFirst(client.settings.prefix.count)))
-        }
+        var markers: [(name: String, value: String)] = []
+        repeat {
+            var request = S3Request(method: .GET, query: [("uploads", ""), ("prefix", prefix)])
+            request.query += markers
+            let page = try document(try await client.sendAndReadBody(request), of: request)
+            for (key, (uploadID, startTime)) in zip(page.all("Key"), zip(page.all("UploadId"), page.all("Initiated"))) {
+                guard let start = Timestamp(iso8601: startTime), start < cutoff, key.hasPrefix(prefix) else { continue }
+                await abort(uploadID, of: String(key.dropFirst(client.settings.prefix.count)))
+            }
+            let next = [("key-marker", "NextKeyMarker"), ("upload-id-marker", "NextUploadIdMarker")].map {
+                (name: $0, value: page.first($1) ?? "")
+            }
+            // A server that ignores the markers would repeat its page forever.
+            let hasMore = page.first("IsTruncated") == "true" && next.map(\.value) != markers.map(\.value)
+            markers = hasMore ? next : []
+        } while !markers.isEmpty
     }
 
     /// Performs a multipart upload, and aborts it on failure so that no parts are left behind.
