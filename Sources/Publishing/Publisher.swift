@@ -78,8 +78,14 @@ package struct Publisher: Sendable {
         do {
             return try await lineage.track(identity) {
                 try TrackingFiles(plan).check()
-                for destination in destinations { try await destination.prepare(for: identity) }
-                return try await body()
+                do {
+                    for destination in destinations { try await destination.prepare(for: identity) }
+                    return try await body()
+                } catch {
+                    // Use a new task, because the current one may be cancelled.
+                    await Task { for destination in destinations { await destination.abandon() } }.value
+                    throw error
+                }
             }
         } catch let error as FileError {
             throw PublishError(error)

@@ -81,6 +81,7 @@ class Hub:
             f"DELETE {API}/tag/(.+)": lambda _, tag: Response({"was": self.refs.pop(tag)}),
             f"(?:GET|HEAD) {WEB}/resolve/([^/]+)/(.+)": self._resolve,
             f"POST {WEB}.git/info/lfs/objects/batch": self._batch,
+            "DELETE /api/repos/delete": self._delete,
             "POST /api/validate-yaml": self._validate,
             "POST /verify": self._verify,
         }
@@ -108,6 +109,11 @@ class Hub:
         self.private = body.get("visibility") == "private"
         self.add_commit({".gitattributes": b""})
         return Response({"url": self.api.url + WEB})
+
+    def _delete(self, request):
+        assert request.json == dict(zip(["organization", "name"], REPOSITORY.split("/"), strict=True), type="dataset")
+        self.commits, self.refs = {}, {}
+        return Response({})
 
     def _info(self, _, revision):
         commit = self.refs.get(revision or "main", revision)

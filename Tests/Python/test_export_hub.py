@@ -94,6 +94,28 @@ def test_a_repository_with_other_data_is_refused(hub, texts):
     assert "train-00000-of-00009" in refusal(texts, "--push", REPOSITORY, env=hub.environment)["message"]
 
 
+def test_a_refused_export_deletes_only_the_repository_that_it_created(hub, texts):
+    options = ["--push", REPOSITORY, "--group", "nobody"]
+    refusal(texts, *options, env=hub.environment)
+    assert "/api/repos/create" in [request.path for request in hub.api.requests] and not hub.commits
+    hub.add_commit(STARTER)
+    refusal(texts, *options, env=hub.environment)
+    assert hub.files() == STARTER
+
+
+@pytest.mark.parametrize("moment", ["/api/repos/create", "/auth-check/write"])
+def test_a_refused_export_keeps_a_new_repository_that_somebody_else_has_used(hub, texts, moment):
+    def commit_meanwhile(request):
+        response = hub.handle(request)
+        if request.path.endswith(moment):
+            hub.add_commit(STARTER | {"README.md": b"theirs"})
+        return response
+
+    hub.api.handle = commit_meanwhile
+    refusal(texts, "--push", REPOSITORY, "--group", "nobody", env=hub.environment)
+    assert "README.md" in hub.files()
+
+
 def test_the_token_stays_with_the_hub(hub, exports):
     hub.verify_url = f"{hub.storage.url}/verify"
     for _ in range(2):

@@ -10,20 +10,29 @@ extension HubClient {
 
     static let branch = "main"
 
+    private var repositoryFields: [String: String] {
+        ["type": "dataset", "organization": settings.owner, "name": settings.name]
+    }
+
     /// Returns nil if the repository does not exist or the token cannot see it.
     func repositoryInfo() async throws -> RepositoryInfo? {
         let response = try await send(HubRequest(.GET, settings.apiURL, to: "read the repository"), allowing: [404])
         return response.isSuccess ? try decode(RepositoryInfo.self, from: response) : nil
     }
 
-    /// Does nothing if the repository exists.
-    func createRepository(isPrivate: Bool) async throws {
-        let body = [
-            "type": "dataset", "organization": settings.owner, "name": settings.name,
-            "visibility": isPrivate ? "private" : "public",
-        ]
-        try await send(
-            .post(body, at: settings.endpoint + "/api/repos/create", to: "create the repository"), allowing: [409])
+    /// - Returns: False if the repository exists already.
+    func createRepository(isPrivate: Bool) async throws -> Bool {
+        let body = repositoryFields.merging(["visibility": isPrivate ? "private" : "public"]) { _, new in new }
+        let request = try HubRequest.post(
+            body, at: settings.endpoint + "/api/repos/create", to: "create the repository")
+        return try await send(request, allowing: [409]).isSuccess
+    }
+
+    func deleteRepository() async throws {
+        var request = try HubRequest.post(
+            repositoryFields, at: settings.endpoint + "/api/repos/delete", to: "delete the repository")
+        request.method = .DELETE
+        try await send(request, allowing: [404])
     }
 
     func checkWriteAccess() async throws {

@@ -1,24 +1,50 @@
 internal import AsyncHTTPClient
 internal import Exporter
 internal import NIOCore
+internal import Synchronization
 
 /// A dataset repository on the Hugging Face Hub. A push uploads the large files, commits, and then tags the commit.
-struct HubDestination: Destination {
+final class HubDestination: Destination {
     private static let maxFilesPerFolder = 10_000
     private static let maxRestarts = 3
 
-    let settings: HubSettings
+    private let settings: HubSettings
     /// Whether the export may become public.
-    let allowsPublic: Bool
-    let warn: @Sendable (String) -> Void
+    private let allowsPublic: Bool
+    private let warn: @Sendable (String) -> Void
+    /// The first commit of a repository that this run created, until the push begins.
+    private let unusedCommit = Mutex<String?>(nil)
+
+    init(settings: HubSettings, allowsPublic: Bool, warn: @escaping @Sendable (String) -> Void) {
+        self.settings = settings
+        self.allowsPublic = allowsPublic
+        self.warn = warn
+    }
 
     /// Creates a missing repository, because nothing else shows whether the token may do so.
     func prepare(for export: ExportIdentity) async throws {
         try await withClient { client in
-            if try await client.repositoryInfo() == nil { try await client.createRepository(isPrivate: !allowsPublic) }
+            let isMissing = try await client.repositoryInfo() == nil
+            let isCreated = if isMissing { try await client.createRepository(isPrivate: !allowsPublic) } else { false }
             let repository = try await checkedRepository(client)
             try await client.checkWriteAccess()
             _ = try await HubContents(at: repository.sha, client: client)
+            // Somebody else may have committed since the repository was created.
+            if isCreated, try await client.paths(at: repository.sha).isSubset(of: [".gitattributes"]) {
+                unusedCommit.withLock { $0 = repository.sha }
+            }
+        }
+    }
+
+    /// Deletes the repository, but only if this run created it and nobody has committed to it.
+    func abandon() async {
+        guard let commit = unusedCommit.withLock({ $0.take() }) else { return }
+        do {
+            try await withClient { client in
+                if try await client.repositoryInfo()?.sha == commit { try await client.deleteRepository() }
+            }
+        } catch {
+            warn("the empty repository \(settings.webURL) was created for this export, and could not be deleted")
         }
     }
 
@@ -28,6 +54,8 @@ struct HubDestination: Destination {
             if let card = export.contentFiles.first(where: { $0.path == "README.md" }) {
                 try await client.validateCard(String(decoding: try await export.content(of: card), as: UTF8.self))
             }
+            // From here on the repository stays, so that a rerun can reuse the uploaded files.
+            unusedCommit.withLock { $0 = nil }
             // A conflict means that someone else committed, or that a request succeeded but its response was lost.
             // Starting over is right in both cases, because a push only sends what is still missing.
             for _ in 0..<Self.maxRestarts {

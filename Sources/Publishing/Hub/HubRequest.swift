@@ -5,7 +5,7 @@ internal import NIOHTTP1
 
 /// A request to the Hub or to its file storage.
 struct HubRequest: Sendable {
-    let method: HTTPMethod
+    var method: HTTPMethod
     var url: String
     /// What the request does, for error messages: "create the repository".
     let action: String
