@@ -1,10 +1,12 @@
+internal import LabelStore
 internal import QuorumCore
 
 extension ExportRun {
     /// The first pass, which selects the examples and assigns them to shards without reading any recording.
     ///
+    /// - Parameter extras: The optional columns, which count towards the size of a shard.
     /// - Throws: `ExportError` if no example is selected, a recording is missing, or the format does not suit.
-    func surveyAndPlan() async throws(ExportError) -> (ExportSurvey, ShardPlan) {
+    func surveyAndPlan(extras: [ExportColumn]) async throws(ExportError) -> (ExportSurvey, ShardPlan) {
         let implementation = format.implementation
         let readsRecordings = format.info.needsRecordings || options.features != nil
         var survey = ExportSurvey(examples: version.exampleCount)
@@ -13,8 +15,9 @@ extension ExportRun {
             overhead: implementation.overhead)
         var selector = try ExampleSelector(options.filter)
         var mediaKinds: Set<MediaKind> = []
-        try await ExamplePages(of: version, in: store, pageLength: pageLength).read { (page) throws(ExportError) in
-            let selected = page.filter { selector.includes($0) }
+        let pages = ExamplePages(of: version, in: store, pageLength: pageLength)
+        try await pages.read(withLineage: !extras.isEmpty) { (page) throws(ExportError) in
+            let selected = page.examples.filter { selector.includes($0) }
             if selected.contains(where: { $0.audio != nil }) { mediaKinds.insert(.audio) }
             if selected.contains(where: { $0.audio == nil }) { mediaKinds.insert(.text) }
             // The pass goes on, so that the error can list the formats that suit all of the version's media.
@@ -33,7 +36,7 @@ extension ExportRun {
                 survey.add(example, mediaSize: size + featureSize)
                 planner.add(
                     example, mediaSize: size,
-                    footprint: implementation.footprint(of: example, mediaSize: size, kind: project.kind) + featureSize,
+                    footprint: footprint(of: example, in: page, mediaSize: size, extras: extras) + featureSize,
                     sortKey: implementation.sortKey(of: example))
             }
         }
@@ -43,6 +46,15 @@ extension ExportRun {
         try format.checkSuits(project.kind, media: mediaKinds, options: options)
         try checkRowCounts(of: survey)
         return (survey, planner.finish())
+    }
+
+    private func footprint(
+        of example: Example, in page: LineagePage, mediaSize: Int64, extras: [ExportColumn]
+    ) -> Int64 {
+        var json = JSONBuilder()
+        json.members(of: ExportRecord(example: example, votes: page.votes(of: example.label.task)), columns: extras)
+        return format.implementation.footprint(
+            of: example, mediaSize: mediaSize, extraSize: Int64(json.bytes.count), kind: project.kind)
     }
 
     private func checkRowCounts(of survey: ExportSurvey) throws(ExportError) {

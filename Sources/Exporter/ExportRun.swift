@@ -20,8 +20,10 @@ struct ExportRun {
         let staging = try writing { () throws(FileError) in try StagedFolder(for: path) }
         // A rerun that stops before writing, such as at the gate, must not discard the shards of a crashed run.
         staging.keepsLeftovers = true
-        let (survey, plan) = try await surveyAndPlan()
-        let context = try await makeContext(survey: survey, plan: plan)
+        let columns = options.columns.union(format.info.impliedColumns)
+        let extras = try await ExtraColumns.load(columns, of: version, project: project, from: store)
+        let (survey, plan) = try await surveyAndPlan(extras: extras)
+        let context = makeContext(survey: survey, plan: plan, extras: extras)
         let dataset = try format.implementation.init(context)
         let selection = survey.splitsByOrdinal
         let rows = ExportedRows(version: version, store: store, splitsByOrdinal: selection)
@@ -42,6 +44,9 @@ struct ExportRun {
             onProgress: progress
         ).run(ExamplePages(of: version, in: store, pageLength: pageLength, selection: selection))
 
+        // Likewise, the writers' memory would add to that of the agreement coefficients.
+        return_free_memory()
+
         let (shards, dataFiles) = try shardSet.writeIndex()
         let description = ExportDescription(
             project: project, version: version, options: options, layout: dataset.layout, survey: survey,
@@ -57,9 +62,7 @@ struct ExportRun {
         return ExportResult(manifest: manifest, version: version, examples: examples)
     }
 
-    private func makeContext(survey: ExportSurvey, plan: ShardPlan) async throws(ExportError) -> ExportContext {
-        let columns = options.columns.union(format.info.impliedColumns)
-        let extras = try await ExtraColumns.load(columns, of: version, project: project, from: store)
+    private func makeContext(survey: ExportSurvey, plan: ShardPlan, extras: [ExportColumn]) -> ExportContext {
         let schema = ExportSchema(project: project, content: survey.content, features: options.features, extras: extras)
         return ExportContext(
             project: project, version: version, options: options, schema: schema, survey: survey, shards: plan.shards)

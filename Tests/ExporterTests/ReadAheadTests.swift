@@ -5,7 +5,7 @@ import Testing
 
 @Suite struct ReadAheadTests {
     private func read(_ number: Int) async -> Int {
-        // Later pages finish before earlier ones.
+        // Reading is slower and faster than the consumer in turn.
         try? await Task.sleep(for: .milliseconds(number.isMultiple(of: 2) ? 4 : 1))
         return number
     }
@@ -22,7 +22,7 @@ import Testing
             },
             { (page) throws(ExportError) in
                 try? await Task.sleep(for: .milliseconds(3))
-                #expect(begun.withLock { $0 } <= page + 3)
+                #expect(begun.withLock { $0 } <= page + 2)
                 pages.append(page)
             })
         #expect(pages == Array(0..<count))

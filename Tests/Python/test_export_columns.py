@@ -149,3 +149,13 @@ def test_bad_options_are_explained(reviews, tmp_path, options, message):
     done = reviews.export("parquet", tmp_path / "out", *options.split())
     assert done.returncode == 2 and message in done.stderr, done.stderr
     assert not list(tmp_path.iterdir())
+
+
+@pytest.mark.parametrize("format", ["mds", "webdataset"])
+def test_the_shard_size_counts_the_optional_columns(site, tmp_path, format):
+    project = site.create_project(f"Long notes as {format}", kind="classification", labels=["good", "bad"])
+    send(site, project, "items", [{"id": f"{n}", "text": f"Text of {n}", "note": "x" * 2000} for n in range(40)])
+    send(site, project, "annotations", [vote for n in range(40) for vote in votes(f"{n}", ada="good", bob="good")])
+    out = exported(freeze(site, project), format, tmp_path / "out", "--columns", "imported", "--shard-size", "50000")
+    sizes = [shard["bytes"] for shard in manifest_of(out)["shards"]]
+    assert len(sizes) > 2 and all(40_000 < size < 52_000 for size in sizes[:-1])

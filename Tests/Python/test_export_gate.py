@@ -39,6 +39,15 @@ def test_an_accepted_leak_is_recorded(leaky, tmp_path):
     assert files_of(tmp_path / "again") == files_of(out)
 
 
+def test_a_memory_limit_changes_no_byte(site, tmp_path):
+    project = Project(site.lead, site.data).add_items(items(leaks=True)).add_speech(leaks=True).freeze().frozen
+    for name, limit in [("free", []), ("limited", ["--memory", "512MB", "--temporary", tmp_path])]:
+        done = project.export("parquet", tmp_path / name, "--accept", REASON, *limit)
+        assert done.returncode == 0, done.stderr
+    assert "MB of memory" in done.stdout
+    assert files_of(tmp_path / "limited") == files_of(tmp_path / "free")
+
+
 def test_fail_on_chooses_the_checks(leaky, tmp_path):
     gate = gate_of(leaky, tmp_path / "group", "--fail-on", "leakage.group", "--accept", REASON)
     assert [check["id"] for check in gate["checks"]] == ["leakage.group"]

@@ -41,6 +41,7 @@ struct ComplexPair {
         ComplexPair(real: a.real - b.real, imaginary: a.imaginary - b.imaginary)
     }
 
+    @inline(__always)
     static func * (a: ComplexPair, b: ComplexPair) -> ComplexPair {
         let (byReal, byImaginary) = (a.scaled(by: b.real), a.scaled(by: b.imaginary))
         return ComplexPair(real: byReal.real - byImaginary.imaginary, imaginary: byReal.imaginary + byImaginary.real)

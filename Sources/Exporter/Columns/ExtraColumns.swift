@@ -43,7 +43,7 @@ struct ExtraColumns {
 
     private mutating func scan(_ pages: ExamplePages, for requested: Set<ExtraColumn>) async throws(ExportError) {
         if requested.contains(.weight) {
-            try await pages.readWithLineage { (page) throws(ExportError) in
+            try await pages.read(withLineage: true) { (page) throws(ExportError) in
                 for example in page.examples { weights.add(example.label, votes: page.votes(of: example.label.task)) }
                 try add(page.examples, for: requested)
             }

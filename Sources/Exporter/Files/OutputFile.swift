@@ -1,25 +1,19 @@
-internal import CSystemCalls
 internal import DurableFiles
-internal import Glibc
 
-/// A buffered writer that creates a file and hashes its content in the background.
+/// A buffered writer that creates a file, and writes and hashes its content in the background.
 final class OutputFile {
     /// Bytes are written and hashed in blocks of about this size.
     private static let blockSize = 1 << 20
     /// Arrays of at least this size are retained instead of copied.
     private static let minRetainedSize = 1 << 15
-    /// The disk starts on the file at this interval, which leaves little for the final sync.
-    private static let writebackInterval: Int64 = 16 << 20
 
     let path: String
     private(set) var count: Int64 = 0
-    private let descriptor: CInt
-    private let hash = BackgroundSHA256()
+    private let writer: BackgroundWriter
     /// The unwritten bytes are `buffers`, followed by `tail`.
     private var buffers: [[UInt8]] = []
     private var tail: [UInt8] = []
-    private var writtenCount: Int64 = 0
-    private var writebackCount: Int64 = 0
+    private var bufferedCount = 0
     private var digest: FileDigest?
 
     /// Creates the file and any missing folders.
@@ -27,13 +21,9 @@ final class OutputFile {
     /// - Throws: `ExportError` if the file already exists or cannot be created.
     init(creating path: String) throws(ExportError) {
         try writing { () throws(FileError) in try FolderTree.makeParent(of: path) }
-        let descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o644)
-        guard descriptor >= 0 else { throw .unwritable(path, "create the file") }
+        writer = try BackgroundWriter(creating: path)
         self.path = path
-        self.descriptor = descriptor
     }
-
-    deinit { if digest == nil { close(descriptor) } }
 
     func write(_ bytes: [UInt8]) throws(ExportError) {
         if bytes.count < Self.minRetainedSize {
@@ -60,16 +50,16 @@ final class OutputFile {
     @discardableResult
     func finish() throws(ExportError) -> FileDigest {
         if let digest { return digest }
-        let digest = FileDigest(bytes: count, sha256: hash.finalize(after: try flush()))
+        let digest = FileDigest(bytes: count, sha256: try writer.finish(with: takeBlock()))
         self.digest = digest
-        guard close(descriptor) == 0 else { throw .unwritable(path, "write") }
         return digest
     }
 
     private func advance(by length: Int) throws(ExportError) {
         precondition(digest == nil, "The file is finished")
         count += Int64(length)
-        if count - writtenCount >= Self.blockSize { hash.update(try flush()) }
+        bufferedCount += length
+        if bufferedCount >= Self.blockSize { try writer.append(takeBlock()) }
     }
 
     private func sealTail() {
@@ -78,38 +68,9 @@ final class OutputFile {
         tail = []
     }
 
-    /// - Returns: The buffers that were written.
-    private func flush() throws(ExportError) -> [[UInt8]] {
+    private func takeBlock() -> [[UInt8]] {
         sealTail()
-        defer { buffers = [] }
-        try writeBuffers()
-        let writebackEnd = count - count % Self.writebackInterval
-        if writebackEnd > writebackCount {
-            start_writeback(descriptor, Int(writebackCount), Int(writebackEnd - writebackCount))
-            writebackCount = writebackEnd
-        }
+        defer { (buffers, bufferedCount) = ([], 0) }
         return buffers
-    }
-
-    private func writeBuffers() throws(ExportError) {
-        let start = writtenCount
-        while writtenCount < count {
-            var vectors: [iovec] = []
-            let result = gatherWrite(buffers[...], skipping: Int(writtenCount - start), after: &vectors)
-            guard result >= 0 || errno == EINTR else { throw .unwritable(path, "write") }
-            writtenCount += Int64(max(result, 0))
-        }
-    }
-
-    /// Makes one `writev` call, which costs the kernel less than a `write` for each buffer.
-    ///
-    /// It is recursive because an array's address is valid only inside `withUnsafeBytes`. A block has about 64 buffers
-    /// at most.
-    private func gatherWrite(_ rest: ArraySlice<[UInt8]>, skipping offset: Int, after vectors: inout [iovec]) -> Int {
-        guard let buffer = rest.first else { return writev(descriptor, vectors, CInt(vectors.count)) }
-        return buffer.dropFirst(offset).withUnsafeBytes { bytes in
-            vectors.append(iovec(iov_base: UnsafeMutableRawPointer(mutating: bytes.baseAddress), iov_len: bytes.count))
-            return gatherWrite(rest.dropFirst(), skipping: max(offset - buffer.count, 0), after: &vectors)
-        }
     }
 }

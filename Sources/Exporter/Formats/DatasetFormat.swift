@@ -11,7 +11,9 @@ protocol DatasetFormat: Sendable {
     static var overhead: Int64 { get }
 
     /// The approximate number of bytes that an example adds to its shard, not counting computed features.
-    static func footprint(of example: Example, mediaSize: Int64, kind: TaskKind) -> Int64
+    ///
+    /// - Parameter extraSize: The size of the example's optional columns as JSON.
+    static func footprint(of example: Example, mediaSize: Int64, extraSize: Int64, kind: TaskKind) -> Int64
 
     /// Why the format cannot hold an example, such as "tie"; nil if it can. The manifest counts examples by reason.
     static func skipReason(for example: Example) -> String?
@@ -42,9 +44,9 @@ protocol DatasetFormat: Sendable {
 extension DatasetFormat {
     static var overhead: Int64 { 0 }
 
-    static func footprint(of example: Example, mediaSize: Int64, kind: TaskKind) -> Int64 {
+    static func footprint(of example: Example, mediaSize: Int64, extraSize: Int64, kind: TaskKind) -> Int64 {
         // 40 bytes for the five numeric columns.
-        mediaSize + example.strings.reduce(40) { $0 + Int64($1?.utf8.count ?? 0) }
+        mediaSize + extraSize + example.strings.reduce(40) { $0 + Int64($1?.utf8.count ?? 0) }
     }
 
     static func skipReason(for example: Example) -> String? { nil }

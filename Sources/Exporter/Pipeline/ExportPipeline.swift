@@ -2,8 +2,8 @@ internal import QuorumCore
 
 /// The second pass of an export, which writes the shards and the lineage and takes the measurements.
 ///
-/// Database pages, recordings with their features, and checksums are each handled on other threads. Only encoding and
-/// writing happen here, in version order, so the output does not depend on the number of threads.
+/// Database pages, recordings with their features, writes and checksums are each handled on other threads. Only
+/// encoding happens here, in version order, so the output does not depend on the number of threads.
 final class ExportPipeline {
     private let plan: ShardPlan
     private let shards: ShardSet
@@ -24,11 +24,14 @@ final class ExportPipeline {
         self.onProgress = onProgress
         measures = ExportMeasures(kind: kind)
         progress = ExportProgress(totalRows: plan.rows, resumedRows: shards.finishedRows)
+        for case (let shard, let recovered?) in zip(shards.planned, shards.finished) {
+            for hash in recovered.recordingHashes { measures.addRecording(hash: hash, in: shard.split) }
+        }
     }
 
     func run(_ pages: ExamplePages) async throws(ExportError) -> ExportMeasures {
         onProgress?(progress)
-        try await pages.readWithLineage { (page) throws(ExportError) in
+        try await pages.read(withLineage: true) { (page) throws(ExportError) in
             try ExportError.checkCancellation()
             for example in page.examples {
                 try add(example, from: page)
@@ -48,12 +51,7 @@ final class ExportPipeline {
             example, shard: shards.paths[shard], row: row, votes: votes, decisions: page.decisions[task] ?? [],
             prediction: page.predictions[task])
         measures.add(example, votes: votes)
-        if let recovered = shards.finished[shard] {
-            if slot.mediaSize > 0, let hash = recovered.recordingHashes[row] {
-                measures.addRecording(hash: hash, size: slot.mediaSize, in: example.split)
-            }
-            return
-        }
+        guard shards.finished[shard] == nil else { return }
         let item = PendingRecord(record: ExportRecord(example: example, row: row, votes: votes), slot: slot)
         if slot.mediaSize == 0, queue.isEmpty { try write(item) } else { queue.add(item) }
     }
@@ -67,7 +65,7 @@ final class ExportPipeline {
         try shards.write(item)
         progress.writtenRows += 1
         guard let hash = item.recordingHash else { return }
-        measures.addRecording(hash: hash, size: item.slot.mediaSize, in: item.record.example.split)
+        measures.addRecording(hash: hash, in: item.record.example.split)
         progress.writtenBytes += item.record.media?.bytes.count ?? 0
         progress.writtenBytes += item.record.features?.bytes.count ?? 0
     }

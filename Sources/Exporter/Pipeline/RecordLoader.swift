@@ -1,13 +1,10 @@
-internal import CoreAlgorithms
 internal import QuorumCore
 
 /// A record on its way to its shard.
 struct PendingRecord: Sendable {
     var record: ExportRecord
     let slot: ShardPlan.Slot
-    /// A hash of the stored recording, for counting duplicates; nil if none was read.
-    ///
-    /// It is not cryptographic, because SHA-256 is the most expensive step of an export.
+    /// The `contentHash` of the stored recording; nil if none was read.
     var recordingHash: UInt64?
 }
 
@@ -39,7 +36,7 @@ struct RecordLoader: Sendable {
         try ExportError.checkCancellation()
         let chunk = example.chunkDescription
         let recording = try await media.read(span.mediaKey, size: item.slot.mediaSize, chunk: chunk)
-        item.recordingHash = recording.bytes.withUnsafeBytes { ByteHash.hash($0, seed: 0) }
+        item.recordingHash = recording.contentHash
         item.record.features = try extractor?.features(of: recording, chunk: chunk)
         if keepsRecordings { item.record.media = try format.transcode(recording, of: example) }
     }

@@ -4,8 +4,7 @@ final class ShardSet {
         let folder: OutputFolder
         let writer: any ShardWriter
         var remainingRows: Int
-        /// Empty until the first recording, so that shards of texts store nothing.
-        var recordingHashes: [UInt64?] = []
+        var recordingHashes: [UInt64] = []
 
         init(_ shard: PlannedShard, format: any DatasetFormat, folder: OutputFolder) throws(ExportError) {
             writer = try format.makeWriter(for: shard, in: folder)
@@ -38,10 +37,7 @@ final class ShardSet {
         let index = Int(item.slot.shard)
         let shard = try openShard(index)
         try shard.writer.write(item.record)
-        if let hash = item.recordingHash {
-            if shard.recordingHashes.isEmpty { shard.recordingHashes += repeatElement(nil, count: planned[index].rows) }
-            shard.recordingHashes[Int(item.slot.row)] = hash
-        }
+        if let hash = item.recordingHash { shard.recordingHashes.append(hash) }
         shard.remainingRows -= 1
         if shard.remainingRows == 0 { try finish(shard, at: index) }
     }
@@ -84,10 +80,11 @@ final class ShardSet {
             preconditionFailure("The format did not create \(paths[index])")
         }
         let list = files.first { $0.path == journal.checksumListPath(ofShard: index) }
-        let result = FinishedShard(
+        var result = FinishedShard(
             main: main, companions: files.filter { $0 != main && $0 != list }, checksumList: list,
             recordingHashes: shard.recordingHashes)
         try journal.record(result, at: index)
+        result.recordingHashes = []
         finished[index] = result
     }
 }

@@ -37,9 +37,17 @@ struct LineagePage: Sendable {
 }
 
 extension ExamplePages {
-    /// Calls `body` with each page and its lineage, in order.
-    func readWithLineage(_ body: (LineagePage) async throws(ExportError) -> Void) async throws(ExportError) {
-        try await read({ (examples) throws(ExportError) in try await lineage(examples) }, body)
+    /// Calls `body` with each page in order.
+    ///
+    /// - Parameter withLineage: Whether to read the votes, adjudications and predictions, or to leave them empty.
+    func read(withLineage: Bool, _ body: (LineagePage) async throws(ExportError) -> Void) async throws(ExportError) {
+        try await read(
+            { (examples) throws(ExportError) in
+                guard withLineage else {
+                    return LineagePage(examples: examples, votes: [], decisions: [:], predictions: [:])
+                }
+                return try await lineage(examples)
+            }, body)
     }
 
     private func lineage(_ examples: [Example]) async throws(ExportError) -> LineagePage {

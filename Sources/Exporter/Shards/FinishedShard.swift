@@ -5,6 +5,8 @@ struct FinishedShard: Sendable, Codable {
     let companions: [Manifest.File]
     /// The shard's part of the `ChecksumList`, if it has per-example files.
     let checksumList: Manifest.File?
-    /// `PendingRecord.recordingHash` for each row, so that a resumed export finds duplicates without reading again.
-    let recordingHashes: [UInt64?]
+    /// Each `PendingRecord.recordingHash`, so that a resumed export finds duplicates without reading again.
+    ///
+    /// Only the journal keeps them for the shards of the current run.
+    var recordingHashes: [UInt64]
 }

@@ -6,14 +6,17 @@ struct ShardPlan: Sendable {
         /// An index into `shards`.
         var shard: Int32
         var row: Int32
+
+        /// Marks an example that is not exported. An optional slot would take half as much memory again.
+        static let unused = Slot(mediaSize: 0, shard: -1, row: -1)
     }
 
     /// Sorted by split and index.
     let shards: [PlannedShard]
-    private let slots: [Slot?]
+    private let slots: [Slot]
 
     /// - Parameter slots: Indexed by ordinal.
-    init(shards: [PlannedShard], slots: [Slot?]) {
+    init(shards: [PlannedShard], slots: [Slot]) {
         self.shards = shards
         self.slots = slots
     }
@@ -21,5 +24,5 @@ struct ShardPlan: Sendable {
     var rows: Int { shards.reduce(0) { $0 + $1.rows } }
 
     /// Returns nil for an example that is not exported.
-    func slot(of ordinal: Int) -> Slot? { slots[ordinal] }
+    func slot(of ordinal: Int) -> Slot? { slots[ordinal] == .unused ? nil : slots[ordinal] }
 }

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import TableIO
 
 /// Assigns examples to shards, in version order.
 struct ShardPlanner {
@@ -7,7 +8,9 @@ struct ShardPlanner {
         let source: Source?
         var rows = 0
         var bytes: Int64 = 0
-        var sortKeys: [(key: String, ordinal: Int)] = []
+        /// The key and ordinal of each row, if the format sorts its rows.
+        var sortKeys = UTF8Column()
+        var ordinals: [Int] = []
     }
 
     /// What the examples of a shard have in common.
@@ -22,7 +25,7 @@ struct ShardPlanner {
     private var drafts: [Draft] = []
     private var openDrafts: [Partition: Int] = [:]
     /// Until `finish()`, a slot's shard is an index into `drafts`.
-    private var slots: [ShardPlan.Slot?]
+    private var slots: [ShardPlan.Slot]
 
     /// - Parameters:
     ///   - examples: The number of examples when the version was frozen.
@@ -30,7 +33,7 @@ struct ShardPlanner {
     init(examples: Int, sharding: FormatInfo.Sharding, shardSize: Int64? = nil, overhead: Int64 = 0) {
         capacity = if case .bySize(let defaultSize) = sharding { (shardSize ?? defaultSize) - overhead } else { nil }
         isPerSource = sharding == .perSource
-        slots = Array(repeating: nil, count: examples)
+        slots = Array(repeating: .unused, count: examples)
     }
 
     /// Assigns the next example. An example larger than the target size gets a shard of its own.
@@ -40,7 +43,9 @@ struct ShardPlanner {
         slots[example.ordinal] = .init(mediaSize: mediaSize, shard: Int32(index), row: Int32(drafts[index].rows))
         drafts[index].rows += 1
         drafts[index].bytes += bytes
-        if let sortKey { drafts[index].sortKeys.append((sortKey, example.ordinal)) }
+        guard let sortKey else { return }
+        drafts[index].sortKeys.append(sortKey.utf8)
+        drafts[index].ordinals.append(example.ordinal)
     }
 
     consuming func finish() -> ShardPlan {
@@ -53,12 +58,13 @@ struct ShardPlanner {
                 shards.append(
                     PlannedShard(
                         split: split, index: index, count: splitDrafts.count, rows: draft.rows, source: draft.source))
-                let sorted = draft.sortKeys.sorted { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) }
-                for (row, entry) in sorted.enumerated() { slots[entry.ordinal]?.row = Int32(row) }
+                for (row, position) in draft.sortKeys.sortedRows().enumerated() {
+                    slots[draft.ordinals[position]].row = Int32(row)
+                }
             }
         }
-        for ordinal in slots.indices {
-            if let draft = slots[ordinal]?.shard { slots[ordinal]?.shard = shardOfDraft[Int(draft)] }
+        for ordinal in slots.indices where slots[ordinal] != .unused {
+            slots[ordinal].shard = shardOfDraft[Int(slots[ordinal].shard)]
         }
         return ShardPlan(shards: shards, slots: slots)
     }

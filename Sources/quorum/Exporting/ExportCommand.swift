@@ -60,6 +60,7 @@ struct ExportCommand: AsyncParsableCommand {
     var shardSize: Int64?
 
     @OptionGroup var threads: ThreadOptions
+    @OptionGroup var memory: MemoryOptions
     @OptionGroup(title: "Content") var content: ExportContentOptions
     @OptionGroup(title: "Features") var features: FeatureArguments
     @OptionGroup(title: "Quality gate") var gate: GateOptions
@@ -80,10 +81,10 @@ struct ExportCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        keep_free_memory(Self.retainedFreeBytes)
-        return_blocks_from(Self.minReturnedBlockBytes)
+        Self.tuneAllocators()
         let progressLine = ExportProgressLine(printsLines: progress, isQuiet: json)
         do {
+            try memory.apply(json: json)
             let publication = try await location.folder.withStoreAndMedia { store, media in
                 try await export(from: store, media: media, progressLine: progressLine)
             }
@@ -94,6 +95,13 @@ struct ExportCommand: AsyncParsableCommand {
             guard let failure = CommandFailure(error) else { throw error }
             try failure.report(json: json)
         }
+    }
+
+    private static func tuneAllocators() {
+        keep_free_memory(retainedFreeBytes)
+        return_blocks_from(minReturnedBlockBytes)
+        // Arrow's own allocator would keep a second set of free blocks for each thread.
+        setenv("ARROW_DEFAULT_MEMORY_POOL", "system", 0)
     }
 
     /// Runs the export. SIGINT and SIGTERM cancel it without leaving files behind.
@@ -150,6 +158,7 @@ struct ExportCommand: AsyncParsableCommand {
         if let filtered = manifest.filtered { print("Filtered out: \(filtered)") }
         for skipped in manifest.skipped ?? [] { print("Skipped (\(skipped.reason)): \(skipped.rows)") }
         publishing.show(publication)
+        if let usageSummary = memory.usageSummary { print(usageSummary) }
     }
 }
 

@@ -16,10 +16,10 @@ struct WebDatasetFormat: DatasetFormat {
         self.context = context
     }
 
-    static func footprint(of example: Example, mediaSize: Int64, kind: TaskKind) -> Int64 {
+    static func footprint(of example: Example, mediaSize: Int64, extraSize: Int64, kind: TaskKind) -> Int64 {
         var strings = JSONBuilder()
         for case let text? in example.strings { strings.string(text) }
-        var total = TarFile.footprint(of: Int64(strings.bytes.count + jsonOverhead))
+        var total = TarFile.footprint(of: Int64(strings.bytes.count + jsonOverhead) + extraSize)
         if example.audio != nil { total += TarFile.footprint(of: mediaSize) }
         if let text = kind.textMember(of: example) { total += TarFile.footprint(of: Int64(text.utf8.count)) }
         // Any class index fits in one tar block, so its exact length does not matter.

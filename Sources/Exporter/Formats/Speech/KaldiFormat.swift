@@ -1,5 +1,6 @@
 internal import Crypto
 internal import QuorumCore
+internal import TableIO
 
 /// Kaldi data directories. Each example is a recording with one utterance, whose ID is `SPEAKER-KEY`.
 struct KaldiFormat: DatasetFormat {
@@ -65,10 +66,17 @@ struct KaldiFormat: DatasetFormat {
 /// Kaldi requires that sorting by utterance also sorts by speaker. For speakers such as `ann` and `ann-2`, that holds
 /// only if every character of a speaker's ID sorts after the hyphen that follows it.
 private struct UtteranceID {
-    let speaker: String
     let text: String
 
+    var speaker: String { String(text.prefix { $0 != "-" }) }
+    var recording: String { String(text.drop { $0 != "-" }.dropFirst()) }
+
+    init(text: String) {
+        self.text = text
+    }
+
     init(_ example: Example) {
+        let speaker: String
         let name = Array(example.speaker.utf8)
         if !name.isEmpty, name.allSatisfy(isWordByte) {
             speaker = example.speaker
@@ -90,19 +98,15 @@ private func isWordByte(_ byte: UInt8) -> Bool {
 
 /// Streams the recordings, but holds a split's IDs and transcripts, because every table must be sorted.
 private final class KaldiWriter: ShardWriter {
-    private struct Utterance {
-        let id: UtteranceID
-        let recording: String
-        let path: String
-        let text: String
-        let language: String
-        let duration: Double
-    }
-
     private let split: Split
     private let sampleRate: Int
     private let folder: OutputFolder
-    private var utterances: [Utterance] = []
+    // These have one element per utterance. A `String` for each field would take three times the memory.
+    private var ids = UTF8Column()
+    private var texts = UTF8Column()
+    private var languages = UTF8Column()
+    private var subfolders = UTF8Column()
+    private var durations: [Double] = []
 
     init(split: Split, sampleRate: Int, folder: OutputFolder) {
         self.split = split
@@ -113,32 +117,40 @@ private final class KaldiWriter: ShardWriter {
     func write(_ record: ExportRecord) throws(ExportError) {
         let example = record.example
         let (media, span) = try record.recording()
-        let path = "wav/\(split.rawValue)/\(record.subfolder)/\(record.audioFileName)"
-        try folder.writeExampleFile(media.bytes, to: path)
-        utterances.append(
-            Utterance(
-                id: UtteranceID(example), recording: example.key, path: path,
-                text: PlainText.singleLine(example.label.label),
-                language: PlainText.words(example.language ?? "").joined(separator: "_"), duration: duration(of: span)))
+        try folder.writeExampleFile(media.bytes, to: path(of: example.key, in: record.subfolder))
+        ids.append(UtteranceID(example).text.utf8)
+        texts.append(PlainText.singleLine(example.label.label).utf8)
+        languages.append(PlainText.words(example.language ?? "").joined(separator: "_").utf8)
+        subfolders.append(record.subfolder.utf8)
+        durations.append(duration(of: span))
     }
 
     func finish() throws(ExportError) {
-        // IDs are ASCII, so Swift orders them as the C locale does.
-        utterances.sort { $0.recording < $1.recording }
-        try writeTable("wav.scp", utterances) { "\($0.recording) \($0.path)" }
-        try writeTable("reco2dur", utterances) { "\($0.recording) \($0.duration)" }
-
-        utterances.sort { $0.id.text < $1.id.text }
-        try writeTable("text", utterances) { $0.text.isEmpty ? $0.id.text : "\($0.id.text) \($0.text)" }
-        try writeTable("segments", utterances) { "\($0.id.text) \($0.recording) 0 \($0.duration)" }
-        try writeTable("utt2dur", utterances) { "\($0.id.text) \($0.duration)" }
-        try writeTable("utt2spk", utterances) { "\($0.id.text) \($0.id.speaker)" }
-        if utterances.allSatisfy({ !$0.language.isEmpty }) {
-            try writeTable("utt2lang", utterances) { "\($0.id.text) \($0.language)" }
+        let recordings = UTF8Column((0..<ids.count).lazy.map { self.id($0).recording })
+        let byRecording = recordings.sortedRows()
+        try writeTable("wav.scp", byRecording) { row in
+            let recording = recordings.string(row)
+            return "\(recording) \(path(of: recording, in: subfolders.string(row)))"
         }
+        try writeTable("reco2dur", byRecording) { "\(recordings.string($0)) \(durations[$0])" }
 
-        let speakers = Dictionary(grouping: utterances.map(\.id), by: \.speaker).sorted { $0.key < $1.key }
-        try writeTable("spk2utt", speakers) { "\($0.key) \($0.value.map(\.text).joined(separator: " "))" }
+        let byID = ids.sortedRows()
+        try writeTable("text", byID) {
+            texts.range($0).isEmpty ? ids.string($0) : "\(ids.string($0)) \(texts.string($0))"
+        }
+        try writeTable("segments", byID) { "\(ids.string($0)) \(recordings.string($0)) 0 \(durations[$0])" }
+        try writeTable("utt2dur", byID) { "\(ids.string($0)) \(durations[$0])" }
+        try writeTable("utt2spk", byID) { "\(ids.string($0)) \(id($0).speaker)" }
+        if byID.allSatisfy({ !languages.range($0).isEmpty }) {
+            try writeTable("utt2lang", byID) { "\(ids.string($0)) \(languages.string($0))" }
+        }
+        try writeSpeakers(byID)
+    }
+
+    private func id(_ row: Int) -> UtteranceID { UtteranceID(text: ids.string(row)) }
+
+    private func path(of recording: String, in subfolder: String) -> String {
+        "wav/\(split.rawValue)/\(subfolder)/\(recording).wav"
     }
 
     /// `kaldiio` truncates `duration * rate`, so a quotient that was rounded down would lose the last sample.
@@ -148,9 +160,27 @@ private final class KaldiWriter: ShardWriter {
         return seconds * rate < samples ? seconds.nextUp : seconds
     }
 
-    private func writeTable<Row>(_ name: String, _ rows: [Row], line: (Row) -> String) throws(ExportError) {
-        let file = try folder.create("data/\(split.rawValue)/\(name)")
+    private func writeTable(_ name: String, _ rows: [Int], line: (Int) -> String) throws(ExportError) {
+        let file = try createTable(name)
         for row in rows { try file.write(line(row) + "\n") }
         try file.finish()
+    }
+
+    /// - Parameter rows: Sorted by ID, which keeps each speaker's utterances together.
+    private func writeSpeakers(_ rows: [Int]) throws(ExportError) {
+        let file = try createTable("spk2utt")
+        var speaker: String?
+        for row in rows {
+            let id = self.id(row)
+            if id.speaker != speaker { try file.write(speaker == nil ? id.speaker : "\n" + id.speaker) }
+            speaker = id.speaker
+            try file.write(" " + id.text)
+        }
+        try file.write("\n")
+        try file.finish()
+    }
+
+    private func createTable(_ name: String) throws(ExportError) -> OutputFile {
+        try folder.create("data/\(split.rawValue)/\(name)")
     }
 }

@@ -30,7 +30,7 @@ struct LhotseSharFormat: DatasetFormat {
         }
     }
 
-    static func footprint(of example: Example, mediaSize: Int64, kind: TaskKind) -> Int64 {
+    static func footprint(of example: Example, mediaSize: Int64, extraSize: Int64, kind: TaskKind) -> Int64 {
         // A recording's manifest fits in one tar block.
         TarFile.footprint(of: mediaSize) + TarFile.footprint(of: 1)
     }

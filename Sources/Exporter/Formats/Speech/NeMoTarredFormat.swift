@@ -14,7 +14,7 @@ struct NeMoTarredFormat: DatasetFormat {
         self.context = context
     }
 
-    static func footprint(of example: Example, mediaSize: Int64, kind: TaskKind) -> Int64 {
+    static func footprint(of example: Example, mediaSize: Int64, extraSize: Int64, kind: TaskKind) -> Int64 {
         TarFile.footprint(of: mediaSize)
     }
 
