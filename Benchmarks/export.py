@@ -33,20 +33,20 @@ def require_space(folder: Path, gigabytes: float, remedy: str) -> None:
 
 def measure_shards(work: Path, out: Path, pool: ClipPool, gigabytes: float, rounds: int) -> None:
     clips = pool.clips_for(gigabytes)
-    project = frozen_project(work / "data-shards", pool, clips)
+    project = frozen_project(work / f"data-shards-{pool.seconds}", pool, clips)
     results = {}
     for form in FORMATS:
         run = best(project.export(form, out), rounds, before=partial(remove, out))
-        results[f"Quorum, {form}"] = (run.wall, run.peak_mb)
+        results[f"Quorum, {form}"] = (run.wall, f"{run.cpu / gigabytes:.2f}", run.peak_mb)
     for name, title in PEERS.items():
         run = best([sys.executable, ROOT / "Benchmarks/export_peers.py", name, project.listing, out], rounds,
                    before=partial(remove, out))
-        results[title] = (float(run.output.split()[-1]), run.peak_mb)
-    floor, _ = results[PEERS["floor"]]
+        results[title] = (float(run.output.split()[-1]), "", run.peak_mb)
+    floor = results[PEERS["floor"]][0]
     report(f"{clips:,} clips of {pool.seconds} s ({gigabytes:g} GB) in the page cache (target 1,000 MB/s)",
-           ["writer", "MB/s of audio", "of floor", "peak MB"],
-           [[name, f"{gigabytes * 1000 / seconds:,.0f}", floor / seconds, round(peak)]
-            for name, (seconds, peak) in results.items()])
+           ["writer", "MB/s of audio", "of floor", "CPU seconds per GB", "peak MB"],
+           [[name, f"{gigabytes * 1000 / seconds:,.0f}", floor / seconds, cpu, round(peak)]
+            for name, (seconds, cpu, peak) in results.items()])
 
 
 def measure_gate(work: Path, out: Path, pool: ClipPool, rounds: int) -> None:
@@ -98,7 +98,8 @@ def main() -> None:
         if "features" in options.only:
             measure_end_to_end(work, out, options.feature_clips, options.rounds)
         if "shards" in options.only:
-            measure_shards(work, out, pool, options.shard_gb, options.rounds)
+            for each in (pool, ClipPool(work / "long-clips", options.distinct_clips, seconds=30)):
+                measure_shards(work, out, each, options.shard_gb, options.rounds)
         if "gate" in options.only:
             measure_gate(work, out, pool, options.rounds)
         if "memory" in options.only:
