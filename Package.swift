@@ -279,6 +279,7 @@ let package = Package(
 
         .testTarget(name: "DurableFilesTests", dependencies: ["DurableFiles"], swiftSettings: strict),
         .testTarget(name: "FileHashingTests", dependencies: ["FileHashing"], swiftSettings: strict),
+        .testTarget(name: "MapReduceTests", dependencies: ["CBOR", "MapReduce", "QuorumCore"], swiftSettings: strict),
         .testTarget(
             name: "TextSimilarityTests", dependencies: ["TextSimilarity", "QuorumCore"], swiftSettings: strict),
         .testTarget(

@@ -1,3 +1,5 @@
+internal import CoreAlgorithms
+
 /// Something of bounded size, such as a sample, that has been brought together in one reduce task.
 package struct Gathered<Element> {
     /// Nil in all other tasks.
@@ -5,14 +7,6 @@ package struct Gathered<Element> {
 
     package func map<Other>(_ transform: @escaping (Element) throws -> Other) -> Gathered<Other> {
         Gathered<Other>(elements: elements.map { try $0.map(transform) })
-    }
-
-    package func zip<Other>(_ other: Gathered<Other>) -> Gathered<(Element, Other)> {
-        Gathered<(Element, Other)>(
-            elements: elements.zip(other.elements).map { first, second in
-                guard let first, let second else { return nil }
-                return (first, second)
-            })
     }
 
     /// Computes a result from the element, in the task that holds it.
@@ -30,9 +24,11 @@ extension Partitioned {
     package func gathered<Piece: Codable>(
         _ name: String, piece: @escaping (Element) throws -> Piece, merge: @escaping ([Piece]) throws -> Element
     ) -> Gathered<Element> {
-        Gathered(
+        // The name chooses the task, so that not all samples of a round end up in the same one.
+        let key = Array(name.utf8).withUnsafeBytes { ByteHash.hash($0, seed: 0) }
+        return Gathered(
             elements: map { Optional($0) }.shuffled(
-                name, divide: { element, _ in [0: try piece(element!)] },
+                name, divide: { element, buckets in [buckets.bucket(of: key): try piece(element!)] },
                 merge: { (pieces: [Piece]) in pieces.isEmpty ? nil : .some(try merge(pieces)) }))
     }
 

@@ -21,7 +21,9 @@ package final class Job {
         let inbox: Inbox
     }
 
-    private static let bytesPerBucket = 128 << 20
+    private static let bytesPerBucket = 64 << 20
+    /// Keys and sketches take about this much for every row, however short it is.
+    private static let bytesPerRow = 256
 
     /// Nil in a local job.
     let plan: Plan?
@@ -47,9 +49,9 @@ package final class Job {
     package var isLocal: Bool { plan == nil }
 
     /// Chooses the number of buckets, unless the user has. Call it before the first shuffle.
-    package func sizeBuckets(forBytes bytes: Int) {
+    package func sizeBuckets(forBytes bytes: Int, rows: Int) {
         guard let plan, plan.requestedBuckets == nil else { return }
-        bucketCount = bytes / Self.bytesPerBucket + 1
+        bucketCount = min(Plan.maxTasks, (bytes + rows * Self.bytesPerRow) / Self.bytesPerBucket + 1)
     }
 
     /// The input of the map tasks.

@@ -29,7 +29,7 @@ extension PartitionedTables {
             let census = job.parts { Census(try read($0, hashesFile: true), number: $0, of: layout) }
             return try Directory(census.reduce("reading.census") { $0 }.get(), of: layout)
         }
-        job.sizeBuckets(forBytes: directory.bytes)
+        job.sizeBuckets(forBytes: directory.bytes, rows: directory.tables.reduce(0) { $0 + $1.rowCount })
         let shapes = directory.tables.map(\.shape)
         let parts = job.parts { number -> [Dataset.Split] in
             let part = try read(number, hashesFile: false)

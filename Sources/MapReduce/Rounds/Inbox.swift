@@ -25,6 +25,12 @@ final class Inbox {
         }
     }
 
+    /// Frees what has been decoded from channels that none of the operations reads.
+    func keepOnly(inputsOf operations: [Operation]) {
+        let needed = Set(operations.flatMap(\.inputs).map(\.name))
+        elements = elements.filter { needed.contains($0.key) }
+    }
+
     /// Decodes and merges a channel's records, once for all operations that read them.
     func element<Piece: Decodable, Element>(of channel: String, merge: ([Piece]) throws -> Element) throws -> Element {
         if let element = elements[channel] { return element as! Element }

@@ -31,6 +31,7 @@ package struct Rounds<Output> {
         // Each operation is released after it has run, and with it the data that only it needed.
         var remaining = Array(try operations(of: job).reversed())
         while let operation = remaining.popLast() {
+            defer { job.task?.inbox.keepOnly(inputsOf: remaining) }
             switch operation.work {
             case .summary(let encode, _): summary.values[operation.name] = try encode()
             case .records(let produce):

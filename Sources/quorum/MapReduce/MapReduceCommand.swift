@@ -27,7 +27,9 @@ struct MapReduceCommand: ParsableCommand {
 
     /// Checks that writing to a path replaces nothing but a plan or records, because any other file could be data.
     static func checkOutput(_ path: String, option: String) throws {
-        guard !ReportFile.mayReplace(path, signatures: [#"{"bytes":"#]) else { return }
+        guard !ReportFile.mayReplace(path, signatures: [#","channels":["#, #""schema":"quorum.record/"#]) else {
+            return
+        }
         throw CommandFailure(
             "occupied",
             "\(option): \(path) already exists and is neither a plan nor records; choose another file, or remove it",
