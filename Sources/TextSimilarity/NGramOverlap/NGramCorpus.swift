@@ -6,7 +6,7 @@ package struct NGramCorpus: Sendable {
     /// The number of words in each row, or -1 if the text is missing.
     package let wordCounts: [Int32]
     /// A hash of the words of each row.
-    let contentHashes: [UInt64]
+    package let contentHashes: [UInt64]
 
     package init(_ texts: PackedTexts, threads: Int) {
         self.texts = texts
@@ -28,9 +28,6 @@ package struct NGramCorpus: Sendable {
 
     /// The total number of n-grams of the given length.
     func nGramCount(_ length: Int) -> Int { wordCounts.reduce(0) { $0 + max(0, Int($1) - length + 1) } }
-
-    /// The number of texts with fewer than `length` words.
-    package func shortTexts(_ length: Int) -> Int { wordCounts.count { $0 >= 0 && $0 < length } }
 
     package func words(of row: Int) -> [UInt64] {
         var hasher = WordHasher()

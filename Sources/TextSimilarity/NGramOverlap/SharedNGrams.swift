@@ -8,14 +8,6 @@ internal import CoreAlgorithms
 struct SharedNGrams: Sendable {
     private static let maxFilterBytes = 1 << 28
 
-    /// The texts of one side that contain an n-gram.
-    struct Tally: Sendable {
-        /// The number of distinct texts, capped just above the boilerplate threshold.
-        var texts: Int32
-        /// The first row that contains the n-gram.
-        let first: Int32
-    }
-
     /// A selection of rows from one corpus.
     struct Side: Sendable {
         let texts: NGramCorpus
@@ -26,7 +18,7 @@ struct SharedNGrams: Sendable {
     /// For each side, the ascending rows that share an n-gram with the other side.
     let rows: [[Int32]]
     /// Indexed by side, then by n-gram.
-    private let tallies: [[Tally]]
+    private let tallies: [[NGramTally]]
     private let table: HashIndex
 
     /// - Parameter memory: The memory limit in bytes, or nil for none. If a filter needs more than a quarter of it, the
@@ -39,7 +31,7 @@ struct SharedNGrams: Sendable {
         let maxFilterBytes = min(Self.maxFilterBytes, (memory ?? .max) / 4)
         let partitions = 1 + counts[smaller] / BloomFilter.capacity(maxFilterBytes)
         var hashes: [UInt64] = []
-        var tallies: [[Tally]] = [[], []]
+        var tallies: [[NGramTally]] = [[], []]
         var isShared = sides.map { [Bool](repeating: false, count: $0.texts.wordCounts.count) }
         for partition in 0..<partitions {
             let partition = Partition(index: partition, of: partitions)
@@ -51,7 +43,7 @@ struct SharedNGrams: Sendable {
                 smallerFilter.add(inPartition)
                 inPartition.removeAll(keepingCapacity: true)
             }
-            var entries: [[Entry]] = [[], []]
+            var entries: [[NGramOccurrence]] = [[], []]
             entries[larger] = Self.entries(sides[larger], length, partition, smallerFilter, threads)
             let largerFilter = BloomFilter(count: entries[larger].count, maxBytes: maxFilterBytes)
             for start in stride(from: 0, to: entries[larger].count, by: 4096) {
@@ -61,8 +53,9 @@ struct SharedNGrams: Sendable {
             Self.forEachShared(entries) { hash, ranges in
                 hashes.append(hash)
                 for side in 0..<2 {
-                    tallies[side].append(Self.tally(entries[side][ranges[side]], sides[side].texts))
-                    for entry in entries[side][ranges[side]] { isShared[side][Int(entry.row)] = true }
+                    let occurrences = entries[side][ranges[side]]
+                    tallies[side].append(sides[side].texts.tally(occurrences, first: Int(occurrences.first!.row)))
+                    for entry in occurrences { isShared[side][Int(entry.row)] = true }
                 }
             }
         }
@@ -71,19 +64,20 @@ struct SharedNGrams: Sendable {
         table = HashIndex(hashes)
     }
 
+    /// N-grams that were joined elsewhere. Only `side` can be searched with them.
+    init(_ nGrams: [SharedNGram], in corpus: NGramCorpus, side: Int, length: Int, threads: Int) {
+        rows = (0..<2).map { $0 == side ? corpus.rows(containing: nGrams, length: length, threads: threads) : [] }
+        tallies = [nGrams.map(\.first), nGrams.map(\.second)]
+        table = HashIndex(nGrams.map(\.first.hash))
+    }
+
     /// The tallies of both sides for an n-gram, or nil if it is not shared.
     @inline(__always)
-    func tallies(_ hash: UInt64) -> (Tally, Tally)? { table[hash].map { (tallies[0][$0], tallies[1][$0]) } }
+    func tallies(_ hash: UInt64) -> (NGramTally, NGramTally)? { table[hash].map { (tallies[0][$0], tallies[1][$0]) } }
 
     /// - Parameter textCount: The number of texts on both sides.
     func hasBoilerplate(of textCount: Int) -> Bool {
         zip(tallies[0], tallies[1]).contains { Boilerplate.isBoilerplate($0.texts, $1.texts, of: textCount) }
-    }
-
-    /// One occurrence of an n-gram.
-    private struct Entry: Sendable {
-        let hash: UInt64
-        let row: Int32
     }
 
     /// The slice of the hash space that one pass handles.
@@ -103,9 +97,9 @@ struct SharedNGrams: Sendable {
     /// Returns the n-grams that pass a filter, sorted by hash and then by row.
     private static func entries(
         _ side: Side, _ length: Int, _ partition: Partition, _ filter: BloomFilter, _ threads: Int
-    ) -> [Entry] {
+    ) -> [NGramOccurrence] {
         struct Batch: Sendable {
-            var entries: [Entry] = []
+            var entries: [NGramOccurrence] = []
             var inPartition: [UInt64] = []
             var selected: [UInt64] = []
         }
@@ -114,7 +108,7 @@ struct SharedNGrams: Sendable {
         ) { batch, row, hashes in
             partition.select(hashes, into: &batch.inPartition)
             filter.select(batch.inPartition, into: &batch.selected)
-            for hash in batch.selected { batch.entries.append(Entry(hash: hash, row: row)) }
+            for hash in batch.selected { batch.entries.append(NGramOccurrence(hash: hash, row: row)) }
         }
         var entries = batches.flatMap(\.entries)
         RadixSort.sort(&entries, by: \.hash)
@@ -122,13 +116,8 @@ struct SharedNGrams: Sendable {
     }
 
     /// Calls `body` with each hash that occurs in both lists, and its range in each.
-    private static func forEachShared(_ entries: [[Entry]], _ body: (UInt64, [Range<Int>]) -> Void) {
+    private static func forEachShared(_ entries: [[NGramOccurrence]], _ body: (UInt64, [Range<Int>]) -> Void) {
         let (a, b) = (entries[0], entries[1])
-        func end(_ entries: [Entry], _ start: Int) -> Int {
-            var end = start + 1
-            while end < entries.count, entries[end].hash == entries[start].hash { end += 1 }
-            return end
-        }
         var (i, j) = (0, 0)
         while i < a.count, j < b.count {
             if a[i].hash < b[j].hash {
@@ -136,50 +125,10 @@ struct SharedNGrams: Sendable {
             } else if b[j].hash < a[i].hash {
                 j += 1
             } else {
-                let (nextA, nextB) = (end(a, i), end(b, j))
+                let (nextA, nextB) = (a.endOfRun(from: i), b.endOfRun(from: j))
                 body(a[i].hash, [i..<nextA, j..<nextB])
                 (i, j) = (nextA, nextB)
             }
         }
-    }
-
-    private static func tally(_ entries: ArraySlice<Entry>, _ texts: NGramCorpus) -> Tally {
-        var contents: [UInt64] = []
-        for entry in entries {
-            let content = texts.contentHashes[Int(entry.row)]
-            if !contents.contains(content) { contents.append(content) }
-            if contents.count > Boilerplate.maxTexts { break }
-        }
-        return Tally(texts: Int32(contents.count), first: entries[entries.startIndex].row)
-    }
-}
-
-/// An open-addressing table that maps each hash to its index in the input.
-private struct HashIndex: Sendable {
-    private let hashes: [UInt64]
-    private var slots: [Int32]
-
-    init(_ hashes: [UInt64]) {
-        self.hashes = hashes
-        var capacity = 16
-        while capacity < hashes.count * 2 { capacity *= 2 }
-        slots = Array(repeating: -1, count: capacity)
-        for (index, hash) in hashes.enumerated() {
-            var slot = Int(truncatingIfNeeded: hash) & (capacity - 1)
-            while slots[slot] >= 0 { slot = (slot + 1) & (capacity - 1) }
-            slots[slot] = Int32(index)
-        }
-    }
-
-    @inline(__always)
-    subscript(hash: UInt64) -> Int? {
-        let mask = slots.count - 1
-        var slot = Int(truncatingIfNeeded: hash) & mask
-        while slots[slot] >= 0 {
-            let index = Int(slots[slot])
-            if hashes[index] == hash { return index }
-            slot = (slot + 1) & mask
-        }
-        return nil
     }
 }

@@ -9,7 +9,7 @@ package struct SharedPassages: Sendable {
         /// The length in words of the longest span whose n-grams are all shared.
         package let longest: Int
         /// A row of the other side that contains one of the n-grams.
-        package let matchingRow: Int32
+        package let matchingRow: Int
     }
 
     private let sides: [NGramCorpus]
@@ -25,6 +25,21 @@ package struct SharedPassages: Sendable {
         textCount = sides.reduce(0) { $0 + $1.wordCounts.count { $0 >= 0 } }
         self.threads = threads
         self.memory = memory
+    }
+
+    /// Searches some texts of one side, given the n-grams of each length that they share with all of the other side.
+    ///
+    /// - Parameter textCount: The number of texts on both sides.
+    package init(
+        _ corpus: NGramCorpus, side: Int, sharing nGrams: [Int: [SharedNGram]], textCount: Int, threads: Int
+    ) {
+        sides = [corpus, corpus]
+        self.textCount = textCount
+        self.threads = threads
+        memory = nil
+        for (length, nGrams) in nGrams {
+            shared[length] = SharedNGrams(nGrams, in: corpus, side: side, length: length, threads: threads)
+        }
     }
 
     /// Returns the texts of a side that share n-grams of `length` words with the other side.
@@ -44,12 +59,20 @@ package struct SharedPassages: Sendable {
         }.flatMap { $0 }
     }
 
-    /// Returns the texts of a side that share long n-grams with the other side, verified word by word. N-grams that are
-    /// mostly boilerplate are ignored.
+    /// Like `spanHits`, but each hit is verified word by word. Both corpora must be at hand.
+    package mutating func verifiedHits(of side: Int, length: Int, within shorter: Int) -> [Hit] {
+        spanHits(of: side, length: length, within: shorter).filter { hit in
+            WordNGrams.areShared(
+                sides[side].words(of: Int(hit.row)), sides[1 - side].words(of: hit.matchingRow), length: length)
+        }
+    }
+
+    /// Returns the texts of a side that share long n-grams with the other side. N-grams that are mostly boilerplate are
+    /// ignored.
     ///
     /// - Parameter shorter: The length used in an earlier call to `hits`. Only texts that share an n-gram of that
     ///   length can share a longer one.
-    package mutating func verifiedHits(of side: Int, length: Int, within shorter: Int) -> [Hit] {
+    package mutating func spanHits(of side: Int, length: Int, within shorter: Int) -> [Hit] {
         let shortNGrams = shared[shorter]!
         if shared[length] == nil {
             shared[length] = SharedNGrams(
@@ -71,10 +94,7 @@ package struct SharedPassages: Sendable {
             }
             let matches = NGramMatches(hashes, nGrams, side: side, length: length, boilerplate: boilerplate)
             if let hit = matches.hit(row, words: hashes.count + length - 1) { hits.append(hit) }
-        }.flatMap { $0 }.filter { hit in
-            WordNGrams.areShared(
-                corpus.words(of: Int(hit.row)), sides[1 - side].words(of: Int(hit.matchingRow)), length: length)
-        }
+        }.flatMap { $0 }
     }
 }
 
@@ -82,7 +102,7 @@ package struct SharedPassages: Sendable {
 private struct NGramMatches {
     private let length: Int
     /// The word offset of each n-gram, and a row of the other side that contains it.
-    private var shared: [(start: Int, otherRow: Int32)] = []
+    private var shared: [(start: Int, otherRow: Int)] = []
     /// The word ranges that are boilerplate, in ascending order.
     private(set) var boilerplate: [Range<Int>] = []
 

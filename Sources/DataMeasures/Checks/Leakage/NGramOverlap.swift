@@ -5,11 +5,12 @@ internal import TableIO
 ///
 /// It follows the GPT-3 contamination study (Brown et al. 2020, appendix C): n is the 5th percentile of the text
 /// lengths, clamped to 8...13, and a text with any shared n-gram is contaminated. It also reports shared spans of at
-/// least 50 words (Lee et al. 2022), verified word by word.
+/// least 50 words (Lee et al. 2022). One machine verifies these word by word; a distributed job relies on
+/// their hashes.
 ///
 /// Boilerplate such as a system prompt is ignored. That is any passage in more than 10 distinct texts of one side, or
 /// in most texts of a small dataset (`Boilerplate`).
-struct NGramOverlap: InMemoryCheck {
+struct NGramOverlap: Check {
     let id = "leakage.ngram"
     let title = "N-gram contamination"
 
@@ -23,50 +24,48 @@ struct NGramOverlap: InMemoryCheck {
 
     /// A split, or the reference dataset, which comes after all splits.
     private struct Side {
+        let table: Int
         let name: String
-        let split: Dataset.Split
+        let rows: Int
         /// Whether a model has seen these texts: true for the training split and the reference.
         let isSeen: Bool
-        let texts: NGramCorpus
+        let lengths: TextLengths
+
+        /// The length of the n-grams that this side's texts are searched by.
+        var length: Int { min(max(Int(lengths.low), NGramOverlap.lengths.lowerBound), NGramOverlap.lengths.upperBound) }
     }
 
-    /// The texts of `source` that share passages with `other`. `from` and `otherIndex` are their indices as sides.
+    /// The texts of `source` that share passages with `other`.
     private struct Overlap {
-        let from: Int
-        let otherIndex: Int
         let source: Side
         let other: Side
-        let length: Int
-        /// The texts that share an n-gram of `length` words.
-        let short: [SharedPassages.Hit]
-        /// The texts that share a span of at least `longSpan` words.
-        let long: [SharedPassages.Hit]
-        let words: Int
+        let hits: NGramHits
+        /// Every text that shares an n-gram, and a long span. They are known only on one machine.
+        var listed: (short: [SharedPassages.Hit], long: [SharedPassages.Hit]) = ([], [])
 
-        /// The number of words inside shared n-grams.
-        var covered: Int { short.reduce(0) { $0 + $1.covered } }
-        var coveredShare: Double? { words == 0 ? nil : Double(covered) / Double(words) }
-        var rows: Int { source.split.rowCount }
+        var words: Int { source.lengths.words }
     }
 
-    func measure(_ data: MeasuredData) -> Finding {
-        guard let column = data.roles.text?.column, data.hasColumn(column), data.input.comparisonNote == nil else {
+    func measure(_ data: PartitionedData) throws -> Finding {
+        guard let column = data.roles.text?.column, data.hasColumn(column), data.outline.comparisonNote == nil else {
             return .skipped(data.reasonForNoTexts)
         }
-        let reference = data.input.reference.flatMap { $0.table[column] == nil ? nil : $0 }
-        guard data.splits.count > 1 || reference != nil else {
-            return .missingInput(.splitsOrReference)
+        let tables = data.outline.tables.indices.filter { data.outline.type(of: column, in: $0) != nil }
+        guard tables.count > 1 else { return .missingInput(.splitsOrReference) }
+        let corpora = data.parts.map { part in
+            tables.map { NGramCorpus(part.input[table: $0].table[column]!, threads: part.settings.threads) }
         }
-        let sides = (data.splits + [reference].compactMap { $0 }).enumerated().map { index, split in
+        let lengths = try corpora.reduce("ngram.lengths") { $0.map(TextLengths.init) }.get()
+        let sides = zip(tables, data.outline.tables).map { table, split in
             Side(
-                name: split.name, split: split, isSeen: index == data.trainingSplit || index == data.splits.count,
-                texts: NGramCorpus(split.table[column]!, threads: data.settings.threads))
+                table: table, name: split.name, rows: split.rowCount,
+                isSeen: table == data.trainingSplit || table == data.splits.count, lengths: lengths[table])
         }
-        let overlaps = overlaps(sides, ofSplits: data.splits.count, data.settings)
+        let overlaps = try corpora.whole.map { search(sides, $0, data) } ?? join(sides, column, data)
         let worst = overlaps.max { rank($0) < rank($1) }!
-        let isClean = overlaps.allSatisfy { $0.short.isEmpty && $0.long.isEmpty }
+        let isClean = overlaps.allSatisfy { $0.hits.rows == 0 && $0.hits.spanRows == 0 }
         let isSerious =
-            Double(worst.long.count) > data[Self.failShare] * Double(worst.rows) && !data.roles.textIsAnswer
+            Double(worst.hits.spanRows) > data[Self.failShare] * Double(worst.source.rows) && !data.roles.textIsAnswer
         return .measured(
             Measurement(
                 verdict: isClean ? .pass : isSerious ? .fail : .warn,
@@ -74,75 +73,72 @@ struct NGramOverlap: InMemoryCheck {
                 advice: "Read the longest spans. Drop the rows if the spans leak the task, and keep them if they are "
                     + "common quotations. Report scores with and without these rows.",
                 values: ["pairs": table.values(overlaps), "method": method],
-                examples: isClean ? [] : examples(worst, data),
+                examples: isClean ? [] : try examples(worst, data),
                 figures: [table.figure("Texts with shared n-grams", overlaps)],
-                rows: { overlaps.flatMap { flaggedRows($0, data) } }))
+                rows: try data.flaggedRows { whole in overlaps.flatMap { flaggedRows($0, whole) } }))
     }
 
     private func flaggedRows(_ overlap: Overlap, _ data: MeasuredData) -> [FlaggedRow] {
+        let (short, long) = overlap.listed
         let ngram = FlaggedRow.Reason("ngram", otherSplit: overlap.other.name)
         let span = FlaggedRow.Reason("span", otherSplit: overlap.other.name)
-        let (hasNGram, hasSpan) = (Set(overlap.short.map(\.row)), Set(overlap.long.map(\.row)))
-        let isSurplus = overlap.other.isSeen || !data.keepsSharedRows(overlap.from, over: overlap.otherIndex)
-        return (overlap.short + overlap.long.filter { !hasNGram.contains($0.row) }).map { hit in
+        let (hasNGram, hasSpan) = (Set(short.map(\.row)), Set(long.map(\.row)))
+        let isSurplus = overlap.other.isSeen || !data.keepsSharedRows(overlap.source.table, over: overlap.other.table)
+        return (short + long.filter { !hasNGram.contains($0.row) }).map { hit in
             FlaggedRow(
-                split: overlap.from, row: Int(hit.row), reason: hasSpan.contains(hit.row) ? span : ngram,
+                split: overlap.source.table, row: Int(hit.row), reason: hasSpan.contains(hit.row) ? span : ngram,
                 isSurplus: isSurplus, score: Double(hit.covered) / Double(hit.words))
         }
     }
 
-    /// Compares each split with every other split and the reference.
-    private func overlaps(_ sides: [Side], ofSplits splits: Int, _ settings: MeasureSettings) -> [Overlap] {
+    /// Compares each split with every other split and the reference, in memory.
+    private func search(_ sides: [Side], _ corpora: [NGramCorpus], _ data: PartitionedData) -> [Overlap] {
         var found: [Overlap] = []
         for first in sides.indices {
             for second in sides.indices where second > first {
                 var passages = SharedPassages(
-                    sides[first].texts, sides[second].texts, threads: settings.threads, memory: settings.memory)
-                for (side, (from, other)) in [(first, second), (second, first)].enumerated() where from < splits {
-                    found.append(overlap(sides, from, other, side, &passages))
+                    corpora[first], corpora[second], threads: data.settings.threads, memory: data.settings.memory)
+                for (side, (from, other)) in [(first, second), (second, first)].enumerated()
+                where from < data.splits.count {
+                    let short = passages.hits(of: side, length: sides[from].length)
+                    let long = passages.verifiedHits(of: side, length: Self.longSpan, within: sides[from].length)
+                    let hits = NGramHits(short: short, long: long, limit: data.settings.exampleLimit) { (1, [$0]) }
+                    found.append(Overlap(source: sides[from], other: sides[other], hits: hits, listed: (short, long)))
                 }
             }
         }
-        return found.sorted { ($0.from, $0.otherIndex) < ($1.from, $1.otherIndex) }
+        return found.sorted { ($0.source.table, $0.other.table) < ($1.source.table, $1.other.table) }
     }
 
-    /// Compares two sides in one direction. `side` is the position of `from` in `passages`, 0 or 1.
-    private func overlap(
-        _ sides: [Side], _ from: Int, _ other: Int, _ side: Int, _ passages: inout SharedPassages
-    ) -> Overlap {
-        let texts = sides[from].texts
-        let length = Self.ngramLength(texts)
-        let short = passages.hits(of: side, length: length)
-        return Overlap(
-            from: from, otherIndex: other, source: sides[from], other: sides[other], length: length, short: short,
-            long: passages.verifiedHits(of: side, length: Self.longSpan, within: length), words: texts.words)
-    }
-
-    /// Returns the 5th percentile of the text lengths in words, clamped to `lengths`.
-    private static func ngramLength(_ texts: NGramCorpus) -> Int {
-        let low = Distribution(of: texts.wordCounts.filter { $0 >= 0 }.map { Int($0) })?.quantiles[0] ?? 0
-        return max(lengths.lowerBound, min(lengths.upperBound, Int(low)))
+    /// Makes the same comparisons in a distributed job.
+    private func join(_ sides: [Side], _ column: String, _ data: PartitionedData) throws -> [Overlap] {
+        let join = NGramJoin(data, column: column, tables: sides.count)
+        let pairs = sides.prefix(data.splits.count).flatMap { from in
+            sides.filter { $0.table != from.table }.map { (from, $0) }
+        }
+        return try pairs.mapTogether { from, other in
+            let hits = join.hits(
+                of: from.table, in: other.table, length: from.length, spanLength: Self.longSpan,
+                textCount: from.lengths.texts + other.lengths.texts)
+            return Overlap(source: from, other: other, hits: try hits.get())
+        }
     }
 
     /// Ranks overlap with training data highest, then by long spans, then by n-grams.
     private func rank(_ overlap: Overlap) -> (Int, Double, Double) {
-        let rows = Double(max(1, overlap.rows))
-        return (
-            overlap.other.isSeen && !overlap.short.isEmpty ? 1 : 0, Double(overlap.long.count) / rows,
-            Double(overlap.short.count) / rows
-        )
+        let (hits, rows) = (overlap.hits, Double(max(1, overlap.source.rows)))
+        return (overlap.other.isSeen && hits.rows > 0 ? 1 : 0, Double(hits.spanRows) / rows, Double(hits.rows) / rows)
     }
 
     private func summary(_ worst: Overlap) -> String {
-        let name = worst.source.name
-        let hits = worst.short.count
+        let (source, hits) = (worst.source, worst.hits)
         let short =
-            "\(Wording.count(hits)) of \(Wording.count(worst.rows)) \(name) texts \(hits == 1 ? "shares" : "share") "
-            + "\(worst.length) consecutive words with \(worst.other.name) "
-            + "(\(Wording.percent(worst.covered, of: worst.words)) of all words)"
-        guard let longest = worst.long.map(\.longest).max() else { return short }
-        return short + "; \(Wording.count(worst.long.count)) "
-            + "\(worst.long.count == 1 ? "shares" : "share") \(Self.longSpan) or more, up to \(Wording.count(longest))"
+            "\(Wording.count(hits.rows)) of \(Wording.count(source.rows)) \(source.name) texts "
+            + "\(hits.rows == 1 ? "shares" : "share") \(source.length) consecutive words with \(worst.other.name) "
+            + "(\(Wording.percent(hits.covered, of: worst.words)) of all words)"
+        guard hits.spanRows > 0 else { return short }
+        return short + "; \(Wording.count(hits.spanRows)) \(hits.spanRows == 1 ? "shares" : "share") "
+            + "\(Self.longSpan) or more, up to \(Wording.count(hits.longestSpan))"
     }
 
     private var table: FindingTable<Overlap> {
@@ -150,16 +146,18 @@ struct NGramOverlap: InMemoryCheck {
             .text("from", heading: "Split") { $0.source.name },
             .text("in", heading: "Also in") { $0.other.name },
             .text("variant") { _ in "ngram" },
-            .count("n", heading: "n") { $0.length },
-            .count("rows", heading: "Texts") { $0.short.count },
-            .proportion("rows_interval", heading: "Overlap") { ($0.short.count, of: $0.rows) },
+            .count("n", heading: "n") { $0.source.length },
+            .count("rows", heading: "Texts") { $0.hits.rows },
+            .proportion("rows_interval", heading: "Overlap") { ($0.hits.rows, of: $0.source.rows) },
             .count("words") { $0.words },
-            .count("covered_words") { $0.covered },
-            .fraction("covered_share", heading: "Words covered") { $0.coveredShare },
-            .count("short_rows") { $0.source.texts.shortTexts($0.length) },
-            .count("span_rows", heading: "Texts sharing \(Self.longSpan)+ words") { $0.long.count },
-            .proportion("span_interval") { ($0.long.count, of: $0.rows) },
-            .count("longest_span", heading: "Longest span") { $0.long.map(\.longest).max() ?? 0 },
+            .count("covered_words") { $0.hits.covered },
+            .fraction("covered_share", heading: "Words covered") {
+                $0.words == 0 ? nil : Double($0.hits.covered) / Double($0.words)
+            },
+            .count("short_rows") { $0.source.lengths.texts(shorterThan: $0.source.length) },
+            .count("span_rows", heading: "Texts sharing \(Self.longSpan)+ words") { $0.hits.spanRows },
+            .proportion("span_interval") { ($0.hits.spanRows, of: $0.source.rows) },
+            .count("longest_span", heading: "Longest span") { $0.hits.longestSpan },
         ]
     }
 
@@ -170,24 +168,23 @@ struct NGramOverlap: InMemoryCheck {
         ]
     }
 
-    /// Returns the texts with the longest spans, followed by those with the highest coverage.
-    private func examples(_ worst: Overlap, _ data: MeasuredData) -> [ReportValue] {
-        let hasSpan = Set(worst.long.map(\.row))
-        var found = worst.long.map { (hit: $0, span: $0.longest) }
-        found += worst.short.filter { !hasSpan.contains($0.row) }.map { ($0, 0) }
-        found.sort { a, b in
-            let (x, y) = (Double(a.hit.covered) / Double(a.hit.words), Double(b.hit.covered) / Double(b.hit.words))
-            return (b.span, y, a.hit.row) < (a.span, x, b.hit.row)
+    private func examples(_ worst: Overlap, _ data: PartitionedData) throws -> [ReportValue] {
+        let shown = worst.hits.examples.sorted.map { example in
+            (
+                example, row: RowAddress(table: worst.source.table, ordinal: example.ordinal),
+                twin: RowAddress(table: worst.other.table, ordinal: example.twin)
+            )
         }
-        return found.prefix(data.settings.exampleLimit).map { hit, span in
+        let rows = try data.describe("ngram.examples", shown.flatMap { [$0.row, $0.twin] })
+        return shown.map { example, row, twin in
             ReportValue(
-                data.example(split: worst.from, row: Int(hit.row)),
+                rows[row]!.example,
                 adding: [
                     "in": .text(worst.other.name),
-                    "twin_row": worst.other.split.reportedLocation(of: Int(hit.matchingRow)),
-                    "longest_span": span == 0 ? .null : .integer(span),
-                    "covered_words": .integer(hit.covered),
-                    "words": .integer(hit.words),
+                    "twin_row": rows[twin]!.location,
+                    "longest_span": example.span == 0 ? .null : .integer(example.span),
+                    "covered_words": .integer(example.covered),
+                    "words": .integer(example.words),
                 ])
         }
     }

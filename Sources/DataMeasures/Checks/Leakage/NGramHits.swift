@@ -1,0 +1,96 @@
+internal import DatasetReader
+
+/// The texts of one table that share passages with another.
+struct NGramHits: Mergeable {
+    /// A text to show. Those with the longest spans come first, followed by those with the highest coverage.
+    struct Example: Comparable, Codable {
+        let ordinal: Int
+        /// The ordinal of a matching text in the other table.
+        let twin: Int
+        /// The length of the longest shared span; 0 if the text shares only short n-grams.
+        let span: Int
+        let covered: Int
+        let words: Int
+
+        private var coverage: Double { Double(covered) / Double(words) }
+
+        static func < (a: Example, b: Example) -> Bool {
+            (b.span, b.coverage, a.ordinal) < (a.span, a.coverage, b.ordinal)
+        }
+    }
+
+    /// The number of rows that share a short n-gram.
+    private(set) var rows = 0
+    /// The number of words inside shared short n-grams.
+    private(set) var covered = 0
+    /// The number of rows that share a long span.
+    private(set) var spanRows = 0
+    private(set) var longestSpan = 0
+    private(set) var examples: Smallest<Example>
+
+    /// - Parameter copies: The number of rows with a text, and the ordinals of the first `limit` of them.
+    init(
+        short: [SharedPassages.Hit], long: [SharedPassages.Hit], limit: Int,
+        copies: (_ text: Int) -> (count: Int, ordinals: [Int])
+    ) {
+        examples = Smallest(limit: limit)
+        let hasSpan = Set(long.map(\.row))
+        for hit in short {
+            let (count, ordinals) = copies(Int(hit.row))
+            rows += count
+            covered += count * hit.covered
+            if !hasSpan.contains(hit.row) { addExamples(hit, span: 0, ordinals) }
+        }
+        for hit in long {
+            let (count, ordinals) = copies(Int(hit.row))
+            spanRows += count
+            longestSpan = max(longestSpan, hit.longest)
+            addExamples(hit, span: hit.longest, ordinals)
+        }
+    }
+
+    private mutating func addExamples(_ hit: SharedPassages.Hit, span: Int, _ ordinals: [Int]) {
+        for ordinal in ordinals {
+            examples.insert(
+                Example(ordinal: ordinal, twin: hit.matchingRow, span: span, covered: hit.covered, words: hit.words))
+        }
+    }
+
+    mutating func merge(_ other: NGramHits) {
+        rows += other.rows
+        covered += other.covered
+        spanRows += other.spanRows
+        longestSpan = max(longestSpan, other.longestSpan)
+        examples.merge(other.examples)
+    }
+}
+
+/// The number of texts of each length in words.
+struct TextLengths: Mergeable {
+    /// All longer texts count as this long, which is more than any n-gram that is chosen by length.
+    private static let maxLength = 1000
+
+    private var counts = [Int](repeating: 0, count: maxLength + 1)
+    private(set) var words: Int
+
+    init(_ corpus: NGramCorpus) {
+        for count in corpus.wordCounts where count >= 0 { counts[min(Int(count), Self.maxLength)] += 1 }
+        words = corpus.words
+    }
+
+    mutating func merge(_ other: TextLengths) {
+        counts.merge(other.counts)
+        words += other.words
+    }
+
+    var texts: Int { counts.reduce(0, +) }
+
+    func texts(shorterThan length: Int) -> Int { counts[..<length].reduce(0, +) }
+
+    /// The 5th percentile, or 0 if there are no texts.
+    var low: Double {
+        guard texts > 0 else { return 0 }
+        let ends = counts.reduce(into: [Int]()) { $0.append(($0.last ?? 0) + $1) }
+        return Quantile.of(count: texts, 0.05) { rank in Double(ends.firstIndex { $0 > rank }!) }
+    }
+}
