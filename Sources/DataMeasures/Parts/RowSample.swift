@@ -28,10 +28,23 @@ struct Population {
     /// An index into the splits; one more than the last for the reference.
     let table: Int
     let candidates: (MeasuredData) -> Candidates
+    /// The number of rows to sample, if it differs from that of the other populations.
+    var limit: Int? = nil
 
     /// All rows of a split, ordered by all of their cells.
     static func rows(of split: Int) -> Population {
         Population(name: "rows.\(split)", table: split) { Candidates(hashes: $0.rowHashes(split)) }
+    }
+
+    /// Some rows of a split, in the same order.
+    ///
+    /// - Parameter areIncluded: Returns one element for each row that a part has of the split.
+    static func rows(of split: Int, named name: String, areIncluded: @escaping (MeasuredData) -> [Bool]) -> Population {
+        Population(name: "\(name).\(split)", table: split) { part in
+            let (hashes, areIncluded) = (part.rowHashes(split), areIncluded(part))
+            let rows = hashes.indices.filter { areIncluded[$0] }
+            return Candidates(rows: rows, hashes: rows.map { hashes[$0] })
+        }
     }
 }
 
@@ -49,12 +62,12 @@ extension PartitionedData {
     ) throws -> Gathered<RowSample> {
         guard !parts.job.isLocal else {
             return parts.gathered().map { data in
-                let samples = populations.map { data.sample(from: $0, limit: limit, distinct: distinct) }
+                let samples = populations.map { data.sample(from: $0, limit: $0.limit ?? limit, distinct: distinct) }
                 return RowSample(data: data, rows: samples.map(\.rows), available: samples.map(\.available))
             }
         }
         let selections = try populations.mapTogether {
-            try SampleSelection(from: $0, in: parts, limit: limit, maxSize: maxSize, distinct: distinct)
+            try SampleSelection(from: $0, in: parts, limit: $0.limit ?? limit, maxSize: maxSize, distinct: distinct)
         }
         let columns = columns?.union(exampleColumns)
         let pieces = parts.map { part -> [SamplePiece] in

@@ -21,6 +21,8 @@ package struct QuantileBins: Sendable {
         self.edges = edges
     }
 
+    package init(edges: [Double]) { self.edges = edges }
+
     /// The 0-based rank of the first value of each bin.
     package static func ranks(count: Int, bins: Int) -> [Int] { (0..<bins).map { $0 * count / bins } }
 

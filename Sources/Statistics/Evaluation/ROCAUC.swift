@@ -2,7 +2,7 @@ internal import CoreAlgorithms
 internal import Glibc
 
 /// The area under the ROC curve: the probability that a positive row scores higher than a negative one.
-package struct ROCAUC: Sendable {
+package struct ROCAUC: Codable, Sendable {
     package let value: Double
     /// The 95 % interval, from the standard error of Hanley and McNeil (1982).
     package let low: Double

@@ -1,7 +1,7 @@
 internal import DatasetReader
 
 /// A baseline and a split that is expected to have the same distribution.
-struct DriftPair {
+struct DriftPair: Codable {
     let base: String
     let other: String
     /// The index of the baseline split, or `nil` if the baseline is the reference dataset.

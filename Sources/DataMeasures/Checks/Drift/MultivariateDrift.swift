@@ -6,7 +6,7 @@ internal import TableIO
 /// This finds shifts that no single column shows (Rabanser, Günnemann, Lipton 2019). Gradient-boosted trees use all
 /// columns and are scored by ROC AUC in 5-fold cross-validation, where 0.5 means indistinguishable. Texts contribute
 /// their length, word count and mean word length. At most 4,000 rows per side are sampled, by hash.
-struct MultivariateDrift: InMemoryCheck {
+struct MultivariateDrift: Check {
     let id = "drift.multivariate"
     let title = "Distribution shift"
 
@@ -24,19 +24,25 @@ struct MultivariateDrift: InMemoryCheck {
     private static let maxListed = 10
 
     /// The classifier's result for one pair of splits, on a sample of `rows` out of `totalRows`.
-    private struct Comparison {
+    private struct Comparison: Codable {
+        struct Importance: Codable {
+            let name: String
+            /// The feature's share of the total gain.
+            let share: Double
+        }
+
         let pair: DriftPair
         let auc: ROCAUC
         let rows: Int
         let totalRows: Int
-        /// The most important features, with their share of the total gain.
-        let top: [(name: String, share: Double)]
+        /// The most important features.
+        let top: [Importance]
     }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: PartitionedData) throws -> Finding {
         let pairs = data.driftPairs
         guard !pairs.isEmpty else { return .skipped(data.reasonForNoDrift) }
-        let comparisons = pairs.compactMap { comparison($0, data) }
+        let comparisons = try pairs.mapTogether { try comparison($0, data) }.compactMap { $0 }
         guard let worst = comparisons.max(by: { $0.auc.low < $1.auc.low }) else {
             return .skipped("a split has fewer than \(Self.minRows) rows, or there are no usable feature columns")
         }
@@ -53,13 +59,35 @@ struct MultivariateDrift: InMemoryCheck {
                 figures: comparisons.map(chart)))
     }
 
-    private func comparison(_ pair: DriftPair, _ data: MeasuredData) -> Comparison? {
-        let tables = pair.tables.map { data.input[table: $0].table }
-        let features = data.features(tables, label: false)
+    private func comparison(_ pair: DriftPair, _ data: PartitionedData) throws -> Comparison? {
+        let tables = pair.tables
+        guard tables.allSatisfy({ data.outline.tables[$0].rowCount >= Self.minRows }) else { return nil }
+        let name = "\(id).\(tables[0])+\(tables[1])"
+        let populations = tables.indices.map { side in
+            Population(name: "\(name).\(side)", table: tables[side]) { part in
+                Population.Candidates(hashes: Self.hashes(tables, part)[side])
+            }
+        }
+        let (kinds, sample) = try together {
+            try data.featureKinds(in: tables, label: false)
+        } _: {
+            try data.sample(
+                name, from: data.haveSameColumns(tables) ? tables.map { .rows(of: $0) } : populations,
+                limit: Self.maxRows)
+        }
+        return try sample.result(name) { comparison(pair, $0, $0.features(kinds, in: tables)) }.get()
+    }
+
+    /// Hashes the rows of both tables by the columns that they have in common.
+    private static func hashes(_ tables: [Int], _ data: MeasuredData) -> [[UInt64]] {
+        CanonicalOrder.hashes(tables.map { data.input[table: $0].table })
+    }
+
+    private func comparison(_ pair: DriftPair, _ sample: RowSample, _ features: [Feature]) -> Comparison? {
+        let data = sample.data
+        let tables = zip(pair.tables, sample.rows).map { data.input[table: $0].taking($1, name: "").table }
         let hashes = CanonicalOrder.hashes(tables)
-        let samples = hashes.map { Array(CanonicalOrder.of($0).prefix(Self.maxRows)) }
-        guard samples.allSatisfy({ $0.count >= Self.minRows }) else { return nil }
-        let rows = samples.enumerated().flatMap { side, rows in rows.map { (side: side, row: $0) } }
+        let rows = hashes.indices.flatMap { side in hashes[side].indices.map { (side: side, row: $0) } }
             .sorted { (hashes[$0.side][$0.row], $0.side) < (hashes[$1.side][$1.row], $1.side) }
         var columns = features.map { (name: $0.name, cells: Self.cells($0, rows)) }
         if let text = data.roles.text?.column, tables.allSatisfy({ $0[text] != nil }) {
@@ -79,8 +107,8 @@ struct MultivariateDrift: InMemoryCheck {
         let total = max(1e-300, gains.reduce(0, +))
         let top = gains.indices.filter { gains[$0] > 0 }.sorted { (gains[$1], $0) < (gains[$0], $1) }
         return Comparison(
-            pair: pair, auc: auc, rows: rows.count, totalRows: hashes.reduce(0) { $0 + $1.count },
-            top: top.prefix(Self.maxListed).map { (columns[$0].name, gains[$0] / total) })
+            pair: pair, auc: auc, rows: rows.count, totalRows: sample.available.reduce(0, +),
+            top: top.prefix(Self.maxListed).map { .init(name: columns[$0].name, share: gains[$0] / total) })
     }
 
     /// Bins a feature's values in the sampled rows. Side 0 is the baseline, and side 1 the compared split.
@@ -141,5 +169,15 @@ struct MultivariateDrift: InMemoryCheck {
                 title: "Features that distinguish \(comparison.pair.other) from \(comparison.pair.base)",
                 series: ["Share of total gain"],
                 bars: comparison.top.map { PairedBars.Bar(label: $0.name, shares: [$0.share]) }))
+    }
+}
+
+extension PartitionedData {
+    /// Whether the tables are splits whose rows hash alike on their own and together.
+    fileprivate func haveSameColumns(_ tables: [Int]) -> Bool {
+        guard tables.allSatisfy({ $0 < splits.count }) else { return false }
+        return splits[tables[0]].columns.elementsEqual(splits[tables[1]].columns) {
+            ($0.name, $0.type) == ($1.name, $1.type)
+        }
     }
 }

@@ -11,7 +11,7 @@ internal import TableIO
 /// Each outlier is reported with its most extreme column, measured in robust standard deviations (`RobustSpread`). That
 /// unit is the larger of 1.4826 times the median absolute deviation and 1.2533 times the mean nonzero absolute
 /// deviation. Both equal the standard deviation for normal data.
-struct Outliers: InMemoryCheck {
+struct Outliers: Check {
     let id = "integrity.outliers"
     let title = "Outliers"
 
@@ -26,6 +26,7 @@ struct Outliers: InMemoryCheck {
     private static let maxRows = 100_000
     private static let minRows = 50
     private static let maxListed = 50
+    private static let noColumn = "no numeric or categorical column has more than one value"
 
     /// A row's isolation score, with its most extreme column and that value's robust z-score.
     private struct ScoredRow {
@@ -39,16 +40,23 @@ struct Outliers: InMemoryCheck {
         }
     }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: PartitionedData) throws -> Finding {
+        let train = data.trainingSplit
+        guard data.splits[train].rowCount >= Self.minRows else {
+            return .skipped("there are fewer than \(Self.minRows) rows")
+        }
+        let kinds = try data.featureKinds(in: [train], label: false)
+        guard !kinds.isEmpty else { return .skipped(Self.noColumn) }
+        let sample = try data.sample(id, from: [.rows(of: train)], limit: Self.maxRows, columns: Set(kinds.map(\.name)))
+        return try sample.result(id) { measure($0, $0.features(kinds, in: [train])) }.get()
+    }
+
+    private func measure(_ sample: RowSample, _ features: [Feature]) -> Finding {
+        let (data, rows, available) = (sample.data, sample.rows[0], sample.available[0])
         let split = data.splits[data.trainingSplit]
-        let rows = data.canonicalOrder(data.trainingSplit).prefix(Self.maxRows).map { Int($0) }
-        guard rows.count >= Self.minRows else { return .skipped("there are fewer than \(Self.minRows) rows") }
-        let features = data.features(data.trainingSplit, rows: rows, label: false)
         let columns = parallelMap(features.count, threads: data.settings.threads) { OutlierColumn(features[$0]) }
             .compactMap { $0 }
-        guard !columns.isEmpty else {
-            return .skipped("no numeric or categorical column has more than one value")
-        }
+        guard !columns.isEmpty else { return .skipped(Self.noColumn) }
         let cells = columns.map(\.cells)
         let scores = IsolationForest(cells, threads: data.settings.threads).scores(
             cells, threads: data.settings.threads)
@@ -65,13 +73,13 @@ struct Outliers: InMemoryCheck {
             Measurement(
                 verdict: found.isEmpty ? .pass : .warn,
                 summary: summary(found, rows.count, split.name)
-                    + Wording.sampleSuffix(rows.count, of: split.rowCount, "row"),
+                    + Wording.sampleSuffix(rows.count, of: available, "row"),
                 advice:
                     "Review these rows. Fix wrong units, misplaced decimal points and corrupt records, but keep values "
                     + "that are rare and correct.",
                 values: [
                     "split": .text(split.name), "rows": .integer(rows.count),
-                    "of_rows": .integer(split.rowCount), "outliers": .integer(found.count),
+                    "of_rows": .integer(available), "outliers": .integer(found.count),
                     "scores": distribution?.reported ?? .null,
                     "highest": .list(
                         candidates.prefix(Self.maxListed).map {

@@ -10,7 +10,7 @@ internal import TableIO
 ///
 /// The probabilities must be out-of-sample, for example from cross-validation. The result matches cleanlab's
 /// `find_label_issues(filter_by="confident_learning")`, and cleanlab's other filters are reported too.
-struct LabelErrors: InMemoryCheck {
+struct LabelErrors: Check {
     let id = "labels.errors"
     let title = "Likely label errors"
 
@@ -42,6 +42,12 @@ struct LabelErrors: InMemoryCheck {
         let foundBy: [ConfidentLearning.Filter]
     }
 
+    /// A finding whose examples still lack the cells of their rows, which are `shown`.
+    private struct Outcome: Codable {
+        let finding: Finding
+        let shown: [RowAddress]
+    }
+
     /// The minimum fraction of labeled rows that must have usable probabilities.
     private static let minUsableShare = 0.1
     /// The maximum number of rows reported per filter.
@@ -49,14 +55,33 @@ struct LabelErrors: InMemoryCheck {
     /// With more classes than this, the report omits the confident joint.
     private static let maxJointClasses = 100
 
-    func measure(_ data: MeasuredData) -> Finding {
-        guard let codes = data.labelCodes?.ordered() else { return .missingInput(.label) }
-        guard let prefix = data.roles.probabilities else {
-            return .missingInput(.probabilities)
+    func measure(_ data: PartitionedData) throws -> Finding {
+        guard let label = data.labelColumn else { return .missingInput(.label) }
+        guard let prefix = data.roles.probabilities else { return .missingInput(.probabilities) }
+        let columns = Set(data.splits.flatMap(\.columnNames).filter { $0.hasPrefix(prefix) } + [label])
+        guard let rows = data.allRows(id, columns: columns) else {
+            return .skipped("the probabilities are too many for one task; measure a part of the rows")
         }
+        let outcome = try rows.result(id) { rows in
+            var shown: [RowAddress] = []
+            let finding = measure(rows, prefix: prefix, shown: &shown)
+            return Outcome(finding: finding, shown: shown)
+        }.get()
+        guard case .measured(var measurement) = outcome.finding else { return outcome.finding }
+        let described = try data.describe("\(id).examples", outcome.shown)
+        measurement.examples = zip(outcome.shown, measurement.examples).map { row, example in
+            guard case .object(let details) = example else { return example }
+            return .object(described[row]!.example.filter { $0.name != "label" } + details)
+        }
+        return .measured(measurement)
+    }
+
+    private func measure(_ all: AllRows, prefix: String, shown: inout [RowAddress]) -> Finding {
+        let data = all.data
+        let codes = data.labelCodes!.ordered()
         let columns: ProbabilityColumns
         do {
-            columns = try ProbabilityColumns(data, prefix: prefix, codes: codes)
+            columns = try ProbabilityColumns(all, prefix: prefix, codes: codes)
         } catch {
             return .skipped(error.reason)
         }
@@ -72,6 +97,8 @@ struct LabelErrors: InMemoryCheck {
         let share = Double(issues) / Double(rows)
         let isPartial = Double(columns.excluded) > data[Self.maxExcluded] * Double(columns.labeled)
         let isUnnormalised = Double(columns.unnormalised) > data[Self.maxUnnormalised] * Double(rows)
+        let examples = analysis.issues.prefix(data.settings.exampleLimit)
+        shown = examples.map { data.address($0.split, row: $0.row) }
         return .measured(
             Measurement(
                 verdict: share >= data[Self.failShare]
@@ -84,7 +111,7 @@ struct LabelErrors: InMemoryCheck {
                 advice:
                     "Review these rows in the order listed and correct the wrong labels, starting with test splits.",
                 values: values(analysis, data),
-                examples: analysis.issues.prefix(data.settings.exampleLimit).map { example($0, columns.labels, data) },
+                examples: examples.map { details($0, columns.labels) },
                 figures: [filterTable(analysis, data).figure("Labels flagged by each filter", analysis.flagged)]
                     + (issues == 0 || columns.labels.count > 20 ? [] : [heatMap(analysis.issues, columns.labels)]),
                 rows: { flaggedRows(analysis, data) }))
@@ -180,17 +207,14 @@ struct LabelErrors: InMemoryCheck {
         ]
     }
 
-    private func example(_ issue: Issue, _ labels: [String], _ data: MeasuredData) -> ReportValue {
-        let row = data.example(split: issue.split, row: issue.row).filter { $0.name != "label" }
-        return ReportValue(
-            row,
-            adding: [
-                "given": .text(labels[issue.given]), "suggested": .text(labels[issue.suggested]),
-                "score": .number(issue.quality.selfConfidence),
-                "normalized_margin": .number(issue.quality.normalizedMargin),
-                "confidence_weighted_entropy": .number(issue.quality.confidenceWeightedEntropy),
-                "found_by": .list(issue.foundBy.map { .text($0.rawValue) }),
-            ])
+    private func details(_ issue: Issue, _ labels: [String]) -> ReportValue {
+        [
+            "given": .text(labels[issue.given]), "suggested": .text(labels[issue.suggested]),
+            "score": .number(issue.quality.selfConfidence),
+            "normalized_margin": .number(issue.quality.normalizedMargin),
+            "confidence_weighted_entropy": .number(issue.quality.confidenceWeightedEntropy),
+            "found_by": .list(issue.foundBy.map { .text($0.rawValue) }),
+        ]
     }
 
     private func filterTable(

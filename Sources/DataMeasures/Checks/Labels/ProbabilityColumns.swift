@@ -33,7 +33,8 @@ struct ProbabilityColumns {
     private static let maxSumError = 0.1
 
     /// Reads the columns whose names are `prefix` followed by a label. `codes` holds the encoded labels.
-    init(_ data: MeasuredData, prefix: String, codes: ValueCodes) throws(UnusableProbabilities) {
+    init(_ all: AllRows, prefix: String, codes: ValueCodes) throws(UnusableProbabilities) {
+        let data = all.data
         let observed = (0..<Int32(codes.count)).map { codes.value($0) }
         if let problem = UnusableProbabilities(data, prefix: prefix, labels: observed) { throw problem }
         let unobserved = data.splits[0].columnNames.filter { $0.hasPrefix(prefix) }.map {
@@ -42,13 +43,13 @@ struct ProbabilityColumns {
         .filter { !observed.contains($0) }
         let tables = data.splits.map { split in observed.compactMap { split.table[prefix + $0]?.asNumbers() } }
         let extraTables = data.splits.map { split in unobserved.compactMap { split.table[prefix + $0]?.asNumbers() } }
-        let usable = Self.rows(tables, codes, data)
+        let usable = Self.rows(tables, codes, all)
         let hasExtraClasses =
             !unobserved.isEmpty && extraTables.allSatisfy { $0.count == unobserved.count }
             && Self.totalSumError(zip(tables, extraTables).map { $0 + $1 }, usable) < Self.totalSumError(tables, usable)
         labels = observed + (hasExtraClasses ? unobserved : [])
         let used = hasExtraClasses ? zip(tables, extraTables).map { $0 + $1 } : tables
-        let rows = hasExtraClasses ? Self.rows(used, codes, data) : usable
+        let rows = hasExtraClasses ? Self.rows(used, codes, all) : usable
         self.tables = used
         self.rows = rows
         labeled = codes.codes.reduce(0) { $0 + $1.count { $0 >= 0 } }
@@ -74,9 +75,9 @@ struct ProbabilityColumns {
         min(1, max(0, tables[rows[row].split][label][rows[row].row]))
     }
 
-    private static func rows(_ tables: [[[Double]]], _ codes: ValueCodes, _ data: MeasuredData) -> [Row] {
+    private static func rows(_ tables: [[[Double]]], _ codes: ValueCodes, _ all: AllRows) -> [Row] {
         tables.indices.flatMap { split in
-            data.canonicalOrder(split).lazy.map { Int($0) }.filter { row in
+            all.canonicalOrder(split).lazy.map { Int($0) }.filter { row in
                 codes.codes[split][row] >= 0 && tables[split].allSatisfy { range.contains($0[row]) }
             }.map { Row(split: split, row: $0) }
         }

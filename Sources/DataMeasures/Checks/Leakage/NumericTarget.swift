@@ -9,99 +9,65 @@ internal import TableIO
 /// The check fails if the lower 95 % bound of the predictive power score reaches 0.95, which means that the column
 /// restates the label. A column with the same rank order as the label also fails, however heavy the tails of either are
 /// (`Monotonicity`).
-struct NumericTarget {
-    private let data: MeasuredData
-    private let label: String
-    /// The label of each row, by split.
-    private let numbers: [[Double]]
+struct NumericTarget: TargetModel {
+    let labelKind = "number"
+    let label: String
 
-    /// Returns `nil` if the labels are not numeric.
-    init?(_ data: MeasuredData, label: String) {
-        var numbers: [[Double]] = []
-        for column in data.columns(named: label) {
-            guard let values = column.asNumbers() else { return nil }
-            numbers.append(values)
-        }
-        self.numbers = data.splits.indices.map { split in
-            data.hasLabels(split)
-                ? numbers.removeFirst() : Array(repeating: .nan, count: data.splits[split].rowCount)
-        }
-        self.data = data
-        self.label = label
+    /// The strata are the deciles of the sampled training labels.
+    private static let strataCount = 10
+
+    /// The label of each row; NaN if it has none.
+    private func numbers(_ data: MeasuredData, _ split: Int) -> [Double] {
+        data.splits[split].table[label]?.asNumbers() ?? Array(repeating: .nan, count: data.splits[split].rowCount)
     }
 
-    func measure(_ names: [String]) -> Finding {
-        let train = data.trainingSplit
-        let split = data.splits[train]
-        let labeled = labeled(train)
-        guard labeled.count >= TargetLeakage.minRows else {
-            return .skipped("there are fewer than \(TargetLeakage.minRows) labeled rows")
-        }
-        let rows = Array(labeled.prefix(TargetLeakage.maxRows))
-        let validation = validation(train, rows)
+    func labeledRows(in part: MeasuredData, split: Int) -> [Bool] { numbers(part, split).map(\.isFinite) }
+
+    func strata(in part: MeasuredData, split: Int, _ ranking: TargetRanking) -> [Int32] {
+        let bins = QuantileBins(edges: ranking.strataEdges)
+        return numbers(part, split).map { $0.isFinite ? Int32(bins.bin(of: $0)) : -1 }
+    }
+
+    func ranking(of names: [String], _ data: MeasuredData, rows: [Int]) -> TargetRanking.Outcome {
+        let split = data.splits[data.trainingSplit]
+        let validation = validation(data, data.trainingSplit, rows)
         guard validation.targets.contains(where: { $0 != validation.targets[0] }) else {
             return .skipped("all labels of split '\(split.name)' are the same number")
         }
         let (text, audio) = (data.roles.text?.column, data.roles.audio?.column)
-        let ranked = parallelMap(names.count, threads: data.settings.threads) { [names] index in
+        let ranked = parallelMap(names.count, threads: data.settings.threads) { index in
             let name = names[index]
             return RegressionFeature.of(
                 split.table[name]!, rows, validation, isText: name == text, isRecording: name == audio)
         }.flatMap { $0 }.sorted(by: RegressionFeature.comesBefore)
-        guard let best = ranked.first else { return .skipped("there is no column that could predict the label") }
-        let (power, difference) = (data[TargetLeakage.warnPower], data[TargetLeakage.warnPowerDrop])
-        let isSuspect = best.isLeak || (best.power ?? 0) >= power
+        guard let best = ranked.first else { return .noColumn }
+        let isSuspect = best.isLeak || (best.power ?? 0) >= data[TargetLeakage.warnPower]
         let leak = ranked.first(where: \.isLeak)
-        let powerDrops = powerDrops(ranked.filter { $0.kind == .value && ($0.power ?? 0) >= difference })
-        let largeDrops = powerDrops.filter { $0.difference >= difference }
-        return .measured(
-            Measurement(
-                verdict: leak != nil ? .fail : isSuspect || !largeDrops.isEmpty ? .warn : .pass,
-                summary: summary(leak ?? best, isSuspect: isSuspect) + (largeDrops.first.map(\.summarySuffix) ?? "")
-                    + Wording.sampleSuffix(rows.count, of: labeled.count, "row"),
-                advice: TargetLeakage.advice,
-                values: [
-                    "label_kind": "number",
-                    "features": table.values(ranked.prefix(TargetLeakage.maxListed)),
-                    "changes": PredictivePowerDrop.table.values(powerDrops.prefix(TargetLeakage.maxListed)),
-                    "rows": .integer(rows.count), "of_rows": .integer(labeled.count),
-                    "folds": .integer(TargetLeakage.folds), "split": .text(split.name),
-                ],
-                figures: [table.figure("Predictive power of each column", ranked.prefix(20))]))
+        let strong = ranked.filter { $0.kind == .value && ($0.power ?? 0) >= data[TargetLeakage.warnPowerDrop] }
+        let bins = QuantileBins(RadixSort.sorted(split.table[label]!.asNumbers(rows)!), bins: Self.strataCount)
+        return .ranked(
+            TargetRanking(
+                verdict: leak != nil ? .fail : isSuspect ? .warn : .pass,
+                summary: summary(leak ?? best, isSuspect: isSuspect),
+                features: table.values(ranked.prefix(TargetLeakage.maxListed)),
+                figure: table.figure("Predictive power of each column", ranked.prefix(20)),
+                strongColumns: strong.map(\.name), strataCount: bins.count, strataEdges: bins.edges))
     }
 
-    /// Returns a split's labeled rows in canonical order, which is independent of the file's row order.
-    private func labeled(_ split: Int) -> [Int] {
-        data.canonicalOrder(split).lazy.map { Int($0) }.filter { numbers[split][$0].isFinite }
+    func powers(of names: [String], _ data: MeasuredData, split: Int, rows: [Int]) -> [Double?] {
+        let validation = validation(data, split, rows)
+        let columns = names.map { data.splits[split].table[$0]! }
+        return parallelMap(columns.count, threads: data.settings.threads) { index in
+            RegressionFeature.of(columns[index], rows, validation, isText: false, isRecording: false)
+                .first { $0.kind == .value }?.power
+        }
     }
 
-    /// Keeps the rows in canonical order, so that floating-point sums are reproducible.
-    private func validation(_ split: Int, _ rows: [Int]) -> RegressionCrossValidation {
+    /// Keeps the rows in the sample's order, which depends only on their content, so that sums are reproducible.
+    private func validation(_ data: MeasuredData, _ split: Int, _ rows: [Int]) -> RegressionCrossValidation {
         RegressionCrossValidation(
-            labels: rows.map { numbers[split][$0] }, folds: TargetLeakage.folds(data.rowHashes(split), rows),
-            foldCount: TargetLeakage.folds)
-    }
-
-    /// Compares the features' predictive power between training and each other split, stratified by the deciles of the
-    /// training labels.
-    private func powerDrops(_ features: [RegressionFeature]) -> [PredictivePowerDrop] {
-        guard !features.isEmpty, data.splits.count > 1 else { return [] }
-        let rows = data.splits.indices.map(labeled)
-        let train = data.trainingSplit
-        let bins = QuantileBins(rows[train].map { numbers[train][$0] }.sorted(), bins: 10)
-        let labeled = data.splits.indices.map { split in
-            rows[split].map { (row: $0, stratum: bins.bin(of: numbers[split][$0])) }
-        }
-        return PredictivePowerDrop.all(
-            of: features.map(\.name), data, labeled, strata: bins.count, maxRows: TargetLeakage.maxRows
-        ) { split, rows in
-            let validation = validation(split, rows)
-            let columns = features.map { data.splits[split].table[$0.name]! }
-            return parallelMap(columns.count, threads: data.settings.threads) { index in
-                RegressionFeature.of(columns[index], rows, validation, isText: false, isRecording: false)
-                    .first { $0.kind == .value }?.power
-            }
-        }
+            labels: data.splits[split].table[label]!.asNumbers(rows)!,
+            folds: TargetLeakage.folds(data.rowHashes(split), rows), foldCount: TargetLeakage.folds)
     }
 
     private func summary(_ worst: RegressionFeature, isSuspect: Bool) -> String {

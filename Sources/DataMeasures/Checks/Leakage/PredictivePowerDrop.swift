@@ -20,36 +20,43 @@ struct PredictivePowerDrop: Sendable {
     ///
     /// Predictive power depends on the label distribution, so both samples have the same number of rows per stratum.
     ///
-    /// - Parameters:
-    ///   - labeled: Each split's labeled rows, with their zero-based strata.
-    ///   - maxRows: The maximum sample size per split.
-    ///   - powers: Scores each column on a sample of a split.
+    /// - Parameter maxRows: The maximum sample size per split.
     static func all(
-        of columns: [String], _ data: MeasuredData, _ labeled: [[(row: Int, stratum: Int)]], strata: Int, maxRows: Int,
-        powers: (_ split: Int, _ rows: [Int]) -> [Double?]
-    ) -> [PredictivePowerDrop] {
-        let train = data.trainingSplit
-        let counts = labeled.map { rows in
-            rows.reduce(into: [Int](repeating: 0, count: strata)) { $0[$1.stratum] += 1 }
-        }
-        func score(_ split: Int, _ sizes: [Int]) -> [Double?] {
-            var remaining = sizes
-            let rows = labeled[split].filter {
-                remaining[$0.stratum] -= 1
-                return remaining[$0.stratum] >= 0
+        _ ranking: TargetRanking, _ model: any TargetModel, _ data: PartitionedData, maxRows: Int
+    ) throws -> [PredictivePowerDrop] {
+        let (columns, train) = (ranking.strongColumns, data.trainingSplit)
+        guard !columns.isEmpty, data.splits.count > 1 else { return [] }
+        let counts = try data.parts.reduce("power_drop.strata") { part in
+            part.splits.indices.map { split in
+                var counts = [Int](repeating: 0, count: ranking.strataCount)
+                for stratum in model.strata(in: part, split: split, ranking) where stratum >= 0 {
+                    counts[Int(stratum)] += 1
+                }
+                return counts
             }
-            return powers(split, rows.map(\.row))
+        }.get()
+        func powers(in split: Int, _ sizes: [Int], name: String) throws -> [Double?] {
+            let strata = sizes.indices.filter { sizes[$0] > 0 }.map { stratum in
+                var population = Population.rows(of: split, named: "stratum.\(stratum)") { part in
+                    model.strata(in: part, split: split, ranking).map { $0 == stratum }
+                }
+                population.limit = sizes[stratum]
+                return population
+            }
+            return try data.sample(name, from: strata, limit: maxRows).result(name) {
+                model.powers(of: columns, $0.data, split: split, rows: $0.rows.flatMap { $0 })
+            }.get()
         }
-        return data.splits.indices.filter { $0 != train }.flatMap { other -> [PredictivePowerDrop] in
+        return try data.splits.indices.filter { $0 != train }.mapTogether { other -> [PredictivePowerDrop] in
             guard let sizes = stratumSizes(counts[train], counts[other], maxRows: maxRows) else { return [] }
-            let found = zip(score(train, sizes), score(other, sizes))
-            return zip(columns, found).compactMap { column, powers in
-                guard let trainPower = powers.0, let otherPower = powers.1 else { return nil }
+            let found = try [train, other].mapTogether { try powers(in: $0, sizes, name: "power_drop.\(other).\($0)") }
+            return columns.indices.compactMap { index in
+                guard let trainPower = found[0][index], let otherPower = found[1][index] else { return nil }
                 return PredictivePowerDrop(
-                    feature: column, split: data.splits[other].name, rows: sizes.reduce(0, +), train: trainPower,
-                    other: otherPower)
+                    feature: columns[index], split: data.splits[other].name, rows: sizes.reduce(0, +),
+                    train: trainPower, other: otherPower)
             }
-        }.sorted { ($1.difference, $0.feature, $0.split) < ($0.difference, $1.feature, $1.split) }
+        }.flatMap { $0 }.sorted { ($1.difference, $0.feature, $0.split) < ($0.difference, $1.feature, $1.split) }
     }
 
     /// Returns the sample size for each stratum, at most `maxRows` in total, or `nil` if there are too few rows.

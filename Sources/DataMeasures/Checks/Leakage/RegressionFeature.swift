@@ -81,7 +81,8 @@ struct RegressionFeature: Sendable {
             guard isMissing.contains(true) else { return [] }
             return [feature(.missing, validation.predictions(values: isMissing.map { $0 ? 1 : 0 }, count: 2))]
         }
-        if let numbers = column.asNumbers(rows) {
+        let cells = column.rows(rows)
+        if let numbers = cells.asNumbers() {
             let byTree = feature(.value, validation.predictions(numbers: numbers))
             let byValue = NumericCategories(numbers).map {
                 feature(.category, validation.predictions(values: $0.codes, count: $0.count))
@@ -91,7 +92,6 @@ struct RegressionFeature: Sendable {
                 + [byValue].compactMap { $0 }.filter { ($0.power ?? 0) > (byTree.power ?? 0) }
                 + [order].compactMap { $0 }.filter(\.isLeak)
         }
-        let cells = column.rows(rows)
         let codes = ValueCodes([cells])
         let features =
             [feature(.value, validation.predictions(values: codes.codes[0], count: codes.count))]

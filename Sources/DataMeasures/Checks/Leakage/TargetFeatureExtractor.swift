@@ -31,7 +31,8 @@ struct TargetFeatureExtractor: Sendable {
     ///   - isRecording: Whether the column holds audio paths. Only the file name is used, because audio datasets often
     ///     have one directory per label.
     func features(of column: Column, isText: Bool, isRecording: Bool) -> [TargetFeature] {
-        if let numbers = column.asNumbers(rows) {
+        let cells = column.rows(rows)
+        if let numbers = cells.asNumbers() {
             guard !isText else { return [] }
             let basic = features(
                 column, validation.predictions(numbers: numbers), numbers.map(\.isNaN), areMeasurements: true)
@@ -41,7 +42,6 @@ struct TargetFeatureExtractor: Sendable {
             }
             return basic + [category]
         }
-        let cells = column.rows(rows)
         let codes = ValueCodes([cells])
         let byValue = validation.predictions(values: codes.codes[0], count: codes.count)
         let basic = isText ? [] : features(column, byValue, codes.codes[0].map { $0 < 0 })

@@ -11,7 +11,7 @@ internal import TableIO
 ///
 /// Missing values are dropped pairwise. P-values are also reported adjusted over all pairs (Benjamini–Hochberg). At
 /// most 100,000 rows are sampled, by hash.
-struct CorrelatedColumns: InMemoryCheck {
+struct CorrelatedColumns: Check {
     let id = "pairs.correlation"
     let title = "Correlated columns"
 
@@ -38,16 +38,32 @@ struct CorrelatedColumns: InMemoryCheck {
         var strength: Double { abs(strongest?.value ?? 0) }
     }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: PartitionedData) throws -> Finding {
+        let train = data.trainingSplit
+        guard data.splits[train].rowCount > 2 else { return .skipped("there are fewer than three rows") }
+        let (redundant, (kinds, sample)) = try together {
+            try RedundantColumns(data, split: train)
+        } _: {
+            let kinds = try data.featureKinds(in: [train], label: true).filter {
+                if case .categories(let count) = $0.kind { count <= Self.maxCategories } else { true }
+            }
+            let names = Set(kinds.map(\.name))
+            return (
+                kinds,
+                try data.sample(id, from: [.rows(of: train)], limit: Self.maxRows, columns: names)
+            )
+        }
+        return try sample.result(id) { measure($0, $0.features(kinds, in: [train]), redundant) }.get()
+    }
+
+    private func measure(_ sample: RowSample, _ features: [Feature], _ redundant: RedundantColumns) -> Finding {
+        let (data, rows, available) = (sample.data, sample.rows[0], sample.available[0])
         let split = data.splits[data.trainingSplit]
-        guard split.rowCount > 2 else { return .skipped("there are fewer than three rows") }
-        let rows = data.canonicalOrder(data.trainingSplit).prefix(Self.maxRows).map { Int($0) }
-        let features = data.features(data.trainingSplit, rows: rows, label: true)
         let comparable = parallelMap(features.count, threads: data.settings.threads) { index in
-            PairedColumn(features[index], maxCategories: Self.maxCategories)
+            PairedColumn(features[index])
         }.compactMap { $0 }
         let columns = Array(comparable.prefix(Self.maxColumns))
-        let (identical, recoded) = RedundantColumns.pairs(data, data.trainingSplit)
+        let (identical, recoded) = (redundant.identical, redundant.recoded)
         guard columns.count > 1 || !identical.isEmpty else {
             return .skipped("fewer than two numeric or categorical columns have more than one value")
         }
@@ -64,12 +80,12 @@ struct CorrelatedColumns: InMemoryCheck {
             Measurement(
                 verdict: isClean ? .pass : .warn,
                 summary: summary(identical + recoded, correlated, pairs)
-                    + Wording.sampleSuffix(rows.count, of: split.rowCount, "row")
+                    + Wording.sampleSuffix(rows.count, of: available, "row")
                     + Wording.truncationSuffix(columns.count, of: comparable.count, "column"),
                 advice: "Keep one column of each redundant pair, and check whether one is derived from the other.",
                 values: [
                     "split": .text(split.name), "rows": .integer(rows.count),
-                    "of_rows": .integer(split.rowCount), "columns": .integer(columns.count),
+                    "of_rows": .integer(available), "columns": .integer(columns.count),
                     "of_columns": .integer(comparable.count),
                     "pairs": table.values(Association.adjusted(pairs.flatMap(\.measures)).prefix(Self.maxListed)),
                     "identical": .list(identical.map { [.text($0.0), .text($0.1)] }),

@@ -18,8 +18,8 @@ struct PairedColumn: Sendable {
 
     private static let maxBins = 10
 
-    /// Returns `nil` if the column is constant or has more than `maxCategories` categories.
-    init?(_ feature: Feature, maxCategories: Int) {
+    /// Returns `nil` if the column is constant.
+    init?(_ feature: Feature) {
         name = feature.name
         switch feature.cells {
         case .numbers(let tables):
@@ -31,7 +31,7 @@ struct PairedColumn: Sendable {
             (codes, codeCount) = Self.binned(numbers, sorted)
         case .categories(let values):
             let rowCodes = values.codes[0]
-            guard (2...maxCategories).contains(values.count) else { return nil }
+            guard values.count > 1 else { return nil }
             hasMissing = rowCodes.contains { $0 < 0 }
             kind = .categories
             (codes, codeCount) = (rowCodes, values.count)

@@ -1,91 +1,115 @@
 internal import DatasetReader
 internal import TableIO
 
-/// Finds columns that carry the same information.
+/// The columns of a split that carry the same information, judged by all rows.
 ///
-/// Values are encoded in order of first appearance, so two columns map one-to-one exactly if their codes are equal.
-enum RedundantColumns {
-    /// Returns the pairs of identical columns, and the pairs whose values map one-to-one, such as `alive` (yes, no) and
-    /// `survived` (1, 0).
-    ///
-    /// - Complexity: O(*n*) per column. Only columns with equal hashes are compared.
-    static func pairs(
-        _ data: MeasuredData, _ split: Int
-    ) -> (identical: [(String, String)], recoded: [(String, String)]) {
-        let table = data.splits[split].table
-        // Mostly unique columns map one-to-one trivially, so they are only tested for equality.
-        let isMostlyUnique = data.profiles[split].map { $0.distinct > 2 && $0.distinct * 2 > table.rowCount }
-        let partitioned = table.columns.indices.filter { !isMostlyUnique[$0] && data.hasColumn(table.columns[$0].name) }
-        let codes = Dictionary(
-            uniqueKeysWithValues: zip(partitioned, data.valueCodes(partitioned.map { table.columns[$0].name })))
-        let hashes = parallelMap(table.columns.count, threads: data.settings.threads) { index -> UInt64? in
-            let column = table.columns[index]
-            if isMostlyUnique[index] { return contentHash(column) }
-            let values = codes[index]?.only(split) ?? ValueCodes([column])
-            // Ignore constant columns, which would all match each other.
-            guard values.count > 1 || values.count == 1 && values.codes[0].contains(-1) else { return nil }
-            return values.codes[0].withUnsafeBytes { ByteHash.hash($0, seed: 0) }
-        }
-        var columnsByHash: [UInt64: [Int]] = [:]
-        for (index, hash) in hashes.enumerated() { if let hash { columnsByHash[hash, default: []].append(index) } }
-        let colliding = columnsByHash.values.filter { $0.count > 1 }.joined().sorted()
-        return pairs(colliding.map { Candidate(table.columns[$0]) }, rows: table.rowCount)
-    }
+/// Columns are compared by 128-bit fingerprints, which are sums over rows and therefore add up over parts.
+struct RedundantColumns {
+    typealias Pair = (String, String)
 
-    /// Hashes the cells in order. Numbers are hashed by value, not by spelling.
-    private static func contentHash(_ column: Column) -> UInt64 {
-        if let numbers = column.asNumbers() {
-            return numbers.map { $0.isNaN ? .nan : $0 == 0 ? 0 : $0 }.withUnsafeBytes { ByteHash.hash($0, seed: 1) }
-        }
-        var hashes = [UInt64](repeating: 0, count: column.count)
-        ComparedColumn.unified([column])[0].fold(into: &hashes)
-        return hashes.withUnsafeBytes { ByteHash.hash($0, seed: 2) }
-    }
+    /// The pairs that are equal in every row.
+    private(set) var identical: [Pair] = []
+    /// The pairs whose values map one-to-one, such as `alive` (yes, no) and `survived` (1, 0).
+    private(set) var recoded: [Pair] = []
 
-    /// A column whose hash matches that of another column.
-    private struct Candidate {
-        let name: String
-        /// The partition of the rows by equal values.
-        let codes: [Int32]
+    private struct Fingerprints {
+        /// Equal for columns whose values divide the rows in the same way. Nil if most values are unique, because such
+        /// columns map one-to-one trivially.
+        let grouping: Fingerprint?
+        let content: Fingerprint
         let distinct: Int
-        let text: UTF8Column
-        let numbers: [Double]?
-        /// The exact values if all are integers, since a `Double` keeps only 53 bits.
-        let wholeNumbers: [Int64]?
-
-        init(_ column: Column) {
-            let values = ValueCodes([column])
-            (name, codes, distinct) = (column.name, values.codes[0], values.count)
-            (text, numbers, wholeNumbers) = (column.asText(), column.asNumbers(), column.wholeNumbers)
-        }
     }
 
-    private static func pairs(
-        _ candidates: [Candidate], rows: Int
-    ) -> (identical: [(String, String)], recoded: [(String, String)]) {
-        var byPartition: [[Int32]: [Int]] = [:]
-        for (index, entry) in candidates.enumerated() { byPartition[entry.codes, default: []].append(index) }
-        var (identical, recoded): ([(String, String)], [(String, String)]) = ([], [])
-        for members in byPartition.values.sorted(by: { $0[0] < $1[0] }) where members.count > 1 {
+    /// - Complexity: O(*n*) per column.
+    init(_ data: PartitionedData, split: Int) throws {
+        let (names, rows) = (data.splits[split].columnNames, data.splits[split].rowCount)
+        let fingerprints = try zip(names, try data.profiles()[split]).mapTogether { name, profile -> Fingerprints? in
+            // Constant columns would all match each other.
+            guard profile.distinct > 1 || profile.distinct == 1 && profile.missing > 0 else { return nil }
+            let isMostlyUnique = profile.distinct > 2 && profile.distinct * 2 > rows
+            let grouping = isMostlyUnique ? nil : Self.grouping(of: name, split, data)
+            let content = try Self.content(of: name, split, data)
+            return Fingerprints(grouping: try grouping?.get(), content: content, distinct: profile.distinct)
+        }
+        let compared = names.indices.filter { fingerprints[$0] != nil }
+        let groups = Dictionary(grouping: compared) { fingerprints[$0]!.grouping ?? fingerprints[$0]!.content }
+        for members in groups.values.sorted(by: { $0[0] < $1[0] }) {
             for (index, a) in members.enumerated() {
                 for b in members[(index + 1)...] {
-                    let (one, other) = (candidates[a], candidates[b])
-                    let isEqual =
-                        if let x = one.wholeNumbers, let y = other.wholeNumbers {
-                            x == y && zip(one.numbers!, other.numbers!).allSatisfy { $0.isNaN == $1.isNaN }
-                        } else if let x = one.numbers, let y = other.numbers {
-                            zip(x, y).allSatisfy { $0 == $1 || $0.isNaN && $1.isNaN }
-                        } else {
-                            one.text.bytes == other.text.bytes && one.text.offsets == other.text.offsets
-                        }
-                    if isEqual {
-                        identical.append((one.name, other.name))
+                    let (one, other) = (fingerprints[a]!, fingerprints[b]!)
+                    if one.content == other.content {
+                        identical.append((names[a], names[b]))
                     } else if one.distinct > 1, one.distinct * 2 <= rows {
-                        recoded.append((one.name, other.name))
+                        recoded.append((names[a], names[b]))
                     }
                 }
             }
         }
-        return (identical, recoded)
     }
+
+    /// Fingerprints the cells. Numbers count by value, not by spelling or type.
+    private static func content(of name: String, _ split: Int, _ data: PartitionedData) throws -> Fingerprint {
+        let areNumbers = try data.areNumbers(name, in: split)
+        return try data.parts.reduce("redundant.content.\(name)") { part in
+            let rows = part.splits[split]
+            let column = rows.table[name]!
+            let words = areNumbers ? numberWords(column) : column.cellHashes
+            var sum = Fingerprint()
+            for row in words.indices where !column.isNull(row) && words[row] != Double.nan.bitPattern {
+                sum.merge(Fingerprint(words[row], UInt64(rows.ordinal(row))))
+            }
+            return sum
+        }.get()
+    }
+
+    /// A bit pattern for each number. Integers that a `Double` cannot hold keep their own.
+    private static func numberWords(_ column: Column) -> [UInt64] {
+        let (numbers, integers) = (column.asNumbers()!, column.wholeNumbers)
+        return numbers.indices.map { row in
+            if let integer = integers?[row], Double(exactly: integer) == nil { return UInt64(bitPattern: integer) }
+            return CellBitPatterns.bitPattern(numbers[row] == 0 ? 0 : numbers[row])
+        }
+    }
+
+    /// The rows with one value.
+    private struct RowSet: BitwiseCopyable {
+        /// The hash of the value; 0 for nulls.
+        let value: UInt64
+        var rows = Fingerprint()
+    }
+
+    /// Fingerprints the sets of rows that share a value, whatever the values are.
+    private static func grouping(of name: String, _ split: Int, _ data: PartitionedData) -> Deferred<Fingerprint> {
+        data.parts.map { part -> [RowSet] in
+            let (codes, rows) = (part.paddedCodes(name), part.splits[split])
+            var sets = ([0] + codes.values.cellHashes).map { RowSet(value: $0) }
+            for (row, code) in codes.codes[split].enumerated() {
+                sets[Int(code) + 1].rows.merge(Fingerprint(0, UInt64(rows.ordinal(row))))
+            }
+            return sets.filter { $0.rows != Fingerprint() }
+        }.shuffled("redundant.rows.\(name)") { (set: RowSet) in set.value }.reduce("redundant.grouping.\(name)") {
+            sets in
+            var rowsByValue: [UInt64: Fingerprint] = [:]
+            for set in sets { rowsByValue[set.value, default: Fingerprint()].merge(set.rows) }
+            return rowsByValue.reduce(into: Fingerprint()) { sum, set in
+                // Nulls correspond only to nulls.
+                sum.merge(Fingerprint(set.value.first, set.key == 0 ? ~set.value.second : set.value.second))
+            }
+        }
+    }
+}
+
+/// A hash of a set of pairs of words. It is the sum of their hashes, so it does not depend on their order.
+private struct Fingerprint: Mergeable, Hashable, BitwiseCopyable {
+    private(set) var first: UInt64 = 0
+    private(set) var second: UInt64 = 0
+
+    init() {}
+
+    init(_ a: UInt64, _ b: UInt64) {
+        first = ByteHash.hash(word: ByteHash.hash(word: a, seed: b), seed: 1)
+        second = ByteHash.hash(word: ByteHash.hash(word: b, seed: a &+ 1), seed: 2)
+    }
+
+    mutating func merge(_ other: Fingerprint) { (first, second) = (first &+ other.first, second &+ other.second) }
 }
