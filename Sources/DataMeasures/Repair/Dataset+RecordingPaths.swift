@@ -46,9 +46,8 @@ extension PartitionedData {
     func locatingRecordings() throws -> PartitionedData {
         guard outline.hasRecordingPaths else { return self }
         let folder = try parts.job.remember("clean.folder") { FileManager.default.currentDirectoryPath }
-        var located = DatasetOutline(Dataset(joining: [], of: outline).locatingRecordings(from: folder))
-        for split in splits.indices { located.splits[split].rowCount = splits[split].rowCount }
-        let parts = parts.map { [located, settings] in
+        let located = outline.applying { $0.locatingRecordings(from: folder) }
+        let parts = parts.map { [settings] in
             MeasuredData($0.input.locatingRecordings(from: folder), of: located, settings: settings)
         }
         return PartitionedData(parts, of: located, settings: settings)

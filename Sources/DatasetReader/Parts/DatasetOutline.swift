@@ -45,11 +45,19 @@ package struct DatasetOutline: Codable, Sendable {
     package let notes: [String]
     /// The columns that `NumericTypeUnifier` converts, with their new types. Nil on one machine, which decides that
     /// when it needs a column.
-    package let commonTypes: [String: StorageType]?
+    package private(set) var commonTypes: [String: StorageType]?
     /// The columns of each of `tables` by name, because tables can have thousands.
     private let types: [[String: StorageType]]
 
     package init(_ dataset: Dataset) { self.init(dataset, rowCounts: dataset.tables.map(\.rowCount), facts: nil) }
+
+    /// The outline after a change to the columns that keeps all rows and numbers.
+    package func applying(_ change: (Dataset) -> Dataset) -> DatasetOutline {
+        var changed = DatasetOutline(
+            change(Dataset(joining: [], of: self)), rowCounts: tables.map(\.rowCount), facts: nil)
+        changed.commonTypes = commonTypes
+        return changed
+    }
 
     /// - Parameter facts: Needed if `dataset` lacks the rows.
     init(_ dataset: Dataset, rowCounts: [Int], facts: WholeColumnFacts?) {
