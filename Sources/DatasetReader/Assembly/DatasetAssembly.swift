@@ -39,6 +39,7 @@ struct DatasetAssembly {
         if let rule, let division = try SplitDivision(rule, in: tables) {
             tables.apply(.divide(division))
             if division.reorders { notes.append(RowOrigins.reorderingNote) }
+            if let divided = try tables.parts.whole { replace(divided) }
         }
         try finish()
     }
@@ -82,7 +83,7 @@ struct DatasetAssembly {
         }
     }
 
-    /// Swaps in tables that one machine has converted while it examined them, to spare a second pass.
+    /// Swaps in the tables of one machine, and releases their earlier forms.
     private mutating func replace(_ whole: [Dataset.Split]) {
         tables = PartitionedTables(whole: whole, hasReference: tables.hasReference)
     }
