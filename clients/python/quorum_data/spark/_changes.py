@@ -1,10 +1,9 @@
 """The rows that a cleaning job drops or moves, as a frame that outlives the job."""
 
 import functools
-from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from pathlib import Path
+from typing import NamedTuple
 
 import pyarrow as pa
 import pyarrow.csv
@@ -18,45 +17,49 @@ from ._records import assemble, headers, pieces_in
 from ._split import INDEX_BITS, POSITION, Parts, Split
 from ._tasks import task_folder
 
-_CSV = pa.schema({"part": pa.int64(), "row": pa.int64(), "to": pa.string(), "reason": pa.string()})
-_SCHEMA = pa.schema({"split": pa.string(), POSITION: pa.int64(), "to": pa.string(), "reason": pa.string()})
+DETAILS = ("split", "to", "reason")
+_CSV = pa.schema({"part": pa.int64(), "row": pa.int64(), **dict.fromkeys(DETAILS, pa.string())})
+_SCHEMA = pa.schema({"input": pa.string(), POSITION: pa.int64(), **dict.fromkeys(DETAILS, pa.string())})
 #: Up to this many changes are sent to every executor, so that the rows need no shuffle.
 _MAX_BROADCAST_ROWS = 500_000
 
 
-@dataclass(frozen=True)
+class Route(NamedTuple):
+    """Rows that go the same way. `input` is their frame, which has several splits if it has a split column."""
+
+    input: str
+    split: str
+    to: str | None
+    reason: str | None
+    rows: int
+
+
 class Changes:
-    """The listed rows, and their number by split, destination and whether they have a reason."""
+    """The rows that the program lists. All others stay in their frame's split."""
 
-    stored: StoredFrame
-    counts: Counter[tuple[str, str | None, bool]]
-
-    @classmethod
-    def of(cls, job: Job, session: SparkSession, splits: Iterable[Split]) -> "Changes":
-        parse = functools.partial(_parse, [split.parts for split in splits])
+    def __init__(self, job: Job, session: SparkSession, inputs: Collection[Split]) -> None:
+        parse = functools.partial(_parse, [source.parts for source in inputs])
         schema = from_arrow_schema(_SCHEMA)
         frames = [records.mapInArrow(parse, schema) for records in job.records(["changes"])]
-        stored = StoredFrame(union(frames) if frames else session.createDataFrame([], schema))
-        routes = stored.frame.groupBy("split", "to", F.col("reason").isNotNull()).count().collect()
-        return cls(stored, Counter({(split, to, has_reason): count for split, to, has_reason, count in routes}))
+        # Spark unpersists it when no frame refers to it any more.
+        self._frame = StoredFrame(union(frames) if frames else session.createDataFrame([], schema)).frame
+        self.routes = [Route(*row) for row in self._frame.groupBy("input", *DETAILS).count().collect()]
+        self._listed = {source.name: self.count(input=source.name) for source in inputs}
+        for source in inputs:
+            if staying := source.size - self._listed[source.name]:
+                self.routes.append(Route(source.name, source.name, source.name, None, staying))
 
-    def listed(self, split: Split) -> int:
-        return sum(count for (name, _, _), count in self.counts.items() if name == split.name)
+    def count(self, **fields: str | None) -> int:
+        """Return the number of rows whose routes have these values."""
+        return sum(route.rows for route in self.routes if fields.items() <= route._asdict().items())
 
-    def routes(self, split: Split) -> Counter[str | None]:
-        """Return the number of rows of an input that end up in each split, and under None those that are dropped."""
-        routes: Counter[str | None] = Counter({split.name: split.size - self.listed(split)})
-        for (name, to, _), count in self.counts.items():
-            routes[to] += count if name == split.name else 0
-        return +routes
-
-    def joined(self, split: Split) -> DataFrame:
-        """Return `split.rows` with the columns `to`, which is null for a dropped row, and `reason`."""
-        changes = self.stored.frame.where(F.col("split") == split.name)
-        if self.listed(split) <= _MAX_BROADCAST_ROWS:
+    def joined(self, source: Split) -> DataFrame:
+        """Return `source.rows` with the columns in `DETAILS`. `to` is null for a dropped row."""
+        changes = self._frame.where(F.col("input") == source.name)
+        if self._listed[source.name] <= _MAX_BROADCAST_ROWS:
             changes = changes.hint("broadcast")
-        to = F.when(F.col("split").isNull(), F.lit(split.name)).otherwise(F.col("to"))
-        return split.rows.join(changes, POSITION, "left").withColumn("to", to)
+        to = F.when(F.col("input").isNull(), F.lit(source.name)).otherwise(F.col("to"))
+        return source.rows.join(changes, POSITION, "left").withColumn("to", to)
 
 
 def _parse(splits: Sequence[Parts], batches: Iterable[pa.RecordBatch]) -> Iterator[pa.RecordBatch]:
@@ -70,7 +73,7 @@ def _parse(splits: Sequence[Parts], batches: Iterable[pa.RecordBatch]) -> Iterat
             for batch in _read_csv(bucket.path):
                 names, starts = zip(*(locations[part] for part in batch["part"].to_pylist()), strict=True)
                 positions = [start + row for start, row in zip(starts, batch["row"].to_pylist(), strict=True)]
-                yield pa.record_batch([names, positions, batch["to"], batch["reason"]], schema=_SCHEMA)
+                yield pa.record_batch([names, positions, *batch.select(DETAILS).columns], schema=_SCHEMA)
 
 
 def _read_csv(records: Path) -> Iterator[pa.RecordBatch]:

@@ -11,7 +11,7 @@ from .._clean import NEW_SPLITS, misfit_warning, warn_about_loss
 from .._command import Command
 from .._errors import QuorumWarning
 from .._inputs import unused_name
-from ._changes import Changes
+from ._changes import DETAILS, Changes
 from ._dataset import Data, Dataset, Thresholds
 from ._frames import quoted
 from ._split import Split
@@ -34,7 +34,7 @@ class CleanResult:
     def changes(self) -> DataFrame:
         """The rows that were dropped or moved, with the `reason`. `to` is the new split, or null for a dropped row."""
         taken = {name for source in self._inputs for name in source.columns}
-        details = [F.col(name).alias(unused_name(name, taken)) for name in ("split", "to", "reason")]
+        details = [F.col(name).alias(unused_name(name, taken)) for name in DETAILS]
         frames = [
             self._changes.joined(source).where(F.col("reason").isNotNull()).select(*details, *source.restored())
             for source in self._inputs
@@ -54,10 +54,9 @@ class CleanResult:
         return len(self.splits)
 
     def __repr__(self) -> str:
-        routes = [self._changes.routes(source) for source in self._inputs]
-        sizes = ", ".join(f"{split} {sum(counts[split] for counts in routes):,}" for split in self.splits)
-        dropped = sum(counts[None] for counts in routes)
-        changed = sum(count for (_, _, has_reason), count in self._changes.counts.items() if has_reason)
+        sizes = ", ".join(f"{split} {self._changes.count(to=split):,}" for split in self.splits)
+        dropped = self._changes.count(to=None)
+        changed = self._changes.count() - self._changes.count(reason=None)
         return f"<CleanResult: {sizes}; {dropped:,} dropped, {changed - dropped:,} moved>"
 
 
@@ -103,16 +102,17 @@ def clean(
         with job:
             job.run()
             with spark_job(dataset.session, "quorum clean: list the changes"):
-                changes = Changes.of(job, dataset.session, dataset.splits.values())
+                changes = Changes(job, dataset.session, dataset.splits.values())
         report.add_options(plan=plan, fail_on="none", json="-")
         document = report.run()
 
     inputs = dataset.splits
     names = list(inputs) if len(inputs) > 1 else [part["split"] for part in document["inputs"]]
-    for source in inputs.values():
-        routes = changes.routes(source)
-        moved = source.size - routes[None] - routes[source.name] if len(inputs) > 1 else 0
-        warn_about_loss(source.name, source.size, routes[None], moved, can_keep=len(names) > 1, stacklevel=3)
+    for name in names:
+        size, dropped = changes.count(split=name), changes.count(split=name, to=None)
+        # Dividing a single table moves every row, which is no loss.
+        moved = size - dropped - changes.count(split=name, to=name) if len(names) > 1 else 0
+        warn_about_loss(name, size, dropped, moved, can_keep=len(names) > 1, stacklevel=3)
 
     # The split column would name the old split of each moved row.
     split_role = document["settings"]["columns"]["split"]
@@ -126,10 +126,10 @@ def clean(
 def _assemble(name: str, inputs: Mapping[str, Split], changes: Changes) -> DataFrame:
     """Return a split's remaining rows, followed by those that move to it."""
     own = inputs.get(name) or next(iter(inputs.values()))
-    sources = [own, *(source for source in inputs.values() if source is not own and changes.routes(source)[name])]
-    frames = [changes.joined(source).where(F.col("to") == name).select(*source.restored()) for source in sources]
+    others = [source for source in inputs.values() if source is not own and changes.count(input=source.name, to=name)]
+    frames = [changes.joined(each).where(F.col("to") == name).select(*each.restored()) for each in [own, *others]]
     types = dict(frames[0].dtypes)
-    for source, frame in zip(sources[1:], frames[1:], strict=True):
+    for source, frame in zip(others, frames[1:], strict=True):
         new_types = dict(_concatenated([frames[0], frame]).dtypes)
         changed = [column for column in own.columns if new_types[column] != types[column]]
         if message := misfit_warning(source.name, source.columns, own.name, own.columns, changed):
