@@ -54,7 +54,7 @@ def test_related_rows_are_dropped_or_moved(tmp_path):
     splits = {"train": table[:200], "validation": table[200:310].assign(note="extra"), "test": table[310:]}
     counts, job = clean_both_ways(tmp_path, splits, "--label", "label", "--group", "user", "--keep", "test")
     assert set(counts) == {("", DUPLICATE), ("", RELATED), ("train", TOGETHER)}
-    assert "no report" in mapreduce("report", "--plan", job.plan, expect=(2,)).stderr
+    assert ([split["split"] for split in job.report()["inputs"]], job.report()["checks"]) == (list(splits), [])
 
 
 def test_a_single_split_is_divided(tmp_path):

@@ -41,13 +41,13 @@ package struct MeasureJob: Codable {
         try rounds().start(options: self, parts: layout.partCount, buckets: buckets)
     }
 
-    /// The report of a job that is done, or nil if the job cleans.
-    package func report(_ plan: Plan) throws -> Report? { try rounds().output(of: plan)(plan.seconds) }
+    /// The report of a job that is done. It has no checks if the job cleans.
+    package func report(_ plan: Plan) throws -> Report { try rounds().output(of: plan)(plan.seconds) }
 
     /// The measurement, whose output makes the report when it is given the running time.
     ///
     /// - Parameter input: The file with the part of a map task, if the plan does not list it.
-    package func rounds(input: String? = nil, threads: Int = 1) -> Rounds<(_ seconds: Double) -> Report?> {
+    package func rounds(input: String? = nil, threads: Int = 1) -> Rounds<(_ seconds: Double) -> Report> {
         let settings = MeasureSettings(
             checks: checks, threads: threads, exampleLimit: exampleLimit, thresholds: thresholds,
             identityTerms: identityTerms, lexicon: lexicon)
@@ -59,8 +59,8 @@ package struct MeasureJob: Codable {
                 layout, input: input, roles: roles, options: options, threads: threads, job: job)
             let data = PartitionedData(dataset, settings: settings)
             if let keptSplits {
-                try data.locatingRecordings().writeChanges(keeping: keptSplits)
-                return { _ in nil }
+                try data.locatingRecordings().writeChanges(keeping: keptSplits, listingAllRows: layout.isOneTable)
+                return { Report(of: data, [], seconds: $0) }
             }
             let results = try Measures.checks(chosenBy: settings).mapTogether { check in
                 check.result(of: try job.remember("finding.\(check.id)") { try check.measure(data) })

@@ -19,7 +19,7 @@ struct CleanRules {
     let preserved: Set<Int>
     /// The names of the output splits.
     let outputs: [String]
-    private let splits: [DatasetOutline.Split]
+    let splits: [DatasetOutline.Split]
     private let columns: [Set<String>]
     private let training: Int
 

@@ -65,6 +65,9 @@ package struct PartLayout: Codable, Sendable {
         return Split(name: "reference", files: try DataLayout.files([path]), origin: path)
     }
 
+    /// Whether the parts do not say which split a row is in, because a column does or there are no splits.
+    package var isOneTable: Bool { splits.count == 1 }
+
     /// The splits, followed by the reference if there is one.
     var tables: [Split] { splits + [reference].compactMap { $0 } }
 

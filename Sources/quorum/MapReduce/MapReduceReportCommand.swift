@@ -18,9 +18,7 @@ struct MapReduceReportCommand: ParsableCommand {
             let gate = try output.gate()
             let isSilent = try ReportOptions.check(output.files) || output.quiet
             let plan = try Plan(readingFrom: plan)
-            guard var report = try MeasureJob(plan).report(plan) else {
-                throw CommandFailure("usage", "a job with --clean has no report; read the records of channel 'changes'")
-            }
+            var report = try MeasureJob(plan).report(plan)
             try output.write(&report, gate: gate)
             if !isSilent { output.printSummary(report) }
             try output.enforceGate(report, gate)

@@ -36,16 +36,16 @@ struct Decision: BitwiseCopyable {
 
 /// The result of cleaning for some parts.
 struct Changes {
-    private static let header = Array("part,row,to,reason\n".utf8)
+    private static let header = Array("part,row,split,to,reason\n".utf8)
 
     private var lines: [UInt8] = []
     /// The number of rows in each output split.
     private(set) var outputSizes: [Int]
 
-    /// The rows that are dropped or moved, or all rows if a single split is divided. Nil if there are none.
+    /// The rows that are dropped or moved, or all rows. Nil if there are none.
     var csv: [UInt8]? { lines.isEmpty ? nil : Self.header + lines }
 
-    init(_ lists: [RowList], _ decisions: [Decision], rules: CleanRules) {
+    init(_ lists: [RowList], _ decisions: [Decision], rules: CleanRules, listsAllRows: Bool) {
         outputSizes = rules.outputs.map { _ in 0 }
         let byPart = Dictionary(grouping: decisions) { Int($0.part) }
         for list in lists {
@@ -59,10 +59,11 @@ struct Changes {
                 let (to, reason) = rules.outcome(split: Int(decision.split), isKept: isKept[Int(row.copies)], in: group)
                 isKept[Int(row.copies)] = false
                 if let to { outputSizes[to] += 1 }
-                guard rules.divides || reason != nil else { continue }
+                guard listsAllRows || reason != nil else { continue }
                 lines.appendDecimal(Int64(list.part))
                 lines.append(UInt8(ascii: ","))
                 lines.appendDecimal(Int64(row.input))
+                append(rules.splits[Int(decision.split)].name)
                 append(to.map { rules.outputs[$0] })
                 append(reason?.rawValue)
                 lines.append(UInt8(ascii: "\n"))

@@ -1,13 +1,13 @@
 internal import DatasetReader
 
 extension PartitionedData {
-    /// Writes the changes of `CleanPlan` to the channel `changes`, as CSV with the columns part, row, to and reason.
+    /// Writes the changes of `CleanPlan` to the channel `changes`, as CSV with part, row, split, to and reason.
     ///
     /// 1. Parts send their groups of equal rows to the buckets of their keys, and a list of their rows to one bucket.
     /// 2. `GroupRelations` finds the groups that are dropped, and the components of the others.
     /// 3. Each component gets a split.
     /// 4. The decision on each group goes to the lists of rows, so that no task holds all copies of a row.
-    func writeChanges(keeping: [String]) throws {
+    func writeChanges(keeping: [String], listingAllRows: Bool) throws {
         let rules = try CleanRules(self, keeping: keeping)
         let (strata, _) = try together({ rules.divides ? try Strata(self) : nil }, { try reasonForNoProse() })
         let groups = parts.enumerated().map { PartGroups($1, number: $0, rules: rules, strata: strata) }
@@ -24,7 +24,7 @@ extension PartitionedData {
         let decisions = copies.zip(kept).zip(destinations.zip(relations.relatives)).map { own, found in
             Decision.all(own.0, kept: own.1, destinations: found.0, relatives: found.1)
         }.sent("clean.decisions") { (decision: Decision, buckets) in Int(decision.part) % buckets.count }
-        let changes = lists.zip(decisions).map { Changes($0, $1, rules: rules) }
+        let changes = lists.zip(decisions).map { Changes($0, $1, rules: rules, listsAllRows: listingAllRows) }
         let outputSizes = changes.reduce("clean.output_sizes") { $0.outputSizes }
         try changes.write(channel: "changes") { $0.csv }
         try rules.requireRowsLeft(try outputSizes.get())
