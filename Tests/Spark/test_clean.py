@@ -10,7 +10,7 @@ from spark_support import leaky_splits
 
 
 def rows(frame):
-    table = frame if isinstance(frame, pandas.DataFrame) else frame.toPandas()
+    table = frame if isinstance(frame, pandas.DataFrame) else frame.toArrow().to_pandas()
     return list(table.columns), sorted(table.fillna("").itertuples(index=False, name=None))
 
 
