@@ -1,33 +1,18 @@
 internal import CoreAlgorithms
 
-/// A node of a graph whose edges are spread over tasks, such as a 128-bit hash of content.
-package struct GraphNode: Hashable, Comparable, BitwiseCopyable, Sendable {
-    package let high: UInt64
-    package let low: UInt64
-
-    package init(high: UInt64, low: UInt64) { (self.high, self.low) = (high, low) }
-
-    package static func < (a: GraphNode, b: GraphNode) -> Bool { (a.high, a.low) < (b.high, b.low) }
-
-    /// A hash that is the same in every process.
-    package func stableHash(seed: UInt64 = 0) -> UInt64 {
-        ByteHash.hash(word: low, seed: ByteHash.hash(word: high, seed: seed))
-    }
-}
-
 /// An undirected edge.
 package struct GraphEdge: BitwiseCopyable, Sendable {
-    package let a: GraphNode
-    package let b: GraphNode
+    package let a: Key128
+    package let b: Key128
 
-    package init(_ a: GraphNode, _ b: GraphNode) { (self.a, self.b) = (a, b) }
+    package init(_ a: Key128, _ b: Key128) { (self.a, self.b) = (a, b) }
 }
 
 /// A node and the node that stands for its component.
 package struct ComponentMember: BitwiseCopyable, Sendable {
-    package let node: GraphNode
+    package let node: Key128
     /// One node of the component, the same for all of them. Which one it is may depend on the partitioning.
-    package let root: GraphNode
+    package let root: Key128
 }
 
 extension Partitioned where Element == [GraphEdge] {
@@ -78,7 +63,7 @@ extension Partitioned where Element == [GraphEdge] {
         let neighbours = map { GraphEdge.paths(through: $0).flatMap { [$0, GraphEdge($0.b, $0.a)] } }
             .shuffled("\(name).neighbours") { (edge: GraphEdge) in edge.a.stableHash() }
         let members = neighbours.map { edges in
-            var lowest: [GraphNode: GraphNode] = [:]
+            var lowest: [Key128: Key128] = [:]
             for edge in edges {
                 let other = lowest[edge.a] ?? edge.a
                 let isLower = (edge.b.stableHash(seed: ~seed), edge.b) < (other.stableHash(seed: ~seed), other)
@@ -102,7 +87,7 @@ extension Partitioned where Element == [GraphEdge] {
 extension GraphEdge {
     /// Replaces each component by a path. No node then has more than two edges, so a hub does not overload its bucket.
     fileprivate static func paths(through edges: [GraphEdge]) -> [GraphEdge] {
-        var last: [GraphNode: GraphNode] = [:]
+        var last: [Key128: Key128] = [:]
         return ComponentMember.all(of: edges).compactMap { member in
             last.updateValue(member.node, forKey: member.root).map { GraphEdge($0, member.node) }
         }
@@ -112,9 +97,9 @@ extension GraphEdge {
 extension ComponentMember {
     /// The components of a graph in memory.
     fileprivate static func all(of edges: [GraphEdge]) -> [ComponentMember] {
-        var nodes: [GraphNode] = []
-        var indices: [GraphNode: Int32] = [:]
-        func index(of node: GraphNode) -> Int32 {
+        var nodes: [Key128] = []
+        var indices: [Key128: Int32] = [:]
+        func index(of node: Key128) -> Int32 {
             if let index = indices[node] { return index }
             indices[node] = Int32(nodes.count)
             nodes.append(node)
@@ -127,7 +112,7 @@ extension ComponentMember {
     }
 
     /// The root of each member's node.
-    package static func roots(_ members: [ComponentMember]) -> [GraphNode: GraphNode] {
+    package static func roots(_ members: [ComponentMember]) -> [Key128: Key128] {
         Dictionary(uniqueKeysWithValues: members.lazy.map { ($0.node, $0.root) })
     }
 }

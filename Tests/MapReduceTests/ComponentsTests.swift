@@ -44,7 +44,7 @@ import Testing
     private static func components(_ job: Job, parts: Int, maxGatheredEdges: Int) throws -> Set<Set<UInt64>> {
         let edges = job.parts { part in
             stride(from: part, to: Self.edges.count, by: parts).map { Self.edges[$0] }.map {
-                GraphEdge(GraphNode(high: 0, low: $0), GraphNode(high: 0, low: $1))
+                GraphEdge(Key128(high: 0, low: $0), Key128(high: 0, low: $1))
             }
         }
         let members = try edges.connectedComponents("graph", maxGatheredEdges: maxGatheredEdges)

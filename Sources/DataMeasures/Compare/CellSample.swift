@@ -61,10 +61,7 @@ extension PartitionedData {
     /// A row's key depends on how many copies precede it. A part can tell whether a first copy is sampled, so only the
     /// rows that are sampled through a later copy have to pass through the plan.
     private func sampleInParts(_ name: String, _ hasher: CellHasher) throws -> Gathered<CellSample> {
-        // Keys are uniform. With this margin of eight standard deviations, enough are below the bound.
-        let limit = Double(CellSample.maxRows)
-        let share = (limit + 8 * limit.squareRoot()) / Double(rowCount)
-        let bound = share < 1 ? UInt64(share * 0x1p64) : .max
+        let bound = CanonicalOrder.keyBound(first: CellSample.maxRows, of: rowCount)
         func isSampled(first total: UInt64) -> Bool { CanonicalOrder.key(of: total, copy: 0) <= bound }
         func keys(_ copies: Copies) -> [UInt64] {
             (0..<copies.count).lazy.map { CanonicalOrder.key(of: copies.total, copy: $0) }.filter { $0 <= bound }

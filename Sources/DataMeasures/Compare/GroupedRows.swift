@@ -117,11 +117,6 @@ struct KeyedRow: Comparable, Codable {
     static func < (a: KeyedRow, b: KeyedRow) -> Bool { a.address < b.address }
 }
 
-extension RowKey {
-    /// On one machine, the number of a group serves as its key, so that rows need not be hashed again.
-    init(group: Int32) { self.init(high: 0, low: UInt64(group)) }
-}
-
 extension RowGroups {
     /// Groups rows whose keys are all equal.
     ///

@@ -8,9 +8,6 @@ internal import TableIO
 extension PartitionedData {
     /// The mean cell size in bytes at which a column may be free text.
     private static let minTextBytes = 20.0
-    /// Long cells are still categories if the number or the share of distinct values is at most this.
-    private static let maxCategories = 20.0
-    private static let maxCategoryShare = 0.05
     /// If distinct rows occur this many times on average, all duplicates are attributed to chance.
     private static let minCategoryRepeats = 10
 
@@ -61,7 +58,7 @@ extension PartitionedData {
             let bytes = splits.reduce(0) { $0 + $1.textBytes }
             guard Double(bytes) >= Self.minTextBytes * Double(max(1, rowCount)) else { return false }
             let distinct = try valueCounts(name).reduce("chance.distinct.\(name)") { $0.count }.get()
-            return Double(distinct) > max(Self.maxCategories, Self.maxCategoryShare * Double(rowCount))
+            return !FeatureKind.isCategorical(distinct: distinct, rows: rowCount)
         }.contains(true)
     }
 }

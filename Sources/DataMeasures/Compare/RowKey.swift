@@ -4,12 +4,7 @@ internal import TableIO
 /// Stands for the content of a row in every task of a job.
 ///
 /// It is a 128-bit hash. Among 10¹¹ rows, two different ones share a key with a probability of about 10⁻¹⁷.
-struct RowKey: Hashable, Comparable, Codable, BitwiseCopyable, Sendable {
-    let high: UInt64
-    let low: UInt64
-
-    static func < (a: RowKey, b: RowKey) -> Bool { (a.high, a.low) < (b.high, b.low) }
-}
+typealias RowKey = Key128
 
 extension RowKey {
     private static let seeds: (high: UInt64, low: UInt64) = (0x243f_6a88_85a3_08d3, 0x1319_8a2e_0370_7344)
@@ -32,16 +27,19 @@ extension RowKey {
 
     /// The key of a single value.
     init(value: UnsafeRawBufferPointer) {
-        high = ByteHash.hash(value, seed: Self.seeds.high)
-        low = ByteHash.hash(value, seed: Self.seeds.low)
+        self.init(high: ByteHash.hash(value, seed: Self.seeds.high), low: ByteHash.hash(value, seed: Self.seeds.low))
     }
+
+    /// On one machine, the number of a group serves as its key, so that rows need not be hashed again.
+    init(group: Int32) { self.init(high: 0, low: UInt64(group)) }
 
     /// A key that only the row with this address has.
     init(uniqueTo address: RowAddress) {
         let word = UInt64(address.ordinal)
         let table = UInt64(address.table) + 1
-        high = ByteHash.hash(word: word, seed: ByteHash.hash(word: table, seed: ~Self.seeds.high))
-        low = ByteHash.hash(word: word, seed: ByteHash.hash(word: table, seed: ~Self.seeds.low))
+        self.init(
+            high: ByteHash.hash(word: word, seed: ByteHash.hash(word: table, seed: ~Self.seeds.high)),
+            low: ByteHash.hash(word: word, seed: ByteHash.hash(word: table, seed: ~Self.seeds.low)))
     }
 }
 

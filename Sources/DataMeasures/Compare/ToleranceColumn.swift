@@ -46,7 +46,7 @@ extension PartitionedData {
     }
 }
 
-/// What a column holds. Of two parts, the later case wins.
+/// What a column holds. Merging keeps the case that is declared later.
 private enum NumberKind: Int, Mergeable {
     case integers, fractions, other
 

@@ -25,6 +25,14 @@ enum CanonicalOrder {
     @inline(__always)
     static func key(of hash: UInt64, copy: UInt64) -> UInt64 { ByteHash.hash(word: hash, seed: copy) }
 
+    /// An upper bound on the keys of the first `limit` of `count` rows.
+    ///
+    /// Keys are uniform, and the margin is at least eight standard deviations.
+    static func keyBound(first limit: Int, of count: Int) -> UInt64 {
+        let share = (Double(limit) + 8 * Double(limit).squareRoot() + 64) / Double(max(1, count))
+        return share < 1 ? UInt64(share * 0x1p64) : .max
+    }
+
     /// The same order as `of(_:)`, in 32-bit indices.
     ///
     /// - Parameter onDuplicate: Called with each index whose hash also occurs earlier.

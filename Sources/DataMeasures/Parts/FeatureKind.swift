@@ -7,9 +7,8 @@ enum FeatureKind: Equatable {
     /// `count` is the number of distinct values.
     case categories(count: Int)
 
-    /// Text is categorical if the number or the share of distinct values is at most this.
-    fileprivate static let maxCategories = 20
-    fileprivate static let maxCategoryShare = 0.05
+    /// Text is categorical if it has at most 20 distinct values, or at most one for every 20 rows.
+    static func isCategorical(distinct: Int, rows: Int) -> Bool { Double(distinct) <= max(20, 0.05 * Double(rows)) }
 }
 
 extension PartitionedData {
@@ -39,8 +38,7 @@ extension PartitionedData {
         }
         let count = try distinctCount(name, in: tables)
         let rows = tables.reduce(0) { $0 + outline.tables[$1].rowCount }
-        let limit = max(Double(FeatureKind.maxCategories), FeatureKind.maxCategoryShare * Double(rows))
-        return Double(count) <= limit ? .categories(count: count) : nil
+        return FeatureKind.isCategorical(distinct: count, rows: rows) ? .categories(count: count) : nil
     }
 
     /// Whether `Column.asNumbers()` succeeds on all rows of a table's column.

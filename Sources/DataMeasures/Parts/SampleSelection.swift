@@ -44,9 +44,7 @@ struct SampleSelection {
         available = try copies.reduce("sample_size.\(name)") { copies in
             distinct ? Set(copies.lazy.map(\.hash)).count : copies.reduce(0) { $0 + Int($1.count) }
         }.get()
-        // Keys are uniform. With this margin of eight standard deviations, at least `limit` are below the bound.
-        let share = (Double(limit) + 8 * Double(limit).squareRoot() + 64) / Double(max(1, available))
-        let bound = share < 1 ? UInt64(share * 0x1p64) : .max
+        let bound = CanonicalOrder.keyBound(first: limit, of: available)
         let found = copies.reduce("sample_choices.\(name).\(limit)") {
             Self.choices($0, upTo: bound, distinct: distinct)
         }

@@ -31,14 +31,3 @@ struct KeyedPart {
         }
     }
 }
-
-extension RowKey {
-    init(_ node: GraphNode) { self.init(high: node.high, low: node.low) }
-
-    var node: GraphNode { GraphNode(high: high, low: low) }
-}
-
-extension Buckets {
-    /// The bucket of a key if each bucket has one range of keys, so that the buckets are in the order of their keys.
-    func range(of key: RowKey) -> Int { Int(key.high.multipliedFullWidth(by: UInt64(count)).high) }
-}

@@ -12,16 +12,6 @@ private struct PostingsOfShard: Codable {
 
 /// The shuffles of `ShardedSearch`.
 extension Partitioned {
-    /// Sends each item to the bucket that it names.
-    func sent<Item: BitwiseCopyable>(
-        _ name: String, to bucket: @escaping (Item, Buckets) -> Int
-    ) -> Partitioned<Element> where Element == [Item] {
-        shuffled(
-            name,
-            divide: { items, buckets in Dictionary(grouping: items) { bucket($0, buckets) }.mapValues { Packed($0) } },
-            merge: { $0.flatMap(\.elements) })
-    }
-
     /// Sends each item together with its text. A bucket gets a text only once, however many items refer to it.
     func sentWithTexts<Item: BitwiseCopyable>(
         _ name: String, text: @escaping (Item) -> TextID, to bucket: @escaping (Item, Buckets) -> Int

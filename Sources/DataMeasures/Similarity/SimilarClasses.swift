@@ -39,7 +39,7 @@ struct SimilarClasses {
         (self.search, graph, hasOversizedBuckets) = (search, search.graph, search.hasOversizedBuckets)
     }
 
-    /// Each verified pair once, in the bucket `Buckets.range(of:)` its class `a`.
+    /// Each verified pair once, in the bucket of its class `a` (`Buckets.range(of:)`).
     var pairs: Partitioned<[Pair]> {
         graph.map { graph in
             [(graph.near, false), (graph.contained, true)].flatMap { pairs, isContainment in
@@ -61,24 +61,24 @@ struct SimilarClasses {
         let edges = graph.map { graph in
             func occurs(_ textClass: Int32) -> Bool { splits.contains { graph.sizes[$0][Int(textClass)] > 0 } }
             return graph.near.filter { graph.owns($0) && occurs($0.a) && occurs($0.b) }.map {
-                GraphEdge(graph.rows.key(of: Int($0.a)).node, graph.rows.key(of: Int($0.b)).node)
+                GraphEdge(graph.rows.key(of: Int($0.a)), graph.rows.key(of: Int($0.b)))
             }
         }
         let members = try edges.connectedComponents(name, edgeCount: try search.nearPairCount.get())
-            .sent("\(name).members") { $1.range(of: RowKey($0.node)) }
+            .sent("\(name).members") { $1.range(of: $0.node) }
         let classes = search.tallies.zip(members.map(ComponentMember.roots))
         // A class without near duplicates is a cluster of its own, and stays in its bucket.
         let linked = classes.map { tallies, roots in
             tallies.compactMap { tally -> LabelTally? in
-                guard splits.contains(tally.split), let root = roots[tally.key.node] else { return nil }
+                guard splits.contains(tally.split), let root = roots[tally.key] else { return nil }
                 var moved = tally
-                moved.key = RowKey(root)
+                moved.key = root
                 return moved
             }
         }.combinedByKey("\(name).rows", maxLabels: 2)
         return classes.zip(linked).map { [splitCount] classes, linked in
             let (tallies, roots) = classes
-            return LabeledGroups(tallies.filter { roots[$0.key.node] == nil } + linked, splits: splitCount)
+            return LabeledGroups(tallies.filter { roots[$0.key] == nil } + linked, splits: splitCount)
         }
     }
 }

@@ -1,6 +1,6 @@
 internal import DatasetReader
 
-/// All numbers of a series that lie within some limits, and where they stand among the others.
+/// The numbers of a series that lie in one range, with the counts that give their ranks in the whole series.
 struct KeyRange: Sendable {
     /// The numbers of each table.
     let tables: [SortedKeys]

@@ -13,7 +13,7 @@ struct LabelRanks {
         fileprivate var rankSum = 0.0
     }
 
-    /// What the other ranges need to know of one that has rows.
+    /// A summary of a range that has rows, for use by the other ranges.
     fileprivate struct Outline: BitwiseCopyable {
         let range: Int
         let firstLabel: RowKey

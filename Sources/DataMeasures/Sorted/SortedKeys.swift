@@ -29,7 +29,7 @@ struct SortedKeys: Codable, Sendable {
         self.weights = weights
     }
 
-    /// The number of numbers.
+    /// How many numbers all keys stand for.
     var count: Int { weights.isEmpty ? keys.count : weights.reduce(0, +) }
 
     @inline(__always)

@@ -1,6 +1,6 @@
 internal import TableIO
 
-/// What one machine reads off whole columns when it needs to, and a part cannot.
+/// Facts about whole columns that a single part cannot work out. One machine computes them on demand instead.
 struct WholeColumnFacts: Codable {
     /// The columns that `NumericTypeUnifier` converts, with their new types.
     var commonTypes: [String: StorageType] = [:]

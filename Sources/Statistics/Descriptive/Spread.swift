@@ -1,4 +1,4 @@
-/// How a sample spreads around its mean and over its range, which a first pass has found.
+/// The deviations and histogram of a sample, given the mean and range from a first pass.
 @usableFromInline
 package struct Spread: Codable, Sendable {
     private static let bins = 24

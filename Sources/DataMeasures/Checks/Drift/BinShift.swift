@@ -2,7 +2,7 @@ internal import DatasetReader
 
 /// The difference between two histograms. It sums the statistics over all bins, but keeps only those that are shown.
 struct BinShift: Mergeable, Sendable {
-    /// Where a bin stands among the others, and what it is called.
+    /// A bin's sort key and name.
     enum Key: Comparable, Codable {
         case range(index: Int, label: String)
         case category([UInt8])

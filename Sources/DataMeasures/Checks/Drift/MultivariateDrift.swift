@@ -173,7 +173,7 @@ struct MultivariateDrift: Check {
 }
 
 extension PartitionedData {
-    /// Whether the tables are splits whose rows hash alike on their own and together.
+    /// Whether the tables are splits whose rows get the same hashes separately as together.
     fileprivate func haveSameColumns(_ tables: [Int]) -> Bool {
         guard tables.allSatisfy({ $0 < splits.count }) else { return false }
         return splits[tables[0]].columns.elementsEqual(splits[tables[1]].columns) {

@@ -42,7 +42,7 @@ struct VocabularyDrift: Check {
     private struct Comparison: Codable {
         /// An index into the compared pairs.
         let pair: Int
-        /// The numbers of texts in the baseline and in the compared split that were sampled, and that there are.
+        /// The numbers of sampled texts and of all texts, in the baseline and in the compared split.
         let texts: [Int]
         let totalTexts: [Int]
         let distance: Double

@@ -3,7 +3,7 @@ internal import TableIO
 
 /// The facts about a column that decide which of its values count as inconsistent.
 struct CellCounts: Mergeable {
-    /// If this is false, only `isConstant` means anything.
+    /// If this is false, only `isConstant` is valid.
     private(set) var isText: Bool
     private var rows: Int
     /// The number of rows that are not null.

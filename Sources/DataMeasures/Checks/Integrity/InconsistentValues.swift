@@ -43,7 +43,7 @@ struct InconsistentValues: Check {
         }
         let unconverted = names.filter(whole.isUnconvertedText)
         let codes = Dictionary(zip(unconverted, whole.valueCodes(unconverted))) { first, _ in first }
-        // A job runs on one thread, so each column gets its own.
+        // A `Job` is not thread-safe, so each column gets its own job.
         return parallelMap(names.count, threads: data.settings.threads) { [splits = whole.splits] index in
             let name = names[index]
             let values = Job().parts { _ in DistinctCells(name, splits, shared: codes[name]) }

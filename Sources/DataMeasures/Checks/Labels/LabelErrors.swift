@@ -42,7 +42,7 @@ struct LabelErrors: Check {
         let foundBy: [ConfidentLearning.Filter]
     }
 
-    /// A finding whose examples still lack the cells of their rows, which are `shown`.
+    /// A finding whose examples do not have their cells yet. `shown` lists their rows.
     private struct Outcome: Codable {
         let finding: Finding
         let shown: [RowAddress]

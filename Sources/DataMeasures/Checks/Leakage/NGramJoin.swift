@@ -82,7 +82,7 @@ struct NGramJoin {
             }, merge: { $0 })
     }
 
-    /// Each home's n-grams that both sides have.
+    /// For each home, those of its n-grams that both tables have.
     private func shared(_ name: String, _ sides: [Partitioned<[Letter]>]) -> Partitioned<[SharedNGram]> {
         sides[0].zip(sides[1]).map { first, second -> [Int: [SharedNGram]] in
             let shared = SharedNGram.join(first.map(\.tallies.elements), second.map(\.tallies.elements))

@@ -4,7 +4,7 @@ internal import DatasetReader
 struct SharedRows: Mergeable {
     private(set) var count: MatchCount
     private(set) var labels: GroupedRows.LabelComparison
-    /// Whether `labels.same` is right. If not, `PartitionedData.countRows(withSame:_:)` has to count again.
+    /// Whether `labels.same` is exact. If not, `PartitionedData.countRows(withSame:_:)` has to count again.
     private(set) var areLabelsKnown: Bool
     /// The groups that occur first.
     private(set) var first: Smallest<TwinRows>

@@ -6,7 +6,7 @@ enum TimeFormat: Int, CaseIterable, Codable {
     case numbers, dateTimes
 }
 
-/// Some cells of a time column in each format that they fit, because only all cells together decide the format.
+/// A part's cells of a time column, parsed in every format that fits. The format is chosen later, from all parts.
 struct TimeCells {
     private let numbers: [Double]?
     private let dateTimes: [Double]?

@@ -8,7 +8,7 @@ struct RowList: Codable {
     let rows: Packed<PartGroups.Row>
 }
 
-/// What a bucket has found out about the `PartGroups.Copies` of a part.
+/// A bucket's decision on the `PartGroups.Copies` of a part.
 struct Decision: BitwiseCopyable {
     let part: Int32
     let index: Int32

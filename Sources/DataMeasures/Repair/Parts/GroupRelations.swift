@@ -14,7 +14,7 @@ struct GroupRelations {
 
     /// The groups that are related to a row of a preserved split. They are dropped.
     let relatives: Partitioned<Set<RowKey>>
-    /// The component of each other group that is related to anything.
+    /// The component of each remaining group that has any relation.
     let components: Partitioned<[RowKey: RowKey]>
 
     init(_ data: PartitionedData, groups: Partitioned<PartGroups>, preserved: Set<Int>) throws {
@@ -23,7 +23,7 @@ struct GroupRelations {
         let texts = similar?.parts ?? data.parts.map { KeyedPart($0) { _, _ in nil } }
         let links = texts.zip(groups).map { Self.links(in: $0, groups: $1.keys, definitions) }
             .shuffled("clean.links") { (link: Link) in link.group.low }
-        let pairs = similar?.pairs.map { $0.map { GraphEdge($0.a.node, $0.b.node) } } ?? links.map { _ in [] }
+        let pairs = similar?.pairs.map { $0.map { GraphEdge($0.a, $0.b) } } ?? links.map { _ in [] }
         if preserved.isEmpty {
             relatives = links.map { _ in [] }
         } else {
@@ -46,7 +46,7 @@ struct GroupRelations {
         let remaining = links.zip(relatives).map { links, dropped in links.filter { !dropped.contains($0.group) } }
         components = try Self.edges(remaining, pairs).connectedComponents("clean.components")
             .shuffled("clean.members") { (member: ComponentMember) in member.node.low }
-            .map { Dictionary(uniqueKeysWithValues: $0.map { (RowKey($0.node), RowKey($0.root)) }) }
+            .map { Dictionary(uniqueKeysWithValues: $0.map { ($0.node, $0.root) }) }
     }
 
     private static func links(
@@ -75,8 +75,8 @@ struct GroupRelations {
         let found = edges.map(ends).intersection(name, nodes)
         return nodes.zip(edges.zip(found)).map { nodes, other in
             let (edges, found) = other
-            return nodes + edges.filter { found.contains(RowKey($0.a)) }.map { RowKey($0.b) }
-                + edges.filter { found.contains(RowKey($0.b)) }.map { RowKey($0.a) }
+            return nodes + edges.filter { found.contains($0.a) }.map(\.b)
+                + edges.filter { found.contains($0.b) }.map(\.a)
         }
     }
 
@@ -96,12 +96,12 @@ struct GroupRelations {
                 + links.compactMap { link -> GraphEdge? in
                     let other = lowest[link.target]!
                     return other == link.group
-                        ? nil : GraphEdge(link.group.node, (other == isNode ? link.target : other).node)
+                        ? nil : GraphEdge(link.group, other == isNode ? link.target : other)
                 }
         }
     }
 
-    private static func ends(_ edges: [GraphEdge]) -> [RowKey] { edges.flatMap { [RowKey($0.a), RowKey($0.b)] } }
+    private static func ends(_ edges: [GraphEdge]) -> [RowKey] { edges.flatMap { [$0.a, $0.b] } }
 }
 
 extension MeasuredData {

@@ -14,7 +14,7 @@ package struct BucketShard: BitwiseCopyable, Sendable {
     let shard: Int
 }
 
-/// What follows from the postings that all shards have sent for some keys.
+/// The candidates and oversized buckets in the postings that all shards have sent for some keys.
 package struct PostingLists: Sendable {
     package typealias Postings = [(shard: Int, postings: [ShardPostings.Posting])]
 
