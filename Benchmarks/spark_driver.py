@@ -78,6 +78,7 @@ def start_spark() -> Any:
     settings: dict[str, Any] = {
         "spark.driver.host": "127.0.0.1",
         "spark.driver.memory": "512m",
+        "spark.driver.extraJavaOptions": "-XX:+UseSerialGC",
         "spark.ui.enabled": "false",
         "spark.ui.showConsoleProgress": "false",
         # Neither divide files nor combine them.
@@ -98,13 +99,14 @@ def main(folder: Path) -> None:
 
     before, start = clock.totals(), time.perf_counter()
     train, test = (session.read.parquet(str(folder / split)) for split in ("train", "test"))
-    report = quorum_data.spark.measure(train, test)
+    report = quorum_data.spark.measure(train, test, fail_on="none")
     wall = time.perf_counter() - start
     spark_cpu, program_cpu = (now - then for now, then in zip(clock.totals(), before, strict=True))
 
     memory = {
         "JVM": peak_mb(session.sparkContext._gateway.proc.pid),
         "Python": peak_mb(os.getpid()),
+        # An upper bound, because a child inherits the peak of this process.
         "program": resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss / 1024,
     }
     costs = {"wall": wall, "spark_cpu": spark_cpu, "program_cpu": program_cpu, "driver_mb": memory}

@@ -6,7 +6,7 @@ import pytest
 from mapreduce_support import write_parts
 from python_support import quorum_data
 from quorum_data.spark import clean
-from spark_support import leaky_splits
+from spark_support import leaky_splits, stored_rdds
 
 
 def rows(frame):
@@ -39,3 +39,17 @@ def test_one_frame_is_divided_as_on_one_machine(spark, has_split_column):
     table = pandas.concat([rows.assign(fold=split) for split, rows in leaky_splits().items()], ignore_index=True)
     table = table.drop(columns=["user"] if has_split_column else ["user", "fold"])
     assert_same(clean(spark.createDataFrame(table), label="label"), quorum_data.clean(table, label="label"))
+
+
+def test_moved_rows_that_do_not_fit_and_changes_that_are_lost(spark):
+    train = spark.createDataFrame([("a", 1, "u"), ("b", 2, "u"), ("c", 3, "v")], ["text", "size.cm", "user"])
+    test = spark.createDataFrame(
+        [("d", "big", "u", 0), ("e", "5", "w", 0), ("f", "6", "x", 0)], ["text", "size.cm", "user", "extra"]
+    )
+    before = stored_rdds(spark)
+    with pytest.warns(quorum_data.QuorumWarning, match="lose 'extra' and change the type of 'size.cm'"):
+        cleaned = clean(train, test, group="user")
+    (changes,) = stored_rdds(spark) - before
+    spark.sparkContext._jsc.getPersistentRDDs()[changes].unpersist()
+    assert sorted(cleaned["train"].collect()) == [("a", "1", "u"), ("b", "2", "u"), ("c", "3", "v"), ("d", "big", "u")]
+    assert [(row.split, row.to, row.text) for row in cleaned.changes.collect()] == [("test", "train", "d")]

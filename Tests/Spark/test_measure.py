@@ -66,6 +66,17 @@ def test_a_sorted_frame_is_measured_in_its_order(spark):
     assert_same(report, quorum_data.measure(train=train, test=test, **FEW_CHECKS))
 
 
+def test_a_random_split_is_named_by_file_and_row(spark, folder):
+    train, test = read(spark, folder)[0].cache().randomSplit([0.5, 0.5], seed=1)
+    report = measure(train, test, checks="leakage.exact_overlap")
+    assert report.splits == {"train": train.count(), "test": test.count()}
+    assert report["leakage.exact_overlap"].examples
+    for example in report["leakage.exact_overlap"].examples:
+        assert pandas.read_parquet(example["file"])["text"][example["row"]].startswith(example["text"][:60])
+    assert measure(train, test, checks="leakage.exact_overlap", compare=report, fail_on="new")
+    spark.catalog.clearCache()
+
+
 def test_a_split_column_and_a_reference(spark):
     table = pandas.concat([rows.assign(fold=split) for split, rows in leaky_splits().items()], ignore_index=True)
     reference = table[["text"]][5:25]

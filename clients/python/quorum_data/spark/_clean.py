@@ -103,6 +103,7 @@ def clean(
             job.run()
             with spark_job(dataset.session, "quorum clean: list the changes"):
                 changes = Changes(job, dataset.session, dataset.splits.values())
+            job.keep_lineage()
         report.add_options(plan=plan, fail_on="none", json="-")
         document = report.run()
 

@@ -53,9 +53,12 @@ class Job:
     def __exit__(self, *exception: object) -> None:
         for output in self._outputs:
             output.records.unpersist()
-        # `destroy` would break the lineage of what outlives the job. Spark frees the rest when nothing refers to it.
         for round in self._rounds:
-            round.plan.unpersist()
+            round.plan.destroy()
+
+    def keep_lineage(self) -> None:
+        """Let Spark compute records again after the job has ended. It frees the plans when nothing refers to them."""
+        self._rounds.clear()
 
     def run(self) -> None:
         while (header := next(headers(self._plan))[0])["step"] != "done":
