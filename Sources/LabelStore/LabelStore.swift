@@ -36,13 +36,15 @@ package final class LabelStore: Sendable {
 
     /// Opens the database.
     ///
-    /// - Parameter migrating: Whether to create or migrate the schema. If false, the schema must already be current.
+    /// - Parameters:
+    ///   - migrating: Whether to create or migrate the schema. If false, the schema must already be current.
+    ///   - readsInOrder: Whether the caller mostly scans, as an export does. SQLite then keeps a small cache.
     package static func open(
-        _ location: StoreLocation, migrating: Bool = true
+        _ location: StoreLocation, migrating: Bool = true, readsInOrder: Bool = false
     ) async throws(StoreError) -> LabelStore {
         let engine: any Engine =
             switch location {
-            case .sqlite(let path): try SQLiteEngine(path: path, allowsReadOnly: !migrating)
+            case .sqlite(let path): try SQLiteEngine(path: path, allowsReadOnly: !migrating, readsInOrder: readsInOrder)
             case .postgres(let url): PostgresEngine(url: url)
             }
         do throws(StoreError) {

@@ -20,15 +20,17 @@ final class SQLiteEngine: Engine {
     /// database opens.
     private static let disableMemoryStatistics: Void = quorum_sqlite_disable_memory_statistics()
 
-    /// - Parameter allowsReadOnly: Whether to open a file that cannot be written. Writes then fail one by one.
-    init(path: String, allowsReadOnly: Bool = false) throws(StoreError) {
+    /// - Parameters:
+    ///   - allowsReadOnly: Whether to open a file that cannot be written. Writes then fail one by one.
+    ///   - readsInOrder: Whether pages are mostly read once, so that a large cache would be wasted.
+    init(path: String, allowsReadOnly: Bool = false, readsInOrder: Bool = false) throws(StoreError) {
         Self.disableMemoryStatistics
         var configuration = Configuration()
         configuration.busyMode = .timeout(Double(Self.busyTimeoutSeconds))
         configuration.maximumReaderCount = 4
         configuration.prepareDatabase { database in
             // 32 MiB per connection holds the upper levels of every index in a large database.
-            try database.execute(sql: "PRAGMA cache_size = -32768")
+            try database.execute(sql: "PRAGMA cache_size = -\(readsInOrder ? 2048 : 32768)")
         }
         do {
             pool = try Self.openPool(at: path, configuration: configuration, allowsReadOnly: allowsReadOnly)

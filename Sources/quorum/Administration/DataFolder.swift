@@ -9,6 +9,8 @@ struct DataFolder {
     let path: String
     /// URL of a PostgreSQL database; nil for the folder's own SQLite file.
     let database: String?
+    /// Whether the command mostly scans the database.
+    var readsInOrder = false
 
     /// - Parameter database: The value of `--database`. Defaults to the environment variable.
     init(path: String, database: String?) {
@@ -74,7 +76,7 @@ struct DataFolder {
                 "\(path): it is not a data folder, because \(file) is missing; pass the folder of quorum serve "
                     + "with --data")
         }
-        return try await LabelStore.open(.sqlite(path: file), migrating: false)
+        return try await LabelStore.open(.sqlite(path: file), migrating: false, readsInOrder: readsInOrder)
     }
 }
 

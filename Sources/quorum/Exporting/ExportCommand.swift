@@ -85,7 +85,9 @@ struct ExportCommand: AsyncParsableCommand {
         let progressLine = ExportProgressLine(printsLines: progress, isQuiet: json)
         do {
             try memory.apply(json: json)
-            let publication = try await location.folder.withStoreAndMedia { store, media in
+            var folder = location.folder
+            folder.readsInOrder = true
+            let publication = try await folder.withStoreAndMedia { store, media in
                 try await export(from: store, media: media, progressLine: progressLine)
             }
             progressLine.clear()
