@@ -15,6 +15,11 @@ package struct FingerprintMatches {
         package let errors: Double
     }
 
+    private struct Alignment: Hashable {
+        let pair: UInt64
+        let shift: Int
+    }
+
     /// Unrelated audio has a bit error rate of about 0.5.
     package static let maxErrorRate = 0.30
     /// The minimum overlap in active frames (0.8 s).
@@ -47,7 +52,9 @@ package struct FingerprintMatches {
     /// Finds one thread's share of the matches: those whose first recording is `part` modulo `parts`.
     private static func pairs(in index: WordIndex, part: Int, of parts: Int, _ fingerprints: [Fingerprint]) -> [Pair] {
         var found: [UInt64: Pair] = [:]
-        var tried: [UInt64: Set<Int>] = [:]
+        // These are flat tables rather than a set for each pair, so that a memory limit can page them out.
+        var tried: Set<Alignment> = []
+        var triedCounts: [UInt64: Int] = [:]
         var start = 0
         while start < index.count {
             let end = index.endOfWord(at: start)
@@ -58,8 +65,10 @@ package struct FingerprintMatches {
                     let key = CodePair.pack(a.recording, b.recording)
                     guard found[key] == nil else { continue }
                     let shift = Int(b.frame) - Int(a.frame)
-                    guard tried[key]?.count ?? 0 < maxAlignments, tried[key, default: []].insert(shift).inserted
+                    guard triedCounts[key, default: 0] < maxAlignments,
+                        tried.insert(Alignment(pair: key, shift: shift)).inserted
                     else { continue }
+                    triedCounts[key, default: 0] += 1
                     if let pair = verify(a.recording, b.recording, shift, fingerprints) { found[key] = pair }
                 }
             }
@@ -104,8 +113,8 @@ private struct WordIndex {
         var entries: [(word: UInt32, occurrence: Occurrence)] = []
         for (recording, fingerprint) in fingerprints.enumerated()
         where fingerprint.activeFrameCount >= FingerprintMatches.minFrames {
-            for frame in fingerprint.words.indices where fingerprint.isActive[frame] {
-                entries.append((fingerprint.words[frame], Occurrence(recording: Int32(recording), frame: Int32(frame))))
+            for (frame, index) in fingerprint.words.indices.enumerated() where fingerprint.isActive[index] {
+                entries.append((fingerprint.words[index], Occurrence(recording: Int32(recording), frame: Int32(frame))))
             }
         }
         // Sort by word. The low half of a key is the entry's index, which keeps the recordings in order.

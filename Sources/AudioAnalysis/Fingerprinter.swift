@@ -40,7 +40,7 @@ struct Fingerprinter {
         processFullFrames()
         let loudest = powers.max() ?? 0
         // An active frame is within 40 dB of the loudest and above an absolute floor.
-        return Fingerprint(words: words, isActive: powers.map { $0 > loudest * 1e-4 && $0 > 1e-6 })
+        return Fingerprint(words: words[...], isActive: powers.map { $0 > loudest * 1e-4 && $0 > 1e-6 }[...])
     }
 
     private mutating func processFullFrames() {

@@ -18,6 +18,9 @@ struct SplitRecordings: Sendable {
         let span: RecordingSpan
     }
 
+    /// The fingerprints of this many files share their storage, which is large even for clips of a second.
+    private static let filesPerBatch = 8192
+
     /// Indexed by split and row. An entry is nil if the recording is missing or cannot be decoded.
     let profiles: [[AudioProfile?]]
     /// Sorted by split and row.
@@ -28,18 +31,25 @@ struct SplitRecordings: Sendable {
     init(_ data: MeasuredData, reader: any AudioReading) {
         let (splits, column) = (data.splits, data.roles.audio?.column)
         let files = Self.files(splits, column)
-        let measured = parallelMap(files.count, threads: data.settings.threads) { index in
-            Self.measure(files[index], splits[files[index][0].split], column, reader)
-        }
         var profiles = splits.map { [AudioProfile?](repeating: nil, count: $0.rowCount) }
         var failures: [Failure] = []
-        for (segments, results) in zip(files, measured) {
-            for (segment, result) in zip(segments, results) {
+        for start in stride(from: 0, to: files.count, by: Self.filesPerBatch) {
+            let batch = Array(files[start...].prefix(Self.filesPerBatch))
+            let results = parallelMap(batch.count, threads: data.settings.threads) { index in
+                Self.measure(batch[index], splits[batch[index][0].split], column, reader)
+            }
+            var measured: [(segment: Segment, profile: AudioProfile)] = []
+            for (segment, result) in zip(batch.joined(), results.joined()) {
                 switch result {
-                case .success(let profile): profiles[segment.split][segment.row] = profile
+                case .success(let profile): if let profile { measured.append((segment, profile)) }
                 case .failure(let error):
                     failures.append(Failure(split: segment.split, row: segment.row, reason: error.description))
                 }
+            }
+            let fingerprints = Fingerprint.sharingStorage(measured.map(\.profile.fingerprint))
+            for ((segment, profile), fingerprint) in zip(measured, fingerprints) {
+                profiles[segment.split][segment.row] = profile
+                profiles[segment.split][segment.row]?.fingerprint = fingerprint
             }
         }
         self.profiles = profiles
