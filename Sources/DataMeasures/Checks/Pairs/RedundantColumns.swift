@@ -12,24 +12,25 @@ struct RedundantColumns {
     /// The pairs whose values map one-to-one, such as `alive` (yes, no) and `survived` (1, 0).
     private(set) var recoded: [Pair] = []
 
-    private struct Fingerprints {
+    private struct ColumnFingerprints {
         /// Equal for columns whose values divide the rows in the same way. Nil if most values are unique, because such
         /// columns map one-to-one trivially.
-        let grouping: Fingerprint?
-        let content: Fingerprint
+        let grouping: SetHash?
+        let content: SetHash
         let distinct: Int
     }
 
     /// - Complexity: O(*n*) per column.
     init(_ data: PartitionedData, split: Int) throws {
         let (names, rows) = (data.splits[split].columnNames, data.splits[split].rowCount)
-        let fingerprints = try zip(names, try data.profiles()[split]).mapTogether { name, profile -> Fingerprints? in
+        let fingerprints = try zip(names, try data.profiles()[split]).mapTogether {
+            name, profile -> ColumnFingerprints? in
             // Constant columns would all match each other.
             guard profile.distinct > 1 || profile.distinct == 1 && profile.missing > 0 else { return nil }
             let isMostlyUnique = profile.distinct > 2 && profile.distinct * 2 > rows
             let grouping = isMostlyUnique ? nil : Self.grouping(of: name, split, data)
             let content = try Self.content(of: name, split, data)
-            return Fingerprints(grouping: try grouping?.get(), content: content, distinct: profile.distinct)
+            return ColumnFingerprints(grouping: try grouping?.get(), content: content, distinct: profile.distinct)
         }
         let compared = names.indices.filter { fingerprints[$0] != nil }
         let groups = Dictionary(grouping: compared) { fingerprints[$0]!.grouping ?? fingerprints[$0]!.content }
@@ -48,15 +49,15 @@ struct RedundantColumns {
     }
 
     /// Fingerprints the cells. Numbers count by value, not by spelling or type.
-    private static func content(of name: String, _ split: Int, _ data: PartitionedData) throws -> Fingerprint {
+    private static func content(of name: String, _ split: Int, _ data: PartitionedData) throws -> SetHash {
         let areNumbers = try data.areNumbers(name, in: split)
         return try data.parts.reduce("redundant.content.\(name)") { part in
             let rows = part.splits[split]
             let column = rows.table[name]!
             let words = areNumbers ? numberWords(column) : column.cellHashes
-            var sum = Fingerprint()
+            var sum = SetHash()
             for row in words.indices where !column.isNull(row) && words[row] != Double.nan.bitPattern {
-                sum.merge(Fingerprint(words[row], UInt64(rows.ordinal(row))))
+                sum.merge(SetHash(words[row], UInt64(rows.ordinal(row))))
             }
             return sum
         }.get()
@@ -75,32 +76,32 @@ struct RedundantColumns {
     private struct RowSet: BitwiseCopyable {
         /// The hash of the value; 0 for nulls.
         let value: UInt64
-        var rows = Fingerprint()
+        var rows = SetHash()
     }
 
     /// Fingerprints the sets of rows that share a value, whatever the values are.
-    private static func grouping(of name: String, _ split: Int, _ data: PartitionedData) -> Deferred<Fingerprint> {
+    private static func grouping(of name: String, _ split: Int, _ data: PartitionedData) -> Deferred<SetHash> {
         data.parts.map { part -> [RowSet] in
             let (codes, rows) = (part.paddedCodes(name), part.splits[split])
             var sets = ([0] + codes.values.cellHashes).map { RowSet(value: $0) }
             for (row, code) in codes.codes[split].enumerated() {
-                sets[Int(code) + 1].rows.merge(Fingerprint(0, UInt64(rows.ordinal(row))))
+                sets[Int(code) + 1].rows.merge(SetHash(0, UInt64(rows.ordinal(row))))
             }
-            return sets.filter { $0.rows != Fingerprint() }
+            return sets.filter { $0.rows != SetHash() }
         }.shuffled("redundant.rows.\(name)") { (set: RowSet) in set.value }.reduce("redundant.grouping.\(name)") {
             sets in
-            var rowsByValue: [UInt64: Fingerprint] = [:]
-            for set in sets { rowsByValue[set.value, default: Fingerprint()].merge(set.rows) }
-            return rowsByValue.reduce(into: Fingerprint()) { sum, set in
+            var rowsByValue: [UInt64: SetHash] = [:]
+            for set in sets { rowsByValue[set.value, default: SetHash()].merge(set.rows) }
+            return rowsByValue.reduce(into: SetHash()) { sum, set in
                 // Nulls correspond only to nulls.
-                sum.merge(Fingerprint(set.value.first, set.key == 0 ? ~set.value.second : set.value.second))
+                sum.merge(SetHash(set.value.first, set.key == 0 ? ~set.value.second : set.value.second))
             }
         }
     }
 }
 
 /// A hash of a set of pairs of words. It is the sum of their hashes, so it does not depend on their order.
-private struct Fingerprint: Mergeable, Hashable, BitwiseCopyable {
+private struct SetHash: Mergeable, Hashable, BitwiseCopyable {
     private(set) var first: UInt64 = 0
     private(set) var second: UInt64 = 0
 
@@ -111,5 +112,5 @@ private struct Fingerprint: Mergeable, Hashable, BitwiseCopyable {
         second = ByteHash.hash(word: ByteHash.hash(word: b, seed: a &+ 1), seed: 2)
     }
 
-    mutating func merge(_ other: Fingerprint) { (first, second) = (first &+ other.first, second &+ other.second) }
+    mutating func merge(_ other: SetHash) { (first, second) = (first &+ other.first, second &+ other.second) }
 }
