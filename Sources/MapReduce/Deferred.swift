@@ -2,7 +2,7 @@
 package struct Deferred<Value> {
     private let value: () throws -> Value
 
-    init(_ value: @escaping () throws -> Value) { self.value = value }
+    package init(_ value: @escaping () throws -> Value) { self.value = value }
 
     /// - Throws: `Pending` if a later round of a distributed job has to compute it.
     package func get() throws -> Value { try value() }

@@ -44,3 +44,18 @@ def test_label_drift_names_the_significant_pair(tmp_path):
     for name, labels in {"train": "ab" * 1000, "validation": "aa", "test": "aaaaaaabbb" * 200}.items():
         write(pandas.DataFrame({"x": range(len(labels)), "label": list(labels)}), tmp_path / f"{name}.csv")
     assert "shifts from train to test" in summary("drift.labels", tmp_path)
+
+
+def test_a_column_named_like_another_with_a_suffix_drifts_by_itself(tmp_path):
+    for name, totals in (("train", "ab"), ("test", "cd")):
+        write(pandas.DataFrame({"x": list("ab") * 100, "x.totals": list(totals) * 100}), tmp_path / f"{name}.parquet")
+    report = measure(tmp_path, "--checks", "drift.columns")
+    assert [(each["column"], each["psi"] > 1) for each in values(report, "drift.columns")["columns"]] == [
+        ("x.totals", True), ("x", False)]
+
+
+def test_binary_labels_are_classes_even_if_they_look_like_numbers(tmp_path):
+    labels = [str(100 + 7 * (row % 30)).encode() for row in range(300)]
+    pandas.DataFrame({"x": range(300), "y": labels}).to_parquet(tmp_path / "data.parquet")
+    report = measure(tmp_path / "data.parquet", "--label", "y", "--checks", "leakage.order,stats.labels")
+    assert values(report, "stats.labels")["splits"][0]["labels"] == 30

@@ -8,6 +8,7 @@ final class ColumnCache {
     private let commonTypes: [String: StorageType]?
     private let threads: Int
     private var codes: [String: ValueCodes] = [:]
+    private var padded: [String: ValueCodes] = [:]
     private var hashes: [Int: [UInt64]] = [:]
     private var orders: [Int: [Int32]] = [:]
     private var unified: [String: [Column]] = [:]
@@ -38,6 +39,18 @@ final class ColumnCache {
         let computed = parallelMap(uncached.count, threads: threads) { ValueCodes(columns[$0]) }
         for (name, computed) in zip(uncached, computed) { codes[name] = computed }
         return names.map { codes[$0]! }
+    }
+
+    /// The encoding of a column that at least one split has. It counts as all missing in the others.
+    func paddedCodes(_ name: String) -> ValueCodes {
+        if hasColumn(name) { return codes(name) }
+        if let cached = padded[name] { return cached }
+        var remaining = columns(name)[...]
+        let type = StorageType(remaining[0])
+        let computed = ValueCodes(
+            splits.map { $0.table[name] == nil ? type.nulls($0.rowCount, name: name) : remaining.removeFirst() })
+        padded[name] = computed
+        return computed
     }
 
     /// A column's encoding, if it is already cached and values repeat enough that processing each once is faster.

@@ -17,11 +17,13 @@ struct LabelKind: Mergeable {
     private var min: Double
     private var max: Double
 
-    /// - Parameter labels: All labels, or those of one bucket.
-    init(_ labels: ValueCounts) {
+    /// - Parameters:
+    ///   - labels: All labels, or those of one bucket.
+    ///   - areBinary: Whether they are raw bytes, which are no numbers even if they look so.
+    init(_ labels: ValueCounts, areBinary: Bool) {
         count = labels.count
         labeledRows = labels.counts.joined().reduce(0, +)
-        let parsed = labels.values.asNumbers()
+        let parsed = areBinary ? nil : labels.values.asNumbers()
         let numbers = Set((parsed ?? []).filter { !$0.isNaN })
         areNumbers = parsed != nil
         areWhole = numbers.allSatisfy { $0 == $0.rounded() }

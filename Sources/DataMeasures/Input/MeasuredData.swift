@@ -27,7 +27,8 @@ final class MeasuredData: MeasurementContext {
     var splits: [Dataset.Split] { input.splits }
 
     /// Whether the label is a regression target rather than a class.
-    private(set) lazy var labelIsContinuous = labelCodes.map { LabelKind(ValueCounts($0)).isContinuous } ?? false
+    private(set) lazy var labelIsContinuous =
+        labelCodes.map { LabelKind(ValueCounts($0), areBinary: labelIsBinary).isContinuous } ?? false
     /// Whether the texts are sentences rather than names or categories.
     private(set) lazy var textIsProse = computeTextIsProse()
 
@@ -115,7 +116,13 @@ final class MeasuredData: MeasurementContext {
     /// The dictionary encoding of a column that every split has.
     func valueCodes(_ column: String) -> ValueCodes { cache.codes(column) }
 
-    /// Encodes several such columns in parallel.
+    /// The encoding of a column that at least one split has. It counts as all missing in the others.
+    func paddedCodes(_ column: String) -> ValueCodes { cache.paddedCodes(column) }
+
+    /// The encoded labels of all splits.
+    var labelCodes: ValueCodes? { labelColumn.map(paddedCodes) }
+
+    /// Encodes several columns that every split has, in parallel.
     func valueCodes(_ columns: [String]) -> [ValueCodes] { cache.codes(columns) }
 
     /// The profile of each column, by split.

@@ -45,6 +45,11 @@ extension MeasurementContext {
 
     func hasLabels(_ split: Int) -> Bool { roles.label.flatMap { outline.type(of: $0.column, in: split) } != nil }
 
+    var labelIsBinary: Bool {
+        guard let label = labelColumn else { return false }
+        return outline.splits.indices.contains { outline.type(of: label, in: $0) == .binary }
+    }
+
     /// Whether the text is the model's only input.
     var inputIsText: Bool { comparedColumns(.features) == [roles.text?.column] }
 

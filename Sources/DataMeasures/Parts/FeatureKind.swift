@@ -26,6 +26,9 @@ extension PartitionedData {
             !excluded.contains(name) && !roles.isProbability(name) && !roles.containsLabel(name)
                 && tables.allSatisfy { outline.type(of: name, in: $0) != nil }
         }
+        if !tables.contains(splits.count) {
+            try encodeInParallel(try names.filter { name in try parts.job.isLocal && !areNumbers(name, in: tables[0]) })
+        }
         return try names.mapTogether { name in try featureKind(name, in: tables).map { (name, $0) } }.compactMap { $0 }
     }
 
@@ -54,11 +57,12 @@ extension PartitionedData {
     /// Unlike `valueCounts(_:)`, this can include the reference.
     func valueCounts(_ name: String, in tables: [Int]) -> Partitioned<ValueCounts> {
         parts.map { part in ValueCounts(ValueCodes(tables.map { part.input[table: $0].table[name]! })) }
-            .shuffledByValue("values.\(name).\(tables.map(String.init).joined(separator: "+"))", tables: tables.count)
+            .shuffledByValue(
+                "values_in.\(tables.map(String.init).joined(separator: "+")).\(name)", tables: tables.count)
     }
 
     private func distinctCount(_ name: String, in tables: [Int]) throws -> Int {
-        let operation = "distinct.\(name).\(tables.map(String.init).joined(separator: "+"))"
+        let operation = "distinct.\(tables.map(String.init).joined(separator: "+")).\(name)"
         guard hasColumn(name), !tables.contains(splits.count) else {
             return try valueCounts(name, in: tables).reduce(operation) { $0.count }.get()
         }

@@ -33,9 +33,14 @@ final class PartitionedData: MeasurementContext {
         parts.map { ValueCounts($0.paddedCodes(column)) }.shuffledByValue("values.\(column)", tables: splits.count)
     }
 
+    /// On one machine, encodes columns on all threads, before summaries ask for them one at a time.
+    func encodeInParallel(_ columns: [String]) throws { _ = try parts.whole?.valueCodes(columns.filter(hasColumn)) }
+
     /// Nil if no split has labels.
     func labelKind() throws -> LabelKind? {
-        try labelColumn.map { try valueCounts($0).reduce("label_kind") { LabelKind($0) }.get() }
+        try labelColumn.map {
+            try valueCounts($0).reduce("label_kind") { LabelKind($0, areBinary: self.labelIsBinary) }.get()
+        }
     }
 
     /// Whether the label is a regression target rather than a class.

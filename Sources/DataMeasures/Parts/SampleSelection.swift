@@ -28,6 +28,10 @@ struct SampleSelection {
         mutating func merge(_ other: Choices) { all.elements += other.all.elements }
     }
 
+    /// A part sends at most this many entries for one hash, however its rows interleave with others. Beyond that, the
+    /// sample has as many copies as on one machine, but not the same ones.
+    private static let maxStretches = 256
+
     /// The number of rows that the sample is drawn from.
     let available: Int
     private let choices: Deferred<[Choice]>
@@ -80,15 +84,17 @@ struct SampleSelection {
         let candidates = population.candidates(part)
         var all: [Copies] = []
         var rows: [Int] = []
-        var lastStretch = 0
+        var (lastStretch, stretches) = (0, 0)
         for index in RadixSort.sortedIndices(candidates.hashes) {
             let (hash, row) = (candidates.hashes[Int(index)], candidates.row(Int(index)))
             let ordinal = split.ordinal(row)
             // This difference changes wherever another part's rows lie in between.
             let stretch = ordinal - row
-            if all.last?.hash == hash, stretch == lastStretch {
+            if all.last?.hash != hash { stretches = 0 }
+            if stretches > 0, stretch == lastStretch || stretches == maxStretches {
                 all[all.count - 1].count += 1
             } else {
+                stretches += 1
                 let size = Int32(clamping: candidates.sizes?[Int(index)] ?? 0)
                 all.append(Copies(hash: hash, firstOrdinal: ordinal, count: 1, size: size))
             }

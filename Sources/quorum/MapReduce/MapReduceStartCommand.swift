@@ -34,7 +34,7 @@ struct MapReduceStartCommand: ParsableCommand {
     @Option(help: ArgumentHelp("With --parts: the number of parts of the reference data.", valueName: "n"))
     var referenceParts: Int?
 
-    @Option(help: ArgumentHelp("The number of reduce tasks (default: one per 64 MB of data).", valueName: "n"))
+    @Option(help: ArgumentHelp("The number of reduce tasks (default: by the size of the data).", valueName: "n"))
     var buckets: Int?
 
     @OptionGroup(title: "Splits")

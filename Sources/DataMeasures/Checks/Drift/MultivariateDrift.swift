@@ -63,9 +63,12 @@ struct MultivariateDrift: Check {
         let tables = pair.tables
         guard tables.allSatisfy({ data.outline.tables[$0].rowCount >= Self.minRows }) else { return nil }
         let name = "\(id).\(tables[0])+\(tables[1])"
+        // A process holds one part, so its rows are hashed once for both sides, by the columns that they share.
+        var hashes: [[UInt64]]?
         let populations = tables.indices.map { side in
             Population(name: "\(name).\(side)", table: tables[side]) { part in
-                Population.Candidates(hashes: Self.hashes(tables, part)[side])
+                hashes = hashes ?? CanonicalOrder.hashes(tables.map { part.input[table: $0].table })
+                return Population.Candidates(hashes: hashes![side])
             }
         }
         let (kinds, sample) = try together {
@@ -76,11 +79,6 @@ struct MultivariateDrift: Check {
                 limit: Self.maxRows)
         }
         return try sample.result(name) { comparison(pair, $0, $0.features(kinds, in: tables)) }.get()
-    }
-
-    /// Hashes the rows of both tables by the columns that they have in common.
-    private static func hashes(_ tables: [Int], _ data: MeasuredData) -> [[UInt64]] {
-        CanonicalOrder.hashes(tables.map { data.input[table: $0].table })
     }
 
     private func comparison(_ pair: DriftPair, _ sample: RowSample, _ features: [Feature]) -> Comparison? {

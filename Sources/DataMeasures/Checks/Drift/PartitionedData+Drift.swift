@@ -57,14 +57,14 @@ extension PartitionedData {
 
     private func categoricalDrift(_ name: String, _ column: DriftingColumn, _ maxListed: Int) throws -> FeatureDrift? {
         guard case .categories(let count) = column.kind, count > 0 else { return nil }
-        let name = "\(name).categories.\(column.base).\(column.other).\(column.name)"
+        let subject = "\(column.base).\(column.other).\(column.name)"
         let (values, base, other) =
             hasColumn(column.name) && column.base < splits.count
             ? (valueCounts(column.name), column.base, column.other)
             : (valueCounts(column.name, in: [column.base, column.other]), 0, 1)
         let rows = rows(column)
-        let present = try values.reduce("\(name).totals") { ValueTotals($0) }.get().rows
-        let shift = try values.enumerated().reduce(name) { bucket, values -> BinShift in
+        let present = try values.reduce("\(name).totals.\(subject)") { ValueTotals($0) }.get().rows
+        let shift = try values.enumerated().reduce("\(name).categories.\(subject)") { bucket, values -> BinShift in
             // Sort the values so that floating-point sums do not depend on row order.
             let (before, after) = (values.counts[base], values.counts[other])
             let codes = values.codesInByteOrder.filter { before[Int($0)] + after[Int($0)] > 0 }

@@ -36,9 +36,12 @@ struct PredictivePowerDrop: Sendable {
             }
         }.get()
         func powers(in split: Int, _ sizes: [Int], name: String) throws -> [Double?] {
+            // A process holds one part, so its strata are worked out once for all populations.
+            var cached: [Int32]?
             let strata = sizes.indices.filter { sizes[$0] > 0 }.map { stratum in
                 var population = Population.rows(of: split, named: "stratum.\(stratum)") { part in
-                    model.strata(in: part, split: split, ranking).map { $0 == stratum }
+                    cached = cached ?? model.strata(in: part, split: split, ranking)
+                    return cached!.map { $0 == stratum }
                 }
                 population.limit = sizes[stratum]
                 return population

@@ -25,7 +25,8 @@ struct SharedValues: Mergeable {
 extension PartitionedData {
     /// The values of a column that each of `splitPairs` shares.
     func sharedValues(_ column: String) -> Deferred<[SharedValues]> {
-        valueCounts(column).reduce("shared_values.\(column)") { [splitPairs, settings] values in
+        guard !splitPairs.isEmpty else { return Deferred { [] } }
+        return valueCounts(column).reduce("shared_values.\(column)") { [splitPairs, settings] values in
             splitPairs.map { SharedValues(values, from: $0.from, other: $0.other, limit: settings.exampleLimit) }
         }
     }

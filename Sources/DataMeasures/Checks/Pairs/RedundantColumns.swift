@@ -12,35 +12,34 @@ struct RedundantColumns {
     /// The pairs whose values map one-to-one, such as `alive` (yes, no) and `survived` (1, 0).
     private(set) var recoded: [Pair] = []
 
-    private struct ColumnFingerprints {
-        /// Equal for columns whose values divide the rows in the same way. Nil if most values are unique, because such
-        /// columns map one-to-one trivially.
-        let grouping: SetHash?
-        let content: SetHash
-        let distinct: Int
-    }
-
     /// - Complexity: O(*n*) per column.
     init(_ data: PartitionedData, split: Int) throws {
         let (names, rows) = (data.splits[split].columnNames, data.splits[split].rowCount)
-        let fingerprints = try zip(names, try data.profiles()[split]).mapTogether {
-            name, profile -> ColumnFingerprints? in
-            // Constant columns would all match each other.
-            guard profile.distinct > 1 || profile.distinct == 1 && profile.missing > 0 else { return nil }
-            let isMostlyUnique = profile.distinct > 2 && profile.distinct * 2 > rows
-            let grouping = isMostlyUnique ? nil : Self.grouping(of: name, split, data)
-            let content = try Self.content(of: name, split, data)
-            return ColumnFingerprints(grouping: try grouping?.get(), content: content, distinct: profile.distinct)
+        let profiles = try data.profiles()[split]
+        // Constant columns would all match each other.
+        let compared = names.indices.filter {
+            profiles[$0].distinct > 1 || profiles[$0].distinct == 1 && profiles[$0].missing > 0
         }
-        let compared = names.indices.filter { fingerprints[$0] != nil }
-        let groups = Dictionary(grouping: compared) { fingerprints[$0]!.grouping ?? fingerprints[$0]!.content }
+        // Columns can match only if they have as many values, counting missing ones as one. That leaves few to read.
+        let candidates = Dictionary(grouping: compared) { profiles[$0].distinct + min(1, profiles[$0].missing) }.values
+            .filter { $0.count > 1 }.joined().sorted()
+        // Mostly unique columns map one-to-one trivially, so they are only tested for equality.
+        let repeating = candidates.filter { profiles[$0].distinct <= 2 || profiles[$0].distinct * 2 <= rows }
+        try data.encodeInParallel(repeating.map { names[$0] })
+        let (contents, groupings) = try together {
+            try Self.contents(of: candidates.map { names[$0] }, split, data)
+        } _: {
+            try repeating.mapTogether { try Self.grouping(of: names[$0], split, data).get() }
+        }
+        let content = Dictionary(uniqueKeysWithValues: zip(candidates, contents))
+        let grouping = Dictionary(uniqueKeysWithValues: zip(repeating, groupings))
+        let groups = Dictionary(grouping: candidates) { grouping[$0] ?? content[$0]! }
         for members in groups.values.sorted(by: { $0[0] < $1[0] }) {
             for (index, a) in members.enumerated() {
                 for b in members[(index + 1)...] {
-                    let (one, other) = (fingerprints[a]!, fingerprints[b]!)
-                    if one.content == other.content {
+                    if content[a] == content[b] {
                         identical.append((names[a], names[b]))
-                    } else if one.distinct > 1, one.distinct * 2 <= rows {
+                    } else if profiles[a].distinct > 1, profiles[a].distinct * 2 <= rows {
                         recoded.append((names[a], names[b]))
                     }
                 }
@@ -48,18 +47,21 @@ struct RedundantColumns {
         }
     }
 
-    /// Fingerprints the cells. Numbers count by value, not by spelling or type.
-    private static func content(of name: String, _ split: Int, _ data: PartitionedData) throws -> SetHash {
-        let areNumbers = try data.areNumbers(name, in: split)
-        return try data.parts.reduce("redundant.content.\(name)") { part in
+    /// Fingerprints the cells of each column. Numbers count by value, not by spelling or type.
+    private static func contents(of names: [String], _ split: Int, _ data: PartitionedData) throws -> [SetHash] {
+        guard !names.isEmpty else { return [] }
+        let areNumbers = try names.mapTogether { try data.areNumbers($0, in: split) }
+        return try data.parts.reduce("redundant.contents") { part in
             let rows = part.splits[split]
-            let column = rows.table[name]!
-            let words = areNumbers ? numberWords(column) : column.cellHashes
-            var sum = SetHash()
-            for row in words.indices where !column.isNull(row) && words[row] != Double.nan.bitPattern {
-                sum.merge(SetHash(words[row], UInt64(rows.ordinal(row))))
+            return parallelMap(names.count, threads: part.settings.threads) { index in
+                let column = rows.table[names[index]]!
+                let words = areNumbers[index] ? numberWords(column) : column.cellHashes
+                var sum = SetHash()
+                for row in words.indices where !column.isNull(row) && words[row] != Double.nan.bitPattern {
+                    sum.merge(SetHash(words[row], UInt64(rows.ordinal(row))))
+                }
+                return sum
             }
-            return sum
         }.get()
     }
 
@@ -101,7 +103,7 @@ struct RedundantColumns {
 }
 
 /// A hash of a set of pairs of words. It is the sum of their hashes, so it does not depend on their order.
-private struct SetHash: Mergeable, Hashable, BitwiseCopyable {
+private struct SetHash: Mergeable, Hashable, BitwiseCopyable, Sendable {
     private(set) var first: UInt64 = 0
     private(set) var second: UInt64 = 0
 
