@@ -30,7 +30,8 @@ extension PartitionedData {
             "texts.\(tables.map(String.init).joined(separator: "+")).\(maxTexts).\(maxBytes)"
             + (distinct ? ".distinct" : "")
         return try sample(
-            name, from: populations, limit: maxTexts, maxSize: maxBytes, distinct: distinct, columns: [column]
+            name, from: populations, limit: maxTexts, maxSize: maxBytes, distinct: distinct,
+            columns: Set(exampleColumns)
         ).map { drawn in
             let sampler = TextSampler { index in
                 OrderedTexts(

@@ -55,7 +55,7 @@ extension PartitionedData {
     ///   - maxSize: A population's sample ends with the row at which its `sizes` reach this sum. This limits the rows
     ///     that are sent, so it does not apply on one machine.
     ///   - distinct: Whether only the first row with each hash counts.
-    ///   - columns: The columns that are needed besides those in examples, or nil for all.
+    ///   - columns: The columns that are needed, or nil for all.
     func sample(
         _ name: String, from populations: [Population], limit: Int, maxSize: Int = .max, distinct: Bool = false,
         columns: Set<String>? = nil
@@ -69,7 +69,6 @@ extension PartitionedData {
         let selections = try populations.mapTogether {
             try SampleSelection(from: $0, in: parts, limit: $0.limit ?? limit, maxSize: maxSize, distinct: distinct)
         }
-        let columns = columns?.union(exampleColumns)
         let pieces = parts.map { part -> [SamplePiece] in
             let chosen = try zip(populations, selections).map { try $1.rows(in: part, from: $0) }
             var rows: [Int: Set<Int>] = [:]

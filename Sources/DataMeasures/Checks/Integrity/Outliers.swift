@@ -47,7 +47,8 @@ struct Outliers: Check {
         }
         let kinds = try data.featureKinds(in: [train], label: false)
         guard !kinds.isEmpty else { return .skipped(Self.noColumn) }
-        let sample = try data.sample(id, from: [.rows(of: train)], limit: Self.maxRows, columns: Set(kinds.map(\.name)))
+        let columns = Set(kinds.map(\.name) + data.exampleColumns)
+        let sample = try data.sample(id, from: [.rows(of: train)], limit: Self.maxRows, columns: columns)
         return try sample.result(id) { measure($0, $0.features(kinds, in: [train])) }.get()
     }
 
