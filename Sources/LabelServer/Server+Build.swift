@@ -133,6 +133,7 @@ func buildControllers(
         ErasureController(erasures: ErasureService(store: store, fileSweep: erasedFiles)),
         AssignmentController(labeling: labeling),
         TaskController(labeling: labeling, files: mediaFiles),
+        FlagController(flags: FlagService(store: store)),
         AdjudicationController(adjudication: AdjudicationService(store: store)),
         GroupController(groups: GroupService(store: store)),
         AcceptanceController(acceptances: AcceptanceService(store: store)),

@@ -82,7 +82,9 @@ import Testing
 
     @Test func onlyDeclaredEndpointsAndPagesAreRouted() async throws {
         let api = try await DeclaredAPI()
-        let paths = PageController.pages.keys + [PageController.filesPath, PageController.passwordPath]
+        let paths =
+            PageController.pages.keys
+            + [PageController.projectPagePath, PageController.filesPath, PageController.passwordPath]
         let pages = paths.map { "GET \(RouterPath($0))" }
         let declared = api.endpoints.map { "\($0.method) \(RouterPath($0.path))" }
         #expect(api.routes.sorted() == (pages + declared).sorted())

@@ -11,6 +11,7 @@ import Testing
         DELETE /api/v1/assignments/:assignment: label, annotate
         DELETE /api/v1/identities/:identity: user
         DELETE /api/v1/projects/:project/acceptances/:acceptance: curate, manage
+        DELETE /api/v1/projects/:project/flags/:flag/resolution: adjudicate, annotate
         DELETE /api/v1/projects/:project/group-acts/:act: adjudicate, annotate
         DELETE /api/v1/projects/:project/invitations/:invitation: people, manage
         DELETE /api/v1/projects/:project/jobs/:job: curate, manage
@@ -31,9 +32,11 @@ import Testing
         GET /api/v1/projects/:project/acceptances: results, read
         GET /api/v1/projects/:project/adjudication: adjudicate, annotate read
         GET /api/v1/projects/:project/adjudications: adjudicate, annotate read
+        GET /api/v1/projects/:project/counts: results, read
         GET /api/v1/projects/:project/erasures: results, read
         GET /api/v1/projects/:project/events: results, read
         GET /api/v1/projects/:project/export-options: results, read
+        GET /api/v1/projects/:project/flags: label, annotate read
         GET /api/v1/projects/:project/group-acts: adjudicate, annotate read
         GET /api/v1/projects/:project/groups/:group: adjudicate, annotate read
         GET /api/v1/projects/:project/groups: adjudicate, annotate read
@@ -67,6 +70,7 @@ import Testing
         GET /api/v1/session: user, annotate manage read
         GET /api/v1/setup: anybody
         GET /api/v1/tasks/:task/audio: see, annotate read
+        GET /api/v1/tasks/:task/notes: see, annotate read
         GET /api/v1/tasks/:task/peaks: see, annotate read
         GET /api/v1/tokens: user
         GET /api/v1/users: admin, read
@@ -89,6 +93,7 @@ import Testing
         POST /api/v1/projects/:project/acceptances: curate, manage
         POST /api/v1/projects/:project/assignments: label, annotate
         POST /api/v1/projects/:project/erasures: people, manage
+        POST /api/v1/projects/:project/flags/:flag/comments: label, annotate
         POST /api/v1/projects/:project/groups/:group/acts: adjudicate, annotate
         POST /api/v1/projects/:project/groups: adjudicate, annotate
         POST /api/v1/projects/:project/imports: curate, manage
@@ -108,9 +113,11 @@ import Testing
         POST /api/v1/session: anybody
         POST /api/v1/setup: anybody
         POST /api/v1/tasks/:task/adjudication: adjudicate, annotate
+        POST /api/v1/tasks/:task/flags: label, annotate
         POST /api/v1/tokens: user
         POST /api/v1/users: admin, manage
         PUT /api/v1/password: user
+        PUT /api/v1/projects/:project/flags/:flag/resolution: adjudicate, annotate
         PUT /api/v1/projects/:project/members/:user: people, manage
         PUT /api/v1/projects/:project/storage/quota: admin, manage
         PUT /api/v1/projects/:project/storage/rules: curate, manage

@@ -57,6 +57,15 @@ struct ProjectController: Controller {
         }
 
         Endpoint(
+            .get, "projects/:project/counts", name: "get_counts",
+            summary: "Count a project's tasks, sources, versions, members and open flags",
+            access: .member(.results, scopes: [.read]),
+            response: .json(CountsJSON.self)
+        ) { _, context in
+            CountsJSON(try await projects.totals(of: context.project))
+        }
+
+        Endpoint(
             .get, "projects/:project/progress", name: "get_progress",
             summary: "Get a project's labeling progress",
             access: .member(.see, scopes: [.read, .annotate]),

@@ -49,6 +49,8 @@ struct ProjectService: Sendable {
         }
     }
 
+    func totals(of project: ProjectID) async throws -> ProjectTotals { try await store.totals(of: project) }
+
     func progress(of project: ProjectID, for user: User, as role: ProjectRole) async throws -> VisibleProgress {
         guard role.may(.results) else {
             return .ownAnswers(count: try await store.annotationCount(in: project, by: user.id))

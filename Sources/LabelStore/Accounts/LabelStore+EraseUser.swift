@@ -21,8 +21,8 @@ extension LabelStore {
         }
     }
 
-    /// Erases a user's name, password, sessions, tokens, memberships and pending invitations, and redacts their name in
-    /// the audit log. Their answers remain under their ID because labels depend on them.
+    /// Erases a user's name, password, sessions, tokens, memberships, comments and pending invitations, and redacts their
+    /// name in the audit log. Their answers remain under their ID because labels depend on them.
     ///
     /// The `user.erased` event lists the redacted events, so the audit log still verifies.
     ///
@@ -45,6 +45,7 @@ extension Connection {
     func erase(_ user: UserID, at: Timestamp) throws(StoreError) -> UserErasure {
         var changes: [AuditEntry] = []
         try detach(user, events: &changes, at: at)
+        try run("DELETE FROM flag_comment WHERE author = $1", user)
         // The control character keeps the new `name_key` apart from real user names.
         try run(
             """

@@ -59,6 +59,8 @@ enum ErasureStatements {
         "DELETE FROM annotation WHERE task IN (\(tasks))",
         "DELETE FROM assignment WHERE task IN (\(tasks))",
         "DELETE FROM prediction WHERE task IN (\(tasks))",
+        "DELETE FROM flag_comment WHERE flag IN (SELECT f.id FROM flag f WHERE f.task IN (\(tasks)))",
+        "DELETE FROM flag WHERE task IN (\(tasks))",
         "DELETE FROM answer_reader WHERE task IN (\(tasks))",
         "DELETE FROM task WHERE id IN (\(tasks))",
         "DELETE FROM chunk WHERE erasure = $1",

@@ -81,13 +81,7 @@ extension Connection {
         ProjectCounts(
             sources: try all("SELECT state, COUNT(*) FROM source WHERE project = $1 GROUP BY state", project)
                 .decodeDictionary(),
-            tasks: try all(
-                """
-                SELECT \(LabelingTask.state), COUNT(*) FROM task t WHERE t.project = $1 AND t.gold = 0
-                GROUP BY t.state, t.discarded
-                """, project
-            ).decodeDictionary(),
-            annotations: annotations)
+            tasks: try taskCounts(in: project), annotations: annotations)
     }
 
     /// Counts each annotator's answers. Those to gold tasks, and those set aside by a pause (`a.pause`), are not

@@ -7,6 +7,7 @@ enum Schema {
         projectTokens, storage, erasure, groups, goldSecret, webhooks, mediaLocation, erasureIndexes, identities,
         pausedWebhooks, mediaMark, mediaMarkAge, itemMetadata, withdrawnDecisions,
         frozenSettings, answerReaders, revocations, lineage, exportJobs,
+        flags,
     ]
 
     /// - Throws: `.invalid` if the schema is older or newer than this program's.

@@ -1,0 +1,73 @@
+import LabelStore
+import QuorumCore
+
+/// A flag or question about a task, with its comments and the task's content.
+struct FlagJSON: Codable, Sendable, NamedSchema {
+    static let schemaName = "Flag"
+
+    struct Comment: Codable, Sendable, NamedSchema {
+        static let schemaName = "FlagComment"
+
+        let id: Identifier<TaskFlag.Comment>
+        let author: String
+        let text: String
+        /// Whether everybody who answers the task sees it.
+        let shared: Bool
+        let createdAt: DateTime
+
+        init(_ comment: TaskFlag.Comment, names: UserNames) {
+            id = comment.id
+            author = names[comment.author]
+            text = comment.text
+            shared = comment.isShared
+            createdAt = comment.createdAt.dateTime
+        }
+    }
+
+    struct Task: Codable, Sendable, NamedSchema {
+        static let schemaName = "FlaggedTask"
+
+        let id: TaskID
+        let chunk: ChunkJSON
+        /// The URLs of the audio and its waveform. null for text.
+        @Nullable var audio: String?
+        @Nullable var peaks: String?
+
+        init(_ id: TaskID, content: ChunkContent) {
+            self.id = id
+            chunk = ChunkJSON(content)
+            guard case .audio = content else { return }
+            audio = Endpoint.basePath + "tasks/\(id)/audio"
+            peaks = Endpoint.basePath + "tasks/\(id)/peaks"
+        }
+    }
+
+    let id: FlagID
+    let task: Task
+    let author: String
+    let reason: TaskFlag.Reason
+    let createdAt: DateTime
+    @Nullable var resolvedAt: DateTime?
+    let comments: [Comment]
+
+    init(_ flag: TaskFlag, names: UserNames) {
+        id = flag.id
+        task = Task(flag.task, content: flag.chunk.content)
+        author = names[flag.author]
+        reason = flag.reason
+        createdAt = flag.createdAt.dateTime
+        comments = flag.comments.map { Comment($0, names: names) }
+        resolvedAt = flag.resolvedAt?.dateTime
+    }
+}
+
+struct FlagPageJSON: Codable, Sendable {
+    let flags: [FlagJSON]
+    /// The `before` cursor of the next page, or null on the last page.
+    @Nullable var next: FlagID?
+
+    init(_ flags: [TaskFlag], limit: Int, names: UserNames) {
+        self.flags = flags.map { FlagJSON($0, names: names) }
+        next = flags.count == limit ? flags.last?.id : nil
+    }
+}

@@ -1,0 +1,62 @@
+import LabelStore
+import QuorumCore
+
+/// Flags and questions about tasks, and who may read and answer them.
+struct FlagService: Sendable {
+    static let maxCommentLength = 2_000
+
+    let store: LabelStore
+
+    func flag(
+        _ task: TaskID, as reason: TaskFlag.Reason, note: String?, by member: MemberContext
+    ) async throws -> TaskFlag {
+        try await requireAccess(to: task, by: member)
+        let note = try FieldRules.trimmed(FieldRules.text(note ?? "", field: "note", maxLength: Self.maxCommentLength))
+        if note.isEmpty, reason == .question || reason == .other {
+            throw DomainError.invalid("note", "The note is empty; say what the matter is.")
+        }
+        return try await store.flag(
+            task, as: reason, note: note.isEmpty ? nil : note, in: member.project, by: member.user.id, at: .now)
+    }
+
+    /// Experts can list everybody's flags, and others only their own.
+    func flags(
+        isResolved: Bool?, onlyOwn: Bool, before: Int64, limit: Int, for member: MemberContext
+    ) async throws -> [TaskFlag] {
+        let author = onlyOwn || !member.role.may(.adjudicate) ? member.user.id : nil
+        return try await store.flags(
+            in: member.project, by: author, isResolved: isResolved, before: before, limit: limit)
+    }
+
+    func comment(_ text: String, on id: FlagID, isShared: Bool, by member: MemberContext) async throws -> TaskFlag {
+        let isExpert = member.role.may(.adjudicate)
+        guard try await store.flag(id, in: member.project).author == member.user.id || isExpert else {
+            throw DomainError.notFound("There is no flag \(id).")
+        }
+        if isShared, !isExpert {
+            throw DomainError.invalid("shared", "Only reviewers and managers can share a comment with everybody.")
+        }
+        let text = try FieldRules.trimmed(FieldRules.text(text, field: "text", maxLength: Self.maxCommentLength))
+        guard !text.isEmpty else { throw DomainError.invalid("text", "The comment is empty; write one.") }
+        return try await store.comment(
+            text, on: id, isShared: isShared, in: member.project, by: member.user.id, at: .now)
+    }
+
+    func setFlag(_ id: FlagID, isResolved: Bool, by member: MemberContext) async throws -> TaskFlag {
+        try await store.setFlag(id, isResolved: isResolved, in: member.project, by: member.user.id, at: .now)
+    }
+
+    func sharedComments(on task: TaskID, for member: MemberContext) async throws -> [TaskFlag.Comment] {
+        try await requireAccess(to: task, by: member)
+        return try await store.sharedComments(on: task)
+    }
+
+    func userNames() async throws -> UserNames { try await store.userNames() }
+
+    private func requireAccess(to task: TaskID, by member: MemberContext) async throws {
+        if member.role.may(.results) { return }
+        guard try await store.wasAssigned(task, to: member.user.id) else {
+            throw DomainError.forbidden("This task was not assigned to you; take one from the project's page.")
+        }
+    }
+}
