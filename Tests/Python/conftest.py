@@ -182,8 +182,9 @@ def new_page(chromium):
     """
     pages = []
 
-    def open_page(base: str):
-        page = chromium.new_context(base_url=base, viewport={"width": 1280, "height": 900}).new_page()
+    def open_page(base: str, **options):
+        defaults = {"viewport": {"width": 1280, "height": 900}, "locale": "en-US"}
+        page = chromium.new_context(base_url=base, **defaults | options).new_page()
         page.set_default_timeout(PATIENCE)
         page.complaints = []
         page.expected = []

@@ -1,21 +1,13 @@
 """The pages as people use them, in a real Chromium on a real server."""
 
 import re
-from urllib.parse import urlsplit
 
 import pytest
 from playwright.sync_api import expect
 
+from browser_support import log_in
 from conftest import set_up_token
 from export_support import PASSWORD, Server, recording, wait_for
-
-
-def log_in(page, name: str, destination: str) -> None:
-    page.goto(f"/login?next={destination}")
-    page.get_by_label("Name").fill(name)
-    page.get_by_label("Password").fill(PASSWORD)
-    page.get_by_role("button", name="Log in").click()
-    page.wait_for_url(lambda url: urlsplit(url).path == destination)
 
 
 def has_waveform(page) -> bool:

@@ -11,10 +11,10 @@ from contextlib import closing
 import pytest
 from playwright.sync_api import expect
 
+from browser_support import log_in
 from export_support import REPOSITORY, Client, Server, files_of, manifest_of, quorum_binary, wait_for
 from gate_support import REASON, Project, items
 from python_support import quorum_data
-from test_browser import log_in
 from test_export_resume import stalled_export
 
 

@@ -11,8 +11,8 @@ import pyarrow.parquet
 import pytest
 from playwright.sync_api import expect
 
+from browser_support import log_in
 from export_support import REPOSITORY, quorum_binary, recording
-from test_browser import log_in
 
 LABEL_STUDIO = REPOSITORY / "Tests" / "ImporterTests" / "Fixtures"
 

@@ -7,10 +7,10 @@ import krippendorff
 import pytest
 from playwright.sync_api import expect
 
+from browser_support import log_in
 from conftest import Site, set_up_token
 from export_support import PASSWORD, Client, LabeledProject, Server
 from measure_support import measure, values
-from test_browser import log_in
 
 PEOPLE = ["ann", "bob", "cem"]
 

@@ -14,11 +14,11 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
+from browser_support import log_in
 from export_support import PASSWORD, Server
 from oidc_support import LABEL, Provider, Service
 from storage_support import free_ports
 from tenant_provider import TENANTS
-from test_browser import log_in
 
 
 @pytest.fixture(scope="module")

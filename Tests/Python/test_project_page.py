@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from test_browser import log_in
+from browser_support import log_in
 
 
 @pytest.fixture(scope="module")

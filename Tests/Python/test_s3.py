@@ -11,11 +11,11 @@ import urllib.request
 
 import pytest
 
+from browser_support import log_in
 from export_support import Client, Server, quorum_binary, recording, wait_for
 from gate_support import Project
 from s3_support import MEDIA, PREFIX, Service, admin, answer, answer_upload
 from storage_support import SECRET_KEY
-from test_browser import log_in
 from test_uploads import client as tus_client
 
 MIB = 1 << 20

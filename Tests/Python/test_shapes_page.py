@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from test_browser import log_in
+from browser_support import log_in
 from test_kinds import KEYS, KINDS, uploads
 
 NAMES = {"multilabel": "Multi-label", "rating": "Rating", "span": "Spans", "pairwise": "Comparison"}

@@ -13,9 +13,9 @@ from playwright.sync_api import expect
 from tusclient.client import TusClient
 from tusclient.exceptions import TusCommunicationError
 
+from browser_support import log_in
 from conftest import set_up_token
 from export_support import PASSWORD, Client, Server, recording, wait_for
-from test_browser import log_in
 
 MIB = 1 << 20
 

@@ -3,12 +3,12 @@
 import { Identities } from "./account/identities.js";
 import { PasswordForm } from "./account/password-form.js";
 import { byId, element } from "./dom.js";
-import { Form } from "./form.js";
-import { formatDateTime } from "./format.js";
-import { Notice } from "./notice.js";
-import { table } from "./project/table.js";
-import { secretNotice } from "./secret-notice.js";
-import { Session } from "./session.js";
+import { Form } from "./ui/form.js";
+import { formatDateTime } from "./i18n/format.js";
+import { Notice } from "./ui/notice.js";
+import { table } from "./ui/table.js";
+import { secretNotice } from "./ui/secret-notice.js";
+import { Session } from "./frame/session.js";
 
 const SCOPES = ["read", "annotate", "manage"];
 

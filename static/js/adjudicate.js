@@ -5,8 +5,8 @@ import { AnswerList } from "./adjudicate/answer-list.js";
 import { DecisionForm } from "./adjudicate/decision-form.js";
 import { WordPicker } from "./adjudicate/word-picker.js";
 import { byId } from "./dom.js";
-import { showMarkdown } from "./markdown.js";
-import { openProjectPage } from "./project-page.js";
+import { showMarkdown } from "./ui/markdown.js";
+import { openProjectPage } from "./frame/project-page.js";
 
 const PAGE = { title: "Contested tasks", permission: "adjudicate", fallbackPage: "annotate" };
 

@@ -11,9 +11,9 @@ import { Workspace } from "./annotate/workspace.js";
 import { labelChoices } from "./answers/kinds.js";
 import { answerWidget } from "./answers/shapes.js";
 import { byId, projectIdFromURL } from "./dom.js";
-import { showMarkdown } from "./markdown.js";
-import { Notice } from "./notice.js";
-import { Session } from "./session.js";
+import { showMarkdown } from "./ui/markdown.js";
+import { Notice } from "./ui/notice.js";
+import { Session } from "./frame/session.js";
 
 const { api, user } = await Session.open();
 const notice = new Notice(byId("notice"));

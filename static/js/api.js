@@ -1,3 +1,5 @@
+import { t, translateServerMessage } from "./i18n/messages.js";
+
 /** An error response from the server, or a network failure. */
 export class APIError extends Error {
   /** The HTTP status, or 0 if there was no response. */
@@ -17,7 +19,7 @@ export class APIError extends Error {
   }
 }
 
-export const UNREACHABLE = "The server cannot be reached. Check your connection.";
+export const UNREACHABLE = t("api.unreachable");
 
 /** A client for the HTTP API, authenticated by the browser's session cookie. */
 export class API {
@@ -166,6 +168,6 @@ function parse(text) {
 /** Converts an error response (RFC 9457) into an `APIError`. */
 export function parseProblem(status, text) {
   const body = parse(text);
-  const detail = body?.detail ?? `The server returned error ${status}. Try again, or contact its operator.`;
+  const detail = body?.detail ? translateServerMessage(body.detail) : t("api.failed", { status });
   return new APIError(status, detail, body?.field);
 }

@@ -1,10 +1,10 @@
 // The audit log page: lists the events, and asks the server to verify their hash chain.
 
 import { byId, element } from "./dom.js";
-import { formatCount, formatDateTime } from "./format.js";
-import { Notice } from "./notice.js";
-import { table } from "./project/table.js";
-import { Session } from "./session.js";
+import { formatCount, formatDateTime } from "./i18n/format.js";
+import { Notice } from "./ui/notice.js";
+import { table } from "./ui/table.js";
+import { Session } from "./frame/session.js";
 
 const { api } = await Session.open();
 const notice = new Notice(byId("notice"));

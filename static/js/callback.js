@@ -3,8 +3,8 @@
 
 import { API } from "./api.js";
 import { byId } from "./dom.js";
-import { Notice } from "./notice.js";
-import { sameOriginURL } from "./provider.js";
+import { Notice } from "./ui/notice.js";
+import { sameOriginURL } from "./account/provider.js";
 
 /** Messages for the provider's error codes (RFC 6749, section 4.1.2.1; OpenID Connect Core 1.0, section 3.1.2.6). */
 const PROVIDER_ERRORS = {

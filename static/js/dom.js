@@ -1,20 +1,37 @@
 /**
  * Creates an element. String children become text, never markup; null and false are skipped.
  *
- * `properties` may have `class`, `dataset` and `on` (listeners by event). Any other key is an attribute: `true` sets it
- * without a value, null and false omit it.
+ * `properties` may have `class`, `dataset`, `style` (CSS properties by name) and `on` (listeners by event). Any other
+ * key is an attribute: `true` sets it without a value, null and false omit it.
  */
 export function element(name, properties = {}, ...children) {
-  const result = document.createElement(name);
+  return fill(document.createElement(name), properties, children);
+}
+
+/** Like `element`, for the parts of an SVG drawing. */
+export function svgElement(name, properties = {}, ...children) {
+  return fill(document.createElementNS("http://www.w3.org/2000/svg", name), properties, children);
+}
+
+function fill(target, properties, children) {
   for (const [key, value] of Object.entries(properties)) {
-    if (value === null || value === undefined || value === false) continue;
-    if (key === "class") result.className = value;
-    else if (key === "dataset") Object.assign(result.dataset, value);
-    else if (key === "on") listen(result, value);
-    else result.setAttribute(key, value === true ? "" : value);
+    if (isOmitted(value)) continue;
+    if (key === "dataset") Object.assign(target.dataset, value);
+    else if (key === "style") setStyle(target, value);
+    else if (key === "on") listen(target, value);
+    else target.setAttribute(key, value === true ? "" : value);
   }
-  result.append(...children.flat().filter((child) => child !== null && child !== undefined && child !== false));
-  return result;
+  target.append(...children.flat(Infinity).filter((child) => !isOmitted(child)));
+  return target;
+}
+
+function isOmitted(value) {
+  return value === null || value === undefined || value === false;
+}
+
+/** The content security policy forbids the `style` attribute, but allows this. */
+function setStyle(target, style) {
+  for (const [property, value] of Object.entries(style)) target.style.setProperty(property, value);
 }
 
 function listen(target, listeners) {
@@ -53,11 +70,7 @@ export function focusLabelled(container, label) {
   container.querySelector(`[aria-label="${CSS.escape(label)}"]`)?.focus();
 }
 
-export function badge(state) {
-  return element("span", { class: `badge ${state}` }, state);
-}
-
-/** The project id, which is the last segment of the page's path. */
+/** The project id, which is the second segment of the page's path. */
 export function projectIdFromURL() {
-  return decodeURIComponent(location.pathname.split("/").filter(Boolean).at(-1) ?? "");
+  return decodeURIComponent(location.pathname.split("/")[2] ?? "");
 }

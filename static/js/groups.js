@@ -3,7 +3,7 @@
 import { ActionHistory } from "./groups/action-history.js";
 import { GroupEditor } from "./groups/group-editor.js";
 import { GroupList } from "./groups/group-list.js";
-import { openProjectPage } from "./project-page.js";
+import { openProjectPage } from "./frame/project-page.js";
 
 await openProjectPage({ title: "Groups", permission: "adjudicate" }, async ({ api, project, notice }) => {
   const actions = new ActionHistory({ api, project, notice, onUndo: () => refresh() });

@@ -2,10 +2,10 @@
 
 import { API } from "./api.js";
 import { byId } from "./dom.js";
-import { Form } from "./form.js";
-import { formatDateTime } from "./format.js";
-import { Notice } from "./notice.js";
-import { ProviderButton } from "./provider.js";
+import { Form } from "./ui/form.js";
+import { formatDateTime } from "./i18n/format.js";
+import { Notice } from "./ui/notice.js";
+import { ProviderButton } from "./account/provider.js";
 
 const api = new API();
 const notice = new Notice(byId("notice"));

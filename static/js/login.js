@@ -1,7 +1,7 @@
 import { API } from "./api.js";
 import { byId } from "./dom.js";
-import { Form } from "./form.js";
-import { ProviderButton, sameOriginURL } from "./provider.js";
+import { Form } from "./ui/form.js";
+import { ProviderButton, sameOriginURL } from "./account/provider.js";
 
 const api = new API();
 const form = new Form(byId("login"), {

@@ -1,8 +1,8 @@
 import { byId } from "./dom.js";
-import { Notice } from "./notice.js";
+import { Notice } from "./ui/notice.js";
 import { ProjectForm } from "./projects/project-form.js";
 import { ProjectList } from "./projects/project-list.js";
-import { Session } from "./session.js";
+import { Session } from "./frame/session.js";
 
 const session = await Session.open();
 const list = new ProjectList(session);

@@ -2,7 +2,7 @@
 
 import { API } from "./api.js";
 import { byId } from "./dom.js";
-import { Form } from "./form.js";
+import { Form } from "./ui/form.js";
 
 const api = new API();
 const token = new URLSearchParams(location.search).get("token") ?? "";

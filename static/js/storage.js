@@ -1,7 +1,7 @@
 // A project's storage page: usage, quota, upload and retention rules, and the log of erasures (tombstones).
 
 import { byId, element } from "./dom.js";
-import { openProjectPage } from "./project-page.js";
+import { openProjectPage } from "./frame/project-page.js";
 import { DueList } from "./storage/due-list.js";
 import { QuotaForm } from "./storage/quota-form.js";
 import { describeRules } from "./storage/rule-descriptions.js";

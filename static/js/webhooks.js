@@ -1,7 +1,7 @@
 // A project's webhooks page. `Refresher` polls both the list and the delivery log, which is the only section.
 
-import { openProjectPage } from "./project-page.js";
-import { Refresher } from "./project/refresher.js";
+import { openProjectPage } from "./frame/project-page.js";
+import { Refresher } from "./frame/refresher.js";
 import { DeliveryLog } from "./webhooks/delivery-log.js";
 import { WebhookForm } from "./webhooks/webhook-form.js";
 import { WebhookList } from "./webhooks/webhook-list.js";

@@ -1,7 +1,7 @@
 import { byId, element } from "../dom.js";
-import { formatDateTime } from "../format.js";
-import { table } from "../project/table.js";
-import { ProviderButton } from "../provider.js";
+import { formatDateTime } from "../i18n/format.js";
+import { table } from "../ui/table.js";
+import { ProviderButton } from "./provider.js";
 
 /** The OpenID Connect identities linked to the account. Hidden when there are none and no provider is configured. */
 export class Identities {

@@ -1,6 +1,6 @@
 import { byId } from "../dom.js";
-import { Form } from "../form.js";
-import { Notice } from "../notice.js";
+import { Form } from "../ui/form.js";
+import { Notice } from "../ui/notice.js";
 
 /** The form for changing your password, or an explanation of why you have none. */
 export class PasswordForm {

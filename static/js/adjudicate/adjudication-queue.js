@@ -1,7 +1,7 @@
 import { metadataText } from "../answers/metadata.js";
 import { answerText } from "../answers/shapes.js";
 import { byId, element } from "../dom.js";
-import { formatDateTime, formatPlural, formatSeconds } from "../format.js";
+import { formatDateTime, formatPlural, formatSeconds } from "../i18n/format.js";
 
 /** Takes an expert through the contested tasks: each is decided, sent back for more answers, discarded or skipped. */
 export class AdjudicationQueue {

@@ -1,5 +1,5 @@
 import { byId, element } from "../dom.js";
-import { formatPlural } from "../format.js";
+import { formatPlural } from "../i18n/format.js";
 
 /** A partly settled transcript in which the expert picks a candidate for each contested word. */
 export class WordPicker {

@@ -1,5 +1,5 @@
 import { byId } from "../dom.js";
-import { formatSeconds } from "../format.js";
+import { formatSeconds } from "../i18n/format.js";
 import { RecordingLoader } from "./recording-loader.js";
 import { Waveform } from "./waveform.js";
 

@@ -1,6 +1,6 @@
 import { answerText } from "../answers/shapes.js";
 import { byId } from "../dom.js";
-import { formatPlural } from "../format.js";
+import { formatPlural } from "../i18n/format.js";
 import { retryWithBackoff } from "./retry.js";
 
 /** Two tasks are leased at a time, so that the next recording loads while the current task is answered. */

@@ -1,4 +1,4 @@
-import { formatCount } from "../format.js";
+import { formatCount } from "../i18n/format.js";
 import { PAIR_LABELS, PairAnswer } from "./pair-answer.js";
 
 /**

@@ -1,6 +1,6 @@
 import { answerText } from "../answers/shapes.js";
 import { byId, element } from "../dom.js";
-import { formatDateTime, formatPlural } from "../format.js";
+import { formatDateTime, formatPlural } from "../i18n/format.js";
 
 /** The history of group actions, each with an undo button. */
 export class ActionHistory {

@@ -1,7 +1,7 @@
 import { LabelField } from "../answers/label-field.js";
 import { answerText } from "../answers/shapes.js";
 import { badge, byId, element } from "../dom.js";
-import { formatPlural } from "../format.js";
+import { formatPlural } from "../i18n/format.js";
 import { countAnswers, taskSummary } from "./task-summary.js";
 
 const PAGE_SIZE = 50;

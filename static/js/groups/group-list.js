@@ -1,5 +1,5 @@
 import { badge, byId, element } from "../dom.js";
-import { formatPlural } from "../format.js";
+import { formatPlural } from "../i18n/format.js";
 import { taskSummary } from "./task-summary.js";
 
 const PAGE_SIZE = 20;

@@ -1,6 +1,6 @@
 import { KINDS } from "../answers/kinds.js";
 import { byId, element } from "../dom.js";
-import { Form } from "../form.js";
+import { Form } from "../ui/form.js";
 
 /** The dialog that creates a project. */
 export class ProjectForm {

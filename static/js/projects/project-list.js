@@ -1,6 +1,6 @@
 import { describePolicy, kindOf } from "../answers/kinds.js";
 import { byId, element } from "../dom.js";
-import { formatDateTime, formatPlural } from "../format.js";
+import { formatDateTime, formatPlural } from "../i18n/format.js";
 
 /** The user's projects, as cards with links. */
 export class ProjectList {

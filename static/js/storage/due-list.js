@@ -1,5 +1,5 @@
 import { byId, element, renderIfChanged } from "../dom.js";
-import { table } from "../project/table.js";
+import { table } from "../ui/table.js";
 
 const ERASED_CONTENT = { media: "the recording (texts and labels are kept)", draft: "the failed file" };
 

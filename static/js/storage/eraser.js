@@ -1,5 +1,5 @@
-import { confirmed } from "../confirm.js";
-import { formatPlural } from "../format.js";
+import { confirmed } from "../ui/confirm.js";
+import { formatPlural } from "../i18n/format.js";
 
 /** Erases a file or a speaker's data, after showing what would be deleted and asking for confirmation. */
 export class Eraser {

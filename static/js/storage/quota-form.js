@@ -1,6 +1,6 @@
 import { byId } from "../dom.js";
-import { Form } from "../form.js";
-import { Notice } from "../notice.js";
+import { Form } from "../ui/form.js";
+import { Notice } from "../ui/notice.js";
 
 /** Lets an admin set the project's storage quota. */
 export class QuotaForm {

@@ -1,4 +1,4 @@
-import { formatPlural } from "../format.js";
+import { formatPlural } from "../i18n/format.js";
 
 const RETENTION_STARTS = {
   settled: "the last task of their file was decided",

@@ -1,6 +1,6 @@
 import { byId } from "../dom.js";
-import { Form } from "../form.js";
-import { Notice } from "../notice.js";
+import { Form } from "../ui/form.js";
+import { Notice } from "../ui/notice.js";
 
 /** The form for a project's upload and retention rules. */
 export class RulesForm {

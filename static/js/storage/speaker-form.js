@@ -1,6 +1,6 @@
 import { byId, element } from "../dom.js";
-import { Form } from "../form.js";
-import { Notice } from "../notice.js";
+import { Form } from "../ui/form.js";
+import { Notice } from "../ui/notice.js";
 import { Eraser } from "./eraser.js";
 
 /** Erases a speaker's or author's data, identified by the group name given in uploads and imports. */

@@ -1,6 +1,6 @@
 import { byId, element, renderIfChanged } from "../dom.js";
-import { formatDateTime } from "../format.js";
-import { table } from "../project/table.js";
+import { formatDateTime } from "../i18n/format.js";
+import { table } from "../ui/table.js";
 import { describeErasure } from "./eraser.js";
 
 const KINDS = { source: "A file", speaker: "A person", retention: "Retention rule" };

@@ -1,5 +1,5 @@
 import { element } from "../dom.js";
-import { formatBytes, formatPercent, formatPlural } from "../format.js";
+import { formatBytes, formatPercent, formatPlural } from "../i18n/format.js";
 
 /**
  * Shows a project's storage usage against its quota.

@@ -1,7 +1,7 @@
 import { badge, byId, element, renderIfChanged } from "../dom.js";
-import { formatDateTime, formatPlural } from "../format.js";
-import { Notice } from "../notice.js";
-import { table } from "../project/table.js";
+import { formatDateTime, formatPlural } from "../i18n/format.js";
+import { Notice } from "../ui/notice.js";
+import { table } from "../ui/table.js";
 import { eventName } from "./events.js";
 
 /** The paginated log of one webhook's deliveries. */

@@ -1,7 +1,7 @@
 import { byId, element } from "../dom.js";
-import { Form } from "../form.js";
-import { Notice } from "../notice.js";
-import { secretNotice } from "../secret-notice.js";
+import { Form } from "../ui/form.js";
+import { Notice } from "../ui/notice.js";
+import { secretNotice } from "../ui/secret-notice.js";
 import { EVENTS } from "./events.js";
 
 /** Creates or edits a webhook. A new webhook's signing secret is shown once. */

@@ -1,6 +1,6 @@
-import { confirmed } from "../confirm.js";
+import { confirmed } from "../ui/confirm.js";
 import { badge, byId, element, renderIfChanged } from "../dom.js";
-import { formatDateTime } from "../format.js";
+import { formatDateTime } from "../i18n/format.js";
 import { eventName } from "./events.js";
 
 /** The project's webhooks, with their controls. */

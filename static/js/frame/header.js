@@ -1,0 +1,55 @@
+// The parts that the header of every page is made of.
+
+import { byId, element, svgElement } from "../dom.js";
+import { LANGUAGES, language, switchLanguage } from "../i18n/language.js";
+import { t } from "../i18n/messages.js";
+
+/** Fills the page's `#header` with a skip link, the logo and the given parts. */
+export function showHeader(...parts) {
+  const skipLink = element("a", { class: "skip-link visually-hidden", href: "#main" }, t("frame.skip"));
+  byId("header").replaceChildren(skipLink, brand(), ...parts.filter(Boolean));
+}
+
+/** Sets the tab's title, most specific part first. */
+export function setTitle(...parts) {
+  document.title = [...parts, "Quorum"].join(" · ");
+}
+
+/** The link to the user's account and the button to log out. */
+export function accountLinks(session) {
+  const { name } = session.user;
+  return element(
+    "div",
+    { class: "account" },
+    element("a", { href: "/account", dir: "auto" }, session.isAdmin ? t("frame.admin", { name }) : name),
+    element(
+      "button",
+      { class: "button quiet small", type: "button", on: { click: () => session.logOut() } },
+      t("frame.log-out"),
+    ),
+  );
+}
+
+export function languagePicker() {
+  return element(
+    "select",
+    { class: "pick", "aria-label": t("frame.language"), on: { change: ({ target }) => switchLanguage(target.value) } },
+    Object.entries(LANGUAGES).map(([tag, name]) =>
+      element("option", { value: tag, lang: tag, selected: tag === language }, name),
+    ),
+  );
+}
+
+/** The logo shows a quorum: four of seven votes agree. */
+function brand() {
+  const circles = (name, list) =>
+    svgElement("g", { class: name }, list.map(([cx, cy, r]) => svgElement("circle", { cx, cy, r })));
+  const logo = svgElement(
+    "svg",
+    { viewBox: "0 0 32 32", "aria-hidden": "true" },
+    svgElement("rect", { width: 32, height: 32, rx: 7 }),
+    circles("cut", [[16, 16, 3.4], [16, 6.6, 3.1], [24.1, 11.3, 3.1], [24.1, 20.7, 3.1]]),
+    circles("ring", [[16, 25.4, 2.4], [7.9, 20.7, 2.4], [7.9, 11.3, 2.4]]),
+  );
+  return element("a", { class: "brand", href: "/" }, logo, element("span", {}, "Quorum"));
+}

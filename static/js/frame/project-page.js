@@ -1,0 +1,61 @@
+import { byId, element, projectIdFromURL } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { Notice } from "../ui/notice.js";
+import { accountLinks, setTitle, showHeader } from "./header.js";
+import { mayOpen, pageURL, ProjectNav } from "./project-nav.js";
+import { Refresher } from "./refresher.js";
+import { Session } from "./session.js";
+
+/**
+ * @typedef {object} ProjectPage
+ * @property {Session} session
+ * @property {API} api
+ * @property {object} project
+ * @property {string} path the project's API path
+ * @property {Notice} notice the message area at the top of the page
+ * @property {(permission: string) => boolean} may
+ * @property {() => Promise<void>} refreshCounts reloads the numbers in the navigation
+ * @property {(...views: {load: () => Promise<boolean>}[]) => Refresher} keepFresh loads the views now and whenever the
+ *   project changes
+ */
+
+/**
+ * Opens a page of the project in the URL: loads the project, shows the navigation and redirects users who may not see
+ * the page.
+ *
+ * @param {string} name the page's name in `project-nav.js`
+ * @param {(page: ProjectPage) => Promise<void> | void} build fills the page
+ */
+export async function openProjectPage(name, build) {
+  const session = await Session.open();
+  const { api } = session;
+  const notice = new Notice(byId("notice"));
+  const path = `/projects/${encodeURIComponent(projectIdFromURL())}`;
+  let project;
+  try {
+    project = await api.get(path);
+  } catch (error) {
+    return notice.showError(error, () => location.reload());
+  }
+  if (!mayOpen(project, name)) {
+    return location.replace(pageURL(project, mayOpen(project, "progress") ? "progress" : "annotate"));
+  }
+  const nav = showFrame(session, project, name);
+  // The numbers are only a hint, and the page's own requests report a lost connection.
+  const refreshCounts = () => api.get(`${path}/counts`).then((counts) => nav.showCounts(counts), () => {});
+  const keepFresh = (...views) => new Refresher(path, [...views, { load: refreshCounts }], notice);
+  const may = (permission) => project.permissions.includes(permission);
+  refreshCounts();
+  byId("main").classList.remove("waiting");
+  await build({ session, api, project, path, notice, may, refreshCounts, keepFresh });
+}
+
+function showFrame(session, project, name) {
+  const nav = new ProjectNav(project, name);
+  const projectName = element("p", { class: "project-name", id: "project-name" }, element("bdi", {}, project.name));
+  setTitle(t(`page.${name}`), project.name);
+  showHeader(projectName, nav.sections, accountLinks(session));
+  nav.revealCurrent();
+  if (nav.pages) byId("main").prepend(nav.pages);
+  return nav;
+}

@@ -1,0 +1,53 @@
+import { clearDrafts } from "../annotate/drafts.js";
+import { API } from "../api.js";
+import { byId } from "../dom.js";
+import { Notice } from "../ui/notice.js";
+import { accountLinks, showHeader } from "./header.js";
+
+/** The current user, for pages that require a login. */
+export class Session {
+  constructor(api, user) {
+    this.api = api;
+    this.user = user;
+  }
+
+  get isAdmin() {
+    return this.user.role === "admin";
+  }
+
+  /**
+   * Loads the session and shows the header. Without a session, redirects to the login page (or setup, on a new server)
+   * and never resolves.
+   */
+  static async open() {
+    const api = new API({ onLoggedOut: goToLogin });
+    const { user } = await fetchSession(api);
+    const session = new Session(api, user);
+    showHeader(accountLinks(session));
+    return session;
+  }
+
+  async logOut() {
+    clearDrafts();
+    try {
+      await this.api.delete("/session");
+    } finally {
+      location.assign("/login");
+    }
+  }
+}
+
+async function fetchSession(api) {
+  try {
+    return await api.get("/session");
+  } catch (error) {
+    // The redirect to the login page has started. Never resolve, so that the rest of this page does not run.
+    if (error.status === 401) return new Promise(() => {});
+    new Notice(byId("notice")).showError(error, () => location.reload());
+    throw error;
+  }
+}
+
+function goToLogin() {
+  location.replace(`/login?next=${encodeURIComponent(location.pathname + location.search + location.hash)}`);
+}

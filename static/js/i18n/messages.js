@@ -1,0 +1,91 @@
+// Looks up the interface's text in the catalogue of the current language. Catalogues are flat i18next JSON (v4):
+// `{{name}}` is a placeholder, and a message that depends on `count` has a key for each plural form, such as `_one`.
+// Importing this module also translates the static text of the page.
+
+import { direction, language, locale } from "./language.js";
+
+const PLACEHOLDER = /\{\{(\w+)\}\}/;
+const TRANSLATED_ATTRIBUTES = ["aria-label", "placeholder", "title", "label"];
+
+const plurals = new Intl.PluralRules(locale);
+const numbers = new Intl.NumberFormat(locale);
+const [messages, english] = await Promise.all([load(language), language === "en" ? {} : load("en")]);
+
+document.documentElement.lang = language;
+document.documentElement.dir = direction;
+translatePage();
+
+/**
+ * The message with this key. Numbers among the values are formatted for the locale.
+ *
+ * @param {string} key
+ * @param {Record<string, string | number>} [values] `count` also selects the plural form
+ */
+export function t(key, values = {}) {
+  return tNodes(key, values).join("");
+}
+
+/** Like `t`, but values may be elements, such as a link inside a sentence. Returns children for `element`. */
+export function tNodes(key, values = {}) {
+  // Splitting on a pattern with a group puts the placeholders' names at the odd indices.
+  return template(key, values.count)
+    .split(PLACEHOLDER)
+    .map((part, index) => (index % 2 === 0 ? part : display(values[part])));
+}
+
+/** Whether the catalogue has this key. Use it for names that a newer server may add. */
+export function hasMessage(key) {
+  return key in messages;
+}
+
+/** Translates a sentence from the server by finding it among the English `server.` messages. Others stay in English. */
+export function translateServerMessage(sentence) {
+  for (const [key, source] of Object.entries(english)) {
+    const values = key.startsWith("server.") ? matchTemplate(source, sentence) : null;
+    if (values) return t(key, values);
+  }
+  return sentence;
+}
+
+/** The values that turn the template into the sentence, or null if there are none. */
+function matchTemplate(source, sentence) {
+  const parts = source.split(PLACEHOLDER);
+  if (!sentence.startsWith(parts[0]) || !sentence.endsWith(parts.at(-1))) return null;
+  const values = {};
+  let position = parts[0].length;
+  for (let index = 1; index < parts.length; index += 2) {
+    const literal = parts[index + 1];
+    const end = index + 2 === parts.length ? sentence.length - literal.length : sentence.indexOf(literal, position);
+    if (end < position) return null;
+    values[parts[index]] = sentence.slice(position, end);
+    position = end + literal.length;
+  }
+  return position === sentence.length ? values : null;
+}
+
+function template(key, count) {
+  const plural = typeof count === "number" ? (messages[`${key}_${plurals.select(count)}`] ?? null) : null;
+  const message = plural ?? messages[key];
+  if (message === undefined) console.error(`The catalogue "${language}" has no message "${key}".`);
+  return message ?? key;
+}
+
+function display(value) {
+  if (typeof value === "number") return numbers.format(value);
+  // Isolation keeps a left-to-right name from reordering the right-to-left sentence around it.
+  return typeof value === "string" && direction === "rtl" ? `\u2068${value}\u2069` : value;
+}
+
+async function load(tag) {
+  return (await fetch(`/static/locales/${tag}.json`)).json();
+}
+
+/** Fills in `data-t="key"` as an element's text, and `data-t-placeholder="key"` and the like as its attributes. */
+function translatePage() {
+  const roots = [document, ...[...document.querySelectorAll("template")].map((each) => each.content)];
+  const select = (selector) => roots.flatMap((root) => [...root.querySelectorAll(selector)]);
+  for (const target of select("[data-t]")) target.textContent = t(target.dataset.t);
+  for (const name of TRANSLATED_ATTRIBUTES) {
+    for (const target of select(`[data-t-${name}]`)) target.setAttribute(name, t(target.getAttribute(`data-t-${name}`)));
+  }
+}

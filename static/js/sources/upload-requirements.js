@@ -1,0 +1,23 @@
+import { byId, element, renderIfChanged } from "../dom.js";
+import { formatBytes } from "../i18n/format.js";
+import { requirements } from "../storage/rule-descriptions.js";
+
+/** Shows the project's upload requirements and remaining quota in the upload form. */
+export class UploadRequirements {
+  #api;
+  #path;
+
+  constructor(api, path) {
+    this.#api = api;
+    this.#path = path;
+  }
+
+  async load() {
+    const storage = await this.#api.get(`${this.#path}/storage`);
+    const { quota, bytes, pending_bytes: pending } = storage;
+    const room = quota === null ? [] : [`There is room for ${formatBytes(Math.max(0, quota - bytes - pending))} more.`];
+    const facts = [...requirements(storage), ...room];
+    byId("demands").hidden = facts.length === 0;
+    renderIfChanged(byId("demands"), facts, () => facts.map((fact) => element("li", {}, fact)));
+  }
+}

@@ -1,0 +1,17 @@
+import { element } from "../dom.js";
+
+let dialogCount = 0;
+
+/** Opens a modal dialog with a heading. It removes itself from the page when it closes. */
+export function openDialog(title, ...content) {
+  dialogCount += 1;
+  const id = `dialog-title-${dialogCount}`;
+  const dialog = element(
+    "dialog",
+    { "aria-labelledby": id, on: { close: () => dialog.remove() } },
+    element("div", { class: "stack" }, element("h2", { id }, title), content),
+  );
+  document.body.append(dialog);
+  dialog.showModal();
+  return dialog;
+}

@@ -1,0 +1,22 @@
+import { element } from "../dom.js";
+
+/**
+ * Text that people said or wrote, in the serif font and its own direction.
+ *
+ * @param {string | (string | Node)[]} content
+ * @param {{language?: string, tag?: string}} [options] an unknown language is marked as such, so that screen readers do
+ *   not assume the interface's
+ */
+export function said(content, { language, tag = "span" } = {}) {
+  return element(tag, { class: "said", dir: "auto", lang: languageTag(language) }, content);
+}
+
+/** Like `said`, truncated after the last whole word that fits one line. */
+export function saidInOneLine(content, { language } = {}) {
+  return element("span", { class: "said one-line", dir: "auto", lang: languageTag(language) }, element("span", {}, content));
+}
+
+/** A value for the `lang` attribute. A source's language is free text, so it may be a name such as "German". */
+export function languageTag(language) {
+  return /^[a-z]{2,3}(-[a-z0-9]{2,8})*$/i.test(language ?? "") ? language : "";
+}

@@ -1,0 +1,17 @@
+import { element } from "../dom.js";
+import { copyButton } from "./copy-button.js";
+
+/** Shows a secret that the server reveals only once, with a copy button. */
+export function secretNotice(message, secret) {
+  return element(
+    "div",
+    { class: "notice good" },
+    element(
+      "div",
+      { class: "stack tight" },
+      element("p", {}, message),
+      element("p", {}, element("code", { class: "secret unbroken", dir: "ltr", tabindex: 0 }, secret)),
+    ),
+    copyButton(secret),
+  );
+}

@@ -1,0 +1,33 @@
+import { element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+
+const VISIBLE_MS = 8_000;
+
+// Screen readers only announce changes to a live region that already exists.
+const region = document.body.appendChild(element("div", { role: "status" }));
+let timer = 0;
+
+/**
+ * Reports what just happened, replacing the previous toast. It stays while the pointer or the focus is on it.
+ *
+ * @param {string} text
+ * @param {{undo?: () => Promise<void>}} [options] `undo` adds an Undo button; an error that it throws is shown
+ */
+export function showToast(text, { undo } = {}) {
+  const onUndo = async () => {
+    region.replaceChildren();
+    try {
+      await undo();
+    } catch (error) {
+      showToast(error.message);
+    }
+  };
+  const button = undo && element("button", { class: "button", type: "button", on: { click: onUndo } }, t("common.undo"));
+  region.replaceChildren(element("div", { class: "toast" }, element("p", {}, text), button));
+  hideLater();
+}
+
+function hideLater() {
+  clearTimeout(timer);
+  timer = setTimeout(() => (region.matches(":hover, :focus-within") ? hideLater() : region.replaceChildren()), VISIBLE_MS);
+}
