@@ -1,17 +1,22 @@
 // The page that the OpenID Connect provider redirects back to. The prefix of `state` tells why the user went there:
 // `connect.` to link an identity to their account, `join.` to accept an invitation, and otherwise to log in.
 
+import { sameOriginURL } from "./account/provider.js";
 import { API } from "./api.js";
 import { byId } from "./dom.js";
+import { setTitle, showHeader } from "./frame/header.js";
+import { t } from "./i18n/messages.js";
 import { Notice } from "./ui/notice.js";
-import { sameOriginURL } from "./account/provider.js";
 
-/** Messages for the provider's error codes (RFC 6749, section 4.1.2.1; OpenID Connect Core 1.0, section 3.1.2.6). */
+/** The provider's error codes that have a message (RFC 6749, section 4.1.2.1). */
 const PROVIDER_ERRORS = {
-  access_denied: "The provider did not let you in, or you cancelled the login.",
-  temporarily_unavailable: "The provider is too busy just now. Try again in a moment.",
-  server_error: "Something went wrong at the provider. Try again in a moment.",
+  access_denied: "callback.denied",
+  temporarily_unavailable: "callback.busy",
+  server_error: "callback.provider-failed",
 };
+
+setTitle(t("callback.title"));
+showHeader();
 
 const api = new API();
 const parameters = new URLSearchParams(location.search);
@@ -22,7 +27,7 @@ await finish();
 
 async function finish() {
   if (!parameters.has("code")) {
-    return showError(PROVIDER_ERRORS[parameters.get("error")] ?? "The provider sent an invalid response.");
+    return showError(t(PROVIDER_ERRORS[parameters.get("error")] ?? "callback.invalid"));
   }
   const request = { code: parameters.get("code"), state, iss: parameters.get("iss") };
   try {
@@ -40,10 +45,12 @@ async function finish() {
 
 function showError(message) {
   const isInvited = state.startsWith("join.");
-  new Notice(byId("notice")).show("bad", isInvited ? `${message} Open the invitation link to try again.` : message);
+  new Notice(byId("notice")).show("bad", message);
+  byId("title").textContent = t("callback.failed");
+  byId("invited").hidden = !isInvited;
   byId("back").hidden = isInvited;
   if (state.startsWith("connect.")) {
     byId("back-link").href = "/account";
-    byId("back-link").textContent = "Back to your account";
+    byId("back-link").textContent = t("callback.back-to-account");
   }
 }

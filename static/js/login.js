@@ -1,7 +1,12 @@
+import { ProviderButton, sameOriginURL } from "./account/provider.js";
 import { API } from "./api.js";
 import { byId } from "./dom.js";
+import { languagePicker, setTitle, showHeader } from "./frame/header.js";
+import { t } from "./i18n/messages.js";
 import { Form } from "./ui/form.js";
-import { ProviderButton, sameOriginURL } from "./account/provider.js";
+
+setTitle(t("login.title"));
+showHeader(languagePicker());
 
 const api = new API();
 const form = new Form(byId("login"), {
@@ -35,7 +40,7 @@ async function showLoginMethods() {
   if (!methods) return;
   provider.show(methods.provider);
   for (const field of byId("login").querySelectorAll(".field")) field.hidden = !methods.password;
-  byId("enter").hidden = !methods.password;
+  for (const id of ["enter", "help"]) byId(id).hidden = !methods.password;
 }
 
 async function redirectIfSetupNeeded() {

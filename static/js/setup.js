@@ -2,7 +2,12 @@
 
 import { API } from "./api.js";
 import { byId } from "./dom.js";
+import { languagePicker, setTitle, showHeader } from "./frame/header.js";
+import { t } from "./i18n/messages.js";
 import { Form } from "./ui/form.js";
+
+setTitle(t("setup.title"));
+showHeader(languagePicker());
 
 const api = new API();
 const token = new URLSearchParams(location.search).get("token") ?? "";
