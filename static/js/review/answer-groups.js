@@ -1,0 +1,85 @@
+import { answerText } from "../answers/shapes.js";
+import { element } from "../dom.js";
+import { formatCount } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+import { said } from "../ui/said.js";
+import { markAgainst, markDisagreements } from "./differences.js";
+
+/** More votes than this are shown as a number. */
+const MAX_DOTS = 5;
+
+/**
+ * Lists a task's answers. Equal answers are one row with their count, and the words that differ are marked.
+ *
+ * @param {object} project
+ * @param {object} task an item of `GET /projects/:project/tasks`
+ * @param {object} [options]
+ * @param {boolean} [options.showNames]
+ * @param {(annotation: object) => Node | Node[] | null} [options.actions] shown beside each name
+ * @param {string} [options.reference] the answer to compare with; the default is the task's label
+ * @param {(answer: string) => void} [options.onChoose] makes each row a button
+ * @param {(index: number) => Node | null} [options.hint] the key that chooses a row
+ */
+export function answerGroups(project, task, options = {}) {
+  const { showNames = false, actions, reference = task.consensus?.label ?? "", onChoose, hint } = options;
+  const groups = groupAnswers(task.annotations);
+  const contents = markedAnswers(project, task, groups, reference);
+  const rows = groups.map(({ answer, annotations, isSetAside }, index) => {
+    const parts = [
+      voteCount(annotations.length),
+      said(contents[index], { language: task.language }),
+      isSetAside ? element("span", { class: "note muted" }, t("review.set-aside")) : hint?.(index),
+    ];
+    const choose = { type: "button", "aria-pressed": String(answer === reference), on: { click: () => onChoose(answer) } };
+    return element(
+      "li",
+      {},
+      onChoose ? element("button", { class: "answer", ...choose }, parts) : element("div", { class: "answer" }, parts),
+      showNames && element("ul", { class: "authors note" }, annotations.map((each) => author(each, actions))),
+    );
+  });
+  return element("ul", { class: "answer-groups", "aria-label": t("review.answers") }, rows);
+}
+
+/**
+ * Joins the answers that the quorum counts as equal, most frequent first. Those that are set aside come last.
+ *
+ * @returns {{answer: string, annotations: object[], isSetAside: boolean}[]} `answer` is the most common spelling
+ */
+export function groupAnswers(annotations) {
+  return largestFirst(annotations, ({ key, answer, set_aside: isSetAside }) => `${isSetAside} ${key ?? answer}`)
+    .map((equal) => ({
+      answer: largestFirst(equal, ({ answer }) => answer)[0][0].answer,
+      annotations: equal,
+      isSetAside: equal[0].set_aside,
+    }))
+    .sort((a, b) => a.isSetAside - b.isSetAside);
+}
+
+/** A number of votes as dots. */
+export function voteCount(count) {
+  const name = { role: "img", "aria-label": t("review.votes", { count }) };
+  if (count > MAX_DOTS) return element("span", { class: "vote-count number", ...name }, formatCount(count));
+  const style = { "--a": count, "--b": 0, "--need": 0, "--of": count };
+  return element("span", { class: "vote-count votes", style, ...name });
+}
+
+function largestFirst(items, keyOf) {
+  return [...Map.groupBy(items, keyOf).values()].sort((a, b) => b.length - a.length);
+}
+
+function markedAnswers(project, task, groups, reference) {
+  const answers = groups.map(({ answer }) => answer);
+  if (project.answer_shape !== "text") return answers.map((answer) => answerText(project, answer, task.chunk));
+  return reference === "" ? markDisagreements(answers) : answers.map((answer) => markAgainst(answer, reference));
+}
+
+function author(annotation, actions) {
+  return element(
+    "li",
+    {},
+    element("bdi", {}, annotation.annotator),
+    annotation.suggestion && element("span", {}, t(`review.suggestion.${annotation.suggestion}`)),
+    actions?.(annotation),
+  );
+}

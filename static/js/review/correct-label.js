@@ -1,0 +1,64 @@
+import { answerInput } from "../answers/input.js";
+import { element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { confirmed } from "../ui/confirm.js";
+import { openDialog } from "../ui/dialog.js";
+import { Form } from "../ui/form.js";
+import { showToast } from "../ui/toast.js";
+import { warnBeforeLeaving } from "../ui/unsaved.js";
+import { Reasons } from "./reasons.js";
+
+/**
+ * Lets an expert correct a settled task's label in a dialog.
+ *
+ * @param {object} task an item of `GET /projects/:project/tasks`
+ * @param {{onUndo?: () => void}} [options] with `onUndo`, the toast offers to undo the correction
+ * @returns {Promise<boolean>} whether the label was changed
+ */
+export function correctLabel(api, project, task, { onUndo } = {}) {
+  const replaces = task.consensus.label;
+  const container = element("div");
+  const reasons = new Reasons(project);
+  const form = element(
+    "form",
+    { class: "stack", novalidate: true },
+    reasons.element,
+    element("p", { class: "hint" }, t("review.correct.hint")),
+    element(
+      "div",
+      { class: "row" },
+      element("button", { class: "button primary" }, t("review.correct.submit")),
+      element("button", { class: "button", type: "button", on: { click: cancel } }, t("common.cancel")),
+    ),
+  );
+  const dialog = openDialog(t("review.correct.title", { task: String(task.id) }), container, form);
+  dialog.classList.add("correct-label");
+  const onSubmit = project.answer_shape === "text" ? () => form.requestSubmit() : undefined;
+  const input = answerInput(project, { api, container, onChange() {}, onSubmit });
+  input.show(task, replaces);
+  input.focus();
+
+  const hasUnsavedWork = () => dialog.open && (input.value !== replaces || !reasons.isEmpty);
+  async function cancel() {
+    if (!hasUnsavedWork() || (await confirmed(t("unsaved.title"), [t("unsaved.text")], t("unsaved.discard")))) {
+      dialog.close();
+    }
+  }
+  warnBeforeLeaving(hasUnsavedWork);
+  dialog.addEventListener("cancel", (event) => {
+    event.preventDefault();
+    cancel();
+  });
+
+  new Form(form, {
+    check: () => (input.value === "" ? ["label", input.missingMessage] : null),
+    async submit() {
+      const draft = { label: input.value, replaces, ...reasons.value };
+      const { adjudication } = await api.post(`/tasks/${task.id}/corrections`, draft);
+      dialog.close("corrected");
+      const undo = onUndo && (() => api.delete(`/adjudications/${adjudication.id}`).then(onUndo));
+      showToast(t("review.correct.done", { task: String(task.id) }), { undo });
+    },
+  });
+  return new Promise((resolve) => dialog.addEventListener("close", () => resolve(dialog.returnValue === "corrected")));
+}

@@ -1,0 +1,42 @@
+// Marks the words in which texts differ. The functions return children for `element`.
+
+import { element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { alignWords } from "./alignment.js";
+
+/**
+ * Marks each text wherever the texts do not all agree. Case and punctuation only count if nothing else differs.
+ *
+ * @param {string[]} texts
+ */
+export function markDisagreements(texts) {
+  const slots = alignWords(texts);
+  if (!slots) return texts.map((text) => [text]);
+  const isExact = !slots.some((slot) => differs(slot, false));
+  return texts.map((_, index) => render(slots, index, isExact));
+}
+
+/** Marks where a text differs from a reference. With `isExact`, case and punctuation count too. */
+export function markAgainst(text, reference, { isExact = false } = {}) {
+  const slots = text === reference ? null : alignWords([reference, text]);
+  return slots ? render(slots, 1, isExact) : [text];
+}
+
+function differs(slot, isExact) {
+  return new Set(slot.map((word) => (isExact ? word?.text : word?.key))).size > 1;
+}
+
+function render(slots, index, isExact) {
+  const parts = slots.flatMap((slot, position) => {
+    const word = slot[index];
+    if (word) return differs(slot, isExact) ? element("mark", {}, word.text) : word.text;
+    // One mark stands for a run of missing words.
+    return position > 0 && slots[position - 1][index] === null ? [] : gap();
+  });
+  return parts.flatMap((part, position) => (position === 0 ? [part] : [" ", part]));
+}
+
+function gap() {
+  const name = t("review.no-word");
+  return element("mark", { class: "gap", role: "img", title: name, "aria-label": name }, "–");
+}

@@ -1,0 +1,51 @@
+// The lines of a history: who did what, and when.
+
+import { answerText } from "../answers/shapes.js";
+import { element } from "../dom.js";
+import { formatDateTime, formatList } from "../i18n/format.js";
+import { t, tNodes } from "../i18n/messages.js";
+import { said } from "../ui/said.js";
+import { errorKindName } from "./reasons.js";
+
+/**
+ * An item of a `.decisions` list.
+ *
+ * @param {(string | Node)[]} sentence
+ * @param {object} details
+ * @param {string} details.at
+ * @param {string} [details.undone] says that it was undone
+ * @param {string[]} [details.errors]
+ * @param {string} [details.note]
+ * @param {Node | false} [details.action]
+ */
+export function historyEntry(sentence, { at, undone, errors = [], note = "", action }) {
+  return element(
+    "li",
+    { class: undone ? "undone" : null },
+    element("p", {}, sentence),
+    note !== "" && said(note, { tag: "p" }),
+    element(
+      "p",
+      { class: "row note muted" },
+      element("time", { datetime: at }, formatDateTime(at)),
+      errors.length > 0 && element("span", {}, formatList(errors.map(errorKindName))),
+      undone && element("span", {}, undone),
+    ),
+    action,
+  );
+}
+
+export function undoButton(onClick) {
+  return element("button", { class: "button small", type: "button", on: { click: onClick } }, t("common.undo"));
+}
+
+/** What an expert did, as a sentence. `replaces` is the earlier label if the decision is a correction. */
+export function describeDecision(project, decision, { chunk, replaces } = {}) {
+  const quote = (label) => said(answerText(project, label, chunk));
+  const name = element("bdi", {}, decision.expert);
+  if (decision.action === "discard") return tNodes("review.history.discarded", { name });
+  if (decision.action === "more_votes") return tNodes("review.history.asked", { name, count: decision.votes });
+  const label = quote(decision.label);
+  if (replaces) return tNodes("review.history.corrected", { name, label, earlier: quote(replaces.label) });
+  return tNodes(decision.group_act === null ? "review.history.decided" : "review.history.grouped", { name, label });
+}

@@ -1,0 +1,53 @@
+import { element } from "../dom.js";
+import { hasMessage, t } from "../i18n/messages.js";
+
+let count = 0;
+
+/** The name of a kind of error. The default kinds are translated, and a project's own are shown as they are. */
+export function errorKindName(kind) {
+  const key = `review.error.${kind.replaceAll(" ", "-")}`;
+  return hasMessage(key) ? t(key) : kind;
+}
+
+/** Why an expert decided as they did: the kinds of error and a note. */
+export class Reasons {
+  element;
+  #boxes;
+  #note;
+
+  constructor(project) {
+    count += 1;
+    const kinds = project.adjudication.error_kinds;
+    this.#boxes = kinds.map((kind) => element("input", { type: "checkbox", name: "error", value: kind }));
+    this.#note = element("input", {
+      class: "input",
+      id: `reason-note-${count}`,
+      name: "note",
+      maxlength: 2000,
+      dir: "auto",
+      autocomplete: "off",
+    });
+    const checks = this.#boxes.map((box) => element("label", { class: "check" }, box, errorKindName(box.value)));
+    this.element = element(
+      "div",
+      { class: "reasons" },
+      checks.length > 0 && element("fieldset", {}, element("legend", {}, t("review.what-went-wrong")), checks),
+      element("div", { class: "field" }, element("label", { for: this.#note.id }, t("review.note")), this.#note),
+    );
+  }
+
+  /** The fields of a request. */
+  get value() {
+    return { errors: this.#boxes.filter((box) => box.checked).map((box) => box.value), note: this.#note.value.trim() };
+  }
+
+  set value({ errors = [], note = "" }) {
+    for (const box of this.#boxes) box.checked = errors.includes(box.value);
+    this.#note.value = note;
+  }
+
+  get isEmpty() {
+    const { errors, note } = this.value;
+    return errors.length === 0 && note === "";
+  }
+}
