@@ -1,0 +1,201 @@
+import { t } from "../i18n/messages.js";
+import { bindKey } from "../keys/keys.js";
+import { Controls, SPEEDS } from "./controls.js";
+import { RecordingLoader } from "./recording-loader.js";
+import { Recording } from "./recording.js";
+import { changeSetting, settings } from "./settings.js";
+import { Tape } from "./tape.js";
+import { Track } from "./track.js";
+import { Transport } from "./transport.js";
+
+const SKIP_SECONDS = 2;
+/** How much of each neighbour plays with the chunk. */
+const CONTEXT_SECONDS = 3;
+/** An excerpt is held uncompressed, so its length is limited. */
+const MAX_EXCERPT_SECONDS = 120;
+const REPEATING_ACTIONS = new Set(["back", "forward", "slower", "faster", "zoom-in", "zoom-out"]);
+
+/** The audio player. The speed and looping carry over from task to task. */
+export class Player {
+  #api;
+  #options;
+  #recordings;
+  #transport = new Transport();
+  #tape;
+  #controls;
+  #task = null;
+  #recording = null;
+  #track = null;
+  #hasNeighbours = false;
+  #rate = 1;
+
+  /**
+   * @param {{tape: HTMLElement, controls: HTMLElement}} containers for the waveform and for the buttons
+   * @param {object} [options] `context` shows and plays the neighbouring chunks; `compact` is for a side panel; `keys`
+   *   binds the shortcuts; `autoplay` starts each recording, unless the user has turned that off
+   */
+  constructor(api, { tape, controls }, { context = false, compact = false, keys = true, autoplay = !compact } = {}) {
+    this.#api = api;
+    this.#options = { context, compact, keys, autoplay };
+    this.#recordings = new RecordingLoader(api);
+    this.#tape = new Tape(tape, { compact, onPlayNeighbour: (side, time) => this.#playNeighbour(side, time) });
+    this.#tape.showsSpectrogram = settings.spectrogram;
+    const actions = this.#actions();
+    this.#controls = new Controls(controls, { ...actions, speed: (rate) => this.#setRate(rate) }, this.#options);
+    controls.append(...this.#transport.elements);
+    this.#transport.addEventListener("change", () => this.#show());
+    this.#transport.addEventListener("error", () => this.#controls.notice.show("bad", t("player.unsupported")));
+    this.#tape.scrubber.addEventListener("seek", (event) => this.#transport.seek(event.detail));
+    this.#tape.scrubber.addEventListener("select", (event) => this.#transport.setLoop(true, event.detail));
+    if (keys) this.#bindKeys({ ...actions, play: (event) => this.#playByKey(event) });
+    this.#show();
+  }
+
+  /**
+   * Downloads the whole recording, so that playing and seeking work offline, and starts it if autoplay is on.
+   *
+   * @param {{id: number, audio: string, peaks: string, chunk: {duration: number}}} task
+   */
+  async load(task) {
+    this.unload();
+    if (!task?.audio) return;
+    const recording = this.#recordings.take(task);
+    const track = new Track([recording]);
+    [this.#task, this.#recording, this.#track] = [task, recording, track];
+    this.#tape.show(track, recording.duration);
+    this.#show();
+    try {
+      const [blob] = await Promise.all([recording.loadAudio(), recording.loadPeaks()]);
+      if (this.#track !== track) return;
+      this.#tape.track = track;
+      this.#transport.load(blob, recording.duration);
+    } catch (error) {
+      const retry = { label: t("common.try-again"), onClick: () => this.load(task) };
+      if (this.#track === track) this.#controls.notice.show("bad", t("player.not-loaded", { reason: error.message }), [retry]);
+      return;
+    }
+    // The task can be done without its neighbours, so it is no error if they are out of reach.
+    if (this.#options.context) this.#loadNeighbours().catch(() => {});
+    if (this.#options.autoplay && settings.autoplay) await this.#reportFailure(this.#transport.play());
+  }
+
+  /** Downloads and holds the recordings of up to ten tasks, in this order. */
+  prefetch(tasks) {
+    this.#recordings.prefetch([tasks].flat());
+  }
+
+  unload() {
+    this.#task = this.#recording = this.#track = null;
+    this.#hasNeighbours = false;
+    this.#controls.notice.clear();
+    this.#tape.show(null, 0);
+    this.#transport.unload();
+  }
+
+  get isLoaded() {
+    return this.#transport.isLoaded;
+  }
+
+  get isPlaying() {
+    return this.#transport.isPlaying;
+  }
+
+  async toggle() {
+    if (this.isPlaying) this.#transport.pause();
+    else await this.#reportFailure(this.#transport.play());
+  }
+
+  #actions() {
+    const transport = this.#transport;
+    const changeSpeed = (step) => this.#setRate(SPEEDS[SPEEDS.indexOf(this.#rate) + step] ?? this.#rate);
+    return {
+      play: () => this.toggle(),
+      back: () => transport.seek(transport.position - SKIP_SECONDS),
+      forward: () => transport.seek(transport.position + SKIP_SECONDS),
+      slower: () => changeSpeed(-1),
+      faster: () => changeSpeed(1),
+      loop: () => transport.setLoop(!transport.loops),
+      ...(this.#options.context && { context: () => this.#playWithContext() }),
+      "zoom-in": () => this.#tape.scrubber.zoom(2),
+      "zoom-out": () => this.#tape.scrubber.zoom(0.5),
+      spectrogram: () => {
+        changeSetting("spectrogram", !settings.spectrogram);
+        this.#tape.showsSpectrogram = settings.spectrogram;
+        this.#show();
+      },
+    };
+  }
+
+  #bindKeys(actions) {
+    for (const [action, handler] of Object.entries(actions)) {
+      bindKey(action, handler, { when: () => this.#task !== null, repeats: REPEATING_ACTIONS.has(action) });
+    }
+  }
+
+  /** With "hold to play", the key works like a transcriber's foot pedal: releasing it pauses. */
+  #playByKey(event) {
+    if (!settings.holdToPlay) return this.toggle();
+    const held = new AbortController();
+    const release = () => {
+      held.abort();
+      this.#transport.pause();
+    };
+    addEventListener("keyup", ({ code }) => code === event.code && release(), { signal: held.signal });
+    addEventListener("blur", release, { signal: held.signal });
+    return this.#reportFailure(this.#transport.play());
+  }
+
+  async #loadNeighbours() {
+    const [track, recording] = [this.#track, this.#recording];
+    const context = await this.#api.get(`/tasks/${this.#task.id}/context`);
+    const [before, after] = [context.before, context.after].map((chunk) => chunk?.audio && new Recording(this.#api, chunk));
+    await Promise.all([before?.loadPeaks(), after?.loadPeaks()]);
+    if (this.#track !== track) return;
+    this.#track = this.#tape.track = new Track([before, recording, after].filter(Boolean), -(before?.duration ?? 0));
+    this.#hasNeighbours = Boolean(before || after);
+    this.#show();
+  }
+
+  #playWithContext() {
+    if (this.#transport.playsExcerpt) return this.#transport.stopExcerpt();
+    if (!this.isLoaded) return;
+    const { duration } = this.#recording;
+    const [from, to] = [-CONTEXT_SECONDS, duration + CONTEXT_SECONDS];
+    // Of a very long chunk, the end that is nearer to the playhead plays.
+    if (this.#transport.position < duration / 2) this.#playExcerpt(from, Math.min(to, from + MAX_EXCERPT_SECONDS));
+    else this.#playExcerpt(to - from > MAX_EXCERPT_SECONDS ? duration - CONTEXT_SECONDS : from, to);
+  }
+
+  #playNeighbour(side, time) {
+    if (this.#transport.playsExcerpt && this.isPlaying) return this.#transport.stopExcerpt();
+    const { duration } = this.#recording;
+    if (side === "after") this.#playExcerpt(duration, duration + MAX_EXCERPT_SECONDS);
+    else this.#playExcerpt(Math.max(Math.min(time ?? 0, -CONTEXT_SECONDS), -MAX_EXCERPT_SECONDS), 0);
+  }
+
+  #playExcerpt(from, to) {
+    const track = this.#track;
+    this.#reportFailure(this.#transport.playExcerpt(track, Math.max(from, track.start), Math.min(to, track.end)));
+  }
+
+  async #reportFailure(playing) {
+    try {
+      await playing;
+    } catch (error) {
+      if (error.name === "NotAllowedError") this.#controls.explainBlockedAutoplay();
+      else this.#controls.notice.show("bad", t("player.not-playing", { reason: error.message }));
+    }
+  }
+
+  #setRate(rate) {
+    this.#rate = this.#transport.rate = rate;
+    this.#show();
+  }
+
+  #show() {
+    const duration = this.#recording?.duration ?? 0;
+    this.#tape.scrubber.waveform.mark({ region: this.#transport.region });
+    this.#tape.position = this.#transport.position;
+    this.#controls.show(this.#transport, { duration, rate: this.#rate, hasNeighbours: this.#hasNeighbours });
+  }
+}

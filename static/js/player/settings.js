@@ -1,0 +1,19 @@
+const DEFAULTS = { autoplay: true, stepBack: 1, holdToPlay: false, spectrogram: false };
+const STORAGE_KEY = "quorum.player";
+
+/** The player's settings in this browser. `stepBack` is the number of seconds that resuming repeats. */
+export const settings = { ...DEFAULTS, ...stored() };
+
+export function changeSetting(name, value) {
+  settings[name] = value;
+  localStorage.setItem(STORAGE_KEY, JSON.stringify(settings));
+}
+
+function stored() {
+  try {
+    // Earlier releases stored only autoplay.
+    return JSON.parse(localStorage.getItem(STORAGE_KEY)) ?? { autoplay: localStorage["quorum.play-at-once"] !== "no" };
+  } catch {
+    return {};
+  }
+}
