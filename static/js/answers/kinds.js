@@ -1,5 +1,8 @@
-import { formatCount } from "../i18n/format.js";
-import { PAIR_LABELS, PairAnswer } from "./pair-answer.js";
+import { t } from "../i18n/messages.js";
+
+export const PAIR_LABELS = { a: t("kind.pair.a"), b: t("kind.pair.b"), tie: t("kind.pair.tie") };
+
+const kind = (id, properties) => ({ name: t(`kind.name.${id}`), description: t(`kind.description.${id}`), ...properties });
 
 /**
  * The kinds of task. No other script names a kind: they switch on the project's `answer_shape`.
@@ -8,23 +11,14 @@ import { PAIR_LABELS, PairAnswer } from "./pair-answer.js";
  * - `shape`: the answer shape, which the form for a new project needs before the server has sent it.
  * - `medium`, `hasTextPair`: as in the server's `TaskKind`.
  * - `fixedLabels`: the labels that the question itself defines, with their display texts.
- * - `Widget`: replaces the shape's usual input.
  */
 export const KINDS = {
-  transcription: { name: "Transcription", description: "Write down what is said.", shape: "text", medium: "audio" },
-  classification: { name: "Classification", description: "Pick one of your labels.", shape: "label" },
-  multilabel: { name: "Multi-label", description: "Pick every label that fits, or none.", shape: "labels" },
-  rating: { name: "Rating", description: "Pick a number on a scale.", shape: "number" },
-  span: { name: "Spans", description: "Mark parts of a text and label them.", shape: "spans", medium: "text" },
-  pairwise: {
-    name: "Comparison",
-    description: "Say which of two texts is better. Import tables with columns a and b.",
-    shape: "label",
-    medium: "text",
-    hasTextPair: true,
-    fixedLabels: PAIR_LABELS,
-    Widget: PairAnswer,
-  },
+  transcription: kind("transcription", { shape: "text", medium: "audio" }),
+  classification: kind("classification", { shape: "label" }),
+  multilabel: kind("multilabel", { shape: "labels" }),
+  rating: kind("rating", { shape: "number" }),
+  span: kind("span", { shape: "spans", medium: "text" }),
+  pairwise: kind("pairwise", { shape: "label", medium: "text", hasTextPair: true, fixedLabels: PAIR_LABELS }),
 };
 
 const MAX_LISTED_LABELS = 8;
@@ -40,22 +34,26 @@ export function labelChoices(project) {
   return fixedLabels ? Object.keys(fixedLabels) : project.labels;
 }
 
+/** The answer to a comparison whose texts have changed places. */
+export function swapSides(choice) {
+  return { a: "b", b: "a" }[choice] ?? choice;
+}
+
 /** The project's kind with its labels or scale, in one line. */
 export function describeKind(project) {
   const { name } = kindOf(project);
   const { labels, scale } = project;
-  if (labels.length > MAX_LISTED_LABELS) return `${name} with ${formatCount(labels.length)} labels`;
-  if (labels.length > 0) return `${name}: ${labels.join(", ")}`;
-  return scale ? `${name} from ${scale.lowest} to ${scale.highest}` : name;
+  if (labels.length > MAX_LISTED_LABELS) return t("kind.with-label-count", { name, count: labels.length });
+  if (labels.length > 0) return t("kind.with-labels", { name, labels: labels.join(", ") });
+  return scale ? t("kind.with-scale", { name, ...scale }) : name;
 }
 
-/** The project's quorum policy, as a phrase that follows "A task". */
+/** The project's quorum policy, as a sentence. */
 export function describePolicy({ policy, match, tolerance }) {
-  const [agree, maxAnswers] = policy.split("/");
-  if (maxAnswers === "1") return "settles with its first answer";
-  const unit = { word: "each word", label: "each label", overlap: "each span" }[match];
-  if (unit) return `settles when ${unit} has ${agree} of at most ${maxAnswers} votes`;
+  const [agree, max] = policy.split("/").map(Number);
+  if (max === 1) return t("kind.policy.first");
+  if (["word", "label", "overlap"].includes(match)) return t(`kind.policy.${match}`, { agree, max });
   return match === "median" && tolerance > 0
-    ? `settles when ${agree} of at most ${maxAnswers} ratings are within ${tolerance} of each other`
-    : `settles when ${agree} of at most ${maxAnswers} answers match`;
+    ? t("kind.policy.median", { agree, max, tolerance })
+    : t("kind.policy.whole", { agree, max });
 }

@@ -1,91 +1,82 @@
-import { element } from "../dom.js";
-import { LabelFilter } from "./label-filter.js";
-import { option } from "./option.js";
+import { t } from "../i18n/messages.js";
+import { ChosenLabels } from "./chosen-labels.js";
+import { LabelList } from "./label-list.js";
+import { option, question } from "./option.js";
 
-const MAX_SHORTCUTS = 9;
-
-/** The input for any number of labels. "None of these" is the empty set; with nothing checked there is no answer. */
+/** The input for any number of labels. "None fits" is the empty set; with nothing checked there is no answer. */
 export class LabelSetAnswer {
+  parts;
+  missingMessage = t("answers.missing.labels");
+  #list;
   #boxes;
   #none;
-  #filter;
+  #chosen;
   #onChange;
 
-  constructor(project, { container, onChange }) {
+  constructor(project, { onChange }) {
     this.#onChange = onChange;
-    const choices = project.labels.map((label, index) =>
-      option({
-        type: "checkbox",
-        name: "part",
-        value: label,
-        text: label,
-        key: index < MAX_SHORTCUTS ? String(index + 1) : null,
-      }),
-    );
-    const none = option({ type: "checkbox", name: "none", value: "", text: "None of these", key: "0" });
-    this.#boxes = choices.map((choice) => choice.querySelector("input"));
-    this.#none = none.querySelector("input");
-    const field = LabelFilter.field();
-    const items = this.#boxes.map((box, index) => ({ label: box.value, node: choices[index] }));
-    this.#filter = new LabelFilter(field, items, (label) => this.#toggle(label));
-    container.replaceChildren(...[
-      element("legend", { class: "field-name" }, "Which labels fit?"),
-      this.#filter.isNeeded && field,
-      element("div", { class: "choices" }, ...choices, none),
-    ].filter(Boolean));
-    for (const box of this.#boxes) box.addEventListener("change", () => this.#changed(box));
-    this.#none.addEventListener("change", () => this.#changed(this.#none));
+    this.#list = new LabelList(project.labels, {
+      row: ({ label, text, code }) => option({ type: "checkbox", value: label, text, fullText: label, code }),
+      onChoose: (label) => this.#toggle(this.#boxOf(label)),
+    });
+    this.#chosen = new ChosenLabels((label) => {
+      this.#toggle(this.#boxOf(label));
+      this.focus();
+    });
+    const code = this.#list.hasDigits ? "0" : null;
+    const none = option({ type: "checkbox", value: "", text: t("answers.none-fits"), code });
+    this.#boxes = [...this.#list.element.querySelectorAll("[type='checkbox']")];
+    this.#none = none.control;
+    for (const box of [...this.#boxes, this.#none]) box.addEventListener("change", () => this.#changed(box));
+    this.parts = [question(t("answers.question.labels"), this.#list.element)];
+    if (this.#list.isLong) {
+      this.#chosen.element.append(none);
+      this.parts.push(this.#chosen.element);
+    } else this.#list.element.querySelector(".label-group").append(none);
   }
 
   get value() {
     if (this.#none.checked) return "[]";
-    const chosen = this.#boxes.filter((box) => box.checked).map((box) => box.value);
-    return chosen.length > 0 ? JSON.stringify(chosen.sort(byCodePoint)) : "";
+    return this.#labels.length > 0 ? JSON.stringify(this.#labels.sort(byCodePoint)) : "";
   }
 
-  set value(answer) {
-    const chosen = answer === "" ? null : JSON.parse(answer);
-    for (const box of this.#boxes) box.checked = chosen?.includes(box.value) ?? false;
-    this.#none.checked = chosen?.length === 0;
+  show(task, value) {
+    const labels = value === "" ? null : JSON.parse(value);
+    for (const box of this.#boxes) box.checked = labels?.includes(box.value) ?? false;
+    this.#none.checked = labels?.length === 0;
+    this.#list.reset();
+    this.#chosen.show(this.#labels);
   }
-
-  get missingMessage() {
-    return "Check every label that fits, or “None of these”.";
-  }
-
-  set isLocked(isLocked) {
-    for (const box of [...this.#boxes, this.#none]) box.disabled = isLocked;
-  }
-
-  /** Every answer widget is given the task's content, but this one does not display it. */
-  show() {}
 
   focus() {
-    if (this.#filter.isNeeded) return this.#filter.focus();
-    (this.#boxes.find((box) => box.checked) ?? this.#boxes[0]).focus({ preventScroll: true });
+    if (this.#list.isLong) return this.#list.focus();
+    (this.#boxes.find((box) => box.checked) ?? this.#boxes[0] ?? this.#none).focus({ preventScroll: true });
   }
 
-  /** Toggles the label for a digit key; returns false if there is none. */
   press(digit) {
-    const box = digit === "0" ? this.#none : this.#boxes[Number(digit) - 1];
-    if (!box || box.disabled) return false;
-    box.checked = !box.checked;
-    box.focus({ preventScroll: true });
-    this.#changed(box);
+    if (digit !== "0" || !this.#list.hasDigits || this.#list.awaitsDigit) return this.#list.press(digit);
+    this.#toggle(this.#none);
     return true;
   }
 
-  #toggle(label) {
-    const box = this.#boxes.find((box) => box.value === label);
-    if (box.disabled) return;
+  get #labels() {
+    return this.#boxes.filter((box) => box.checked).map((box) => box.value);
+  }
+
+  #boxOf(label) {
+    return this.#boxes.find((box) => box.value === label);
+  }
+
+  #toggle(box) {
     box.checked = !box.checked;
+    if (!this.#list.isLong) box.focus({ preventScroll: true });
     this.#changed(box);
   }
 
   #changed(box) {
-    if (box === this.#none && box.checked) for (const other of this.#boxes) other.checked = false;
-    if (box !== this.#none && box.checked) this.#none.checked = false;
-    this.#onChange(this.value);
+    if (box.checked) for (const other of box === this.#none ? this.#boxes : [this.#none]) other.checked = false;
+    this.#chosen.show(this.#labels);
+    this.#onChange();
   }
 }
 

@@ -1,25 +1,25 @@
 import { element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { languageTag } from "../ui/said.js";
+import { TextUnits } from "./text-units.js";
 
 /**
- * A text with highlighted spans. The user marks the range to label next with the mouse, or word by word with the arrow
- * keys.
- *
- * All offsets count Unicode code points.
+ * A text with highlighted spans. The user marks the range to label next with the mouse or the arrow keys. The mark
+ * snaps to words, unless Alt is held. All offsets count Unicode code points.
  */
 export class MarkedText {
   element = element("div", {
-    class: "passage prose marked-text", dir: "auto", tabindex: "0", role: "group",
-    "aria-label": "Text to mark. Arrow keys move by word, Shift extends the selection, digits apply a label.",
+    class: "said marked-text", dir: "auto", tabindex: "0", role: "group", "aria-label": t("answers.spans.text"),
   });
-  #codePoints = [];
-  #words = [];
+  #text = new TextUnits("");
   #spans = [];
   #mark = null;
   /** Whether the mark is the browser's native selection, which needs no highlight from us. */
   #isSelected = false;
-  /** The indices of the first and last word marked with the arrow keys. */
-  #first = -1;
-  #last = -1;
+  #isExact = false;
+  /** The indices of the word where the mark began, and of the word that the arrow keys move from. */
+  #anchor = -1;
+  #head = -1;
   #onMark;
   #onRemove;
 
@@ -32,6 +32,7 @@ export class MarkedText {
     this.#onMark = onMark;
     this.#onRemove = onRemove;
     this.element.addEventListener("keydown", (event) => this.#press(event));
+    this.element.addEventListener("pointerdown", (event) => this.#startSelecting(event));
     document.addEventListener("selectionchange", () => this.#select());
   }
 
@@ -40,132 +41,131 @@ export class MarkedText {
     return this.#mark;
   }
 
-  textOf({ start, end }) {
-    return this.#codePoints.slice(start, end).join("");
+  textOf(range) {
+    return this.#text.slice(range);
   }
 
-  show(text) {
-    this.#codePoints = Array.from(text);
-    this.#words = wordsOf(text);
-    [this.#first, this.#last, this.#mark] = [-1, -1, null];
+  show(text, language) {
+    this.#text = new TextUnits(text);
+    this.element.lang = languageTag(language);
+    [this.#anchor, this.#head] = [-1, -1];
   }
 
   /** @param {{start: number, end: number, label: string, color: number}[]} spans */
   draw(spans) {
     this.#spans = spans;
-    if (this.#isSelected) getSelection().removeAllRanges();
-    [this.#mark, this.#isSelected] = [null, false];
-    this.#render();
+    this.#highlight(null);
   }
 
-  /** Cuts the text at every edge of a span or the mark, so that overlapping spans need no nested elements. */
-  #render() {
-    const mark = this.#isSelected ? null : this.#mark;
-    const edges = new Set([0, this.#codePoints.length]);
+  /** Replaces the native selection with our own highlight. */
+  #highlight(mark) {
+    if (this.#isSelected) getSelection().removeAllRanges();
+    [this.#mark, this.#isSelected] = [mark, false];
+    // Cutting the text at every edge lets spans overlap without nested elements.
+    const edges = new Set([0, this.#text.length]);
     for (const { start, end } of [...this.#spans, ...(mark ? [mark] : [])]) edges.add(start).add(end);
     const offsets = [...edges].sort((a, b) => a - b);
-    this.element.replaceChildren(...offsets.slice(1).map((end, index) => this.#piece(offsets[index], end, mark)));
+    this.element.replaceChildren(...offsets.slice(1).map((end, index) => this.#piece(offsets[index], end)));
   }
 
-  #piece(start, end, mark) {
-    const overlapping = this.#spans.filter((span) => span.start < end && start < span.end);
-    const names = overlapping.filter((span) => span.end === end).map((span) => span.label);
-    const classes = [
-      overlapping.length > 0 && `tagged color-${overlapping.at(-1).color}`,
-      within(start, mark) && "marked",
-    ];
+  #piece(start, end) {
+    const overlaps = (range) => range.start < end && start < range.end;
+    const spans = this.#spans.filter(overlaps);
+    const names = spans.filter((span) => span.end === end).map((span) => span.label);
+    const classes = [spans.length > 0 && `tagged color-${spans.at(-1).color}`, this.#mark && overlaps(this.#mark) && "marked"];
     return element(
       "span",
-      {
-        class: classes.filter(Boolean).join(" "), dataset: { start: String(start) },
-        title: overlapping.map((span) => span.label).join(", ") || null,
-      },
-      this.#codePoints.slice(start, end).join(""),
-      names.length > 0 &&
-        element("span", { class: "tag", "aria-hidden": "true", dataset: { label: names.join(", ") } }),
+      { class: classes.filter(Boolean).join(" "), dataset: { start: String(start) } },
+      this.#text.slice({ start, end }),
+      names.length > 0 && element("span", { class: "span-name", "aria-hidden": "true", dataset: { label: names.join(", ") } }),
     );
   }
 
-  /** Updates the mark from the browser's selection. */
+  #startSelecting({ altKey, pointerType }) {
+    this.#isExact = altKey;
+    // A finger adjusts the native selection with its handles, so that has to stay.
+    if (pointerType !== "touch") addEventListener("pointerup", (event) => this.#endSelecting(event), { once: true });
+  }
+
+  /** Shows what the selection has snapped to. A click marks the word under it. */
+  #endSelecting({ altKey }) {
+    this.#isExact ||= altKey;
+    const range = this.#selectedRange();
+    if (!range) return;
+    this.#isSelected = true;
+    this.#setMark(range.start === range.end ? this.#text.wordAt(range.start) : this.#fitted(range));
+    const { words } = this.#text;
+    if (this.#mark === null) return;
+    this.#anchor = words.findIndex((word) => word.end > this.#mark.start);
+    this.#head = words.findLastIndex((word) => word.start < this.#mark.end);
+  }
+
+  /** Follows the native selection. The mark stays when the selection leaves the text, as for the label search. */
   #select() {
-    const selection = getSelection();
-    if (selection.rangeCount === 0) return;
-    const range = selection.getRangeAt(0);
-    if (!this.element.contains(range.commonAncestorContainer)) {
-      // Keep the mark when the focus moves away, for example to the label filter.
-      if (this.#isSelected) {
+    const range = this.#selectedRange();
+    const mark = range && this.#fitted(range);
+    if (!mark) {
+      if (this.#isSelected && !range) {
         this.#isSelected = false;
-        this.#render();
+        this.#highlight(this.#mark);
       }
       return;
     }
-    // A click in the text clears the selection, and the mark with it.
-    if (selection.isCollapsed) {
-      if (this.#isSelected) {
-        [this.#mark, this.#isSelected] = [null, false];
-        this.#onMark("");
-      }
-      return;
-    }
-    const [start, end] = this.#trimmed(
-      this.#offsetOf(range.startContainer, range.startOffset), this.#offsetOf(range.endContainer, range.endOffset));
-    if (start >= end) return;
-    const hadMark = this.#mark !== null && !this.#isSelected;
-    [this.#mark, this.#isSelected] = [{ start, end }, true];
-    if (hadMark) for (const piece of this.element.querySelectorAll(".marked")) piece.classList.remove("marked");
-    this.#onMark(this.textOf(this.#mark));
+    [this.#mark, this.#isSelected] = [mark, true];
+    for (const piece of this.element.querySelectorAll(".marked")) piece.classList.remove("marked");
+    this.#onMark(this.textOf(mark));
   }
 
-  /** Converts a DOM position, which counts UTF-16 units within a node, to an offset in the whole text. */
-  #offsetOf(node, offset) {
-    const piece = (node.nodeType === Node.TEXT_NODE ? node.parentElement : node).closest("[data-start]");
-    if (!piece) return offset === 0 ? 0 : this.#codePoints.length;
-    const prefix =
-      node.nodeType === Node.TEXT_NODE ? node.data.slice(0, offset) : offset === 0 ? "" : piece.textContent;
-    return Number(piece.dataset.start) + Array.from(prefix).length;
+  /** The part of the native selection that is in the text, or null if it did not start there. */
+  #selectedRange() {
+    const selection = getSelection();
+    if (selection.rangeCount === 0 || !this.element.contains(selection.anchorNode)) return null;
+    const offsetOf = (node, offset) => {
+      const before = new Range();
+      before.selectNodeContents(this.element);
+      const position = before.comparePoint(node, offset);
+      if (position === 0) before.setEnd(node, offset);
+      return position < 0 ? 0 : Array.from(before.toString()).length;
+    };
+    const range = selection.getRangeAt(0);
+    return { start: offsetOf(range.startContainer, range.startOffset), end: offsetOf(range.endContainer, range.endOffset) };
   }
 
-  /** Shrinks a range to exclude leading and trailing white space. */
-  #trimmed(start, end) {
-    while (start < end && /\s/u.test(this.#codePoints[start])) start += 1;
-    while (end > start && /\s/u.test(this.#codePoints[end - 1])) end -= 1;
-    return [start, end];
+  #fitted(range) {
+    const trimmed = this.#text.trim(range);
+    if (trimmed.start >= trimmed.end) return null;
+    return this.#isExact ? trimmed : this.#text.snap(trimmed);
   }
 
   #press(event) {
-    if (event.ctrlKey || event.altKey || event.metaKey) return;
-    const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
-    if (step !== undefined) this.#move(step, event.shiftKey);
+    if (event.ctrlKey || event.metaKey) return;
+    const forward = getComputedStyle(this.element).direction === "rtl" ? -1 : 1;
+    const step = { ArrowRight: forward, ArrowLeft: -forward }[event.key];
+    if (step && event.altKey) this.#moveEdge(event.shiftKey ? "end" : "start", step);
+    else if (step) this.#moveByWord(step, event.shiftKey);
     else if ((event.key === "Delete" || event.key === "Backspace") && this.#mark) this.#onRemove(this.#mark);
     else return;
     event.preventDefault();
   }
 
-  #move(step, isExtending) {
-    if (this.#words.length === 0) return;
-    const clamp = (index) => Math.min(Math.max(index, 0), this.#words.length - 1);
-    this.#last = clamp(this.#last + step);
-    if (!isExtending || this.#first < 0) this.#first = this.#last;
-    const [from, to] = [Math.min(this.#first, this.#last), Math.max(this.#first, this.#last)];
-    [this.#mark, this.#isSelected] = [{ start: this.#words[from].start, end: this.#words[to].end }, false];
-    getSelection().removeAllRanges();
-    this.#render();
-    this.#onMark(this.textOf(this.#mark));
+  #moveByWord(step, isExtending) {
+    const { words } = this.#text;
+    if (words.length === 0) return;
+    this.#head = Math.min(Math.max(this.#head + step, 0), words.length - 1);
+    if (!isExtending || this.#anchor < 0) this.#anchor = this.#head;
+    const [first, last] = [Math.min(this.#anchor, this.#head), Math.max(this.#anchor, this.#head)];
+    this.#setMark({ start: words[first].start, end: words[last].end });
+    this.element.querySelector(".marked").scrollIntoView({ block: "nearest" });
   }
-}
 
-function within(offset, mark) {
-  return mark !== null && offset >= mark.start && offset < mark.end;
-}
-
-/** The `start` and `end` offsets of each word. */
-function wordsOf(text) {
-  const words = [];
-  let offset = 0;
-  for (const { segment, isWordLike } of new Intl.Segmenter(undefined, { granularity: "word" }).segment(text)) {
-    const end = offset + Array.from(segment).length;
-    if (isWordLike) words.push({ start: offset, end });
-    offset = end;
+  #moveEdge(edge, step) {
+    if (!this.#mark) return;
+    const mark = { ...this.#mark, [edge]: this.#text.step(this.#mark[edge], step) };
+    if (mark.start < mark.end) this.#setMark(mark);
   }
-  return words;
+
+  #setMark(mark) {
+    this.#highlight(mark);
+    this.#onMark(mark ? this.textOf(mark) : "");
+  }
 }

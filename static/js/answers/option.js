@@ -1,12 +1,30 @@
 import { element } from "../dom.js";
 
-/** A radio button or checkbox with a large click target and an optional shortcut hint. */
-export function option({ type, name, value, text, key = null }) {
+let groupCount = 0;
+
+/** A name for a group of radio buttons that no other input on the page has. */
+export function uniqueName() {
+  groupCount += 1;
+  return `answer-${groupCount}`;
+}
+
+/** The badge with the digits that choose something, or null if it has none. */
+export function digitBadge(code) {
+  return code ? element("kbd", { "aria-hidden": "true", dir: "ltr" }, code) : null;
+}
+
+/** A radio button or checkbox in a row that can be clicked. `fullText` names it where `text` is only its end. */
+export function option({ type, name, value, text, fullText = text, code = null }) {
   return element(
     "label",
     { class: "label-choice" },
-    element("input", { type, name, value }),
-    element("span", { dir: "auto" }, text),
-    key !== null && element("kbd", { "aria-hidden": "true" }, key),
+    element("input", { type, name, value, "aria-label": fullText === text ? null : fullText }),
+    element("span", {}, element("bdi", {}, text)),
+    digitBadge(code),
   );
+}
+
+/** A question with the controls that answer it. */
+export function question(text, ...controls) {
+  return element("fieldset", { class: "question" }, element("legend", {}, text), element("div", { class: "stack" }, controls));
 }

@@ -1,41 +1,61 @@
 import { element } from "../dom.js";
-import { option } from "./option.js";
-import { SingleChoice } from "./single-choice.js";
+import { t } from "../i18n/messages.js";
+import { said } from "../ui/said.js";
+import { PAIR_LABELS, swapSides } from "./kinds.js";
+import { option, question, uniqueName } from "./option.js";
+import { RadioGroup } from "./radio-group.js";
 
-export const PAIR_LABELS = { a: "A is better", b: "B is better", tie: "Neither is better" };
-
-const CHOICES = Object.entries(PAIR_LABELS).map(([value, text], index) => [value, text, String(index + 1)]);
-
-/** The input for a pairwise comparison: two texts side by side, and a choice between them. */
-export class PairAnswer extends SingleChoice {
+/**
+ * The input for a comparison: two texts side by side, and a choice between them.
+ *
+ * The first text is always called A. For a swapped task that is the imported `b`, but `value` always refers to the
+ * imported `a` and `b`.
+ */
+export class PairAnswer {
+  parts;
+  missingMessage = t("answers.missing.pair");
   #texts = element("div", { class: "pair" });
+  #radios;
+  #isSwapped = false;
 
-  constructor(project, { container, onChange }) {
-    super({
-      container,
-      question: "Which text is better?",
-      className: "choices",
-      options: CHOICES.map(([value, text, key]) => option({ type: "radio", name: "part", value, text, key })),
-      keys: CHOICES.map(([, , key]) => key),
-      onChange,
-    });
-    container.querySelector("legend").after(this.#texts);
-  }
-
-  get missingMessage() {
-    return "Say which text is better, or that neither is.";
-  }
-
-  show({ a, b }) {
-    this.#texts.replaceChildren(
-      ...[["A", a], ["B", b]].map(([name, text]) =>
-        element(
-          "article",
-          { "aria-label": `Text ${name}` },
-          element("p", { class: "field-name", "aria-hidden": "true" }, name),
-          element("p", { class: "passage prose", dir: "auto" }, text),
-        ),
-      ),
+  constructor(project, options) {
+    const name = uniqueName();
+    const choices = Object.entries(PAIR_LABELS).map(([value, text], index) =>
+      option({ type: "radio", name, value, text, code: String(index + 1) }),
     );
+    const list = element("div", { class: "choice-row" }, choices);
+    this.#radios = new RadioGroup(list, options);
+    this.parts = [this.#texts, question(t("answers.question.pair"), list)];
+  }
+
+  get value() {
+    return this.#swapped(this.#radios.value);
+  }
+
+  show({ chunk, swapped, language }, value) {
+    this.#isSwapped = Boolean(swapped);
+    const side = (name) =>
+      element(
+        "div",
+        { class: "stack tight" },
+        element("p", { class: "muted" }, t(`answers.text.${name}`)),
+        said(chunk[this.#swapped(name)] ?? "", { language, tag: "p" }),
+      );
+    this.#texts.replaceChildren(side("a"), side("b"));
+    this.#radios.value = this.#swapped(value);
+  }
+
+  focus() {
+    this.#radios.focus();
+  }
+
+  press(digit) {
+    const choice = Object.keys(PAIR_LABELS)[Number(digit) - 1];
+    if (choice) this.#radios.choose(choice);
+    return Boolean(choice);
+  }
+
+  #swapped(choice) {
+    return this.#isSwapped ? swapSides(choice) : choice;
   }
 }

@@ -1,22 +1,43 @@
-import { option } from "./option.js";
-import { SingleChoice } from "./single-choice.js";
+import { element } from "../dom.js";
+import { formatCount } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+import { option, question, uniqueName } from "./option.js";
+import { RadioGroup } from "./radio-group.js";
 
-/** The input for a rating on the project's scale. Each digit key selects that number. */
-export class RatingAnswer extends SingleChoice {
-  constructor({ scale }, { container, onChange }) {
-    const points = Array.from({ length: scale.highest - scale.lowest + 1 }, (_, index) => String(scale.lowest + index));
-    const options = points.map((point) => option({ type: "radio", name: "part", value: point, text: point }));
-    super({
-      container,
-      question: `Which rating, from ${scale.lowest} to ${scale.highest}?`,
-      className: "choices points",
-      options,
-      keys: points,
-      onChange,
+/** The input for a rating on the project's scale. A digit chooses that number, and 0 is 10 on a scale without 0. */
+export class RatingAnswer {
+  parts;
+  missingMessage = t("answers.missing.rating");
+  #points;
+  #radios;
+
+  constructor({ scale: { lowest, highest } }, options) {
+    const name = uniqueName();
+    this.#points = Array.from({ length: highest - lowest + 1 }, (_, index) => lowest + index);
+    const choices = this.#points.map((point) => {
+      const code = point === 10 && lowest > 0 ? "0" : null;
+      return option({ type: "radio", name, value: String(point), text: formatCount(point), code });
     });
+    const list = element("div", { class: "choice-row points" }, choices);
+    this.#radios = new RadioGroup(list, options);
+    this.parts = [question(t("answers.question.rating", { lowest, highest }), list)];
   }
 
-  get missingMessage() {
-    return "Choose a rating first.";
+  get value() {
+    return this.#radios.value;
+  }
+
+  show(task, value) {
+    this.#radios.value = value;
+  }
+
+  focus() {
+    this.#radios.focus();
+  }
+
+  press(digit) {
+    const point = (digit === "0" ? [0, 10] : [Number(digit)]).find((each) => this.#points.includes(each));
+    if (point !== undefined) this.#radios.choose(String(point));
+    return point !== undefined;
   }
 }

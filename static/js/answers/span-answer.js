@@ -1,84 +1,64 @@
 import { element } from "../dom.js";
-import { LabelFilter } from "./label-filter.js";
+import { t } from "../i18n/messages.js";
+import { addToShortcuts, bindKey } from "../keys/keys.js";
+import { fixedKeyList } from "../keys/shortcuts-dialog.js";
+import { chip } from "./chosen-labels.js";
+import { LabelList } from "./label-list.js";
 import { MarkedText } from "./marked-text.js";
-import { option } from "./option.js";
+import { digitBadge, option, question } from "./option.js";
 
-const MAX_SHORTCUTS = 9;
 const COLORS = 8;
 
 /** The input for spans: mark part of the text, then choose its label. */
 export class SpanAnswer {
+  parts;
+  missingMessage = t("answers.missing.spans");
+  showsText = true;
+  #root;
   #labels;
   #text;
-  #spans = [];
-  #list = element("ul", { class: "span-list", "aria-label": "Spans" });
-  #status = element("p", { class: "small muted", role: "status" });
-  #buttons;
+  #list;
+  #chips = element("div", { class: "chips", role: "group", "aria-label": t("answers.spans.list") });
+  #status = element("p", { class: "muted span-status", role: "status" });
   #none;
-  #isLocked = false;
   #onChange;
+  /** Every state of the answer to this task, and the current one. A state is the spans, or null for no answer. */
+  #history = [null];
+  #position = 0;
 
-  constructor(project, { container, onChange }) {
+  constructor(project, { root, onChange }) {
+    this.#root = root;
     this.#labels = project.labels;
     this.#onChange = onChange;
     this.#text = new MarkedText({
-      onMark: (text) => this.#announce(text === "" ? "" : `“${text}”: choose its label.`),
-      onRemove: (range) => this.#removeAt(range),
+      onMark: (text) => this.#announce(text === "" ? "" : t("answers.spans.marked", { text })),
+      onRemove: ({ start, end }) => this.#remove(this.#spans.findLast((span) => span.start < end && start < span.end)),
     });
-    this.#buttons = project.labels.map((label, index) =>
-      element(
-        "button",
-        {
-          class: `button small span-label color-${index % COLORS}`, type: "button",
-          // Keep the click from clearing the text selection.
-          on: { pointerdown: (event) => event.preventDefault(), click: () => this.#add(label) },
-        },
-        label,
-        index < MAX_SHORTCUTS && element("kbd", { "aria-hidden": "true" }, String(index + 1)),
-      ),
-    );
-    const none = option({ type: "checkbox", name: "none", value: "", text: "Nothing to mark", key: "0" });
-    this.#none = none.querySelector("input");
-    this.#none.addEventListener("change", () => this.#setNone(this.#none.checked));
-    const field = LabelFilter.field();
-    const items = project.labels.map((label, index) => ({ label, node: this.#buttons[index] }));
-    const filter = new LabelFilter(field, items, (label) => this.#isLocked || this.#add(label));
-    container.replaceChildren(...[
-      element("legend", { class: "field-name" }, "Mark parts of the text"),
-      this.#text.element,
-      filter.isNeeded && field,
-      element("div", { class: "row labels", role: "group", "aria-label": "Labels" }, ...this.#buttons),
-      this.#status,
-      this.#list,
-      none,
-    ].filter(Boolean));
+    this.#list = new LabelList(project.labels, { row: (item) => this.#button(item), onChoose: (label) => this.#add(label) });
+    this.#text.element.addEventListener("keydown", (event) => this.#list.pressKey(event));
+    const code = this.#list.hasDigits ? "0" : null;
+    const none = option({ type: "checkbox", value: "", text: t("answers.spans.none"), code });
+    this.#none = none.control;
+    this.#none.addEventListener("change", () => this.#commit(this.#none.checked ? [] : null));
+    this.parts = [
+      question(t("answers.question.spans"), this.#text.element, this.#status, this.#list.element, none, this.#chips),
+    ];
+    bindKey("undo-span", () => this.#travel(-1), { within: root, repeats: true });
+    bindKey("redo-span", () => this.#travel(1), { within: root, repeats: true });
+    addToShortcuts(root, spanKeys);
   }
 
   /** The spans in their stored form: JSON, sorted by start, end and label. */
   get value() {
-    if (this.#spans.length === 0) return this.#none.checked ? "[]" : "";
-    return JSON.stringify(this.#spans.map(({ start, end, label }) => ({ start, end, label })));
+    const spans = this.#history[this.#position];
+    return spans === null ? "" : JSON.stringify(spans.map(({ start, end, label }) => ({ start, end, label })));
   }
 
-  set value(answer) {
-    const spans = answer === "" ? null : JSON.parse(answer);
-    this.#spans = spans ?? [];
-    this.#none.checked = spans?.length === 0;
-    this.#draw();
-  }
-
-  get missingMessage() {
-    return "Mark a part of the text and choose its label, or check “Nothing to mark”.";
-  }
-
-  set isLocked(isLocked) {
-    this.#isLocked = isLocked;
-    for (const input of [...this.#buttons, this.#none]) input.disabled = isLocked;
-  }
-
-  show(chunk) {
-    this.#text.show(chunk.text ?? "");
-    this.#spans = [];
+  show({ chunk, language }, value) {
+    this.#text.show(chunk.text ?? "", language);
+    this.#list.reset();
+    [this.#history, this.#position] = [[value === "" ? null : JSON.parse(value)], 0];
+    this.#announce("");
     this.#draw();
   }
 
@@ -86,78 +66,94 @@ export class SpanAnswer {
     this.#text.element.focus({ preventScroll: true });
   }
 
-  /** Applies the label for a digit key to the marked range; returns false if there is no such label. */
   press(digit) {
-    if (this.#isLocked) return false;
-    if (digit === "0") {
-      this.#setNone(!this.#none.checked);
-      return true;
-    }
-    const label = this.#labels[Number(digit) - 1];
-    if (label === undefined) return false;
-    this.#add(label);
+    if (digit !== "0" || !this.#list.hasDigits || this.#list.awaitsDigit) return this.#list.press(digit);
+    this.#commit(this.#none.checked ? null : []);
     return true;
   }
 
+  get #spans() {
+    return this.#history[this.#position] ?? [];
+  }
+
+  #button({ label, text, code }) {
+    return element(
+      "button",
+      {
+        class: `label-choice span-label color-${this.#colorOf(label)}`, type: "button",
+        // Keep the click from clearing the text selection.
+        on: { pointerdown: (event) => event.preventDefault(), click: () => this.#add(label) },
+      },
+      element("span", {}, element("bdi", {}, text)),
+      digitBadge(code),
+    );
+  }
+
   #add(label) {
-    const mark = this.#text.mark;
-    if (!mark) return this.#announce("Mark a part of the text first: select it, or use the arrow keys.");
-    const same = (span) => span.start === mark.start && span.end === mark.end && span.label === label;
-    if (!this.#spans.some(same)) this.#spans.push({ ...mark, label });
-    this.#spans.sort((a, b) => a.start - b.start || a.end - b.end || (a.label < b.label ? -1 : 1));
-    this.#none.checked = false;
-    this.#announce(`“${this.#text.textOf(mark)}” is labeled ${label}.`);
-    this.#changed();
+    const { mark } = this.#text;
+    this.focus();
+    if (!mark) return this.#announce(t("answers.spans.mark-first"));
+    const others = this.#spans.filter((span) => span.start !== mark.start || span.end !== mark.end || span.label !== label);
+    const spans = [...others, { ...mark, label }];
+    this.#announce(t("answers.spans.added", { text: this.#text.textOf(mark), label }));
+    this.#commit(spans.sort((a, b) => a.start - b.start || a.end - b.end || (a.label < b.label ? -1 : 1)));
   }
 
   #remove(span) {
-    this.#spans = this.#spans.filter((other) => other !== span);
-    this.#announce(`“${this.#text.textOf(span)}” is no longer labeled ${span.label}.`);
-    this.#changed();
+    if (!span || this.#root.disabled) return;
+    const rest = this.#spans.filter((other) => other !== span);
+    this.#announce(t("answers.spans.removed", { text: this.#text.textOf(span), label: span.label }));
+    this.#commit(rest.length > 0 ? rest : null);
     this.focus();
   }
 
-  #removeAt({ start, end }) {
-    const span = this.#spans.findLast((span) => span.start < end && start < span.end);
-    if (span && !this.#isLocked) this.#remove(span);
-  }
-
-  #setNone(isNone) {
-    this.#none.checked = isNone;
-    if (isNone) this.#spans = [];
-    this.#changed();
-  }
-
-  #changed() {
+  #commit(spans) {
+    this.#position += 1;
+    this.#history.splice(this.#position, Infinity, spans);
     this.#draw();
-    this.#onChange(this.value);
+    this.#onChange();
+  }
+
+  /** Undoes a change (`step` -1) or redoes one. */
+  #travel(step) {
+    if (this.#root.disabled || this.#history[this.#position + step] === undefined) return;
+    this.#position += step;
+    this.#announce(step < 0 ? t("answers.spans.undone") : t("answers.spans.redone"));
+    this.#draw();
+    this.focus();
+    this.#onChange();
   }
 
   #announce(text) {
     this.#status.textContent = text;
   }
 
-  #draw() {
-    const color = (label) => this.#labels.indexOf(label) % COLORS;
-    this.#text.draw(this.#spans.map((span) => ({ ...span, color: color(span.label) })));
-    this.#list.replaceChildren(
-      ...this.#spans.map((span) =>
-        element(
-          "li",
-          { class: `span-item color-${color(span.label)}` },
-          element("span", { dir: "auto" }, `“${this.#text.textOf(span)}” ${span.label}`),
-          element(
-            "button",
-            {
-              class: "button quiet small",
-              type: "button",
-              "aria-label": `Remove “${this.#text.textOf(span)}” ${span.label}`,
-              on: { click: () => this.#isLocked || this.#remove(span) },
-            },
-            "×",
-          ),
-        ),
-      ),
-    );
+  /** A label that is no longer offered gets the last colour. */
+  #colorOf(label) {
+    return (this.#labels.indexOf(label) + COLORS) % COLORS;
   }
+
+  #draw() {
+    this.#none.checked = this.#history[this.#position]?.length === 0;
+    this.#text.draw(this.#spans.map((span) => ({ ...span, color: this.#colorOf(span.label) })));
+    const spanChip = (span) =>
+      chip(
+        t("answers.span", { text: this.#text.textOf(span), label: span.label }),
+        () => this.#remove(span),
+        `span-chip color-${this.#colorOf(span.label)}`,
+      );
+    this.#chips.replaceChildren(...this.#spans.map(spanChip));
+  }
+}
+
+function spanKeys() {
+  const arrows = (modifiers) => [`${modifiers}ArrowLeft`, `${modifiers}ArrowRight`];
+  return fixedKeyList([
+    [arrows(""), t("answers.spans.keys.move")],
+    [arrows("Shift+"), t("answers.spans.keys.extend")],
+    [arrows("Alt+"), t("answers.spans.keys.start")],
+    [arrows("Alt+Shift+"), t("answers.spans.keys.end")],
+    [["Alt"], t("answers.spans.keys.exact")],
+    [["Delete"], t("answers.spans.keys.remove")],
+  ]);
 }

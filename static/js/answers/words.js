@@ -6,3 +6,8 @@ export function normaliseWord(word) {
   const letters = word.normalize("NFKC").toLowerCase().replace(/[^\p{L}\p{M}\p{N}]/gu, "");
   return letters === "" ? word : letters;
 }
+
+/** Removes case, accents and vowel signs, so that a search finds a word however it is typed. */
+export function searchKey(text) {
+  return text.normalize("NFKD").replace(/[\u0300-\u036f\u064b-\u065f]/gu, "").toLowerCase();
+}

@@ -1,0 +1,32 @@
+import { element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+
+/** Keeps the chosen labels of a long list in view. A click on one removes it. */
+export class ChosenLabels {
+  #chips = element("div", { class: "chips" });
+  #onRemove;
+  element = element(
+    "div",
+    { class: "chosen-labels", role: "group", "aria-label": t("answers.chosen"), "aria-live": "polite" },
+    element("p", { class: "muted", "aria-hidden": "true" }, t("answers.chosen")),
+    this.#chips,
+  );
+
+  /** @param {(label: string) => void} onRemove */
+  constructor(onRemove) {
+    this.#onRemove = onRemove;
+  }
+
+  show(labels) {
+    this.#chips.replaceChildren(...labels.map((label) => chip(label, () => this.#onRemove(label))));
+  }
+}
+
+/** A part of an answer as a button that removes it. */
+export function chip(text, onRemove, className = "") {
+  return element(
+    "button",
+    { class: `chip ${className}`, type: "button", "aria-label": t("answers.remove", { text }), on: { click: onRemove } },
+    element("bdi", {}, text),
+  );
+}

@@ -1,0 +1,89 @@
+import { element } from "../dom.js";
+import { bindDigits } from "../keys/keys.js";
+import { said } from "../ui/said.js";
+import { ChoiceAnswer } from "./choice-answer.js";
+import { kindOf } from "./kinds.js";
+import { LabelSetAnswer } from "./label-set-answer.js";
+import { PairAnswer } from "./pair-answer.js";
+import { RatingAnswer } from "./rating-answer.js";
+import { SpanAnswer } from "./span-answer.js";
+import { TranscriptAnswer } from "./transcript-answer.js";
+
+/**
+ * The widget for each answer shape. A widget has `parts` (its elements), `value`, `missingMessage`, `show(task, value)`
+ * and `focus()`. It may have `press(digit)`, `showsText` if it displays the task's text itself, and an `isLocked` setter.
+ */
+const WIDGETS = {
+  text: TranscriptAnswer,
+  label: ChoiceAnswer,
+  labels: LabelSetAnswer,
+  number: RatingAnswer,
+  spans: SpanAnswer,
+};
+
+/**
+ * Creates the input for a project's answers, of whatever kind.
+ *
+ * @param {object} project
+ * @param {object} options
+ * @param {API} options.api
+ * @param {HTMLElement} options.container
+ * @param {(value: string) => void} [options.onChange] called when the person changes the answer
+ * @param {() => void} [options.onSubmit] called when a single choice is the whole answer
+ */
+export function answerInput(project, options) {
+  return new AnswerInput(project, options);
+}
+
+class AnswerInput {
+  #root = element("fieldset", { class: "answer-input", role: "none" });
+  #passage = element("div", { class: "passage", hidden: true });
+  #widget;
+
+  constructor(project, { api, container, onChange = () => {}, onSubmit = null }) {
+    const Widget = kindOf(project).hasTextPair ? PairAnswer : WIDGETS[project.answer_shape];
+    this.#widget = new Widget(project, { api, root: this.#root, onChange: () => onChange(this.value), onSubmit });
+    this.#root.append(this.#passage, ...this.#widget.parts);
+    if (this.#widget.press) bindDigits(this.#root, (digit) => !this.isLocked && this.#widget.press(digit));
+    container.replaceChildren(this.#root);
+  }
+
+  /** The answer in its stored form, or "" if there is none yet. */
+  get value() {
+    return this.#widget.value;
+  }
+
+  /** What to tell somebody who submits without an answer. */
+  get missingMessage() {
+    return this.#widget.missingMessage;
+  }
+
+  get isLocked() {
+    return this.#root.classList.contains("locked");
+  }
+
+  set isLocked(isLocked) {
+    this.#root.classList.toggle("locked", isLocked);
+    // A disabled text field would lose the focus and the caret.
+    if ("isLocked" in this.#widget) this.#widget.isLocked = isLocked;
+    else this.#root.disabled = isLocked;
+  }
+
+  /**
+   * Shows a task's text, if it has one, and an answer to start from.
+   *
+   * @param {{id: number, chunk: object, swapped?: boolean, language?: string}} task
+   * @param {string} value in its stored form
+   */
+  show(task, value = "") {
+    const { chunk = {}, language } = task;
+    const text = this.#widget.showsText ? "" : (chunk.text ?? "");
+    this.#passage.hidden = text === "";
+    this.#passage.replaceChildren(said(text, { language, tag: "p" }));
+    this.#widget.show({ ...task, chunk }, value);
+  }
+
+  focus() {
+    this.#widget.focus();
+  }
+}

@@ -1,0 +1,55 @@
+import { t } from "../i18n/messages.js";
+import { addToShortcuts } from "../keys/keys.js";
+import { preferenceSwitch } from "../keys/preference-switch.js";
+import { preference } from "../keys/preferences.js";
+
+/** Radio buttons of which one is the answer. Choosing one submits it, unless the person has turned that off. */
+export class RadioGroup {
+  #radios;
+  #onChange;
+  #onSubmit;
+  /** Arrow keys also click a radio button, but they only move through the choices. */
+  #isArrowDown = false;
+
+  /** @param {HTMLElement} list contains the radio buttons */
+  constructor(list, { root, onChange, onSubmit }) {
+    this.#radios = [...list.querySelectorAll("[type='radio']")];
+    this.#onChange = onChange;
+    this.#onSubmit = onSubmit;
+    list.addEventListener("keydown", (event) => (this.#isArrowDown = event.key.startsWith("Arrow")));
+    for (const type of ["keyup", "pointerdown"]) list.addEventListener(type, () => (this.#isArrowDown = false));
+    list.addEventListener("click", (event) => this.#click(event));
+    if (onSubmit) addToShortcuts(root, () => preferenceSwitch("choice-submits", t("answers.choice-submits")));
+  }
+
+  get value() {
+    return this.#radios.find((radio) => radio.checked)?.value ?? "";
+  }
+
+  set value(value) {
+    for (const radio of this.#radios) radio.checked = radio.value === value;
+  }
+
+  focus() {
+    (this.#radios.find((radio) => radio.checked) ?? this.#radios[0])?.focus({ preventScroll: true });
+  }
+
+  choose(value) {
+    this.value = value;
+    if (!document.activeElement.matches("[type='search']")) this.focus();
+    this.#onChange();
+    if (this.#submits) this.#onSubmit();
+  }
+
+  get #submits() {
+    return this.#onSubmit !== null && preference("choice-submits", true);
+  }
+
+  #click(event) {
+    // The second click of a double click would answer the next task unseen.
+    if (event.detail > 1 && this.#submits) return event.preventDefault();
+    if (!this.#radios.includes(event.target)) return;
+    if (this.#isArrowDown) this.#onChange();
+    else this.choose(event.target.value);
+  }
+}

@@ -1,0 +1,61 @@
+import { element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { ACTIONS } from "../keys/actions.js";
+import { bindKey, keyHint } from "../keys/keys.js";
+import { onPreferencesChange } from "../keys/preferences.js";
+import { snippets } from "./snippets.js";
+
+const SILENCE = "[silence]";
+
+/** Buttons and keys that insert the project's tags and the person's snippets. */
+export class TagBar {
+  element = element("div", { class: "tag-bar", role: "group", "aria-label": t("answers.tags") });
+  #root;
+  #onInsert;
+  #tags = [];
+  #shown = "";
+  #unbinders = [];
+
+  /** @param {(text: string) => void} onInsert */
+  constructor(root, onInsert) {
+    this.#root = root;
+    this.#onInsert = onInsert;
+    onPreferencesChange(() => this.#render());
+    this.#render();
+  }
+
+  showTags(tags) {
+    this.#tags = tags.filter((tag) => tag !== SILENCE);
+    this.#render();
+  }
+
+  #render() {
+    const entries = [
+      { action: "silence", text: SILENCE, caption: t("keys.action.silence") },
+      ...this.#tags.map((text, index) => ({ action: `tag-${index + 1}`, text })),
+      ...snippets().map((text, index) => ({ action: `snippet-${index + 1}`, text })),
+    ];
+    if (JSON.stringify(entries) === this.#shown) return;
+    this.#shown = JSON.stringify(entries);
+    for (const unbind of this.#unbinders) unbind();
+    this.#unbinders = entries
+      .filter(({ action }) => action in ACTIONS)
+      .map(({ action, text, caption }) =>
+        bindKey(action, () => this.#onInsert(text), { within: this.#root, name: caption ?? t("answers.insert", { text }) }),
+      );
+    this.element.replaceChildren(...entries.map((entry) => this.#button(entry)));
+  }
+
+  #button({ action, text, caption }) {
+    return element(
+      "button",
+      {
+        class: "button quiet small", type: "button",
+        // The field keeps the focus, and a phone its keyboard.
+        on: { pointerdown: (event) => event.preventDefault(), click: () => this.#onInsert(text) },
+      },
+      caption ?? element("bdi", { class: "said" }, text),
+      action in ACTIONS && keyHint(action),
+    );
+  }
+}

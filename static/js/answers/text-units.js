@@ -1,0 +1,59 @@
+/** The words and characters of a text. All offsets count Unicode code points, and a range is `{start, end}`. */
+export class TextUnits {
+  #text;
+  #codePoints;
+  #words = null;
+
+  constructor(text) {
+    this.#text = text;
+    this.#codePoints = Array.from(text);
+  }
+
+  get length() {
+    return this.#codePoints.length;
+  }
+
+  /** The range of each word, also in scripts without spaces. */
+  get words() {
+    return (this.#words ??= segments(this.#text, "word").filter(({ isWordLike }) => isWordLike));
+  }
+
+  slice({ start, end }) {
+    return this.#codePoints.slice(start, end).join("");
+  }
+
+  wordAt(offset) {
+    const word = this.words.find(({ start, end }) => start <= offset && offset <= end);
+    return word ? { start: word.start, end: word.end } : null;
+  }
+
+  /** Shrinks a range to exclude leading and trailing white space. */
+  trim({ start, end }) {
+    while (start < end && /\s/u.test(this.#codePoints[start])) start += 1;
+    while (end > start && /\s/u.test(this.#codePoints[end - 1])) end -= 1;
+    return { start, end };
+  }
+
+  /** Widens a range to the whole of the words that it cuts. */
+  snap({ start, end }) {
+    const cutAt = (offset) => this.words.find((word) => word.start < offset && offset < word.end);
+    return { start: cutAt(start)?.start ?? start, end: cutAt(end)?.end ?? end };
+  }
+
+  /** The offset one character after (`step` 1) or before (-1) another. A letter keeps its accents. */
+  step(offset, step) {
+    const start = Math.max(offset - 32, 0);
+    const nearby = segments(this.slice({ start, end: offset + 32 }), "grapheme");
+    const next = step > 0 ? nearby.find((each) => start + each.end > offset)?.end : nearby.findLast((each) => start + each.start < offset)?.start;
+    return next === undefined ? offset : start + next;
+  }
+}
+
+function segments(text, granularity) {
+  let end = 0;
+  return Array.from(new Intl.Segmenter(undefined, { granularity }).segment(text), ({ segment, isWordLike }) => {
+    const start = end;
+    end += Array.from(segment).length;
+    return { start, end, isWordLike };
+  });
+}

@@ -1,0 +1,86 @@
+import { element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { addToShortcuts } from "../keys/keys.js";
+import { preferenceSwitch } from "../keys/preference-switch.js";
+import { fixedKeyList } from "../keys/shortcuts-dialog.js";
+import { languageTag } from "../ui/said.js";
+import { uniqueName } from "./option.js";
+import { snippetEditor } from "./snippets.js";
+import { TagBar } from "./tag-bar.js";
+import { insertWords } from "./text-editing.js";
+import { WordSuggestions } from "./word-suggestions.js";
+
+/** The input for a transcript, with the project's tags, the person's snippets and suggested words. */
+export class TranscriptAnswer {
+  parts;
+  missingMessage = t("answers.missing.transcript");
+  #field = element("textarea", {
+    class: "input typed", rows: 3, dir: "auto", maxlength: 10_000, enterkeyhint: "send",
+    autocomplete: "off", autocapitalize: "off", autocorrect: "off", spellcheck: "false",
+  });
+  #tags;
+  #suggestions;
+
+  constructor(project, { api, root, onChange }) {
+    this.#field.id = document.getElementById("transcript") ? uniqueName() : "transcript";
+    this.#field.addEventListener("input", onChange);
+    this.#tags = new TagBar(root, (text) => insertWords(this.#field, text));
+    this.#suggestions = new WordSuggestions(this.#field);
+    this.parts = [
+      element(
+        "div",
+        { class: "stack tight transcript" },
+        element("label", { class: "muted", for: this.#field.id }, t("answers.question.transcript")),
+        this.#field,
+        this.#suggestions.element,
+        this.#tags.element,
+      ),
+    ];
+    addToShortcuts(root, transcriptSettings);
+    if (api) this.#loadAids(api, `/projects/${project.id}`);
+  }
+
+  get value() {
+    return this.#field.value.trim();
+  }
+
+  set isLocked(isLocked) {
+    this.#field.readOnly = isLocked;
+  }
+
+  show({ language }, value) {
+    this.#field.lang = languageTag(language);
+    this.#field.value = value;
+    this.#suggestions.close();
+  }
+
+  focus() {
+    this.#field.focus();
+  }
+
+  /** People can work without the aids, so a failure only means another try when the connection is back. */
+  async #loadAids(api, path) {
+    try {
+      const aids = await api.get(`${path}/transcription-aids`);
+      const tags = [...aids.speaker_tags, ...aids.tags];
+      this.#tags.showTags(tags);
+      this.#suggestions.setWords([...aids.glossary, ...tags], []);
+      if (!aids.suggests_settled_words) return;
+      const { words } = await api.get(`${path}/words`);
+      this.#suggestions.setWords([...aids.glossary, ...tags], words);
+    } catch {
+      addEventListener("online", () => this.#loadAids(api, path), { once: true });
+    }
+  }
+}
+
+function transcriptSettings() {
+  return [
+    fixedKeyList([
+      [["Shift+Enter"], t("answers.keys.new-line")],
+      [["ArrowDown", "ArrowUp"], t("answers.keys.suggestion")],
+    ]),
+    preferenceSwitch("suggests-words", t("answers.suggests-words")),
+    snippetEditor(),
+  ];
+}

@@ -1,0 +1,134 @@
+// Runs the actions of `actions.js` when their keys are pressed, wherever the focus is.
+
+import { element } from "../dom.js";
+import { ACTIONS } from "./actions.js";
+import { digitOf, isComposing, isTypingKey, keyLabel, keyOf } from "./key-names.js";
+import { keysOf } from "./keymap.js";
+import { onPreferencesChange, usePreferencesOf } from "./preferences.js";
+import { showShortcutsDialog } from "./shortcuts-dialog.js";
+
+const TEXT_FIELD = "textarea, select, input:not([type='radio'], [type='checkbox'], [type='range'])";
+const PRESSABLE = "button, a[href], summary";
+
+const bindings = new Set();
+const dialogSections = [];
+/** The function that takes the digits, by the element that shows them. */
+const digitHandlers = new WeakMap();
+/** The `onRelease` of each key that is down, by its code. */
+const heldKeys = new Map();
+
+// On the window, so that a page's own listeners come first.
+addEventListener("keydown", press);
+addEventListener("keyup", (event) => release(event.code));
+addEventListener("blur", () => [...heldKeys.keys()].forEach(release));
+onPreferencesChange(() => document.querySelectorAll("kbd[data-action]").forEach(fillHint));
+
+/** Applies a user's own keys and settings to this page. */
+export function useKeysOf(user) {
+  usePreferencesOf(user);
+}
+
+/**
+ * Runs `handler` when a key of the action is pressed. Returns a function that ends the binding.
+ *
+ * @param {string} action one of `ACTIONS`
+ * @param {(event: KeyboardEvent) => void} handler
+ * @param {object} [options]
+ * @param {() => boolean} [options.when] while it returns false, the key is left to the browser
+ * @param {boolean} [options.repeats] whether holding the key repeats the action
+ * @param {() => void} [options.onRelease] called when the key comes up again
+ * @param {HTMLElement} [options.within] limits the binding to while this element is shown, which may be in a dialog
+ * @param {string} [options.name] replaces the action's name in the shortcuts dialog
+ */
+export function bindKey(action, handler, { when = () => true, repeats = false, onRelease, within, name } = {}) {
+  if (!(action in ACTIONS)) throw new Error(`There is no action "${action}".`);
+  const binding = { action, handler, when, repeats, onRelease, within, name };
+  bindings.add(binding);
+  return () => bindings.delete(binding);
+}
+
+/**
+ * Passes digit keys to `handler` while `within` is shown, unless they are typed into a field outside it.
+ *
+ * @param {(digit: string, event: KeyboardEvent) => boolean} handler returns whether it used the digit
+ */
+export function bindDigits(within, handler) {
+  within.dataset.digits = "";
+  digitHandlers.set(within, handler);
+  within.addEventListener("keydown", (event) => pressDigit(within, event));
+}
+
+/** A `<kbd>` that shows the action's first key, also after the person changes it. */
+export function keyHint(action) {
+  return fillHint(element("kbd", { "aria-hidden": "true", dir: "ltr", dataset: { action } }));
+}
+
+/** Adds what `render` returns to the shortcuts dialog, while `within` is on the page. */
+export function addToShortcuts(within, render) {
+  dialogSections.push({ within, render });
+}
+
+/** Lists the actions that this page has bound, and lets the person change their keys. Returns the dialog. */
+export function openShortcuts() {
+  const isOnPage = ({ within }) => within?.isConnected ?? true;
+  const bound = [...bindings].filter(isOnPage);
+  const actions = Object.keys(ACTIONS).flatMap((action) => bound.find((each) => each.action === action) ?? []);
+  return showShortcutsDialog(actions, dialogSections.filter(isOnPage).map(({ render }) => render()));
+}
+
+function fillHint(hint) {
+  const [key] = keysOf(hint.dataset.action);
+  hint.textContent = key ? keyLabel(key) : "";
+  hint.hidden = !key;
+  return hint;
+}
+
+function press(event) {
+  if (event.defaultPrevented || isComposing(event)) return;
+  const target = event.target instanceof Element ? event.target : document.body;
+  if (digitOf(event) !== null && !target.matches(TEXT_FIELD) && !target.closest("[data-digits]")) {
+    const within = [...document.querySelectorAll("[data-digits]")].find(isReachable);
+    if (within && pressDigit(within, event)) return;
+  }
+  const key = keyOf(event);
+  if (key === null || isNeededBy(target, key)) return;
+  const binding = [...bindings].find(
+    ({ action, within, when }) => keysOf(action).includes(key) && isReachable(within) && when(),
+  );
+  if (!binding) return;
+  event.preventDefault();
+  if (event.repeat && !binding.repeats) return;
+  if (binding.onRelease) heldKeys.set(event.code, binding.onRelease);
+  binding.handler(event);
+}
+
+function release(code) {
+  heldKeys.get(code)?.();
+  heldKeys.delete(code);
+}
+
+function pressDigit(within, event) {
+  const digit = digitOf(event);
+  if (digit === null || event.defaultPrevented || isComposing(event)) return false;
+  // A key that is held down must not answer one task after another.
+  const isUsed = event.repeat || digitHandlers.get(within)(digit, event);
+  if (isUsed) event.preventDefault();
+  return isUsed;
+}
+
+/** Whether an element is shown and not behind a dialog. Without an element, whether no dialog is open. */
+function isReachable(within) {
+  const dialog = [...document.querySelectorAll("dialog[open]")].at(-1);
+  return within ? within.checkVisibility() && (dialog?.contains(within) ?? true) : !dialog;
+}
+
+/** Whether the focused element has its own use for the key. */
+function isNeededBy(target, key) {
+  const isInAnswer = target.closest(".answer-input") !== null && !target.matches(PRESSABLE);
+  switch (key) {
+    case "Tab": return !isInAnswer && target !== document.body;
+    case "Enter": return !isInAnswer && target.matches(`${PRESSABLE}, ${TEXT_FIELD}`);
+    case "Space": return target.matches(`${PRESSABLE}, ${TEXT_FIELD}, input`);
+    default: return isTypingKey(key) && target.matches(TEXT_FIELD);
+  }
+}
