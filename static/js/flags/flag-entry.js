@@ -1,0 +1,57 @@
+import { element } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
+import { formatDateTime } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+import { editCut } from "../player/cut-editor.js";
+import { Player } from "../player/player.js";
+import { said } from "../ui/said.js";
+import { conversation } from "./conversation.js";
+
+/**
+ * A flag in the experts' list: the task's content, what can be done about it, and the conversation.
+ *
+ * @param {ProjectPage} page
+ * @param {() => void} onToggle resolves or reopens the flag
+ */
+export function flagEntry(flag, { api, path, project }, onToggle) {
+  const { task } = flag;
+  const isOpen = flag.resolved_at === null;
+  const button = (label, click) => element("button", { class: "button", type: "button", on: { click } }, label);
+  const moveCut = async () => (await editCut(api, project, task)) && onToggle();
+  return element(
+    "article",
+    { class: "flag" },
+    element(
+      "div",
+      { class: "stack" },
+      element(
+        "div",
+        { class: "stack tight" },
+        element("h2", { tabindex: -1 }, t(`flags.reason.${flag.reason}`)),
+        element("p", { class: "note muted" }, t("flags.by", { name: flag.author, time: formatDateTime(flag.created_at) })),
+      ),
+      task.audio ? recording(api, task) : said(task.chunk.text, { tag: "p" }),
+      element(
+        "div",
+        { class: "row" },
+        button(isOpen ? t("flags.resolve") : t("flags.reopen"), onToggle),
+        isOpen && task.audio !== null && flag.reason === "cut" && button(t("flags.move-cut"), moveCut),
+        element("a", { href: pageURL(project, "tasks", { task: task.id }) }, t("flags.open-task", { task: task.id })),
+      ),
+    ),
+    conversation(flag, { api, path, mayShare: true }),
+  );
+}
+
+/** A player that downloads its recording once it is scrolled into view. */
+function recording(api, task) {
+  const tape = element("div", { class: "flag-tape" });
+  const controls = element("div");
+  const observer = new IntersectionObserver((entries) => {
+    if (!entries.some((entry) => entry.isIntersecting)) return;
+    observer.disconnect();
+    new Player(api, { tape, controls }, { compact: true, keys: false, autoplay: false }).load(task);
+  });
+  observer.observe(tape);
+  return [tape, controls];
+}
