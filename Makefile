@@ -1,5 +1,5 @@
 # Each target first installs what it needs (scripts/setup.sh).
-.PHONY: help demo test test-readers test-spark serve build package test-install image generate format lint
+.PHONY: help demo screenshots test test-readers test-spark serve build package test-install image generate format lint
 .PHONY: bench bench-audio bench-export bench-measures bench-server bench-spark chaos
 
 SWIFT_PATHS = Package.swift Sources Tests examples/swift/Package.swift examples/swift/Sources
@@ -29,6 +29,11 @@ test-spark: ## quorum_data.spark on two local executors
 	@scripts/setup.sh spark
 	@scripts/build.sh debug
 	@.venv/readers/spark/bin/python -m pytest -q Tests/Spark
+
+screenshots: ## Every page for each role, wide and narrow, light and dark, in three languages, in .build/screenshots
+	@scripts/setup.sh
+	@scripts/build.sh debug
+	@QUORUM_SCREENSHOTS=.build/screenshots .venv/bin/python -m pytest -q Tests/Python/test_every_page.py
 
 serve: build ## The server on http://127.0.0.1:8080, data in quorum-data/
 	@.build/release/quorum serve --data quorum-data

@@ -1,0 +1,102 @@
+"""Every page is accessible and fits its window, for each role, wide and narrow, light and dark.
+
+`make screenshots` sets QUORUM_SCREENSHOTS to a folder. These tests then try every combination, and save a picture of
+each.
+"""
+
+import os
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import expect
+
+from browser_support import NARROW, WIDE, faults_of, log_in
+from export_support import REPOSITORY
+from sample_projects import create_sample_projects
+
+FOLDER = os.environ.get("QUORUM_SCREENSHOTS")
+# For each locale, the windows and colour schemes to try. German has the longest words, and Arabic is right to left.
+VIEWS = {"en-US": [(WIDE, "light"), (NARROW, "dark")], "ar": [(WIDE, "dark"), (NARROW, "light")]}
+if FOLDER:
+    VIEWS = {
+        "en-US": [(window, scheme) for window in (WIDE, NARROW) for scheme in ("light", "dark")],
+        "de-DE": [(WIDE, "light"), (NARROW, "light")],
+        "ar": VIEWS["ar"],
+    }
+
+# Who looks, at which address, and something that shows once the page is complete.
+SCENES = {
+    "login": (None, "/login", "form"),
+    "projects": ("lead", "/", "main a[href^='/projects/']"),
+    "projects-of-annotator": ("dora", "/", "main a[href^='/annotate/']"),
+    "account": ("dora", "/account", "form"),
+    "audit": ("lead", "/audit", "table"),
+    "desk-speech": ("dora", "/annotate/{speech}", "canvas"),
+    "desk-labels": ("dora", "/annotate/{topics}", ".said"),
+    "desk-multilabel": ("dora", "/annotate/{multilabel}", ".said"),
+    "desk-rating": ("dora", "/annotate/{rating}", ".said"),
+    "desk-spans": ("dora", "/annotate/{span}", ".said"),
+    "desk-comparison": ("dora", "/annotate/{pairwise}", ".said"),
+    "desk-done": ("dora", "/annotate/{finished}", ".empty"),
+    "progress": ("lead", "/projects/{topics}", ".chart"),
+    "progress-of-viewer": ("vic", "/projects/{speech}", ".chart"),
+    "progress-empty": ("lead", "/projects/{empty}", "main a"),
+    "progress-finished": ("lead", "/projects/{finished}", ".chart"),
+    "tasks": ("lead", "/projects/{topics}/tasks", "tbody tr"),
+    "tasks-speech": ("vic", "/projects/{speech}/tasks?task=1", "canvas"),
+    "tasks-empty": ("lead", "/projects/{empty}/tasks", ".empty"),
+    "settle-speech": ("rae", "/adjudicate/{speech}", "canvas"),
+    "settle-labels": ("rae", "/adjudicate/{topics}", ".said"),
+    "groups": ("rae", "/groups/{topics}", ".said"),
+    "spot-checks": ("lead", "/projects/{topics}/spot-checks", "h1"),
+    "flags": ("rae", "/projects/{speech}/flags", "article"),
+    "quality": ("lead", "/projects/{topics}/quality", "table"),
+    "sources": ("lead", "/projects/{speech}/sources", "table"),
+    "storage": ("lead", "/storage/{speech}", "form"),
+    "versions": ("lead", "/projects/{topics}/versions", ".verdict"),
+    "report": ("lead", "/api/v1/projects/{topics}/versions/v1/report.html", "h1"),
+    "people": ("lead", "/projects/{topics}/people", "table"),
+    "allocations": ("lead", "/projects/{topics}/allocations", "h1"),
+    "settings": ("lead", "/projects/{speech}/settings", "form"),
+    "labels": ("lead", "/projects/{topics}/labels", "table"),
+    "webhooks": ("lead", "/webhooks/{topics}", "h1"),
+}
+
+# Counts the requests in flight. Playwright's "networkidle" never comes on a page with an event stream.
+COUNT_REQUESTS = """{
+  const original = window.fetch;
+  window.pendingRequests = 0;
+  window.fetch = (...args) => {
+    window.pendingRequests += 1;
+    return original(...args).finally(() => setTimeout(() => (window.pendingRequests -= 1), 100));
+  };
+}"""
+
+
+@pytest.fixture(scope="module")
+def projects(site):
+    return create_sample_projects(site)
+
+
+@pytest.mark.parametrize("locale", VIEWS)
+@pytest.mark.parametrize("scene", SCENES)
+def test_page_has_no_faults(site, projects, new_page, scene, locale):
+    name, address, marker = SCENES[scene]
+    page = new_page(site.base, locale=locale, viewport=WIDE, reduced_motion="reduce")
+    page.add_init_script(COUNT_REQUESTS)
+    if name:
+        log_in(page, name, address.format(**projects))
+    else:
+        page.goto(address)
+    expect(page.locator(marker).locator("visible=true").first).to_be_visible()
+    page.wait_for_function("() => pendingRequests === 0 && document.fonts.status === 'loaded'")
+
+    faults = {}
+    for window, scheme in VIEWS[locale]:
+        view = f"{locale[:2]}-{window['width']}-{scheme}"
+        page.set_viewport_size(window)
+        page.emulate_media(color_scheme=scheme)
+        if FOLDER:
+            page.screenshot(path=REPOSITORY / Path(FOLDER) / f"{scene}-{view}.png", full_page=True)
+        faults[view] = faults_of(page)
+    assert {view: found for view, found in faults.items() if found} == {}
