@@ -9,7 +9,7 @@ import { askForFlag } from "./flag-dialog.js";
 const POLL_INTERVAL_MS = 60_000;
 const LISTED_FLAGS = 5;
 
-/** Flags on the annotator's desk: the experts' notes on the current task, and the user's own flags with their replies. */
+/** Flags on the desk: the experts' notes on the current task, and the user's own flags with their replies. */
 export class DeskFlags {
   #api;
   #path;
@@ -65,7 +65,8 @@ export class DeskFlags {
 
   #render() {
     const read = this.#read;
-    const hasReply = (flag) => flag.comments.some(({ id, author }) => author !== this.#user.name && id > (read[flag.id] ?? 0));
+    const hasReply = (flag) =>
+      flag.comments.some(({ id, author }) => author !== this.#user.name && id > (read[flag.id] ?? 0));
     const listed = this.#flags
       .map((flag) => ({ flag, isUnread: hasReply(flag) }))
       .filter(({ flag, isUnread }) => isUnread || (flag.resolved_at === null && flag.comments.length > 0))

@@ -17,6 +17,7 @@ export function flagEntry(flag, { api, path, project }, onToggle) {
   const { task } = flag;
   const isOpen = flag.resolved_at === null;
   const button = (label, click) => element("button", { class: "button", type: "button", on: { click } }, label);
+  const byline = t("flags.by", { name: flag.author, time: formatDateTime(flag.created_at) });
   const moveCut = async () => (await editCut(api, project, task)) && onToggle();
   return element(
     "article",
@@ -28,7 +29,7 @@ export function flagEntry(flag, { api, path, project }, onToggle) {
         "div",
         { class: "stack tight" },
         element("h2", { tabindex: -1 }, t(`flags.reason.${flag.reason}`)),
-        element("p", { class: "note muted" }, t("flags.by", { name: flag.author, time: formatDateTime(flag.created_at) })),
+        element("p", { class: "note muted" }, byline),
       ),
       task.audio ? recording(api, task) : said(task.chunk.text, { tag: "p" }),
       element(

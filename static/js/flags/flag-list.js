@@ -57,7 +57,8 @@ export class FlagList {
 
   #showIfEmpty() {
     if (this.#list.childElementCount > 0 || this.#next !== null) return;
-    const link = element("a", { class: "button", href: pageURL(this.#page.project, "progress") }, t("flags.to-progress"));
+    const href = pageURL(this.#page.project, "progress");
+    const link = element("a", { class: "button", href }, t("flags.to-progress"));
     this.#list.append(emptyState(t(`flags.empty.${this.#state}`), t("flags.empty-hint"), link));
   }
 

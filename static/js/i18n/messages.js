@@ -86,6 +86,7 @@ function translatePage() {
   const select = (selector) => roots.flatMap((root) => [...root.querySelectorAll(selector)]);
   for (const target of select("[data-t]")) target.textContent = t(target.dataset.t);
   for (const name of TRANSLATED_ATTRIBUTES) {
-    for (const target of select(`[data-t-${name}]`)) target.setAttribute(name, t(target.getAttribute(`data-t-${name}`)));
+    const source = `data-t-${name}`;
+    for (const target of select(`[${source}]`)) target.setAttribute(name, t(target.getAttribute(source)));
   }
 }

@@ -13,7 +13,9 @@ export function said(content, { language, tag = "span" } = {}) {
 
 /** Like `said`, truncated after the last whole word that fits one line. */
 export function saidInOneLine(content, { language } = {}) {
-  return element("span", { class: "said one-line", dir: "auto", lang: languageTag(language) }, element("span", {}, content));
+  const line = said(element("span", {}, content), { language });
+  line.classList.add("one-line");
+  return line;
 }
 
 /** A value for the `lang` attribute. A source's language is free text, so it may be a name such as "German". */

@@ -24,7 +24,9 @@ export function verdict(kind, text) {
 export function voteDots({ agreeing, answers, needed, max, isSettled }) {
   const label = answers === 0 ? t("votes.none") : t("votes.summary", { agreeing, answers, needed });
   const total = Math.max(max, answers);
-  if (total > MAX_DOTS) return element("span", { class: "number", title: label }, t("votes.short", { agreeing, answers }));
+  if (total > MAX_DOTS) {
+    return element("span", { class: "number", title: label }, t("votes.short", { agreeing, answers }));
+  }
   return element("span", {
     class: isSettled ? "votes reached" : "votes",
     role: "img",

@@ -22,12 +22,16 @@ export function showToast(text, { undo } = {}) {
       showToast(error.message);
     }
   };
-  const button = undo && element("button", { class: "button", type: "button", on: { click: onUndo } }, t("common.undo"));
+  const button =
+    undo && element("button", { class: "button", type: "button", on: { click: onUndo } }, t("common.undo"));
   region.replaceChildren(element("div", { class: "toast" }, element("p", {}, text), button));
   hideLater();
 }
 
 function hideLater() {
   clearTimeout(timer);
-  timer = setTimeout(() => (region.matches(":hover, :focus-within") ? hideLater() : region.replaceChildren()), VISIBLE_MS);
+  timer = setTimeout(() => {
+    if (region.matches(":hover, :focus-within")) hideLater();
+    else region.replaceChildren();
+  }, VISIBLE_MS);
 }

@@ -64,7 +64,7 @@ export class FormDraft {
   }
 
   #values() {
-    return Object.fromEntries(this.#inputs().map((input) => [keyOf(input), isToggle(input) ? input.checked : input.value]));
+    return Object.fromEntries(this.#inputs().map((input) => [keyOf(input), input[stateOf(input)]]));
   }
 
   /** Stores only the edited fields, so that a restored draft does not revert other people's changes to the rest. */
@@ -83,11 +83,12 @@ export class FormDraft {
 
   #fill(values) {
     for (const input of this.#inputs().filter((each) => keyOf(each) in values)) {
-      input[isToggle(input) ? "checked" : "value"] = values[keyOf(input)];
+      input[stateOf(input)] = values[keyOf(input)];
       input.dispatchEvent(new Event("change", { bubbles: true }));
     }
   }
 }
 
 const isToggle = (input) => input.type === "checkbox" || input.type === "radio";
+const stateOf = (input) => (isToggle(input) ? "checked" : "value");
 const keyOf = (input) => (isToggle(input) ? `${input.name}=${input.value}` : input.name);
