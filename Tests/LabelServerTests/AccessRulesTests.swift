@@ -29,6 +29,7 @@ import Testing
         GET /api/v1/identities: user
         GET /api/v1/login: anybody
         GET /api/v1/password: user
+        GET /api/v1/preferences: user
         GET /api/v1/projects/:project/acceptances: results, read
         GET /api/v1/projects/:project/adjudication: adjudicate, annotate read
         GET /api/v1/projects/:project/adjudications: adjudicate, annotate read
@@ -51,6 +52,7 @@ import Testing
         GET /api/v1/projects/:project/storage/retention: results, read
         GET /api/v1/projects/:project/storage: results, read
         GET /api/v1/projects/:project/tasks: results, read
+        GET /api/v1/projects/:project/transcription-aids: see, annotate read
         GET /api/v1/projects/:project/uploads/:upload: curate, manage
         GET /api/v1/projects/:project/version-jobs: results, read
         GET /api/v1/projects/:project/versions/:version/archives/:format: results, read
@@ -65,6 +67,7 @@ import Testing
         GET /api/v1/projects/:project/webhooks/:webhook/deliveries: curate, manage
         GET /api/v1/projects/:project/webhooks/:webhook: curate, manage
         GET /api/v1/projects/:project/webhooks: curate, manage
+        GET /api/v1/projects/:project/words: label, annotate read
         GET /api/v1/projects/:project: see, annotate read
         GET /api/v1/projects: user, read
         GET /api/v1/session: user, annotate manage read
@@ -90,6 +93,7 @@ import Testing
         POST /api/v1/invitation: anybody
         POST /api/v1/login/answer: anybody
         POST /api/v1/login: anybody
+        POST /api/v1/preferences: user
         POST /api/v1/projects/:project/acceptances: curate, manage
         POST /api/v1/projects/:project/assignments: label, annotate
         POST /api/v1/projects/:project/erasures: people, manage
@@ -121,6 +125,7 @@ import Testing
         PUT /api/v1/projects/:project/members/:user: people, manage
         PUT /api/v1/projects/:project/storage/quota: admin, manage
         PUT /api/v1/projects/:project/storage/rules: curate, manage
+        PUT /api/v1/projects/:project/transcription-aids: curate, manage
         """
 
     @Test func everyEndpointHasTheExpectedRule() async throws {

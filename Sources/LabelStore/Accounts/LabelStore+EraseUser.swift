@@ -62,7 +62,7 @@ extension Connection {
         return UserErasure(user: user, events: events.count, answers: try answerCount(of: user))
     }
 
-    /// Releases the user's leases and deletes their credentials, memberships and idempotency keys.
+    /// Releases the user's leases and deletes their credentials, preferences, memberships and idempotency keys.
     fileprivate func detach(
         _ user: UserID, events: inout [AuditEntry], at: Timestamp
     ) throws(StoreError) {
@@ -73,6 +73,7 @@ extension Connection {
             try releaseLease(locked.task, requeues: true, events: &events, at: at)
         }
         try deleteCredentials(of: user)
+        try run("DELETE FROM preference WHERE account = $1", user)
         try run("DELETE FROM membership WHERE account = $1", user)
         try run("DELETE FROM idempotency_key WHERE account = $1", user)
     }

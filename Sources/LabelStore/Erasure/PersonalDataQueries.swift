@@ -24,6 +24,7 @@ enum PersonalDataQueries {
             "token", "k.id k.name k.scopes k.project k.created_at k.expires_at",
             "FROM api_token k WHERE k.account = $1 ORDER BY k.id"),
         Query("identity", "i.issuer i.subject i.connected_at", "FROM identity i WHERE i.account = $1 ORDER BY i.id"),
+        Query("preference", "p.name p.value", "FROM preference p WHERE p.account = $1 ORDER BY p.name"),
         Query("membership", "m.project m.role m.since", "FROM membership m WHERE m.account = $1 ORDER BY m.project"),
         Query(
             "invitation", "i.id i.project i.role i.created_at i.expires_at",

@@ -8,6 +8,7 @@ enum Schema {
         pausedWebhooks, mediaMark, mediaMarkAge, itemMetadata, withdrawnDecisions,
         frozenSettings, answerReaders, revocations, lineage, exportJobs,
         flags,
+        inputs,
     ]
 
     /// - Throws: `.invalid` if the schema is older or newer than this program's.

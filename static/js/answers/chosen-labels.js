@@ -24,9 +24,10 @@ export class ChosenLabels {
 
 /** A part of an answer as a button that removes it. */
 export function chip(text, onRemove, className = "") {
+  const name = t("answers.remove", { text });
   return element(
     "button",
-    { class: `chip ${className}`, type: "button", "aria-label": t("answers.remove", { text }), on: { click: onRemove } },
+    { class: `chip ${className}`, type: "button", "aria-label": name, on: { click: onRemove } },
     element("bdi", {}, text),
   );
 }

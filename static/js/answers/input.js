@@ -1,5 +1,5 @@
 import { element } from "../dom.js";
-import { bindDigits } from "../keys/keys.js";
+import { bindDigits, bindKey } from "../keys/keys.js";
 import { said } from "../ui/said.js";
 import { ChoiceAnswer } from "./choice-answer.js";
 import { kindOf } from "./kinds.js";
@@ -11,7 +11,7 @@ import { TranscriptAnswer } from "./transcript-answer.js";
 
 /**
  * The widget for each answer shape. A widget has `parts` (its elements), `value`, `missingMessage`, `show(task, value)`
- * and `focus()`. It may have `press(digit)`, `showsText` if it displays the task's text itself, and an `isLocked` setter.
+ * and `focus()`. It may have `press(digit)`, an `isLocked` setter, and `showsText` if it shows the task's text itself.
  */
 const WIDGETS = {
   text: TranscriptAnswer,
@@ -29,7 +29,8 @@ const WIDGETS = {
  * @param {API} options.api
  * @param {HTMLElement} options.container
  * @param {(value: string) => void} [options.onChange] called when the person changes the answer
- * @param {() => void} [options.onSubmit] called when a single choice is the whole answer
+ * @param {() => void} [options.onSubmit] called when a single choice is the whole answer, and in a dialog also for
+ *   the submit key, because the page's own binding does not reach there
  */
 export function answerInput(project, options) {
   return new AnswerInput(project, options);
@@ -46,6 +47,7 @@ class AnswerInput {
     this.#root.append(this.#passage, ...this.#widget.parts);
     if (this.#widget.press) bindDigits(this.#root, (digit) => !this.isLocked && this.#widget.press(digit));
     container.replaceChildren(this.#root);
+    if (onSubmit && container.closest("dialog")) bindKey("submit", () => onSubmit(), { within: this.#root });
   }
 
   /** The answer in its stored form, or "" if there is none yet. */

@@ -2,7 +2,9 @@ import { t } from "../i18n/messages.js";
 
 export const PAIR_LABELS = { a: t("kind.pair.a"), b: t("kind.pair.b"), tie: t("kind.pair.tie") };
 
-const kind = (id, properties) => ({ name: t(`kind.name.${id}`), description: t(`kind.description.${id}`), ...properties });
+function kind(id, properties) {
+  return { name: t(`kind.name.${id}`), description: t(`kind.description.${id}`), ...properties };
+}
 
 /**
  * The kinds of task. No other script names a kind: they switch on the project's `answer_shape`.

@@ -14,7 +14,8 @@ const GROUPED_LABEL = /^(.+?)\s*(?:\/|: | > )\s*(.+)$/;
 export function groupLabels(labels, mayUseZero) {
   const isShort = labels.length <= GROUP_SIZE + Number(mayUseZero);
   if (isShort || labels.length > MAX_CODED_LABELS) {
-    const items = labels.map((label, index) => ({ label, text: label, code: isShort ? String((index + 1) % 10) : null }));
+    const code = (index) => (isShort ? String((index + 1) % 10) : null);
+    const items = labels.map((label, index) => ({ label, text: label, code: code(index) }));
     return [{ name: null, digit: null, items }];
   }
   return (namedGroups(labels) ?? numberedGroups(labels)).map(({ name, items }, group) => ({

@@ -115,9 +115,8 @@ export class LabelList {
 
   #find() {
     const query = searchKey(this.#search.value).trim();
-    const rank = ({ key, text }) => (key === query || searchKey(text) === query ? 0 : searchKey(text).startsWith(query) ? 1 : 2);
     const found = query === "" ? [] : this.#items.filter(({ key }) => key.includes(query));
-    this.#matches = [0, 1, 2].flatMap((wanted) => found.filter((item) => rank(item) === wanted));
+    this.#matches = found.sort((a, b) => rank(a, query) - rank(b, query));
     this.#current = 0;
     this.#firstDigit = "";
     this.#render();
@@ -148,6 +147,13 @@ export class LabelList {
     const digits = element("span", { class: "nowrap" }, [...code].map((digit) => element("kbd", {}, digit)));
     return [element("span", { class: "digits-hint" }, tNodes("answers.digits-hint", { digits, label: text }))];
   }
+}
+
+/** A label that equals the query comes first, then one that starts with it. */
+function rank({ key, text }, query) {
+  const name = searchKey(text);
+  if (key === query || name === query) return 0;
+  return name.startsWith(query) ? 1 : 2;
 }
 
 function groupElement({ name, digit }, items) {

@@ -72,12 +72,14 @@ export class MarkedText {
     const overlaps = (range) => range.start < end && start < range.end;
     const spans = this.#spans.filter(overlaps);
     const names = spans.filter((span) => span.end === end).map((span) => span.label);
-    const classes = [spans.length > 0 && `tagged color-${spans.at(-1).color}`, this.#mark && overlaps(this.#mark) && "marked"];
+    const isMarked = this.#mark !== null && overlaps(this.#mark);
+    const classes = [spans.length > 0 && `tagged color-${spans.at(-1).color}`, isMarked && "marked"];
     return element(
       "span",
       { class: classes.filter(Boolean).join(" "), dataset: { start: String(start) } },
       this.#text.slice({ start, end }),
-      names.length > 0 && element("span", { class: "span-name", "aria-hidden": "true", dataset: { label: names.join(", ") } }),
+      names.length > 0 &&
+        element("span", { class: "span-name", "aria-hidden": "true", dataset: { label: names.join(", ") } }),
     );
   }
 
@@ -127,8 +129,8 @@ export class MarkedText {
       if (position === 0) before.setEnd(node, offset);
       return position < 0 ? 0 : Array.from(before.toString()).length;
     };
-    const range = selection.getRangeAt(0);
-    return { start: offsetOf(range.startContainer, range.startOffset), end: offsetOf(range.endContainer, range.endOffset) };
+    const { startContainer, startOffset, endContainer, endOffset } = selection.getRangeAt(0);
+    return { start: offsetOf(startContainer, startOffset), end: offsetOf(endContainer, endOffset) };
   }
 
   #fitted(range) {

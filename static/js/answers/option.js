@@ -26,5 +26,6 @@ export function option({ type, name, value, text, fullText = text, code = null }
 
 /** A question with the controls that answer it. */
 export function question(text, ...controls) {
-  return element("fieldset", { class: "question" }, element("legend", {}, text), element("div", { class: "stack" }, controls));
+  const body = element("div", { class: "stack" }, controls);
+  return element("fieldset", { class: "question" }, element("legend", {}, text), body);
 }

@@ -14,16 +14,21 @@ export function snippets() {
 /** A field with one snippet per line. It saves as it is left, unless it is past a limit. */
 export function snippetEditor() {
   const limits = { max: MAX_SNIPPETS, length: MAX_LENGTH };
-  const hint = element("p", { class: "hint", id: "snippets-hint", "aria-live": "polite" }, t("answers.snippets.hint", limits));
-  const field = element("textarea", { class: "input said", id: "snippets", rows: 3, dir: "auto", "aria-describedby": hint.id });
+  const hint = element("p", { class: "hint", id: "snippets-hint", "aria-live": "polite" });
+  const field = element("textarea", {
+    class: "input said", id: "snippets", rows: 3, dir: "auto", "aria-describedby": hint.id,
+  });
   const lines = () => field.value.split("\n").map((line) => line.trim()).filter(Boolean);
   const fits = () => lines().length <= MAX_SNIPPETS && lines().every((line) => line.length <= MAX_LENGTH);
-  field.value = snippets().join("\n");
-  field.addEventListener("input", () => {
+  const validate = () => {
     field.setAttribute("aria-invalid", String(!fits()));
     hint.className = fits() ? "hint" : "error";
     hint.textContent = fits() ? t("answers.snippets.hint", limits) : t("answers.snippets.too-many", limits);
-  });
+  };
+  field.value = snippets().join("\n");
+  validate();
+  field.addEventListener("input", validate);
   field.addEventListener("change", () => fits() && setPreference("snippets", lines()));
-  return element("div", { class: "field" }, element("label", { for: field.id }, t("answers.snippets.label")), field, hint);
+  const label = element("label", { for: field.id }, t("answers.snippets.label"));
+  return element("div", { class: "field" }, label, field, hint);
 }

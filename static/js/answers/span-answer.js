@@ -34,7 +34,10 @@ export class SpanAnswer {
       onMark: (text) => this.#announce(text === "" ? "" : t("answers.spans.marked", { text })),
       onRemove: ({ start, end }) => this.#remove(this.#spans.findLast((span) => span.start < end && start < span.end)),
     });
-    this.#list = new LabelList(project.labels, { row: (item) => this.#button(item), onChoose: (label) => this.#add(label) });
+    this.#list = new LabelList(project.labels, {
+      row: (item) => this.#button(item),
+      onChoose: (label) => this.#add(label),
+    });
     this.#text.element.addEventListener("keydown", (event) => this.#list.pressKey(event));
     const code = this.#list.hasDigits ? "0" : null;
     const none = option({ type: "checkbox", value: "", text: t("answers.spans.none"), code });
@@ -93,8 +96,8 @@ export class SpanAnswer {
     const { mark } = this.#text;
     this.focus();
     if (!mark) return this.#announce(t("answers.spans.mark-first"));
-    const others = this.#spans.filter((span) => span.start !== mark.start || span.end !== mark.end || span.label !== label);
-    const spans = [...others, { ...mark, label }];
+    const isSame = (span) => span.start === mark.start && span.end === mark.end && span.label === label;
+    const spans = [...this.#spans.filter((span) => !isSame(span)), { ...mark, label }];
     this.#announce(t("answers.spans.added", { text: this.#text.textOf(mark), label }));
     this.#commit(spans.sort((a, b) => a.start - b.start || a.end - b.end || (a.label < b.label ? -1 : 1)));
   }

@@ -5,8 +5,6 @@ import { bindKey, keyHint } from "../keys/keys.js";
 import { onPreferencesChange } from "../keys/preferences.js";
 import { snippets } from "./snippets.js";
 
-const SILENCE = "[silence]";
-
 /** Buttons and keys that insert the project's tags and the person's snippets. */
 export class TagBar {
   element = element("div", { class: "tag-bar", role: "group", "aria-label": t("answers.tags") });
@@ -25,13 +23,12 @@ export class TagBar {
   }
 
   showTags(tags) {
-    this.#tags = tags.filter((tag) => tag !== SILENCE);
+    this.#tags = tags;
     this.#render();
   }
 
   #render() {
     const entries = [
-      { action: "silence", text: SILENCE, caption: t("keys.action.silence") },
       ...this.#tags.map((text, index) => ({ action: `tag-${index + 1}`, text })),
       ...snippets().map((text, index) => ({ action: `snippet-${index + 1}`, text })),
     ];
@@ -40,13 +37,15 @@ export class TagBar {
     for (const unbind of this.#unbinders) unbind();
     this.#unbinders = entries
       .filter(({ action }) => action in ACTIONS)
-      .map(({ action, text, caption }) =>
-        bindKey(action, () => this.#onInsert(text), { within: this.#root, name: caption ?? t("answers.insert", { text }) }),
-      );
+      .map(({ action, text }) => {
+        const name = t("answers.insert", { text });
+        return bindKey(action, () => this.#onInsert(text), { within: this.#root, name });
+      });
+    this.element.hidden = entries.length === 0;
     this.element.replaceChildren(...entries.map((entry) => this.#button(entry)));
   }
 
-  #button({ action, text, caption }) {
+  #button({ action, text }) {
     return element(
       "button",
       {
@@ -54,7 +53,7 @@ export class TagBar {
         // The field keeps the focus, and a phone its keyboard.
         on: { pointerdown: (event) => event.preventDefault(), click: () => this.#onInsert(text) },
       },
-      caption ?? element("bdi", { class: "said" }, text),
+      element("bdi", { class: "said" }, text),
       action in ACTIONS && keyHint(action),
     );
   }

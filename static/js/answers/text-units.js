@@ -1,3 +1,5 @@
+const MAX_GRAPHEME_LENGTH = 32;
+
 /** The words and characters of a text. All offsets count Unicode code points, and a range is `{start, end}`. */
 export class TextUnits {
   #text;
@@ -42,10 +44,10 @@ export class TextUnits {
 
   /** The offset one character after (`step` 1) or before (-1) another. A letter keeps its accents. */
   step(offset, step) {
-    const start = Math.max(offset - 32, 0);
-    const nearby = segments(this.slice({ start, end: offset + 32 }), "grapheme");
-    const next = step > 0 ? nearby.find((each) => start + each.end > offset)?.end : nearby.findLast((each) => start + each.start < offset)?.start;
-    return next === undefined ? offset : start + next;
+    const start = Math.max(offset - MAX_GRAPHEME_LENGTH, 0);
+    const nearby = segments(this.slice({ start, end: offset + MAX_GRAPHEME_LENGTH }), "grapheme");
+    const edges = [start, ...nearby.map(({ end }) => start + end)];
+    return (step > 0 ? edges.find((edge) => edge > offset) : edges.findLast((edge) => edge < offset)) ?? offset;
   }
 }
 

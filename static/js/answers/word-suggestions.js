@@ -20,7 +20,7 @@ export class WordSuggestions {
   element = element("div", { class: "suggestions", hidden: true }, this.#hint, this.#list, this.#status);
   #field;
   #entries = [];
-  /** While the list is open: where the word starts, what was typed, the suggestions, and the index of the written one. */
+  /** While the list is open: the word's `start`, what was `typed`, the `words`, and the `index` of the written one. */
   #open = null;
   #isWriting = false;
 
@@ -60,8 +60,8 @@ export class WordSuggestions {
     const typed = WORD_START.exec(value.slice(Math.max(caret - MAX_WORD_LENGTH, 0), caret))?.[0] ?? "";
     const isAtWordEnd = caret === selectionEnd && !/^[\p{L}\p{N}]/u.test(value.slice(caret, caret + 2));
     const isTyping = !isComposing && ["insertText", "deleteContentBackward"].includes(inputType);
-    const isWanted = isTyping && isAtWordEnd && (typed.length > 1 || typed === "[") && preference("suggests-words", true);
-    const words = isWanted ? this.#completions(typed) : [];
+    const isWanted = isTyping && isAtWordEnd && preference("suggests-words", true);
+    const words = isWanted && (typed.length > 1 || typed === "[") ? this.#completions(typed) : [];
     if (words.length === 0) return this.close();
     this.#open = { start: caret - typed.length, typed, words, index: -1 };
     this.#render();
@@ -73,7 +73,7 @@ export class WordSuggestions {
     return this.#entries
       .filter(({ key }) => key.startsWith(prefix))
       .slice(0, MAX_SUGGESTIONS + 1)
-      .map(({ text, isTerm }) => (isCapitalised && !isTerm ? text.replace(/^./u, (first) => first.toUpperCase()) : text))
+      .map(({ text, isTerm }) => (isCapitalised && !isTerm ? capitalised(text) : text))
       .filter((text) => text !== typed)
       .slice(0, MAX_SUGGESTIONS);
   }
@@ -128,4 +128,8 @@ export class WordSuggestions {
     if (index >= 0) this.#field.setAttribute("aria-activedescendant", `${this.#list.id}-${index}`);
     else this.#field.removeAttribute("aria-activedescendant");
   }
+}
+
+function capitalised(word) {
+  return word.replace(/^./u, (first) => first.toUpperCase());
 }

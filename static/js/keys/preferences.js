@@ -2,7 +2,7 @@
 
 import { API } from "../api.js";
 
-const PATH = "/account/preferences";
+const PATH = "/preferences";
 
 const api = new API();
 const listeners = [];

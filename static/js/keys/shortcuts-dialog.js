@@ -15,7 +15,8 @@ import { preferenceSwitch } from "./preference-switch.js";
 export function showShortcutsDialog(actions, sections) {
   const list = new KeyList(actions);
   const button = (text, click) => element("button", { class: "button", type: "button", on: { click } }, text);
-  const tabSwitch = actions.some(({ action }) => action === "play") && preferenceSwitch("tab-plays", t("keys.tab-plays"));
+  const hasPlayer = actions.some(({ action }) => action === "play");
+  const tabSwitch = hasPlayer && preferenceSwitch("tab-plays", t("keys.tab-plays"));
   if (tabSwitch) tabSwitch.addEventListener("change", () => list.render());
   const dialog = openDialog(
     t("keys.title"),
