@@ -15,6 +15,7 @@ export const ACTIONS = {
   "ask-more": ["Alt+M"],
 
   play: ["Tab", "Ctrl+Space", "Space", "MediaPlayPause"],
+  "play-while-held": [],
   back: ["Ctrl+ArrowLeft"],
   forward: ["Ctrl+ArrowRight"],
   slower: ["Ctrl+ArrowDown"],
