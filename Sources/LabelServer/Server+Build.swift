@@ -106,6 +106,9 @@ func buildControllers(
         onJobQueued: onJobQueued)
     let imports = ImportService(settings, store: store, data: data, logger: logger)
     let labeling = LabelingService(store: store, lease: settings.lease)
+    let contexts = ContextService(store: store)
+    let cuts = CutService(
+        store: store, contexts: contexts, recutter: Recutter(settings, data: data, media: media, logger: logger))
     let versions = VersionService(store: store, onJobQueued: onJobQueued)
     let openID = settings.openID.map {
         OpenIDService(provider: OpenIDProvider($0), store: store, accounts: accounts, logger: logger)
@@ -135,6 +138,7 @@ func buildControllers(
         ErasureController(erasures: ErasureService(store: store, fileSweep: erasedFiles)),
         AssignmentController(labeling: labeling),
         TaskController(labeling: labeling, files: mediaFiles),
+        CutController(contexts: contexts, cuts: cuts, files: mediaFiles),
         FlagController(flags: FlagService(store: store)),
         AdjudicationController(adjudication: AdjudicationService(store: store)),
         GroupController(groups: GroupService(store: store)),

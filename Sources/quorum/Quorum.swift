@@ -14,7 +14,7 @@ struct Quorum: AsyncParsableCommand {
             MapReduceCommand.self, SearchCommand.self,
             ConsensusCommand.self, ExportCommand.self, LineageCommand.self, ImportCommand.self, AuditCommand.self,
             GenerateCommand.self, BackupCommand.self,
-            RestoreCommand.self, EraseCommand.self, PersonCommand.self, MediaCommand.self,
+            RestoreCommand.self, EraseCommand.self, PersonCommand.self, MediaCommand.self, RecutCommand.self,
         ]
     )
 

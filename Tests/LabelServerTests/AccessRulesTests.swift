@@ -73,6 +73,9 @@ import Testing
         GET /api/v1/session: user, annotate manage read
         GET /api/v1/setup: anybody
         GET /api/v1/tasks/:task/audio: see, annotate read
+        GET /api/v1/tasks/:task/context/:chunk/audio: see, annotate read
+        GET /api/v1/tasks/:task/context/:chunk/peaks: see, annotate read
+        GET /api/v1/tasks/:task/context: see, annotate read
         GET /api/v1/tasks/:task/notes: see, annotate read
         GET /api/v1/tasks/:task/peaks: see, annotate read
         GET /api/v1/tokens: user
@@ -117,6 +120,7 @@ import Testing
         POST /api/v1/session: anybody
         POST /api/v1/setup: anybody
         POST /api/v1/tasks/:task/adjudication: adjudicate, annotate
+        POST /api/v1/tasks/:task/cut: label, annotate
         POST /api/v1/tasks/:task/flags: label, annotate
         POST /api/v1/tokens: user
         POST /api/v1/users: admin, manage

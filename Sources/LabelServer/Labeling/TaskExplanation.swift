@@ -51,6 +51,7 @@ struct TaskExplanation: Sendable {
 
     /// The explanation for a task that was not decided by a vote.
     private static func reasonWithoutVote(_ detail: TaskDetail) -> String? {
+        if detail.isReplaced { return "A cut of this chunk was moved, so a new task has replaced this one." }
         if detail.task.state == .discarded { return "An expert discarded this task." }
         guard let consensus = detail.consensus else { return nil }
         if consensus.method == ConsensusLabel.gold { return "A gold task: its correct answer is known." }

@@ -27,7 +27,8 @@ extension LabelStore {
                 """
                 SELECT s.id, s.filename, \(RecordingTask.columns)
                 FROM task t JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source
-                WHERE t.project = $1 AND c.media_key IS NOT NULL ORDER BY s.id, c.ordinal
+                WHERE t.project = $1 AND c.media_key IS NOT NULL AND c.replaced_at IS NULL
+                ORDER BY s.id, \(Chunk.position)
                 """, project)
             {
                 let (source, name, task) = try row.decode(SourceID.self, String.self, RecordingTask.self)

@@ -58,7 +58,7 @@ extension Connection {
         ).decodeAll()
     }
 
-    fileprivate func insert(_ content: ChunkContent, of source: SourceID, ordinal: Int) throws(StoreError) -> ChunkID {
+    func insert(_ content: ChunkContent, of source: SourceID, ordinal: Int) throws(StoreError) -> ChunkID {
         switch content {
         case .audio(let span):
             try one(
@@ -81,7 +81,7 @@ extension Connection {
     }
 
     /// - Parameter account: The user who may not answer the task, or 0 for none.
-    fileprivate func insertTask(
+    func insertTask(
         for chunk: ChunkID, in project: Project, at position: Int64, excluding account: Int64
     ) throws(StoreError) -> LabelingTask {
         let outcome = QuorumTally.decide(keys: [], policy: project.policy)

@@ -130,6 +130,7 @@ extension Connection {
         for row in try query(ids, after: [], { "SELECT task FROM consensus WHERE task IN \($0)" }) {
             records[try row.decode(TaskID.self)]?.history.retainedState = .settled
         }
+        for id in try replacedTasks(among: ids) { records[id]?.history.retainedState = .discarded }
         let undecided = ids.filter { records[$0]?.history.retainedState == nil }
         try setAsideAnswersOfPaused(to: undecided.filter { tasks[$0]?.isGold == false }, in: project)
         for row in try query(

@@ -45,21 +45,23 @@ extension Connection {
         let arguments = arguments + [limit]
         let annotations = try annotations(ofTasks: page, arguments)
         var details: [TaskDetail] = []
-        for row in try query(
+        for var row in try query(
             """
-            SELECT \(LabelingTask.columns), \(Chunk.columns), \(Source.columns), \(StoredLabel.columns)
+            SELECT \(Chunk.isReplaced), \(LabelingTask.columns), \(Chunk.columns), \(Source.columns),
+                \(StoredLabel.columns)
             FROM task t JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source
             LEFT JOIN consensus d ON d.task = t.id
             WHERE t.id IN (\(page)) ORDER BY t.id
             """, arguments)
         {
+            let isReplaced: Bool = try row.next()
             let (task, chunk, source, label) = try row.decode(
                 LabelingTask.self, Chunk.self, Source.self, StoredLabel?.self)
             let answers = annotations[task.id] ?? []
             details.append(
                 TaskDetail(
                     task: task, chunk: chunk, source: source, annotations: answers,
-                    consensus: label?.consensus(among: answers)))
+                    consensus: label?.consensus(among: answers), isReplaced: isReplaced))
         }
         return details
     }

@@ -30,4 +30,6 @@ package struct TaskDetail: Sendable, Hashable {
     /// Oldest first.
     package let annotations: [Annotation]
     package let consensus: ConsensusLabel?
+    /// Whether the task was discarded because a cut of its chunk was moved.
+    package var isReplaced = false
 }

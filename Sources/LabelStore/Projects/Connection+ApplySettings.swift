@@ -10,7 +10,7 @@ extension Connection {
     func reorder(_ project: Project) throws(StoreError) {
         let tasks = try all(
             """
-            SELECT t.id, c.source, c.ordinal, \(PredictionUncertainty.columns)
+            SELECT t.id, c.source, \(Chunk.position), \(PredictionUncertainty.columns)
             FROM task t JOIN chunk c ON c.id = t.chunk
             LEFT JOIN prediction p ON p.id = (
                 SELECT MAX(q.id) FROM prediction q WHERE q.task = t.id AND q.entropy IS NOT NULL)

@@ -9,6 +9,7 @@ enum Schema {
         frozenSettings, answerReaders, revocations, lineage, exportJobs,
         flags,
         inputs,
+        cuts,
     ]
 
     /// - Throws: `.invalid` if the schema is older or newer than this program's.

@@ -8,7 +8,7 @@ struct SettledTasks {
         let ordinal: Int
 
         /// Columns of `task t` and `chunk c`.
-        static let columns: ColumnList = "t.id, c.source, c.ordinal"
+        static let columns: ColumnList = "t.id, c.source, \(Chunk.position)"
 
         init(row: inout Row) throws(StoreError) {
             task = try row.next()

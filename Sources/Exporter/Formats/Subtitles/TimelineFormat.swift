@@ -13,7 +13,7 @@ extension TimelineFormat {
         PlainText.words(example.label.label).isEmpty ? "empty transcript" : nil
     }
 
-    static func sortKey(of example: Example) -> String? { example.chunk.ordinal.zeroPadded(to: 10) }
+    static func sortKey(of example: Example) -> String? { example.ordinal.zeroPadded(to: 10) }
 
     func path(of shard: PlannedShard) -> String {
         let name = shard.source.map { ExampleKey(in: $0).sourceName } ?? String(shard.index)
@@ -74,7 +74,7 @@ private final class TimelineWriter: ShardWriter {
 
     func finish() throws(ExportError) {
         guard let source = examples.first?.source else { return }
-        let cues = Cue.sequence(of: examples.sorted { $0.chunk.ordinal < $1.chunk.ordinal })
+        let cues = Cue.sequence(of: examples.sorted { $0.ordinal < $1.ordinal })
         try folder.write(Array(format.document(of: cues, in: source).utf8), to: path)
     }
 }

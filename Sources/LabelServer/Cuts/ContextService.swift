@@ -1,0 +1,46 @@
+import LabelStore
+import QuorumCore
+
+/// What comes before and after a task's chunk. It is the same for gold tasks, and says nothing about answers.
+struct ContextService: Sendable {
+    /// The rows of these files are unrelated to one another.
+    private static let tableExtensions = [".csv", ".tsv", ".json", ".jsonl", ".ndjson"]
+
+    let store: LabelStore
+
+    /// The task's chunk, and the neighbours that this member may hear or read.
+    func context(
+        of task: TaskID, for member: MemberContext
+    ) async throws -> (current: ChunkTask, before: ChunkTask?, after: ChunkTask?) {
+        let seesResults = member.role.may(.results)
+        if !seesResults, try await !store.wasAssigned(task, to: member.user.id) {
+            throw DomainError.forbidden("This task was not assigned to you; take one from the project's page.")
+        }
+        let context = try await store.context(of: task)
+        guard Self.hasNeighbours(context) else { return (context.current, nil, nil) }
+        // An expert may have discarded a chunk for its private details.
+        let isVisible = { (neighbour: ChunkTask) in seesResults || !neighbour.isDiscarded }
+        return (
+            context.current, context.before.flatMap { isVisible($0) ? $0 : nil },
+            context.after.flatMap { isVisible($0) ? $0 : nil }
+        )
+    }
+
+    func recording(of chunk: ChunkID, nextTo task: TaskID, for member: MemberContext) async throws -> AudioSpan {
+        let (_, before, after) = try await context(of: task, for: member)
+        guard let neighbour = [before, after].first(where: { $0?.chunk.id == chunk }), let span = neighbour?.audio
+        else {
+            throw DomainError.notFound("This recording is not next to the task, or no longer; load the task again.")
+        }
+        return span
+    }
+
+    private static func hasNeighbours(_ context: ChunkContext) -> Bool {
+        switch context.current.chunk.content {
+        case .audio: return !context.isMediaErased
+        case .text(let span):
+            let filename = context.source.filename.lowercased()
+            return context.isUpload && span.pair == nil && !tableExtensions.contains(where: filename.hasSuffix)
+        }
+    }
+}

@@ -1,0 +1,68 @@
+import Foundation
+import LabelStore
+import QuorumCore
+
+/// Moves the cut between two audio chunks, or passes an annotator's proposal on to the experts.
+struct CutService: Sendable {
+    /// The end of a chunk.
+    enum Edge: String, Codable, CaseIterable, Sendable { case start, end }
+
+    enum Outcome {
+        case moved(Cut, newTasks: [TaskID])
+        case proposed(TaskFlag)
+    }
+
+    static let minChunkSeconds = 0.1
+    /// The request waits while both chunks are written again.
+    static let maxPairSeconds = 600.0
+
+    let store: LabelStore
+    let contexts: ContextService
+    let recutter: Recutter
+
+    /// - Parameter sample: The first sample after the new cut, counted from the start of the source.
+    func move(_ edge: Edge, of task: TaskID, to sample: Int64, by member: MemberContext) async throws -> Outcome {
+        let (current, before, after) = try await contexts.context(of: task, for: member)
+        if current.isReplaced { throw StoreError.chunkReplaced }
+        let cut =
+            edge == .start
+            ? before.map { Cut(before: $0, after: current) } : after.map { Cut(before: current, after: $0) }
+        guard let cut, let first = cut.before.audio, let second = cut.after.audio else {
+            throw DomainError.conflict("There is no recording on the other side of this cut, so it cannot be moved.")
+        }
+        try Self.check(sample, between: first, and: second)
+        let mover = CutMover(id: member.user.id, isExpert: member.role.may(.adjudicate))
+        if try await store.mayMove(cut, mover, at: .now) {
+            let tasks = try await recutter.withChunks(first, second, cutAt: sample, of: current.chunk.source) {
+                try await store.move(cut, to: $0, by: mover, at: .now)
+            }
+            if let tasks { return .moved(cut, newTasks: tasks) }
+        }
+        guard !mover.isExpert else {
+            // This reveals as much as the task list does, so it counts as viewing the tasks.
+            let tasks = [try await store.task(cut.before.task), try await store.task(cut.after.task)]
+            try await store.recordViewing(of: tasks, by: mover.id, at: .now)
+            throw DomainError.conflict("One of the two chunks is a gold task, so its cuts cannot be moved.")
+        }
+        let shift = Double(sample - second.startSample) / Double(second.sampleRate)
+        let note =
+            "Proposal: move the \(edge.rawValue) of this chunk \(String(format: "%.2f", abs(shift))) s "
+            + "\(shift < 0 ? "earlier" : "later"), to sample \(sample)."
+        return .proposed(try await store.flag(task, as: .cut, note: note, in: member.project, by: mover.id, at: .now))
+    }
+
+    private static func check(_ sample: Int64, between first: AudioSpan, and second: AudioSpan) throws {
+        guard first.duration + second.duration <= maxPairSeconds else {
+            throw DomainError.conflict(
+                "The two chunks are longer than \(Int(maxPairSeconds / 60)) minutes together, which is the limit for "
+                    + "moving a cut.")
+        }
+        let margin = Int64((minChunkSeconds * Double(first.sampleRate)).rounded(.up))
+        guard sample >= first.startSample + margin, sample <= second.endSample - margin else {
+            throw DomainError.invalid("sample", "The cut must leave at least \(minChunkSeconds) s in each chunk.")
+        }
+        guard sample != second.startSample else {
+            throw DomainError.invalid("sample", "The cut is already there; move it first.")
+        }
+    }
+}
