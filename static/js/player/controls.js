@@ -5,6 +5,7 @@ import { keyHint } from "../keys/keys.js";
 import { Notice } from "../ui/notice.js";
 import { icon } from "./icons.js";
 import { changeSetting, settings } from "./settings.js";
+import { uniqueID } from "./unique-id.js";
 
 export const SPEEDS = [0.5, 0.6, 0.7, 0.8, 0.9, 1, 1.1, 1.25, 1.5, 1.75, 2];
 const STEPS_BACK = [0, 0.5, 1, 1.5, 2, 3];
@@ -18,7 +19,7 @@ export class Controls {
   #position = element("b");
   #duration = element("span", { class: "muted" });
   #speed;
-  #hint = element("p", { class: "hint", id: "play-hint", role: "status", hidden: true }, t("player.autoplay-blocked"));
+  #hint = element("p", { class: "hint", role: "status", hidden: true }, t("player.autoplay-blocked"));
 
   /**
    * @param {HTMLElement} container
@@ -34,20 +35,20 @@ export class Controls {
     const withContext = context && this.#button("context", t("player.context"));
     this.#speed = element(
       "select",
-      { class: "pick number push", id: "speed", "aria-label": t("player.speed") },
+      { class: "pick number push", "aria-label": t("player.speed") },
       SPEEDS.map((rate) => element("option", { value: rate }, `${formatCount(rate)}×`)),
     );
     this.#speed.addEventListener("change", () => actions.speed(Number(this.#speed.value)));
-    const menu = this.#menu(compact ? [back, loop, withContext] : [], { keys, autoplay });
+    const menu = this.#menu(compact ? [back, loop, withContext] : [], autoplay);
     const more = { class: "button quiet icon", type: "button", popovertarget: menu.id, "aria-label": t("player.more") };
-    const problem = element("div", { class: "notice-area", id: "player-problem" });
+    const problem = element("div", { class: "notice-area" });
     this.notice = new Notice(problem);
     container.replaceChildren(
       element(
         "div",
         { class: `row player-controls${compact ? " compact" : ""}`, role: "group", "aria-label": t("player.name") },
         play,
-        element("p", { class: "clock", id: "time" }, this.#position, " ", this.#duration),
+        element("p", { class: "clock" }, this.#position, " ", this.#duration),
         !compact && element("div", { class: "row player-actions" }, back, loop, withContext),
         this.#speed,
         element("button", more, icon("more")),
@@ -78,10 +79,10 @@ export class Controls {
     this.#hint.hidden = false;
   }
 
-  #menu(buttons, { keys, autoplay }) {
+  #menu(buttons, autoplay) {
     const stepBack = element(
       "select",
-      { class: "pick", id: "step-back", on: { change: () => changeSetting("stepBack", Number(stepBack.value)) } },
+      { class: "pick", on: { change: () => changeSetting("stepBack", Number(stepBack.value)) } },
       STEPS_BACK.map((seconds) => {
         const name = seconds === 0 ? t("player.step-back-off") : formatUnit(seconds, "second", 1);
         return element("option", { value: seconds, selected: seconds === settings.stepBack }, name);
@@ -89,7 +90,7 @@ export class Controls {
     );
     return element(
       "div",
-      { class: "pop player-menu", id: "player-menu", popover: true },
+      { class: "pop player-menu", id: uniqueID("player-menu"), popover: true },
       buttons,
       this.#button("forward", t("player.forward")),
       this.#button("zoom-in", t("player.zoom-in")),
@@ -97,8 +98,7 @@ export class Controls {
       this.#button("spectrogram", t("player.spectrogram")),
       element("hr"),
       element("label", { class: "check" }, t("player.step-back"), stepBack),
-      autoplay && checkbox("autoplay", t("player.autoplay")),
-      keys && checkbox("holdToPlay", t("player.hold-to-play")),
+      autoplay && autoplayCheckbox(),
     );
   }
 
@@ -106,12 +106,13 @@ export class Controls {
     // A click leaves the focus where the user is typing.
     const on = { click: () => this.#actions[action](), mousedown: (event) => event.preventDefault() };
     const hint = this.#showsKeys && action !== "play" && keyHint(action);
-    this.#buttons[action] = element("button", { class: `button ${style}`, type: "button", id: action, on }, content, hint);
+    this.#buttons[action] = element("button", { class: `button ${style}`, type: "button", on }, content, hint);
     return this.#buttons[action];
   }
 }
 
-function checkbox(setting, label) {
-  const on = { change: (event) => changeSetting(setting, event.target.checked) };
-  return element("label", { class: "check" }, label, element("input", { type: "checkbox", checked: settings[setting], on }));
+function autoplayCheckbox() {
+  const on = { change: (event) => changeSetting("autoplay", event.target.checked) };
+  const checkbox = element("input", { type: "checkbox", checked: settings.autoplay, on });
+  return element("label", { class: "check" }, t("player.autoplay"), checkbox);
 }

@@ -47,7 +47,7 @@ export class Player {
     this.#transport.addEventListener("error", () => this.#controls.notice.show("bad", t("player.unsupported")));
     this.#tape.scrubber.addEventListener("seek", (event) => this.#transport.seek(event.detail));
     this.#tape.scrubber.addEventListener("select", (event) => this.#transport.setLoop(true, event.detail));
-    if (keys) this.#bindKeys({ ...actions, play: (event) => this.#playByKey(event) });
+    if (keys) this.#bindKeys(actions);
     this.#show();
   }
 
@@ -70,9 +70,9 @@ export class Player {
       this.#tape.track = track;
       this.#transport.load(blob, recording.duration);
     } catch (error) {
+      if (this.#track !== track) return;
       const retry = { label: t("common.try-again"), onClick: () => this.load(task) };
-      if (this.#track === track) this.#controls.notice.show("bad", t("player.not-loaded", { reason: error.message }), [retry]);
-      return;
+      return this.#controls.notice.show("bad", t("player.not-loaded", { reason: error.message }), [retry]);
     }
     // The task can be done without its neighbours, so it is no error if they are out of reach.
     if (this.#options.context) this.#loadNeighbours().catch(() => {});
@@ -127,28 +127,18 @@ export class Player {
   }
 
   #bindKeys(actions) {
+    const when = () => this.#task !== null;
     for (const [action, handler] of Object.entries(actions)) {
-      bindKey(action, handler, { when: () => this.#task !== null, repeats: REPEATING_ACTIONS.has(action) });
+      bindKey(action, handler, { when, repeats: REPEATING_ACTIONS.has(action) });
     }
-  }
-
-  /** With "hold to play", the key works like a transcriber's foot pedal: releasing it pauses. */
-  #playByKey(event) {
-    if (!settings.holdToPlay) return this.toggle();
-    const held = new AbortController();
-    const release = () => {
-      held.abort();
-      this.#transport.pause();
-    };
-    addEventListener("keyup", ({ code }) => code === event.code && release(), { signal: held.signal });
-    addEventListener("blur", release, { signal: held.signal });
-    return this.#reportFailure(this.#transport.play());
+    const onRelease = () => this.#transport.pause();
+    bindKey("play-while-held", () => this.#reportFailure(this.#transport.play()), { when, onRelease });
   }
 
   async #loadNeighbours() {
     const [track, recording] = [this.#track, this.#recording];
     const context = await this.#api.get(`/tasks/${this.#task.id}/context`);
-    const [before, after] = [context.before, context.after].map((chunk) => chunk?.audio && new Recording(this.#api, chunk));
+    const [before, after] = [context.before, context.after].map((chunk) => chunk && new Recording(this.#api, chunk));
     await Promise.all([before?.loadPeaks(), after?.loadPeaks()]);
     if (this.#track !== track) return;
     this.#track = this.#tape.track = new Track([before, recording, after].filter(Boolean), -(before?.duration ?? 0));

@@ -1,4 +1,5 @@
 import { element } from "../dom.js";
+import { uniqueID } from "./unique-id.js";
 import { Waveform } from "./waveform.js";
 
 const MIN_VIEW_SECONDS = 0.1;
@@ -27,8 +28,8 @@ export class Scrubber extends EventTarget {
   constructor({ id, label, step }) {
     super();
     this.#step = step;
-    const attributes = { id, class: "wave", role: "slider", tabindex: 0, "aria-label": label, "aria-valuemin": 0 };
-    this.canvas = element("canvas", { ...attributes, "aria-valuemax": 0, "aria-valuenow": 0, dataset: { drawn: false } });
+    const slider = { role: "slider", "aria-label": label, "aria-valuemin": 0, "aria-valuemax": 0, "aria-valuenow": 0 };
+    this.canvas = element("canvas", { id: uniqueID(id), class: "wave", tabindex: 0, ...slider });
     this.waveform = new Waveform(this.canvas);
     this.canvas.addEventListener("pointerdown", (event) => this.#press(event));
     this.canvas.addEventListener("pointermove", (event) => this.#move(event));
@@ -117,9 +118,9 @@ export class Scrubber extends EventTarget {
 
   #wheel(event) {
     const { from, to } = this.#view;
-    const sideways = event.deltaX || (event.shiftKey ? event.deltaY : 0);
+    const sideways = (event.deltaX || (event.shiftKey ? event.deltaY : 0)) / this.canvas.clientWidth;
     if (event.ctrlKey) this.zoom(2 ** (-event.deltaY / WHEEL_PIXELS_PER_DOUBLING), this.waveform.timeAt(event));
-    else if (sideways && this.#isZoomed) this.#setView(from + (sideways / this.canvas.clientWidth) * (to - from), to - from);
+    else if (sideways && this.#isZoomed) this.#setView(from + sideways * (to - from), to - from);
     else return;
     event.preventDefault();
   }

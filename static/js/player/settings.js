@@ -1,4 +1,4 @@
-const DEFAULTS = { autoplay: true, stepBack: 1, holdToPlay: false, spectrogram: false };
+const DEFAULTS = { autoplay: true, stepBack: 1, spectrogram: false };
 const STORAGE_KEY = "quorum.player";
 
 /** The player's settings in this browser. `stepBack` is the number of seconds that resuming repeats. */

@@ -1,4 +1,8 @@
 import { element } from "../dom.js";
+import { uniqueID } from "./unique-id.js";
+
+/** The sound that started last. Starting another pauses it, so that a page never plays two at once. */
+let latest = null;
 
 /**
  * An `<audio>` element that plays a downloaded file, which starts at `offset` on a track's time axis.
@@ -13,9 +17,11 @@ export class Sound extends EventTarget {
 
   constructor(id) {
     super();
-    this.audio = element("audio", { id, preload: "auto" });
+    this.audio = element("audio", { id: uniqueID(id), preload: "auto" });
     this.audio.preservesPitch = true;
-    for (const name of ["play", "pause", "seeked", "timeupdate"]) this.audio.addEventListener(name, () => this.#changed());
+    for (const name of ["play", "pause", "seeked", "timeupdate"]) {
+      this.audio.addEventListener(name, () => this.#changed());
+    }
     for (const name of ["ended", "error"]) {
       this.audio.addEventListener(name, () => this.isLoaded && this.dispatchEvent(new Event(name)));
     }
@@ -58,6 +64,8 @@ export class Sound extends EventTarget {
   }
 
   async play() {
+    if (latest !== this) latest?.pause();
+    latest = this;
     try {
       await this.audio.play();
     } catch (error) {
@@ -75,4 +83,8 @@ export class Sound extends EventTarget {
     if (this.isPlaying) this.#frame = requestAnimationFrame(() => this.#changed());
     this.dispatchEvent(new Event("change"));
   }
+}
+
+export function pauseAllSounds() {
+  latest?.pause();
 }

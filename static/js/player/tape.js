@@ -23,7 +23,8 @@ export class Tape {
     const [before, after] = this.#sides.map((side) => side.button);
     container.classList.add("tape");
     container.classList.toggle("compact", compact);
-    container.replaceChildren(...[before, element("div", { class: "now" }, this.scrubber.canvas), after].filter(Boolean));
+    const now = element("div", { class: "now" }, this.scrubber.canvas);
+    container.replaceChildren(...(compact ? [now] : [before, now, after]));
     new ResizeObserver(() => this.#drawNeighbours()).observe(container);
   }
 

@@ -95,7 +95,6 @@ export class Transport extends EventTarget {
     const excerpt = (this.#awaitedExcerpt = track.excerpt(from, to));
     const blob = await excerpt;
     if (this.#awaitedExcerpt !== excerpt) return;
-    this.#chunk.pause();
     this.#stepsBack = false;
     this.#excerpt.load(blob, from);
     await this.#excerpt.play();

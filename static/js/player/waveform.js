@@ -126,7 +126,8 @@ export class Waveform {
     const maxFrequency = Math.min(MAX_FREQUENCY, this.#track.resolution.sampleRate / 2);
     const image = await this.#track.spectrogram(this.#view.from, this.#view.to, { width, height, maxFrequency });
     if (this.#layers !== layers) return;
-    layers.spectrogram = spectrogramLayer(image, maxFrequency, layers.colors, getComputedStyle(this.#canvas).fontFamily);
+    const { fontFamily } = getComputedStyle(this.#canvas);
+    layers.spectrogram = spectrogramLayer(image, maxFrequency, layers.colors, fontFamily);
     dataset.spectrogram = true;
     this.#paint();
   }
@@ -159,7 +160,8 @@ export class Waveform {
     if (!extent) return;
     const perSecond = width / (extent[1] - extent[0]);
     const thumbWidth = Math.max((to - from) * perSecond, 8 * scale);
-    fill(colors.wave, Math.min((from - extent[0]) * perSecond, width - thumbWidth), height - 4 * scale, thumbWidth, height);
+    const thumbStart = Math.min((from - extent[0]) * perSecond, width - thumbWidth);
+    fill(colors.wave, thumbStart, height - 4 * scale, thumbWidth, height);
   }
 }
 
@@ -182,9 +184,10 @@ function spectrogramLayer(image, maxFrequency, colors, fontFamily) {
   Object.assign(layer, { globalCompositeOperation: "source-over", strokeStyle: colors.page, lineWidth: 3 });
   Object.assign(layer, { font: `11px ${fontFamily}`, textBaseline: "middle", textAlign: "left" });
   for (let frequency = FREQUENCY_TICK; frequency < maxFrequency; frequency += FREQUENCY_TICK) {
-    const label = [t("player.kilohertz", { value: frequency / 1000 }), 4, (1 - frequency / maxFrequency) * image.height];
-    layer.strokeText(...label);
-    layer.fillText(...label);
+    const label = t("player.kilohertz", { value: frequency / 1000 });
+    const y = (1 - frequency / maxFrequency) * image.height;
+    layer.strokeText(label, 4, y);
+    layer.fillText(label, 4, y);
   }
   return layer.canvas;
 }
