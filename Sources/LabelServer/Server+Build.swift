@@ -144,6 +144,8 @@ func buildControllers(
         GroupController(groups: GroupService(store: store)),
         AcceptanceController(acceptances: AcceptanceService(store: store)),
         QualityController(service: QualityService(store: store)),
+        PlanningController(planning: PlanningService(store: store)),
+        AllocationController(allocations: AllocationService(store: store)),
         VersionController(versions: versions),
         VersionHistoryController(service: VersionHistoryService(store: store)),
         LineageController(store: store),

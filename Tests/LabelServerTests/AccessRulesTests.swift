@@ -11,6 +11,7 @@ import Testing
         DELETE /api/v1/assignments/:assignment: label, annotate
         DELETE /api/v1/identities/:identity: user
         DELETE /api/v1/projects/:project/acceptances/:acceptance: curate, manage
+        DELETE /api/v1/projects/:project/allocations/:allocation/end: people, manage
         DELETE /api/v1/projects/:project/flags/:flag/resolution: adjudicate, annotate
         DELETE /api/v1/projects/:project/group-acts/:act: adjudicate, annotate
         DELETE /api/v1/projects/:project/invitations/:invitation: people, manage
@@ -31,8 +32,10 @@ import Testing
         GET /api/v1/password: user
         GET /api/v1/preferences: user
         GET /api/v1/projects/:project/acceptances: results, read
+        GET /api/v1/projects/:project/activity: results, read
         GET /api/v1/projects/:project/adjudication: adjudicate, annotate read
         GET /api/v1/projects/:project/adjudications: adjudicate, annotate read
+        GET /api/v1/projects/:project/allocations: people, read
         GET /api/v1/projects/:project/counts: results, read
         GET /api/v1/projects/:project/erasures: results, read
         GET /api/v1/projects/:project/events: results, read
@@ -48,11 +51,13 @@ import Testing
         GET /api/v1/projects/:project/members: people, read
         GET /api/v1/projects/:project/progress: see, annotate read
         GET /api/v1/projects/:project/quality: results, read
+        GET /api/v1/projects/:project/skills: people, read
         GET /api/v1/projects/:project/sources: results, read
         GET /api/v1/projects/:project/storage/retention: results, read
         GET /api/v1/projects/:project/storage: results, read
         GET /api/v1/projects/:project/tasks: results, read
         GET /api/v1/projects/:project/transcription-aids: see, annotate read
+        GET /api/v1/projects/:project/timeline: results, read
         GET /api/v1/projects/:project/uploads/:upload: curate, manage
         GET /api/v1/projects/:project/version-jobs: results, read
         GET /api/v1/projects/:project/versions/:version/archives/:format: results, read
@@ -98,6 +103,7 @@ import Testing
         POST /api/v1/login: anybody
         POST /api/v1/preferences: user
         POST /api/v1/projects/:project/acceptances: curate, manage
+        POST /api/v1/projects/:project/allocations: people, manage
         POST /api/v1/projects/:project/assignments: label, annotate
         POST /api/v1/projects/:project/erasures: people, manage
         POST /api/v1/projects/:project/flags/:flag/comments: label, annotate
@@ -125,7 +131,9 @@ import Testing
         POST /api/v1/tokens: user
         POST /api/v1/users: admin, manage
         PUT /api/v1/password: user
+        PUT /api/v1/projects/:project/allocations/:allocation/end: people, manage
         PUT /api/v1/projects/:project/flags/:flag/resolution: adjudicate, annotate
+        PUT /api/v1/projects/:project/members/:user/skills: people, manage
         PUT /api/v1/projects/:project/members/:user: people, manage
         PUT /api/v1/projects/:project/storage/quota: admin, manage
         PUT /api/v1/projects/:project/storage/rules: curate, manage

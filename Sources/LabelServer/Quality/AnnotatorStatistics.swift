@@ -13,8 +13,6 @@ struct AnnotatorStatistics: Sendable {
 
     /// The number of answers that count as recent.
     static let recentCount = 50
-    /// If an answer took longer, the annotator was probably away.
-    private static let maxSeconds = 600.0
 
     private(set) var answerCount = 0
     private(set) var labelMatches = MatchCounts()
@@ -25,18 +23,20 @@ struct AnnotatorStatistics: Sendable {
     private(set) var goldMatches = MatchCounts()
     private var recent: [Comparison] = []
     private var secondsPerAnswer: [Float] = []
-    private var lastSubmission: Timestamp?
+    private var timer = AnswerTimer()
 
     /// - Parameter hasWords: Whether answers are text, so that word errors are counted.
     mutating func add(_ answer: EvaluatedAnswer, by match: AnswerMatch, hasWords: Bool) {
         answerCount += 1
-        recordDuration(answer)
+        if let seconds = timer.seconds(for: answer) { secondsPerAnswer.append(Float(seconds)) }
         if let isCorrect = answer.isCorrect { goldMatches.add(isCorrect) }
         guard let label = answer.label else { return }
         var comparison = Comparison(isMatch: match.matches(answer.key, label: label))
         if hasWords {
             let reference = label.split(separator: " ")
-            let errors = WordErrors(reference: reference, hypothesis: answer.key.split(separator: " ")).errors
+            let errors =
+                answer.key == label
+                ? 0 : WordErrors(reference: reference, hypothesis: answer.key.split(separator: " ")).errors
             comparison.wordErrors = errors
             comparison.referenceWords = reference.count
             wordErrorRate.add(errors: errors, words: reference.count)
@@ -48,23 +48,8 @@ struct AnnotatorStatistics: Sendable {
         if recent.count > 2 * Self.recentCount { recent.removeFirst(Self.recentCount) }
     }
 
-    /// Tasks are leased ahead of time, so work on one starts no earlier than the previous submission.
-    private mutating func recordDuration(_ answer: EvaluatedAnswer) {
-        // Imported answers have no timing.
-        guard answer.submittedAt > answer.assignedAt else { return }
-        let start = max(lastSubmission ?? answer.assignedAt, answer.assignedAt)
-        lastSubmission = answer.submittedAt
-        let elapsed = Double(answer.submittedAt.milliseconds - start.milliseconds) / 1000
-        if elapsed >= 0, elapsed <= Self.maxSeconds { secondsPerAnswer.append(Float(elapsed)) }
-    }
-
     /// The median time per answer, ignoring those that took over ten minutes.
-    var medianSeconds: Double? {
-        guard !secondsPerAnswer.isEmpty else { return nil }
-        let sorted = secondsPerAnswer.sorted()
-        let middle = sorted.count / 2
-        return Double(sorted.count % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2)
-    }
+    var medianSeconds: Double? { secondsPerAnswer.map(Double.init).median }
 
     /// The accuracy of the most recent answers to labeled tasks.
     var recentAccuracy: (matches: MatchCounts, words: ErrorRate) {
@@ -74,5 +59,15 @@ struct AnnotatorStatistics: Sendable {
             words.add(errors: comparison.wordErrors, words: comparison.referenceWords)
         }
         return (matches, words)
+    }
+}
+
+extension AnnotatorStatistics {
+    /// The statistics of a person's latest answers, with the count of all their answers.
+    init(_ person: RecentWork.Person, by match: AnswerMatch, hasWords: Bool) {
+        self.init()
+        for answer in person.latest { add(answer.evaluated, by: match, hasWords: hasWords) }
+        answerCount = person.answerCount
+        goldMatches = MatchCounts(person.gold)
     }
 }

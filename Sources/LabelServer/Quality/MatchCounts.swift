@@ -14,3 +14,9 @@ struct MatchCounts: Sendable, Equatable {
     var share: Double? { compared == 0 ? nil : Double(matched) / Double(compared) }
     var interval: ProportionInterval? { ProportionInterval(successes: Double(matched), trials: compared) }
 }
+
+extension MatchCounts {
+    init(_ matches: [Bool]) {
+        self.init(compared: matches.count, matched: matches.count { $0 })
+    }
+}

@@ -67,6 +67,16 @@ struct ProjectQuality: Sendable {
         let accuracy: Accuracy
     }
 
+    /// The extent of the sample that a large project was measured on.
+    struct Sample: Codable, Sendable {
+        /// Agreement covers this many tasks, the ones that were answered last.
+        let tasks: Int
+        /// Each annotator's statistics cover at most this many answers, their latest.
+        let answersPerPerson: Int
+        /// The number of people who have answered. Only those who did so most recently are listed.
+        let people: Int
+    }
+
     private static let maxRecentDays = 30
 
     let agreement: Agreement
@@ -74,6 +84,8 @@ struct ProjectQuality: Sendable {
     let annotators: [Annotator]
     /// Sorted by name.
     let models: [Model]
+    /// nil if everything was measured.
+    var sample: Sample?
 
     var answerCount: Int { annotators.reduce(0) { $0 + $1.answers } }
 

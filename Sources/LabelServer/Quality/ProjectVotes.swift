@@ -23,24 +23,37 @@ struct ProjectVotes: Sendable {
         match = AnswerMatch(project.policy)
     }
 
+    /// Uses each person's latest answers for their statistics, and the votes on the latest tasks for agreement.
+    init(_ project: Project, sample: RecentWork) {
+        self.init(project)
+        for person in sample.people {
+            annotatorStatistics[person.id] = AnnotatorStatistics(person, by: match, hasWords: hasWords)
+        }
+        for vote in sample.votes { addVote(vote.key, by: vote.annotator, on: vote.task) }
+    }
+
     mutating func add(_ answer: EvaluatedAnswer) {
         annotatorStatistics[answer.annotator, default: AnnotatorStatistics()].add(
             answer, by: match, hasWords: hasWords)
         // Answers to gold tasks and answers of paused annotators are not votes.
         let isGold = answer.isCorrect != nil
         guard !isGold, !answer.isSetAside else { return }
-        let worker = annotatorCodes[answer.annotator] ?? Int32(annotators.count)
+        addVote(answer.key, by: answer.annotator, on: answer.task)
+    }
+
+    private mutating func addVote(_ key: String, by annotator: UserID, on task: TaskID) {
+        let worker = annotatorCodes[annotator] ?? Int32(annotators.count)
         if worker == annotators.count {
-            annotatorCodes[answer.annotator] = worker
-            annotators.append(answer.annotator)
+            annotatorCodes[annotator] = worker
+            annotators.append(annotator)
         }
-        let label = answerCodes[answer.key] ?? Int32(answerKeys.count)
+        let label = answerCodes[key] ?? Int32(answerKeys.count)
         if label == answerKeys.count {
-            answerCodes[answer.key] = label
-            answerKeys.append(answer.key)
+            answerCodes[key] = label
+            answerKeys.append(key)
         }
-        let item = taskCodes[answer.task] ?? Int32(taskCodes.count)
-        taskCodes[answer.task] = item
+        let item = taskCodes[task] ?? Int32(taskCodes.count)
+        taskCodes[task] = item
         items.append(item)
         workers.append(worker)
         labels.append(label)

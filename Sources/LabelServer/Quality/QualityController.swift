@@ -4,17 +4,23 @@ import QuorumCore
 
 /// Label quality statistics.
 struct QualityController: Controller {
+    private enum Extent: String, CaseIterable, Sendable { case all, sample }
+
     let tag = APITag.quality
     let service: QualityService
+
+    private let extent = QueryParameter.choice("extent", of: Extent.self)
 
     var endpoints: [Endpoint] {
         Endpoint(
             .get, "projects/:project/quality", name: "get_quality",
             summary: "Get inter-annotator agreement, and annotator and model accuracy",
             access: .member(.results, scopes: [.read]),
+            query: [extent],
             response: .json(QualityJSON.self)
-        ) { _, context in
-            let (quality, names, pauses) = try await service.quality(of: context.project)
+        ) { request, context in
+            let (quality, names, pauses) = try await service.quality(
+                of: context.project, allowsSample: request[extent] == .sample)
             return QualityJSON(quality, names: names, pauses: pauses)
         }
     }

@@ -130,11 +130,14 @@ struct QualityJSON: Codable, Sendable, NamedSchema {
     let agreement: Agreement
     let annotators: [Annotator]
     let models: [Model]
+    /// Only if the statistics come from a sample.
+    let sample: ProjectQuality.Sample?
 
     init(_ quality: ProjectQuality, names: UserNames, pauses: [Pause]) {
         let reasons = Dictionary(uniqueKeysWithValues: pauses.map { ($0.annotator, $0.reason) })
         agreement = Agreement(quality.agreement)
         annotators = quality.annotators.map { Annotator($0, name: names[$0.id], paused: reasons[$0.id]) }
         models = quality.models.map(Model.init)
+        sample = quality.sample
     }
 }

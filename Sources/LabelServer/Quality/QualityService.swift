@@ -5,6 +5,9 @@ import QuorumCore
 /// Measures the reliability of a project's labels, annotators and models.
 struct QualityService: Sendable {
     private static let pageSize = 10_000
+    /// A project with more answers or more tasks than this is sampled if the caller is in a hurry.
+    private static let maxUnsampled = 5_000
+    private static let predictionSample = (runs: 30, tasksPerRun: 100)
 
     let store: LabelStore
     private let cache = QualityCache()
@@ -15,12 +18,48 @@ struct QualityService: Sendable {
 
     /// The project's statistics, which may be cached, with the current user names and paused annotators.
     ///
-    /// - Complexity: O(*n*) for *n* answers, with a fixed number of resamples for the intervals.
-    func quality(of id: ProjectID) async throws -> (ProjectQuality, UserNames, [Pause]) {
+    /// - Parameter allowsSample: Whether to measure a large project on a sample, whose size is bounded.
+    /// - Complexity: O(*n*) for the *n* answers measured, with a fixed number of resamples for the intervals.
+    func quality(of id: ProjectID, allowsSample: Bool) async throws -> (ProjectQuality, UserNames, [Pause]) {
         let project = try await store.project(id)
-        let fingerprint = try await store.labelingFingerprint(of: id)
-        let quality = try await cache.quality(of: id, at: fingerprint) { try await measure(project) }
+        let quality: ProjectQuality
+        if allowsSample, try await isLarge(id) {
+            quality = try await measureSample(of: project)
+        } else {
+            let fingerprint = try await store.labelingFingerprint(of: id)
+            quality = try await cache.quality(of: id, at: fingerprint) { try await measure(project) }
+        }
         return (quality, try await store.userNames(), try await store.pauses(in: id))
+    }
+
+    private func isLarge(_ project: ProjectID) async throws -> Bool {
+        try await store.hasMore(than: Self.maxUnsampled, tasksOrAnswersIn: project)
+    }
+
+    private func measureSample(of project: Project) async throws -> ProjectQuality {
+        async let predictions = store.sampledPredictions(
+            in: project.id, runs: Self.predictionSample.runs, tasksPerRun: Self.predictionSample.tasksPerRun)
+        let work = try await store.recentWork(in: project.id)
+        var models: [String: ModelStatistics] = [:]
+        Self.add(try await predictions, of: project, to: &models)
+        return try await blocking { [models] in
+            var quality = ProjectQuality(
+                ProjectVotes(project, sample: work), models: models, shape: project.kind.answerShape)
+            quality.sample = ProjectQuality.Sample(
+                tasks: Set(work.votes.map(\.task)).count,
+                answersPerPerson: work.people.map(\.latest.count).max() ?? 0, people: work.peopleCount)
+            return quality
+        }
+    }
+
+    private static func add(
+        _ predictions: [EvaluatedPrediction], of project: Project, to models: inout [String: ModelStatistics]
+    ) {
+        let match = AnswerMatch(project.policy)
+        for prediction in predictions {
+            models[prediction.model, default: ModelStatistics()].add(
+                prediction, by: match, hasWords: project.kind.answerShape == .text)
+        }
     }
 
     private func measure(_ project: Project) async throws -> ProjectQuality {
@@ -43,10 +82,7 @@ struct QualityService: Sendable {
         var cursor: ChunkID?
         repeat {
             let page = try await store.evaluatedPredictions(in: project.id, after: cursor, limit: Self.pageSize)
-            for prediction in page.predictions {
-                models[prediction.model, default: ModelStatistics()].add(
-                    prediction, by: AnswerMatch(project.policy), hasWords: project.kind.answerShape == .text)
-            }
+            Self.add(page.predictions, of: project, to: &models)
             cursor = page.next
         } while cursor != nil
         return models

@@ -75,6 +75,7 @@ extension Connection {
         try deleteCredentials(of: user)
         try run("DELETE FROM preference WHERE account = $1", user)
         try run("DELETE FROM membership WHERE account = $1", user)
+        try run("DELETE FROM allocation_person WHERE account = $1", user)
         try run("DELETE FROM idempotency_key WHERE account = $1", user)
     }
 

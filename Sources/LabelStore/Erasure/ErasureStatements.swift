@@ -48,6 +48,13 @@ enum ErasureStatements {
             OR id IN (SELECT m.act FROM group_act_move m WHERE m.task IN (\(tasks)))
             OR task_group IN (SELECT m.task_group FROM task_group_member m WHERE m.task IN (\(tasks)))
         """,
+        // An allocation by speaker group holds the speaker's name.
+        """
+        UPDATE allocation SET value = '', ended_at = (SELECT e.created_at FROM erasure e WHERE e.id = $1)
+        WHERE basis = 'group' AND project = (SELECT e.project FROM erasure e WHERE e.id = $1 AND e.kind = 'speaker')
+            AND value IN (SELECT COALESCE(c.group_name, s.group_name) FROM chunk c JOIN source s ON s.id = c.source
+                          WHERE c.erasure = $1)
+        """,
         "DELETE FROM task_group_member WHERE task IN (\(tasks))",
         "DELETE FROM group_act_move WHERE task IN (\(tasks))",
         "DELETE FROM acceptance_task WHERE task IN (\(tasks))",

@@ -26,6 +26,8 @@ enum PersonalDataQueries {
         Query("identity", "i.issuer i.subject i.connected_at", "FROM identity i WHERE i.account = $1 ORDER BY i.id"),
         Query("preference", "p.name p.value", "FROM preference p WHERE p.account = $1 ORDER BY p.name"),
         Query("membership", "m.project m.role m.since", "FROM membership m WHERE m.account = $1 ORDER BY m.project"),
+        Query("skill", "k.project k.skill", "FROM member_skill k WHERE k.account = $1 ORDER BY k.project, k.skill"),
+        Query("allocation", "p.allocation", "FROM allocation_person p WHERE p.account = $1 ORDER BY p.allocation"),
         Query(
             "invitation", "i.id i.project i.role i.created_at i.expires_at",
             "FROM invitation i WHERE i.created_by = $1 ORDER BY i.id"),

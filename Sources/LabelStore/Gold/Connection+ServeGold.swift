@@ -7,15 +7,15 @@ extension Connection {
     ///
     /// - Parameter waits: Whether to wait for a locked task if no other is available.
     /// - Complexity: Amortised O(log *n*) for *n* tasks, or O(*g*) for *g* gold tasks if nearly all have been seen.
-    func nextTask(for annotator: LockedAnnotator, waits: Bool) throws(StoreError) -> LockedTask? {
-        guard annotator.gold.rate > 0 else { return try availableTask(for: annotator, waits: waits) }
+    func nextTask(for annotator: LockedAnnotator, waits: Bool, at: Timestamp) throws(StoreError) -> LockedTask? {
+        guard annotator.gold.rate > 0 else { return try availableTask(for: annotator, waits: waits, at: at) }
         let served = try first(
             "SELECT served FROM gold_progress WHERE project = $1 AND annotator = $2", annotator.project, annotator.id
         )?.decode(Int64.self)
         // The draws are deterministic, so the count of tasks served is what makes each one differ from the last.
         var sampler = GoldSampler(secret: annotator.goldSecret, person: annotator.id, served: served ?? 0)
         let gold = try annotator.gold.draws(&sampler) ? goldTask(for: annotator, &sampler) : nil
-        let next: LockedTask? = if let gold { gold } else { try availableTask(for: annotator, waits: waits) }
+        let next: LockedTask? = if let gold { gold } else { try availableTask(for: annotator, waits: waits, at: at) }
         guard let task = next else { return nil }
         try run(
             """
@@ -40,14 +40,15 @@ extension Connection {
         return try goldTask(for: annotator, from: 0)
     }
 
-    /// Skips tasks that the annotator has had, has seen the answers to, or is barred from as their uploader.
+    /// Skips tasks that the annotator has had, has seen the answers to, lacks the skill for, or is barred from as their
+    /// uploader.
     private func goldTask(for annotator: LockedAnnotator, from startID: Int64) throws(StoreError) -> LockedTask? {
         try first(
             """
             SELECT \(LockedTask.columns) FROM task t
             WHERE t.project = $1 AND t.gold = 1 AND t.id >= $3 AND t.barred <> $2
                 AND NOT EXISTS (SELECT 1 FROM assignment a WHERE a.task = t.id AND a.annotator = $2)
-                AND NOT \(LabelingTask.isRevealedToUser)
+                AND NOT \(LabelingTask.isRevealedToUser) AND NOT \(Allocation.requiresMissingSkill)
             ORDER BY t.id LIMIT 1
             """, annotator.project, annotator.id, startID
         )?.decode(LockedTask.self)

@@ -23,6 +23,8 @@ extension Connection {
             }, into: "chunk",
             ["source", "ordinal", "first_unit", "end_unit", "text", "option_a", "option_b", "group_name", "metadata"])
         try insertTasks(of: newItems, from: source, in: project)
+        let rows = newItems.map(\.row)
+        try allocateNewTasks(of: source, ordinals: (rows.min() ?? 0)...(rows.max() ?? 0), in: project.id, at: at)
         try fillInTaskIDs(of: &items, from: source, in: project)
     }
 

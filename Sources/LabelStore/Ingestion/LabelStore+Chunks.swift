@@ -34,6 +34,7 @@ extension LabelStore {
                 let position = project.dispatch.position(source: source.value, ordinal: ordinal)
                 tasks.append(try db.insertTask(for: chunk, in: project, at: position, excluding: excludedAccount))
             }
+            try db.allocateNewTasks(of: source, ordinals: 0...chunks.count, in: project.id, at: at)
             try db.audit("source.chunked", "source \(source)", detail: "\(chunks.count) chunks", by: nil, at: at)
             return tasks
         }

@@ -6,44 +6,55 @@ private let pageSize = 16
 private let maxPages = 16
 
 extension Connection {
-    /// Finds and locks an open task that has a free answer slot and that this annotator may answer.
+    /// Finds and locks an open task that has a free answer slot and that this annotator may answer. Tasks that are
+    /// allocated to the annotator come first.
     ///
-    /// Started tasks form a queue ordered by turn, a per-project sequence number. Each annotator has a cursor into the
-    /// queue that only moves forward. That is safe because a task gets a new turn whenever it becomes available to
-    /// someone new, and it means that skipped pages are never scanned again.
+    /// The started tasks of the pool and of each allocation form a queue ordered by turn, a per-project sequence number.
+    /// Each annotator has a cursor into the queue that only moves forward. That is safe because a task gets a new turn
+    /// whenever it becomes available to someone new, and it means that skipped pages are never scanned again.
     ///
     /// - Parameter waits: Whether to wait for a locked task if no other is available.
-    /// - Complexity: O(log *n*) for *n* tasks, amortised over a task's answers.
-    func availableTask(for annotator: LockedAnnotator, waits: Bool) throws(StoreError) -> LockedTask? {
-        let lock = dialect.forUpdateSkippingLocked
-        if let task = try startedTask(for: annotator, pages: maxPages, lock) { return task }
-        if let task = try freshTask(for: annotator, lock) { return task }
-        if let task = try startedTask(for: annotator, pages: .max, lock) { return task }
-        guard waits, !dialect.hasSingleWriter else { return nil }
-        // The skipped rows may only have been locked briefly, so wait for them.
-        if let task = try startedTask(for: annotator, pages: .max, dialect.forUpdate) { return task }
-        return try freshTask(for: annotator, dialect.forUpdate)
+    /// - Complexity: O(log *n*) for *n* tasks, amortised over a task's answers, for each allocation with open tasks.
+    func availableTask(for annotator: LockedAnnotator, waits: Bool, at: Timestamp) throws(StoreError) -> LockedTask? {
+        let (own, shared) = try queues(for: annotator.id, in: annotator.project, at: at)
+        // The skipped rows may only have been locked briefly, so the second round waits for them.
+        let locks = [dialect.forUpdateSkippingLocked] + (waits && !dialect.hasSingleWriter ? [dialect.forUpdate] : [])
+        for lock in locks {
+            for queue in own {
+                guard let task = try availableTask(in: [queue], for: annotator, lock) else { continue }
+                // If the annotator is the last of the allocation's people to take the task, it opens to everybody else.
+                if task.isStarted { try set(task, to: task.counters, requeues: true) }
+                return task
+            }
+            if let task = try availableTask(in: shared, for: annotator, lock) { return task }
+        }
+        return nil
+    }
+
+    private func availableTask(
+        in queues: [TaskQueue], for annotator: LockedAnnotator, _ lock: String
+    ) throws(StoreError) -> LockedTask? {
+        for queue in queues {
+            if let task = try startedTask(in: queue, for: annotator, pages: maxPages, lock) { return task }
+        }
+        if let task = try freshTask(in: queues, for: annotator, lock) { return task }
+        for queue in queues {
+            if let task = try startedTask(in: queue, for: annotator, pages: .max, lock) { return task }
+        }
+        return nil
     }
 
     private func startedTask(
-        for annotator: LockedAnnotator, pages: Int, _ lock: String
+        in queue: TaskQueue, for annotator: LockedAnnotator, pages: Int, _ lock: String
     ) throws(StoreError) -> LockedTask? {
-        var turn =
-            try first(
-                "SELECT turn FROM dispatch_progress WHERE project = $1 AND annotator = $2", annotator.project,
-                annotator.id
-            )?.decode(Int64.self) ?? 0
+        var turn = try cursor(of: annotator.id, over: queue, in: annotator.project)
         for _ in 0..<pages {
-            let page = try startedTasks(after: turn, for: annotator)
-            if let task = try lockFirst(of: page.candidates, for: annotator, lock) { return task }
+            let page = try startedTasks(in: queue, after: turn, for: annotator.id, in: annotator.project)
+            if let task = try lockFirst(of: page.candidates, lock) { return task }
             // Move the cursor only past a full page that has nothing for this annotator.
             guard page.candidates.isEmpty, page.isFull else { return nil }
             turn = page.last
-            try run(
-                """
-                INSERT INTO dispatch_progress (project, annotator, turn) VALUES ($1, $2, $3)
-                ON CONFLICT (project, annotator) DO UPDATE SET turn = excluded.turn
-                """, annotator.project, annotator.id, turn)
+            try moveCursor(of: annotator.id, over: queue, in: annotator.project, to: turn)
         }
         return nil
     }
@@ -52,18 +63,20 @@ extension Connection {
     ///
     /// - Returns: The tasks that this annotator may answer, the page's last turn, and whether more pages may follow.
     private func startedTasks(
-        after turn: Int64, for annotator: LockedAnnotator
+        in queue: TaskQueue, after turn: Int64, for annotator: UserID, in project: ProjectID
     ) throws(StoreError) -> (candidates: [LockedTask], last: Int64, isFull: Bool) {
         // A subquery instead of a join forces a single index lookup per task.
         let rows = try all(
             """
             SELECT CASE WHEN t.barred = $2 OR COALESCE(
                     (SELECT a.state FROM assignment a WHERE a.task = t.id AND a.annotator = $2), 'expired'
-                ) <> 'expired' OR \(LabelingTask.isRevealedToUser) THEN 1 ELSE 0 END, t.turn, \(LockedTask.columns)
+                ) <> 'expired' OR \(LabelingTask.isRevealedToUser) \(queue.isLeftovers ? "OR \(Allocation.holdsTask)" : "")
+                THEN 1 ELSE 0 END, t.turn, \(LockedTask.columns)
             FROM task t
-            WHERE t.project = $1 AND t.turn IS NOT NULL AND t.state = 'open' AND t.leases < t.wanted AND t.turn > $3
+            WHERE t.project = $1 AND t.allocation = $5 AND t.turn IS NOT NULL AND t.state = 'open'
+                AND t.leases < t.wanted AND t.turn > $3
             ORDER BY t.turn LIMIT $4
-            """, annotator.project, annotator.id, turn, pageSize)
+            """, project, annotator, turn, pageSize, queue.allocation)
         var candidates: [LockedTask] = []
         var lastTurn = turn
         for var row in rows {
@@ -75,9 +88,7 @@ extension Connection {
     }
 
     /// Returns the first candidate that still has a free slot once it is locked.
-    private func lockFirst(
-        of candidates: [LockedTask], for annotator: LockedAnnotator, _ lock: String
-    ) throws(StoreError) -> LockedTask? {
+    private func lockFirst(of candidates: [LockedTask], _ lock: String) throws(StoreError) -> LockedTask? {
         // With a single writer, the candidates cannot have changed.
         if dialect.hasSingleWriter { return candidates.first }
         for candidate in candidates {
@@ -89,39 +100,38 @@ extension Connection {
 
     /// Returns the first never-assigned task in dispatch order. Skips the annotator's own uploads if the project
     /// forbids labeling them: `task.barred` is then the uploader's ID, and otherwise 0.
-    private func freshTask(for annotator: LockedAnnotator, _ lock: String) throws(StoreError) -> LockedTask? {
-        guard annotator.hasBarredTasks else { return try freshTask(for: annotator, barred: 0, lock)?.task }
+    private func freshTask(
+        in queues: [TaskQueue], for annotator: LockedAnnotator, _ lock: String
+    ) throws(StoreError) -> LockedTask? {
         var earliest: (task: LockedTask, position: Int64)?
-        for barred in try barredAccounts(in: annotator.project) where barred != annotator.id.value {
-            guard let candidate = try freshTask(for: annotator, barred: barred, lock) else { continue }
-            if candidate.position < earliest?.position ?? .max { earliest = candidate }
+        for queue in queues {
+            let accounts = try annotator.hasBarredTasks ? barredAccounts(of: queue, in: annotator.project) : [0]
+            for barred in accounts where barred != annotator.id.value && queue.offersFreshTasks(barring: barred) {
+                guard
+                    let candidate = try first(
+                        """
+                        SELECT \(LockedTask.columns), t.position FROM task t
+                        WHERE t.project = $1 AND t.allocation = $4 AND t.barred = $3 AND t.turn IS NULL
+                            AND t.state = 'open' AND NOT \(LabelingTask.isRevealedToUser)
+                        ORDER BY t.position, t.id LIMIT 1 \(lock)
+                        """, annotator.project, annotator.id, barred, queue.allocation
+                    )?.decode(LockedTask.self, Int64.self)
+                else { continue }
+                if earliest.map({ candidate.1 < $0.position }) ?? true { earliest = candidate }
+            }
         }
         return earliest?.task
     }
 
-    private func freshTask(
-        for annotator: LockedAnnotator, barred: Int64, _ lock: String
-    ) throws(StoreError) -> (task: LockedTask, position: Int64)? {
-        guard
-            let row = try first(
-                """
-                SELECT \(LockedTask.columns), t.position FROM task t
-                WHERE t.project = $1 AND t.barred = $3 AND t.turn IS NULL AND t.state = 'open'
-                    AND NOT \(LabelingTask.isRevealedToUser)
-                ORDER BY t.position, t.id LIMIT 1 \(lock)
-                """, annotator.project, annotator.id, barred)
-        else { return nil }
-        return try row.decode(LockedTask.self, Int64.self)
-    }
-
     /// Returns the distinct `barred` values of fresh tasks. There are few, so this does one index seek for each.
-    private func barredAccounts(in project: ProjectID) throws(StoreError) -> [Int64] {
+    private func barredAccounts(of queue: TaskQueue, in project: ProjectID) throws(StoreError) -> [Int64] {
         var accounts: [Int64] = []
         while let row = try first(
             """
             SELECT t.barred FROM task t
-            WHERE t.project = $1 AND t.barred > $2 AND t.turn IS NULL AND t.state = 'open' ORDER BY t.barred LIMIT 1
-            """, project, accounts.last ?? -1)
+            WHERE t.project = $1 AND t.allocation = $3 AND t.barred > $2 AND t.turn IS NULL AND t.state = 'open'
+            ORDER BY t.barred LIMIT 1
+            """, project, accounts.last ?? -1, queue.allocation)
         {
             accounts.append(try row.decode(Int64.self))
         }

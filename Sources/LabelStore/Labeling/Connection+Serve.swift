@@ -12,7 +12,7 @@ extension Connection {
         var held = try heldAssignments(of: annotator, until: expiresAt, events: &events, at: at)
         for slot in 0..<options.taskCount where held.count < options.taskCount {
             guard !held.contains(where: { $0.slot == slot }) else { continue }
-            guard let task = try nextTask(for: annotator, waits: waits && held.isEmpty) else { break }
+            guard let task = try nextTask(for: annotator, waits: waits && held.isEmpty, at: at) else { break }
             held.append((try assign(task, to: annotator, slot: slot, until: expiresAt, at: at), slot))
         }
         var served: [ServedTask] = []

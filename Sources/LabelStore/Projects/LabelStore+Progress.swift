@@ -59,9 +59,7 @@ extension LabelStore {
     package func counts(of project: ProjectID) async throws(StoreError) -> ProjectCounts {
         try await read { (db) throws(StoreError) in
             _ = try db.project(project)
-            let annotations = try db.one(
-                "SELECT COUNT(*) FROM task t JOIN annotation a ON a.task = t.id WHERE t.project = $1", project)
-            return try db.counts(of: project, annotations: annotations.decode(Int.self))
+            return try db.counts(of: project, annotations: db.answerCount(in: project))
         }
     }
 

@@ -10,6 +10,8 @@ enum Schema {
         flags,
         inputs,
         cuts,
+        tallies,
+        allocations,
     ]
 
     /// - Throws: `.invalid` if the schema is older or newer than this program's.
