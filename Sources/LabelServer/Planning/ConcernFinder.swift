@@ -29,6 +29,7 @@ struct ConcernFinder {
     var concerns: [UserID: [Concern]] {
         let agreement = { (profile: WorkProfile) -> Measure in (profile.agreement.share, profile.agreement.compared) }
         let speed = { (profile: WorkProfile) -> Measure in (profile.medianSeconds, profile.seconds.count) }
+        let gold = { (profile: WorkProfile) -> Measure in (profile.gold.share, profile.gold.compared) }
         let hasty = find(.fasterThanRecording, by: speed, where: answersBeforeTheEnd)
         let fast = find(.fasterThanOthers, by: speed) { profile in
             guard hasty[profile.person.id] == nil, let usual = median(of: speed, without: profile) else { return false }
@@ -38,7 +39,7 @@ struct ConcernFinder {
             guard let usual = median(of: agreement, without: profile) else { return false }
             return Self.isBelow(usual - Self.agreementMargin, profile.agreement)
         }
-        let failing = find(.failsGold, by: { ($0.gold.share, $0.gold.compared) }) { profile in
+        let failing = find(.failsGold, by: gold) { profile in
             Self.isBelow(project.gold.minAccuracy ?? Self.defaultGoldAccuracy, profile.gold)
         }
         var concerns: [UserID: [Concern]] = [:]

@@ -1,0 +1,34 @@
+// A project's first page: how far it is, what to do next, and how its people are getting on.
+
+import { describeKind, describePolicy } from "./answers/kinds.js";
+import { byId } from "./dom.js";
+import { openProjectPage } from "./frame/project-page.js";
+import { ActivityView } from "./progress/activity-view.js";
+import { OverviewView } from "./progress/overview-view.js";
+import { showMarkdown } from "./ui/markdown.js";
+
+/** The pages that used to be sections of this one. Bookmarks and printed links still name them. */
+const FORMER_SECTIONS = new Map([
+  ["#sources", "sources"],
+  ["#results", "tasks"],
+  ["#quality", "quality"],
+  ["#versions", "versions"],
+  ["#people", "people"],
+  ["#settings", "settings"],
+]);
+
+addEventListener("hashchange", leaveForFormerSection);
+if (!leaveForFormerSection()) await openProjectPage("progress", build);
+
+function leaveForFormerSection() {
+  const page = FORMER_SECTIONS.get(location.hash);
+  if (page) location.replace(`${location.pathname.replace(/\/$/, "")}/${page}`);
+  return page !== undefined;
+}
+
+function build(page) {
+  const { project } = page;
+  byId("kind").textContent = `${describeKind(project)} · ${describePolicy(project)}`;
+  showMarkdown(byId("guidelines"), project.guidelines_html);
+  page.keepFresh(new OverviewView(page), new ActivityView(page));
+}

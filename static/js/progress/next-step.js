@@ -1,0 +1,57 @@
+// The one thing that would move the project on most.
+
+import { totalOf } from "../charts/progress-bar.js";
+import { element } from "../dom.js";
+import { mayOpen, pageURL } from "../frame/project-nav.js";
+import { t } from "../i18n/messages.js";
+
+/** The server examines this many waiting tasks, so more may be stuck. */
+const MAX_STUCK_TASKS = 500;
+
+/**
+ * @typedef {object} Step
+ * @property {string} name selects its messages
+ * @property {string} page where to take the step
+ * @property {object} [values] for the messages
+ */
+
+/** @returns {Step} */
+export function nextStep(project, { timeline, versions, allocations, sources }) {
+  const { tasks } = timeline;
+  if (totalOf(tasks) === 0) return firstStep(sources);
+  const obstacle = tasks.open > 0 ? lackOfPeople(project, timeline, allocations) : null;
+  if (obstacle) return obstacle;
+  if (tasks.contested > 0) return { name: "settle", page: "adjudicate", values: { count: tasks.contested } };
+  if (tasks.open > 0) return { name: "answer", page: "annotate", values: { count: tasks.open } };
+  if (tasks.settled === 0) return { name: "upload", page: "sources" };
+  const latest = versions.at(-1);
+  return latest !== undefined && latest.examples - latest.erased >= tasks.settled
+    ? { name: "export", page: "versions", values: { version: latest.name } }
+    : { name: "freeze", page: "versions" };
+}
+
+function firstStep(sources) {
+  if (sources.some(({ state }) => state === "queued" || state === "chunking")) return { name: "cutting", page: "sources" };
+  return { name: sources.some(({ state }) => state === "failed") ? "failed" : "upload", page: "sources" };
+}
+
+function lackOfPeople(project, { workers, stuck_tasks: stuck }, allocations) {
+  const needed = Number(project.policy.split("/")[0]);
+  if (workers === 0) return { name: "invite", page: "people" };
+  const blocked = allocations.find(({ state, tasks }) => state === "blocked" && tasks.open > 0);
+  if (blocked) return { name: "skill", page: "allocations", values: { count: blocked.tasks.open, skill: blocked.skill } };
+  if (workers < needed) return { name: "too-few", page: "people", values: { count: needed - workers, needed } };
+  if (stuck === 0) return null;
+  return { name: stuck < MAX_STUCK_TASKS ? "stuck" : "many-stuck", page: "people", values: { count: stuck } };
+}
+
+/** @param {Step} step */
+export function renderNextStep(project, { name, page, values }) {
+  const kind = name === "many-stuck" ? "stuck" : name;
+  const link = { class: "button primary", href: pageURL(project, page) };
+  return [
+    element("h2", { id: "next-step-title" }, t(`progress.next.${name}.title`, values)),
+    element("p", {}, t(`progress.next.${kind}.text`, values)),
+    mayOpen(project, page) && element("a", link, t(`progress.next.action.${page}`)),
+  ];
+}

@@ -1,0 +1,36 @@
+import { dayNumber, formatDay } from "../charts/days.js";
+import { progressBar, totalOf } from "../charts/progress-bar.js";
+import { element } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
+import { formatCount } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+import { taskState } from "../ui/status.js";
+
+/** How far the project is, as a sentence, a bar and a count for each state. */
+export function summary(project, timeline) {
+  const { tasks } = timeline;
+  const total = totalOf(tasks) - tasks.discarded;
+  if (totalOf(tasks) === 0) return [headline(t("progress.empty"))];
+  const sentence =
+    tasks.settled === total
+      ? headline(t("progress.all-settled", { count: total }))
+      : headline(t("progress.settled", { settled: tasks.settled, count: total }), outlook(timeline));
+  const legend = ["settled", "contested", "open", "discarded"]
+    .filter((state) => state === "settled" || tasks[state] > 0)
+    .map((state) => {
+      const link = element("a", { href: pageURL(project, "tasks", { state }) }, taskState(state), " ", formatCount(tasks[state]));
+      return element("li", {}, link);
+    });
+  return [sentence, progressBar(tasks), element("ul", { class: "row number legend" }, legend)];
+}
+
+function headline(sentence, addition = null) {
+  return element("h1", { class: "headline" }, sentence, addition && [" ", element("span", {}, addition)]);
+}
+
+function outlook({ today, tasks, pace, finish }) {
+  if (tasks.open === 0) return t("progress.outlook.experts");
+  if (finish?.expected === today) return t("progress.outlook.today");
+  if (finish) return t("progress.outlook.until", { day: formatDay(dayNumber(finish.expected)) });
+  return pace === 0 ? t("progress.outlook.idle") : t("progress.outlook.unknown");
+}
