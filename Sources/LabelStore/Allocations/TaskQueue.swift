@@ -19,6 +19,8 @@ struct TaskQueue {
     /// A cursor over leftovers passes tasks that wait for others, so it is void once those people change. It also lapses
     /// every hour, because a task gets no new turn when the last of them rules themselves out by viewing its answers.
     let cursorScope: Int64
+    /// The number of tasks that the annotator's quota still allows.
+    var room = Int.max
 
     var isLeftovers: Bool { if case .leftovers = access { true } else { false } }
 
@@ -43,8 +45,8 @@ extension Connection {
             let isRunning = allocation.isRunning(at: at)
             let people = try isRunning ? awaitedPeople(of: allocation.id) : []
             if people.contains(annotator) {
-                guard try hasRoom(for: annotator, under: allocation, in: project) else { continue }
-                own.append(TaskQueue(allocation: id, access: .all, cursorScope: 0))
+                let room = try room(for: annotator, under: allocation, in: project)
+                if room > 0 { own.append(TaskQueue(allocation: id, access: .all, cursorScope: 0, room: room)) }
             } else if isRunning, allocation.terms.isPermanent {
                 continue
             } else if people.isEmpty {
@@ -81,18 +83,18 @@ extension Connection {
         ).decodeAll()
     }
 
-    /// Whether the annotator's answers and leases leave room under the quota.
-    private func hasRoom(
+    /// What the annotator's answers and leases leave of the quota.
+    private func room(
         for annotator: UserID, under allocation: Allocation, in project: ProjectID
-    ) throws(StoreError) -> Bool {
-        guard let quota = allocation.terms.quota else { return true }
+    ) throws(StoreError) -> Int {
+        guard let quota = allocation.terms.quota else { return .max }
         let taken = try one(
             """
             SELECT COALESCE((SELECT answers FROM allocation_tally WHERE allocation = $3 AND account = $2), 0) + (
                 SELECT COUNT(*) FROM assignment a CROSS JOIN task t
                 WHERE a.project = $1 AND a.annotator = $2 AND a.state = 'live' AND t.id = a.task AND t.allocation = $3)
             """, project, annotator, allocation.id)
-        return try taken.decode(Int.self) < quota
+        return try quota - taken.decode(Int.self)
     }
 
     /// Returns the turn up to which the queue has no started task for the annotator.

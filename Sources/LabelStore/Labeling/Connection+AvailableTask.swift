@@ -31,6 +31,30 @@ extension Connection {
         return nil
     }
 
+    /// Counts the tasks that `availableTask` could find for the annotator, up to `limit`. Locks and changes nothing.
+    func availableTaskCount(for annotator: LockedAnnotator, limit: Int, at: Timestamp) throws(StoreError) -> Int {
+        let (own, shared) = try queues(for: annotator.id, in: annotator.project, at: at)
+        var total = 0
+        for queue in own + shared where total < limit {
+            let max = min(limit - total, queue.room)
+            var count = 0
+            for barred in try freshPartitions(of: queue, for: annotator) where count < max {
+                count += try all(
+                    "SELECT 1 \(Self.freshTasks) LIMIT $5", annotator.project, annotator.id, barred, queue.allocation,
+                    max - count
+                ).count
+            }
+            var turn = try cursor(of: annotator.id, over: queue, in: annotator.project)
+            while count < max {
+                let page = try startedTasks(in: queue, after: turn, for: annotator.id, in: annotator.project)
+                (count, turn) = (count + page.candidates.count, page.last)
+                guard page.isFull else { break }
+            }
+            total += min(count, max)
+        }
+        return total
+    }
+
     private func availableTask(
         in queues: [TaskQueue], for annotator: LockedAnnotator, _ lock: String
     ) throws(StoreError) -> LockedTask? {
@@ -98,29 +122,37 @@ extension Connection {
         return nil
     }
 
-    /// Returns the first never-assigned task in dispatch order. Skips the annotator's own uploads if the project
-    /// forbids labeling them: `task.barred` is then the uploader's ID, and otherwise 0.
+    /// SQL from `FROM` on: the never-assigned tasks of project `$1` and allocation `$4` that bar the account `$3` and are
+    /// new to annotator `$2`, in dispatch order.
+    private static var freshTasks: String {
+        """
+        FROM task t WHERE t.project = $1 AND t.allocation = $4 AND t.barred = $3 AND t.turn IS NULL
+            AND t.state = 'open' AND NOT \(LabelingTask.isRevealedToUser)
+        ORDER BY t.position, t.id
+        """
+    }
+
+    /// Returns the first never-assigned task in dispatch order.
     private func freshTask(
         in queues: [TaskQueue], for annotator: LockedAnnotator, _ lock: String
     ) throws(StoreError) -> LockedTask? {
-        var earliest: (task: LockedTask, position: Int64)?
+        var candidates: [(task: LockedTask, position: Int64)] = []
         for queue in queues {
-            let accounts = try annotator.hasBarredTasks ? barredAccounts(of: queue, in: annotator.project) : [0]
-            for barred in accounts where barred != annotator.id.value && queue.offersFreshTasks(barring: barred) {
-                guard
-                    let candidate = try first(
-                        """
-                        SELECT \(LockedTask.columns), t.position FROM task t
-                        WHERE t.project = $1 AND t.allocation = $4 AND t.barred = $3 AND t.turn IS NULL
-                            AND t.state = 'open' AND NOT \(LabelingTask.isRevealedToUser)
-                        ORDER BY t.position, t.id LIMIT 1 \(lock)
-                        """, annotator.project, annotator.id, barred, queue.allocation
-                    )?.decode(LockedTask.self, Int64.self)
-                else { continue }
-                if earliest.map({ candidate.1 < $0.position }) ?? true { earliest = candidate }
+            for barred in try freshPartitions(of: queue, for: annotator) {
+                let row = try first(
+                    "SELECT \(LockedTask.columns), t.position \(Self.freshTasks) LIMIT 1 \(lock)", annotator.project,
+                    annotator.id, barred, queue.allocation)
+                if let row { candidates.append(try row.decode(LockedTask.self, Int64.self)) }
             }
         }
-        return earliest?.task
+        return candidates.min { $0.position < $1.position }?.task
+    }
+
+    /// Returns the values of `task.barred` whose fresh tasks the annotator may take. That column is the uploader's ID if
+    /// the project forbids labeling one's own uploads, and otherwise 0.
+    private func freshPartitions(of queue: TaskQueue, for annotator: LockedAnnotator) throws(StoreError) -> [Int64] {
+        let accounts = try annotator.hasBarredTasks ? barredAccounts(of: queue, in: annotator.project) : [0]
+        return accounts.filter { $0 != annotator.id.value && queue.offersFreshTasks(barring: $0) }
     }
 
     /// Returns the distinct `barred` values of fresh tasks. There are few, so this does one index seek for each.

@@ -25,7 +25,6 @@ extension Schema {
             ],
             counts: [("labels", "1"), ("bulk", "CASE WHEN x.method = 'prediction' OR (\(isBulk)) THEN 1 ELSE 0 END")],
             condition: "x.method <> 'gold'")
-        let clustered = dialect.hasSingleWriter ? "WITHOUT ROWID" : ""
         return [
             """
             CREATE TABLE answer_tally (
@@ -34,7 +33,7 @@ extension Schema {
                 period \(dialect.integer) NOT NULL,
                 answers \(dialect.integer) NOT NULL,
                 PRIMARY KEY (project, annotator, period)
-            ) \(clustered)
+            )
             """,
             """
             CREATE TABLE label_tally (
@@ -44,9 +43,10 @@ extension Schema {
                 labels \(dialect.integer) NOT NULL,
                 bulk \(dialect.integer) NOT NULL,
                 PRIMARY KEY (project, period, writer)
-            ) \(clustered)
+            )
             """,
             answers.backfill, labels.backfill,
+            "CREATE INDEX answer_tally_answers ON answer_tally (project, annotator, period, answers)",
         ] + answers.triggers(dialect) + labels.triggers(dialect)
     }
 }
