@@ -137,6 +137,7 @@ func buildControllers(
         StorageController(storage: StorageService(store: store)),
         ErasureController(erasures: ErasureService(store: store, fileSweep: erasedFiles)),
         AssignmentController(labeling: labeling),
+        DeskController(desk: DeskService(store: store)),
         TaskController(labeling: labeling, files: mediaFiles),
         CutController(contexts: contexts, cuts: cuts, files: mediaFiles),
         FlagController(flags: FlagService(store: store)),

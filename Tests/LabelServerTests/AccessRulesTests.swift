@@ -8,6 +8,7 @@ import Testing
     /// For each endpoint: who may call it or the permission it needs, then the token scopes it accepts.
     private static let rules = """
         DELETE /api/v1/adjudications/:adjudication: adjudicate, annotate
+        DELETE /api/v1/assignments/:assignment/annotation: label, annotate
         DELETE /api/v1/assignments/:assignment: label, annotate
         DELETE /api/v1/identities/:identity: user
         DELETE /api/v1/projects/:project/acceptances/:acceptance: curate, manage
@@ -18,6 +19,7 @@ import Testing
         DELETE /api/v1/projects/:project/jobs/:job: curate, manage
         DELETE /api/v1/projects/:project/members/:user/pause: people, manage
         DELETE /api/v1/projects/:project/members/:user: people, manage
+        DELETE /api/v1/projects/:project/remarks/:remark: label, annotate
         DELETE /api/v1/projects/:project/sources/:source: curate, manage
         DELETE /api/v1/projects/:project/tags/:tag: curate, manage
         DELETE /api/v1/projects/:project/uploads/:upload: curate, manage
@@ -37,6 +39,7 @@ import Testing
         GET /api/v1/projects/:project/adjudications: adjudicate, annotate read
         GET /api/v1/projects/:project/allocations: people, read
         GET /api/v1/projects/:project/counts: results, read
+        GET /api/v1/projects/:project/desk: label, annotate read
         GET /api/v1/projects/:project/erasures: results, read
         GET /api/v1/projects/:project/events: results, read
         GET /api/v1/projects/:project/export-options: results, read
@@ -83,8 +86,10 @@ import Testing
         GET /api/v1/tasks/:task/context: see, annotate read
         GET /api/v1/tasks/:task/notes: see, annotate read
         GET /api/v1/tasks/:task/peaks: see, annotate read
+        GET /api/v1/tasks/:task/uncounted-answers: results, read
         GET /api/v1/tokens: user
         GET /api/v1/users: admin, read
+        GET /api/v1/work: user, annotate read
         GET /healthz: anybody
         GET /metrics: admin, read
         GET /openapi.json: anybody
@@ -104,6 +109,8 @@ import Testing
         POST /api/v1/preferences: user
         POST /api/v1/projects/:project/acceptances: curate, manage
         POST /api/v1/projects/:project/allocations: people, manage
+        POST /api/v1/projects/:project/annotations/:annotation/return: adjudicate, annotate
+        POST /api/v1/projects/:project/assignments/release: label, annotate
         POST /api/v1/projects/:project/assignments: label, annotate
         POST /api/v1/projects/:project/erasures: people, manage
         POST /api/v1/projects/:project/flags/:flag/comments: label, annotate
@@ -130,6 +137,7 @@ import Testing
         POST /api/v1/tasks/:task/flags: label, annotate
         POST /api/v1/tokens: user
         POST /api/v1/users: admin, manage
+        PUT /api/v1/assignments/:assignment/annotation: label, annotate
         PUT /api/v1/password: user
         PUT /api/v1/projects/:project/allocations/:allocation/end: people, manage
         PUT /api/v1/projects/:project/flags/:flag/resolution: adjudicate, annotate

@@ -84,7 +84,7 @@ import Testing
             #expect(sent.json["served"]["task"]["id"].int == next["task"]["id"].int)
             #expect(sent.json["served"]["next"].names == ["assignment", "task"])
             #expect(try await person.post(path, ["answer": "one"]).json.names == ["annotation"])
-            #expect(try await person.post(path, ["answer": "one", "take": 3]).status == 422)
+            #expect(try await person.post(path, ["answer": "one", "take": 11]).status == 422)
             #expect(try await person.post("projects/\(project)/assignments?take=0").status == 422)
         })
     }

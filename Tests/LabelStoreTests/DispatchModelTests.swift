@@ -57,7 +57,8 @@ private struct Schedule {
         let person = world.people.randomElement(using: &random)!.id
         let prefetches = Bool.random(using: &random)
         let served = try await store.serve(
-            project: world.project.id, to: person, ServeOptions(lease: Self.lease, prefetches: prefetches), at: now)
+            project: world.project.id, to: person, ServeOptions(lease: Self.lease, taskCount: prefetches ? 2 : 1),
+            at: now)
         try verify(served, to: person, prefetches: prefetches)
     }
 
@@ -96,7 +97,7 @@ private struct Schedule {
         let answer = ["a", "b", "c"].randomElement(using: &random)!
         let takesNext = Bool.random(using: &random)
         let prefetches = Bool.random(using: &random)
-        let serving = takesNext ? ServeOptions(lease: Self.lease, prefetches: prefetches) : nil
+        let serving = takesNext ? ServeOptions(lease: Self.lease, taskCount: prefetches ? 2 : 1) : nil
         let index = model.index(of: task)
         let accepts: Bool
         if case .answered(let before) = model.tasks[index].people[person] {
@@ -123,7 +124,8 @@ private struct Schedule {
 
     private mutating func claim(for person: UserID, prefetches: Bool) async throws {
         let served = try await store.serve(
-            project: world.project.id, to: person, ServeOptions(lease: Self.lease, prefetches: prefetches), at: now)
+            project: world.project.id, to: person, ServeOptions(lease: Self.lease, taskCount: prefetches ? 2 : 1),
+            at: now)
         try verify(served, to: person, prefetches: prefetches)
     }
 
@@ -146,10 +148,7 @@ private struct Schedule {
     private mutating func heartbeat() async throws {
         guard let (person, task, assignment) = assignments.randomElement(using: &random) else { return }
         let index = model.index(of: task)
-        var accepts = model.acceptsRequest(from: person, model.tasks[index])
-        let isLive = if case .live = model.tasks[index].people[person] { true } else { false }
-        // A lease is only revived if the annotator holds no other.
-        if !isLive, !model.held(by: person).isEmpty { accepts = false }
+        let accepts = model.acceptsRequest(from: person, model.tasks[index])
         do {
             let renewed = try await store.renew(assignment, by: person, lease: Self.lease, at: now)
             #expect(accepts, "a heartbeat for task \(task) was accepted")

@@ -41,7 +41,7 @@ struct DispatchStoreTests {
             #expect(try await world.serve(world.people[1], at: after)?.task.id == world.tasks[2].id)
             let submission = try await store.submit(
                 both[0].assignment.id, by: person.id, answer: "a",
-                serving: ServeOptions(lease: World.lease, prefetches: true), at: after)
+                serving: ServeOptions(lease: World.lease, taskCount: 2), at: after)
             #expect(submission.served.map(\.task.id) == [world.tasks[1].id])
             #expect(try await world.serveAhead(person, at: after).map(\.task.id) == [world.tasks[1].id])
         }

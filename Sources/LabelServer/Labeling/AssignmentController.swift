@@ -8,8 +8,8 @@ struct AssignmentController: Controller {
     let tag = APITag.labeling
     let labeling: LabelingService
 
-    /// How many tasks to lease. A client that takes two can prefetch the second.
-    private let take = QueryParameter.integer("take", in: 1...LabelingService.maxLeases, default: 1)
+    /// How many tasks to lease. A client that takes several can prefetch them and work offline.
+    private let take = QueryParameter.integer("take", in: 1...ServeOptions.maxTasks, default: 1)
 
     var endpoints: [Endpoint] {
         Endpoint(
@@ -37,6 +37,37 @@ struct AssignmentController: Controller {
         }
 
         Endpoint(
+            .put, "assignments/:assignment/annotation", name: "correct_answer",
+            summary: "Correct your answer",
+            access: .member(.label, via: .assignment, scopes: [.annotate]),
+            body: .json(CorrectionInput.self),
+            response: .json(SubmissionJSON.Annotation.self, under: "annotation")
+        ) { _, context, input in
+            let annotation = try await labeling.correct(
+                input.answer.text, to: context.id("assignment"), by: context.user)
+            return SubmissionJSON.Annotation(id: annotation.id)
+        }
+
+        Endpoint(
+            .delete, "assignments/:assignment/annotation", name: "withdraw_answer",
+            summary: "Withdraw your answer and lease its task again",
+            access: .member(.label, via: .assignment, scopes: [.annotate]),
+            response: .noContent
+        ) { _, context in
+            try await labeling.withdrawAnswer(to: context.id("assignment"), by: context.user)
+        }
+
+        Endpoint(
+            .post, "projects/:project/assignments/release", name: "release_tasks",
+            summary: "End your leases without skipping their tasks",
+            access: .member(.label, scopes: [.annotate]),
+            body: .json(ReleaseInput.self),
+            response: .noContent
+        ) { _, context, input in
+            try await labeling.releaseLeases(of: context.user, in: context.project, keeping: input.keep)
+        }
+
+        Endpoint(
             .post, "assignments/:assignment/heartbeat", name: "renew_lease",
             summary: "Renew the lease on a task",
             access: .member(.label, via: .assignment, scopes: [.annotate]),
@@ -57,9 +88,18 @@ struct AssignmentController: Controller {
 }
 
 private struct AnswerInput: Decodable, ConstrainedSchema {
-    static let constraints: [String: JSONSchema] = ["take": .range(0...LabelingService.maxLeases)]
+    static let constraints: [String: JSONSchema] = ["take": .range(0...ServeOptions.maxTasks)]
 
     let answer: AnswerText
     /// How many tasks to lease next. The default is none.
     let take: Int?
+}
+
+private struct CorrectionInput: Decodable {
+    let answer: AnswerText
+}
+
+private struct ReleaseInput: Decodable {
+    /// The assignments whose leases go on.
+    let keep: [AssignmentID]
 }

@@ -16,6 +16,12 @@ struct AssignmentJSON: Codable, Sendable, NamedSchema {
 
 /// A task as its annotator sees it, without any other answers.
 struct ServedTaskJSON: Codable, Sendable {
+    /// The annotator's own earlier answer, with the remark of the expert who sent it back.
+    struct Returned: Codable, Sendable {
+        let answer: String
+        let remark: String
+    }
+
     struct Task: Codable, Sendable, NamedSchema {
         static let schemaName = "ServedTask"
 
@@ -44,27 +50,35 @@ struct ServedTaskJSON: Codable, Sendable {
 
     let assignment: AssignmentJSON
     let task: Task
+    /// Omitted unless the answer was sent back.
+    let returned: Returned?
 
     init(_ served: ServedTask) {
         assignment = AssignmentJSON(served.assignment)
+        returned = served.returned.map { Returned(answer: $0.answer, remark: $0.remark) }
         task = Task(served.task, kind: served.kind, content: served.chunk.content, suggestion: served.suggestion)
     }
 }
 
-/// The task to answer now and, if requested, the one after it.
+/// The task to answer now and, if requested, those after it.
 struct ServedJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Served"
 
     let assignment: AssignmentJSON
     let task: ServedTaskJSON.Task
+    let returned: ServedTaskJSON.Returned?
     /// Omitted if only one task was requested.
     let next: Nullable<ServedTaskJSON>?
+    /// All tasks after the first, starting with `next`. Omitted unless more than two were requested.
+    let upcoming: [ServedTaskJSON]?
 
     /// Returns nil if no tasks are left.
     init?(_ served: [ServedTask], requested count: Int) {
         guard let first = served.first.map(ServedTaskJSON.init) else { return nil }
         assignment = first.assignment
         task = first.task
+        returned = first.returned
+        upcoming = count > 2 ? served.dropFirst().map(ServedTaskJSON.init) : nil
         next = count > 1 ? Nullable(wrappedValue: served.dropFirst().first.map(ServedTaskJSON.init)) : nil
     }
 }

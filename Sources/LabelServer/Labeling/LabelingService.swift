@@ -9,9 +9,6 @@ struct LabelingService: Sendable {
     /// How long an annotator keeps a task without a heartbeat.
     let lease: Duration
 
-    /// An annotator can lease the current task and the next one.
-    static let maxLeases = 2
-
     /// Leases up to `count` tasks. The result is empty if none are left for this user.
     func take(_ count: Int, in project: ProjectID, for user: User) async throws -> [ServedTask] {
         try await store.serve(project: project, to: user.id, serveOptions(count), at: .now)
@@ -30,20 +27,39 @@ struct LabelingService: Sendable {
     func submit(
         _ answer: String, to assignment: AssignmentID, by user: User, taking count: Int
     ) async throws -> Submission {
-        let answer = try FieldRules.text(answer, field: "answer", maxLength: Self.maxAnswerLength)
-        guard !FieldRules.trimmed(answer).isEmpty else {
+        let answer = try validated(answer)
+        guard (0...ServeOptions.maxTasks).contains(count) else {
             throw DomainError.invalid(
-                "answer", "The answer is empty; write one, or skip the task. If nobody speaks, write [silence].")
-        }
-        guard (0...Self.maxLeases).contains(count) else {
-            throw DomainError.invalid("take", "The field \"take\" is \(count); ask for 0, 1 or 2 tasks.")
+                "take", "The field \"take\" is \(count); ask for 0 to \(ServeOptions.maxTasks) tasks.")
         }
         return try await store.submit(
             assignment, by: user.id, answer: answer, serving: count == 0 ? nil : serveOptions(count), at: .now)
     }
 
+    func correct(_ answer: String, to assignment: AssignmentID, by user: User) async throws -> Annotation {
+        try await store.correctAnswer(to: assignment, by: user.id, answer: validated(answer), at: .now)
+    }
+
+    /// Takes the answer back and leases the task to its author again.
+    func withdrawAnswer(to assignment: AssignmentID, by user: User) async throws {
+        try await store.withdrawAnswer(to: assignment, by: user.id, lease: lease, at: .now)
+    }
+
+    func releaseLeases(of user: User, in project: ProjectID, keeping kept: [AssignmentID]) async throws {
+        try await store.releaseLeases(of: user.id, in: project, keeping: Set(kept), at: .now)
+    }
+
+    private func validated(_ answer: String) throws -> String {
+        let answer = try FieldRules.text(answer, field: "answer", maxLength: Self.maxAnswerLength)
+        guard !FieldRules.trimmed(answer).isEmpty else {
+            throw DomainError.invalid(
+                "answer", "The answer is empty; write one, or skip the task. If nobody speaks, write [silence].")
+        }
+        return answer
+    }
+
     private func serveOptions(_ count: Int) -> ServeOptions {
-        ServeOptions(lease: lease, prefetches: count > 1)
+        ServeOptions(lease: lease, taskCount: count)
     }
 
     /// A task's audio, for users who were assigned the task or may see results.

@@ -46,6 +46,7 @@ extension Connection {
         var changes: [AuditEntry] = []
         try detach(user, events: &changes, at: at)
         try run("DELETE FROM flag_comment WHERE author = $1", user)
+        try run("UPDATE answer_return SET remark = '' WHERE annotator = $1 OR reviewer = $1", user)
         // The control character keeps the new `name_key` apart from real user names.
         try run(
             """

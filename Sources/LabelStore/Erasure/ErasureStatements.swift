@@ -63,6 +63,8 @@ enum ErasureStatements {
         "DELETE FROM adjudication_error WHERE adjudication IN (\(adjudications))",
         "DELETE FROM adjudication WHERE task IN (\(tasks))",
         "DELETE FROM consensus WHERE task IN (\(tasks))",
+        "DELETE FROM uncounted_answer WHERE task IN (\(tasks))",
+        "DELETE FROM answer_return WHERE task IN (\(tasks))",
         "DELETE FROM annotation WHERE task IN (\(tasks))",
         "DELETE FROM assignment WHERE task IN (\(tasks))",
         "DELETE FROM prediction WHERE task IN (\(tasks))",

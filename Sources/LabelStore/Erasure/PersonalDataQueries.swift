@@ -44,6 +44,12 @@ enum PersonalDataQueries {
         Query(
             "answer", "a.task a.answer a.submitted_at", "FROM annotation a WHERE a.annotator = $1 ORDER BY a.id"),
         Query(
+            "uncounted answer", "u.task u.answer u.reason u.submitted_at",
+            "FROM uncounted_answer u WHERE u.annotator = $1 ORDER BY u.id"),
+        Query(
+            "remark", "r.task r.annotator r.reviewer r.remark r.created_at",
+            "FROM answer_return r WHERE r.annotator = $1 OR r.reviewer = $1 ORDER BY r.id"),
+        Query(
             "reading of answers", "r.task", "FROM answer_reader r WHERE r.account = $1 ORDER BY r.task"),
         Query(
             "reading of a version", "r.version", "FROM version_reader r WHERE r.account = $1 ORDER BY r.version"),
@@ -95,6 +101,12 @@ enum PersonalDataQueries {
         Query(
             "answer", "a.task a.answer a.submitted_at",
             "\(tasks) JOIN annotation a ON a.task = t.id \(isSpeaker) ORDER BY a.id"),
+        Query(
+            "uncounted answer", "u.task u.answer u.reason u.submitted_at",
+            "\(tasks) JOIN uncounted_answer u ON u.task = t.id \(isSpeaker) ORDER BY u.id"),
+        Query(
+            "remark", "r.task r.answer r.remark r.created_at",
+            "\(tasks) JOIN answer_return r ON r.task = t.id \(isSpeaker) ORDER BY r.id"),
         Query(
             "prediction", "p.task p.model p.label",
             "\(tasks) JOIN prediction p ON p.task = t.id \(isSpeaker) ORDER BY p.id"),

@@ -10,34 +10,49 @@ extension Connection {
         guard !annotator.isPaused else { return [] }
         let expiresAt = at.advanced(by: options.lease)
         var held = try heldAssignments(of: annotator, until: expiresAt, events: &events, at: at)
-        for slot in 0..<options.taskCount where held.count < options.taskCount {
+        var released = try reclaimReleasedTasks(of: annotator, at: at)[...]
+        let limit = try fairShare(of: annotator, holding: held.count, requested: options.taskCount)
+        for slot in 0..<limit where held.count < limit {
             guard !held.contains(where: { $0.slot == slot }) else { continue }
-            guard let task = try nextTask(for: annotator, waits: waits && held.isEmpty, at: at) else { break }
+            var task = released.popFirst()
+            if task == nil { task = try nextTask(for: annotator, waits: waits && held.isEmpty, at: at) }
+            guard let task else { break }
             held.append((try assign(task, to: annotator, slot: slot, until: expiresAt, at: at), slot))
         }
+        let returns = try leasedReturns(of: annotator)
         var served: [ServedTask] = []
         for (assignment, _) in held.prefix(options.taskCount) {
-            served.append(try self.served(assignment, to: annotator))
+            served.append(try self.served(assignment, to: annotator, returned: returns[assignment.task]))
         }
         return served
     }
 
-    /// Extends and returns the annotator's assignments, oldest first. Those whose task is no longer open are released.
+    /// Returns the returned answers whose tasks the annotator holds.
+    func leasedReturns(of annotator: LockedAnnotator) throws(StoreError) -> [TaskID: AnswerReturn] {
+        try all(
+            "SELECT r.task, \(AnswerReturn.columns) \(AnswerReturn.pending) AND s.state = 'live'", annotator.project,
+            annotator.id
+        ).decodeDictionary()
+    }
+
+    /// Extends and returns the annotator's assignments: those that came back to them, then the others, oldest first.
+    /// Those whose task is no longer open are released.
     private func heldAssignments(
         of annotator: LockedAnnotator, until expiresAt: Timestamp, events: inout [AuditEntry], at: Timestamp
-    ) throws(StoreError) -> [(assignment: Assignment, slot: Int)] {
-        // `place` is the lease slot, 0 or 1. Gold tasks are stored as settled but can always be answered.
+    ) throws(StoreError) -> [(assignment: Assignment, slot: Int?)] {
+        // `place` is the lease slot. Gold tasks are stored as settled but can always be answered.
         let rows = try all(
             """
             SELECT a.id, a.task, a.place, CASE WHEN t.gold = 1 THEN 'open' ELSE t.state END
             FROM assignment a JOIN task t ON t.id = a.task
-            WHERE a.project = $1 AND a.annotator = $2 AND a.state = 'live' ORDER BY a.created_at, a.id
+            WHERE a.project = $1 AND a.annotator = $2 AND a.state = 'live'
+            ORDER BY a.place IS NOT NULL, a.created_at, a.id
             """, annotator.project, annotator.id)
         guard !rows.isEmpty else { return [] }
         try extendLeases(of: annotator.id, in: annotator.project, until: expiresAt)
-        var held: [(assignment: Assignment, slot: Int)] = []
+        var held: [(assignment: Assignment, slot: Int?)] = []
         for row in rows {
-            let (id, task, slot, state) = try row.decode(AssignmentID.self, TaskID.self, Int.self, TaskState.self)
+            let (id, task, slot, state) = try row.decode(AssignmentID.self, TaskID.self, Int?.self, TaskState.self)
             if state == .open {
                 held.append((Assignment(id: id, task: task, annotator: annotator.id, expiresAt: expiresAt), slot))
             } else {
@@ -73,7 +88,9 @@ extension Connection {
         return Assignment(id: id, task: task.id, annotator: annotator.id, expiresAt: expiresAt)
     }
 
-    private func served(_ assignment: Assignment, to annotator: LockedAnnotator) throws(StoreError) -> ServedTask {
+    private func served(
+        _ assignment: Assignment, to annotator: LockedAnnotator, returned: AnswerReturn?
+    ) throws(StoreError) -> ServedTask {
         let row = try one(
             """
             SELECT \(LabelingTask.columns), \(Chunk.columns), \(Source.columns)
@@ -82,6 +99,6 @@ extension Connection {
         let (task, chunk, source) = try row.decode(LabelingTask.self, Chunk.self, Source.self)
         return ServedTask(
             assignment: assignment, kind: annotator.kind, task: task, chunk: chunk, source: source,
-            suggestion: try annotator.seesPredictions ? suggestion(with: assignment.id) : nil)
+            suggestion: try annotator.seesPredictions ? suggestion(with: assignment.id) : nil, returned: returned)
     }
 }

@@ -17,7 +17,7 @@ extension LabelStore {
         try await recordViewing(of: revealed, in: diff.version.project, by: reader, at: at)
     }
 
-    private func recordViewing(
+    func recordViewing(
         of revealed: [TaskID], in project: ProjectID, by reader: UserID, at: Timestamp
     ) async throws(StoreError) {
         let unrecorded = try await read { (db) throws(StoreError) in
@@ -86,11 +86,20 @@ extension Connection {
         try audit(events, at: at)
     }
 
+    /// Records that the author of an answer to a gold task may know the correct one, so that they cannot change theirs.
+    func recordViewing(ofGold annotation: Annotation) throws(StoreError) {
+        try run(
+            "INSERT INTO answer_reader (account, task) VALUES ($1, $2) ON CONFLICT DO NOTHING", annotation.annotator,
+            annotation.task)
+    }
+
+    func isRevealed(_ task: TaskID, to user: UserID) throws(StoreError) -> Bool {
+        try first("SELECT 1 FROM task t WHERE t.id = $1 AND \(LabelingTask.isRevealedToUser)", task, user) != nil
+    }
+
     /// - Throws: `.taskClosed` if the annotator has seen other answers to the task.
     func requireNotRevealed(_ task: TaskID, by annotator: UserID) throws(StoreError) {
-        let revealed = try first(
-            "SELECT 1 FROM task t WHERE t.id = $1 AND \(LabelingTask.isRevealedToUser)", task, annotator)
-        guard revealed == nil else {
+        guard try !isRevealed(task, to: annotator) else {
             throw StoreError(
                 .taskClosed,
                 "You have seen what others answered for this task, so your answer cannot count; take the "

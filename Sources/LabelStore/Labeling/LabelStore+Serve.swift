@@ -2,18 +2,18 @@ package import QuorumCore
 
 /// Options for serving tasks to an annotator.
 package struct ServeOptions: Sendable {
+    /// The most tasks that an annotator can ask for.
+    package static let maxTasks = 10
+
     /// How long an assignment lasts without a heartbeat.
     package let lease: Duration
-    /// Whether to also assign the following task, so that the client can prefetch it.
-    package let prefetches: Bool
+    /// The number of tasks to hold at once, so that the client can prefetch them and work offline.
+    package let taskCount: Int
 
-    package init(lease: Duration, prefetches: Bool = false) {
+    package init(lease: Duration, taskCount: Int = 1) {
         self.lease = lease
-        self.prefetches = prefetches
+        self.taskCount = taskCount
     }
-
-    /// The number of tasks that the annotator holds at once.
-    var taskCount: Int { prefetches ? 2 : 1 }
 }
 
 extension LabelStore {
@@ -22,7 +22,7 @@ extension LabelStore {
     /// A task never has more leases than the answers that could settle it, so few answers are wasted. Started tasks
     /// come first, longest waiting first, followed by fresh tasks in the project's dispatch order.
     ///
-    /// - Returns: The task to answer now and, when prefetching, the next one. Empty if no work is left.
+    /// - Returns: The tasks in the order to answer them. Empty if no work is left.
     package func serve(
         project: ProjectID, to annotator: UserID, _ options: ServeOptions, at: Timestamp
     ) async throws(StoreError) -> [ServedTask] {
@@ -43,7 +43,7 @@ extension LabelStore {
         }
     }
 
-    /// Extends the annotator's leases in the project. An expired lease is revived if the task still has a free slot.
+    /// Extends the annotator's leases in the project. An expired or skipped one is revived if its task has a free slot.
     ///
     /// - Throws: `.leaseExpired` if another annotator took the slot, or `.taskClosed` if the task accepts no more
     ///   answers.
@@ -59,11 +59,8 @@ extension LabelStore {
             try db.requireNotRevealed(locked.task.id, by: annotator)
             guard locked.canAnswer else { throw locked.closedError }
             let expiresAt = at.advanced(by: lease)
-            if locked.state == .live {
-                try db.extendLeases(of: annotator, in: locked.task.project, until: expiresAt)
-            } else {
-                try db.revive(locked, until: expiresAt)
-            }
+            if locked.state != .live { try db.revive(locked, until: expiresAt) }
+            try db.extendLeases(of: annotator, in: locked.task.project, until: expiresAt)
             return Assignment(id: id, task: locked.task.id, annotator: annotator, expiresAt: expiresAt)
         }
     }
@@ -86,10 +83,13 @@ extension LabelStore {
 }
 
 extension Connection {
+    /// Never shortens the reservation of a returned answer.
     func extendLeases(of annotator: UserID, in project: ProjectID, until expiresAt: Timestamp) throws(StoreError) {
         try run(
-            "UPDATE assignment SET expires_at = $3 WHERE project = $1 AND annotator = $2 AND state = 'live'", project,
-            annotator, expiresAt)
+            """
+            UPDATE assignment SET expires_at = $3
+            WHERE project = $1 AND annotator = $2 AND state = 'live' AND (place IS NOT NULL OR expires_at < $3)
+            """, project, annotator, expiresAt)
     }
 
     /// Frees one of a task's answer slots.
@@ -117,14 +117,16 @@ extension Connection {
 
     /// Reactivates an expired or skipped assignment. The task must have a free slot.
     fileprivate func revive(_ locked: LockedAssignment, until expiresAt: Timestamp) throws(StoreError) {
-        let held = try first(
-            "SELECT 1 FROM assignment WHERE project = $1 AND annotator = $2 AND state = 'live'", locked.task.project,
-            locked.assignment.annotator)
-        guard held == nil else {
-            throw StoreError(.leaseExpired, "Your time for this task ran out and you hold another one now.")
+        let held = try one(
+            "SELECT COUNT(*) FROM assignment WHERE project = $1 AND annotator = $2 AND state = 'live'",
+            locked.task.project, locked.assignment.annotator
+        ).decode(Int.self)
+        // The limit leaves room to undo skips after their slots were refilled.
+        guard held < 2 * ServeOptions.maxTasks else {
+            throw StoreError(.leaseExpired, "You hold too many tasks to take this one back; answer some first.")
         }
         try run(
-            "UPDATE assignment SET state = 'live', place = 0, expires_at = $2 WHERE id = $1", locked.assignment.id,
+            "UPDATE assignment SET state = 'live', place = NULL, expires_at = $2 WHERE id = $1", locked.assignment.id,
             expiresAt)
         guard !locked.task.isGold else { return }
         var counters = locked.task.counters

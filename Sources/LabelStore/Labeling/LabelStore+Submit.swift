@@ -5,7 +5,7 @@ extension LabelStore {
     /// Stores an answer, decides the task and serves the next tasks in one transaction.
     ///
     /// Submitting the same answer again returns the original result, so clients can safely retry. An answer after the
-    /// lease expired still counts if a slot is free.
+    /// lease expired still counts if a slot is free. Otherwise it is refused, but kept in the task's record.
     ///
     /// - Parameter serving: How to serve the next tasks, or nil to serve none.
     /// - Throws: `.invalid` for an invalid answer, `.conflict` for a different second answer, `.leaseExpired` if
@@ -13,7 +13,7 @@ extension LabelStore {
     package func submit(
         _ id: AssignmentID, by annotator: UserID, answer: String, serving: ServeOptions? = nil, at: Timestamp
     ) async throws(StoreError) -> Submission {
-        try await write { (db) throws(StoreError) in
+        try await keepingLateAnswer(answer, to: id, by: annotator, at: at) { (db) throws(StoreError) in
             // Lock order: annotator before task. This also makes a concurrent pause wait for the answer.
             var lockedAnnotator = try db.lockAnnotator(annotator, ofAssignment: id)
             let locked = try db.lockAssignment(id, of: annotator)
@@ -22,7 +22,8 @@ extension LabelStore {
             var events: [AuditEntry] = []
             let (annotation, state) =
                 try locked.state == .answered
-                ? db.replay(answer, to: locked) : db.add(answer, to: locked, in: project, events: &events, at: at)
+                ? db.replay(answer, to: locked)
+                : db.add(answer, to: locked, in: project, submittedAt: at, events: &events, at: at)
             var served: [ServedTask] = []
             // A wrong answer to a gold task may have paused the annotator.
             if locked.task.isGold { lockedAnnotator = try db.lockAnnotator(annotator, ofAssignment: id) }
@@ -32,10 +33,12 @@ extension LabelStore {
                 }
                 served = try db.serve(lockedAnnotator, serving, waits: false, events: &events, at: at)
             }
+            let givesFeedback = locked.task.isGold && project.gold.givesFeedback
+            if givesFeedback { try db.recordViewing(ofGold: annotation) }
             try db.audit(events, at: at)
             return Submission(
                 annotation: annotation, taskState: state, served: served,
-                feedback: try locked.task.isGold && project.gold.givesFeedback ? db.feedback(on: annotation.id) : nil)
+                feedback: try givesFeedback ? db.feedback(on: annotation.id) : nil)
         }
     }
 }
@@ -77,20 +80,24 @@ extension Connection {
         let annotation = try row.decode(Annotation.self)
         guard annotation.answer == answer else {
             throw StoreError(
-                .conflict, "You have already given a different answer to this task; it cannot be changed.")
+                .conflict, "You have already given a different answer to this task; correct that one instead.")
         }
         return (annotation, locked.task.isGold ? .open : locked.task.state)
     }
 
-    fileprivate func add(
-        _ answer: String, to locked: LockedAssignment, in project: Project, events: inout [AuditEntry], at: Timestamp
+    /// Stores an answer in canonical form, and decides the task or grades the answer.
+    func add(
+        _ answer: String, to locked: LockedAssignment, in project: Project, submittedAt: Timestamp,
+        events: inout [AuditEntry], at: Timestamp
     ) throws(StoreError) -> (Annotation, TaskState) {
         // Viewing a task's answers ends the lease, so a live assignment needs no check.
         if locked.state != .live { try requireNotRevealed(locked.task.id, by: locked.assignment.annotator) }
         guard locked.canAnswer else { throw locked.closedError }
         guard try !isPaused(locked.assignment.annotator, in: project.id) else { throw StoreError.paused }
-        try set(locked.assignment.id, to: .answered)
-        let annotation = try insert(answer, to: locked, in: project, at: at)
+        try run(
+            "UPDATE assignment SET state = 'answered', expires_at = $2 WHERE id = $1", locked.assignment.id, submittedAt
+        )
+        let annotation = try insert(answer, to: locked, in: project, at: submittedAt)
         events.append(
             AuditEntry(
                 "annotation.submitted", "annotation \(annotation.id)", detail: "task \(annotation.task)",

@@ -37,6 +37,11 @@ extension Connection {
             throw StoreError(.notFound, "There is no user \(annotator).")
         }
         // Use a separate statement: rows joined to the locking query could be stale after a wait.
+        return try self.annotator(annotator, in: project)
+    }
+
+    /// Reads the annotator without the lock, for transactions that assign nothing.
+    func annotator(_ annotator: UserID, in project: ProjectID) throws(StoreError) -> LockedAnnotator {
         let row = try first("SELECT \(LockedAnnotator.columns) FROM project p WHERE p.id = $1", project, annotator)
         guard let row else { throw StoreError(.notFound, "There is no project \(project).") }
         return try row.decode { (row) throws(StoreError) in try LockedAnnotator(row: &row, id: annotator) }

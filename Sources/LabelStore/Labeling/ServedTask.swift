@@ -9,6 +9,8 @@ package struct ServedTask: Sendable, Hashable {
     package let source: Source
     /// A model's prediction to prefill the answer with, if the project enables that.
     package let suggestion: String?
+    /// The annotator's earlier answer and an expert's remark, if it was sent back.
+    package let returned: AnswerReturn?
 }
 
 /// The result of submitting an answer.

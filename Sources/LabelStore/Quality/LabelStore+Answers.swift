@@ -99,6 +99,7 @@ extension LabelStore {
                 SELECT COUNT(*), COALESCE(MAX(p.id), 0) FROM task t CROSS JOIN prediction p
                 WHERE t.project = $1 AND p.task = t.id
                 """,
+                "SELECT COUNT(*), COALESCE(MAX(id), 0) FROM uncounted_answer WHERE project = $1",
                 "SELECT COUNT(*), COUNT(lifted_at) FROM pause WHERE project = $1",
             ] {
                 let (count, aggregate) = try db.one(query, project).decode(Int64.self, Int64.self)

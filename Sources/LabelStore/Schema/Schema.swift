@@ -12,6 +12,7 @@ enum Schema {
         cuts,
         tallies,
         allocations,
+        desk,
     ]
 
     /// - Throws: `.invalid` if the schema is older or newer than this program's.

@@ -11,7 +11,8 @@ extension RandomHistory {
         let served: [ServedTask]
         do {
             served = try await store.serve(
-                project: world.project.id, to: person, ServeOptions(lease: World.lease, prefetches: isAhead), at: now)
+                project: world.project.id, to: person, ServeOptions(lease: World.lease, taskCount: isAhead ? 2 : 1),
+                at: now)
         } catch {
             #expect(isPaused && error.code == .forbidden, "\(error.message)")
             return "nothing served"

@@ -74,7 +74,7 @@ struct World {
     /// The task to answer now and the one after it.
     func serveAhead(_ person: User, at: Timestamp = World.now) async throws -> [ServedTask] {
         try await store.serve(
-            project: project.id, to: person.id, ServeOptions(lease: World.lease, prefetches: true), at: at)
+            project: project.id, to: person.id, ServeOptions(lease: World.lease, taskCount: 2), at: at)
     }
 
     /// Takes the next task and answers it.
