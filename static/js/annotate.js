@@ -1,98 +1,123 @@
-// The labeling page. It builds the player, the answer input and the shortcuts, and `Workspace` runs the tasks.
+// The annotator's desk. This file builds its parts and binds the keys, and `Desk` runs the tasks.
 
-import { ChoiceAnswer } from "./annotate/choice-answer.js";
+import { Desk } from "./annotate/desk.js";
 import { Drafts } from "./annotate/drafts.js";
-import { Lease } from "./annotate/lease.js";
-import { Player } from "./annotate/player.js";
-import { Shortcuts } from "./annotate/shortcuts.js";
-import { TaskPoller } from "./annotate/task-poller.js";
-import { TranscriptAnswer } from "./annotate/transcript-answer.js";
-import { Workspace } from "./annotate/workspace.js";
-import { labelChoices } from "./answers/kinds.js";
-import { answerWidget } from "./answers/shapes.js";
-import { byId, projectIdFromURL } from "./dom.js";
+import { AnswerHistory } from "./annotate/history.js";
+import { NoTaskView } from "./annotate/no-task-view.js";
+import { OutboxView } from "./annotate/outbox-view.js";
+import { Outbox } from "./annotate/outbox.js";
+import { MAX_TASKS, TaskQueue } from "./annotate/task-queue.js";
+import { TaskView } from "./annotate/task-view.js";
+import { answerInput } from "./answers/input.js";
+import { byId, element, projectIdFromURL } from "./dom.js";
+import { DeskFlags } from "./flags/desk-flags.js";
+import { accountLinks, setTitle, showHeader } from "./frame/header.js";
+import { mayOpen, pageURL } from "./frame/project-nav.js";
+import { Session } from "./frame/session.js";
+import { t } from "./i18n/messages.js";
+import { bindKey, keyHint, openShortcuts, useKeysOf } from "./keys/keys.js";
+import { editCut } from "./player/cut-editor.js";
+import { Player } from "./player/player.js";
 import { showMarkdown } from "./ui/markdown.js";
 import { Notice } from "./ui/notice.js";
-import { Session } from "./frame/session.js";
 
-const { api, user } = await Session.open();
+const SILENCE = "[silence]";
+
+const session = await Session.open();
+const { api, user } = session;
 const notice = new Notice(byId("notice"));
-await start();
+const path = `/projects/${encodeURIComponent(projectIdFromURL())}`;
+const project = await api.get(path).catch((error) => notice.showError(error, () => location.reload()));
+if (project && !mayOpen(project, "annotate")) location.replace(pageURL(project, "progress"));
+else if (project) start();
 
-async function start() {
-  notice.clear();
-  let project, progress;
-  try {
-    const path = `/projects/${encodeURIComponent(projectIdFromURL())}`;
-    [project, progress] = await Promise.all([api.get(path), api.get(`${path}/progress`)]);
-  } catch (error) {
-    byId("loading").hidden = true;
-    return notice.show("bad", error.message, [{ label: "Try again", onClick: start }]);
-  }
-  present(project);
-  const player = new Player(api);
-  const onChange = (answer) => workspace.saveDraft(answer);
-  const answer = makeAnswer(project, onChange);
-  const workspace = new Workspace({
+function start() {
+  useKeysOf(user);
+  showFrame();
+  const drafts = new Drafts(user.id);
+  const outbox = new Outbox(session, { take: (entry) => (entry.project === project.id ? MAX_TASKS : 0) });
+  const queue = new TaskQueue({ api, project, outbox, drafts });
+  const history = new AnswerHistory({ api, project, outbox });
+  const player = new Player(api, { tape: byId("tape"), controls: byId("player") }, { context: true });
+  const flags = new DeskFlags({ api, path, user, container: byId("flags") });
+  const input = answerInput(project, {
     api,
-    project,
-    answer,
-    player,
-    notice,
-    lease: new Lease(api),
-    drafts: new Drafts(user.id),
-    poller: new TaskPoller(),
-    count: progress.mine,
+    container: byId("answer"),
+    onChange: (answer) => desk.saveDraft(answer),
+    onSubmit: () => desk.submit(),
   });
-  bindControls(workspace, player, answer);
-  await workspace.next();
+  const taskView = new TaskView({ project, player, input, flags });
+  const noTaskView = new NoTaskView(api, project, () => outbox.flush());
+  const desk = new Desk({ project, outbox, queue, history, drafts, input, player, notice, taskView, noTaskView });
+  new OutboxView(project, outbox, history);
+  bindActions(desk, flags, input);
+  synchronize(outbox, queue, history);
+  session.beforeLogOut = () => queue.release();
+  noTaskView.showLoading();
+  outbox.flush();
 }
 
-function makeAnswer(project, onChange) {
-  const container = byId("parts-answer");
-  const widget = answerWidget(project, { container, onChange });
-  if (widget) {
-    container.hidden = false;
-    return widget;
-  }
-  return project.answer_shape === "label"
-    ? new ChoiceAnswer({ labels: labelChoices(project), onChange })
-    : new TranscriptAnswer({ onChange });
+/** Asks the server for its view once the outbox is empty, unless the response to an answer has just provided it. */
+function synchronize(outbox, queue, history) {
+  let isCurrent = false;
+  let wasRefused = false;
+  outbox.addEventListener("sent", ({ detail }) => (isCurrent = Boolean(detail.result?.served)));
+  outbox.addEventListener("refused", () => (wasRefused = true));
+  outbox.addEventListener("drained", () => {
+    const isStale = !isCurrent || wasRefused;
+    if (isStale || queue.tasks.length === 0) queue.refresh();
+    if (isStale || !history.isLoaded) history.refresh();
+    isCurrent = wasRefused = false;
+  });
 }
 
-function present(project) {
-  document.title = `${project.name} · Quorum`;
-  byId("project-name").textContent = project.name;
+function showFrame() {
+  const name = mayOpen(project, "progress")
+    ? element("a", { href: pageURL(project, "progress") }, project.name)
+    : project.name;
+  const shortcuts = element("button", { class: "button quiet", type: "button", id: "shortcuts" }, t("desk.shortcuts"));
+  setTitle(project.name);
+  showHeader(
+    element("h1", { class: "project-name", id: "project-name" }, element("bdi", {}, name)),
+    element("p", { class: "note muted number", id: "counter" }),
+    element("div", { class: "row desk-tools" }, shortcuts, accountLinks(session)),
+  );
   byId("guidelines").hidden = project.guidelines.trim() === "";
   showMarkdown(byId("guidelines-text"), project.guidelines_html);
-  byId("digit-row").hidden = project.answer_shape === "text";
-  byId("mark-row").hidden = project.answer_shape !== "spans";
 }
 
-function bindControls(workspace, player, answer) {
-  const askToSkip = () => workspace.isReady && byId("skip-dialog").showModal();
-  const help = () => byId("help").showModal();
-  new Shortcuts({
-    play: () => player.toggle(),
-    skip: (direction) => player.skip(direction),
-    speed: (direction) => player.changeSpeed(direction),
-    loop: () => player.toggleLoop(),
-    submit: () => workspace.submit(),
-    skipTask: askToSkip,
-    help,
-    guidelines: () => (byId("guidelines").open = !byId("guidelines").open),
-    digit: (key) => answer.press?.(key),
-  });
-  byId("answer-form").addEventListener("submit", (event) => {
-    event.preventDefault();
-    workspace.submit();
-  });
-  byId("skip").addEventListener("click", askToSkip);
-  byId("show-help").addEventListener("click", help);
-  byId("skip-dialog").addEventListener("close", () => {
-    if (byId("skip-dialog").returnValue === "skip") workspace.skip();
-    else answer.focus();
-    byId("skip-dialog").returnValue = "";
-  });
-  byId("help").addEventListener("close", () => answer.focus());
+function bindActions(desk, flags, input) {
+  const hasTask = () => desk.task !== null;
+  const bindButton = (action, handler, when) => {
+    byId(action).append(keyHint(action));
+    byId(action).addEventListener("click", (event) => {
+      event.preventDefault();
+      handler();
+    });
+    bindKey(action, () => handler(), { when });
+  };
+  bindButton("submit", () => desk.submit(), () => desk.isEditable);
+  bindButton("skip", () => desk.skip(), hasTask);
+  bindButton("flag", () => flagTask(desk, flags, input), hasTask);
+  bindButton("undo", () => desk.undo());
+  bindButton("shortcuts", openShortcuts);
+  if (project.answer_shape === "text") bindButton("silence", () => submitSilence(desk, input), () => desk.isEditable);
+  bindKey("history", () => desk.openPrevious());
+  if (byId("guidelines").hidden) return;
+  byId("guidelines-title").append(" ", keyHint("guidelines"));
+  bindKey("guidelines", () => byId("guidelines").toggleAttribute("open"));
+}
+
+/** Does not replace what the user has typed, because a slip of the finger would lose it. */
+function submitSilence(desk, input) {
+  if (["", SILENCE, desk.task.suggestion].includes(input.value) || desk.isCorrecting) desk.submit(SILENCE);
+  else desk.showProblem(t("desk.silence-not-empty"));
+}
+
+async function flagTask(desk, flags, input) {
+  const { task } = desk;
+  const flag = await flags.open();
+  if (flag?.reason === "cut" && task.audio && (await editCut(api, project, task))) desk.reload();
+  else if (flag && flag.reason !== "question" && desk.task === task) desk.skip(t("desk.flagged"));
+  else input.focus();
 }

@@ -1,8 +1,10 @@
 const PREFIX = "quorum.draft.";
 
-/** Unsubmitted answers, kept in session storage so that they survive a reload, a logout by timeout or a lost lease. */
+/** Unsubmitted answers, kept in local storage so that they survive a reload, a crash, an expired session or lease. */
 export class Drafts {
   #user;
+  /** Stands in for the storage when that is full. */
+  #unstored = new Map();
 
   /** @param {number} user the user's id, which keeps drafts apart on a shared computer */
   constructor(user) {
@@ -10,16 +12,22 @@ export class Drafts {
   }
 
   read(task) {
-    return sessionStorage.getItem(this.#key(task)) ?? "";
+    return this.#unstored.get(task) ?? localStorage.getItem(this.#key(task)) ?? "";
   }
 
   save(task, answer) {
-    if (answer === "") sessionStorage.removeItem(this.#key(task));
-    else sessionStorage.setItem(this.#key(task), answer);
+    this.discard(task);
+    if (answer === "") return;
+    try {
+      localStorage.setItem(this.#key(task), answer);
+    } catch {
+      this.#unstored.set(task, answer);
+    }
   }
 
   discard(task) {
-    sessionStorage.removeItem(this.#key(task));
+    this.#unstored.delete(task);
+    localStorage.removeItem(this.#key(task));
   }
 
   #key(task) {
@@ -27,7 +35,7 @@ export class Drafts {
   }
 }
 
-/** Deletes all users' drafts in this tab. */
+/** Deletes all users' drafts in this browser. */
 export function clearDrafts() {
-  for (const key of Object.keys(sessionStorage)) if (key.startsWith(PREFIX)) sessionStorage.removeItem(key);
+  for (const key of Object.keys(localStorage)) if (key.startsWith(PREFIX)) localStorage.removeItem(key);
 }

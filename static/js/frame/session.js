@@ -1,4 +1,5 @@
 import { clearDrafts } from "../annotate/drafts.js";
+import { confirmLogOut } from "../annotate/log-out.js";
 import { API } from "../api.js";
 import { byId } from "../dom.js";
 import { Notice } from "../ui/notice.js";
@@ -6,6 +7,9 @@ import { accountLinks, showHeader } from "./header.js";
 
 /** The current user, for pages that require a login. */
 export class Session {
+  /** What the page has to do while it still has a session. */
+  beforeLogOut = async () => {};
+
   constructor(api, user) {
     this.api = api;
     this.user = user;
@@ -28,7 +32,9 @@ export class Session {
   }
 
   async logOut() {
+    if (!(await confirmLogOut(this.user))) return;
     clearDrafts();
+    await this.beforeLogOut();
     try {
       await this.api.delete("/session");
     } finally {

@@ -1,62 +1,92 @@
-import { describePolicy, kindOf } from "../answers/kinds.js";
+import { kindOf } from "../answers/kinds.js";
 import { byId, element } from "../dom.js";
-import { formatDateTime, formatPlural } from "../i18n/format.js";
+import { mayOpen, pageURL } from "../frame/project-nav.js";
+import { t } from "../i18n/messages.js";
+import { emptyState, verdict } from "../ui/status.js";
 
-/** The user's projects, as cards with links. */
+/** The server stops counting here. */
+const MAX_COUNT = 100;
+
+/** The user's projects, each with what there is for them to do. Those with work come first. */
 export class ProjectList {
   #session;
   #list = byId("projects");
-  #empty = byId("empty");
 
   constructor(session) {
     this.#session = session;
   }
 
   async load() {
-    const { projects } = await this.#session.api.get("/projects");
-    this.#list.replaceChildren(...projects.map((project) => this.#card(project)));
+    const { api, isAdmin } = this.#session;
+    const [{ projects }, pending] = await Promise.all([api.get("/projects"), api.get("/work")]);
+    const workByProject = new Map(pending.projects.map((work) => [work.project, work]));
+    const rows = projects.map((project) => ({ project, work: workByProject.get(project.id) ?? {} }));
+    const busy = rows.filter(({ work }) => hasWork(work));
+    const idle = rows.filter(({ work }) => !hasWork(work));
+    this.#list.replaceChildren(...[...busy, ...idle].map((row) => this.#row(row, row === busy[0])));
     this.#list.removeAttribute("aria-busy");
-    this.#list.hidden = projects.length === 0;
-    this.#empty.hidden = projects.length > 0;
-    this.#empty.textContent = this.#session.isAdmin
-      ? "No projects yet. Create one, then upload recordings or texts."
-      : "You are not a member of any project yet. Ask a project manager for an invitation.";
+    this.#list.hidden = rows.length === 0;
+    byId("summary").textContent = summary(rows.length, busy.length);
+    const empty = emptyState(t("projects.empty.title"), isAdmin ? t("projects.empty.admin") : t("projects.empty.member"));
+    byId("empty").replaceChildren(rows.length === 0 ? empty : "");
   }
 
-  /** Omitted for admins, who have the same role in every project. */
-  #roleNote(project) {
-    return this.#session.isAdmin ? "" : ` · your role: ${project.role}`;
-  }
-
-  #card(project) {
-    const labeling = `/annotate/${project.id}`;
-    const [mayOpen, mayLabel] = ["results", "label"].map((permission) => project.permissions.includes(permission));
-    const home = mayOpen ? `/projects/${project.id}` : labeling;
-    const { name } = kindOf(project);
-    const labelCount = project.labels.length;
-    const kind = labelCount > 0 ? `${name}, ${formatPlural(labelCount, "label", "labels")}` : name;
-    const summary = `${kind} · created ${formatDateTime(project.created_at)}${this.#roleNote(project)}`;
-    return element(
-      "li",
-      { class: "card" },
+  #row({ project, work }, isFirst) {
+    const home = pageURL(project, mayOpen(project, "progress") ? "progress" : "annotate");
+    // Admins have the same role in every project.
+    const details = [kindOf(project).name, !this.#session.isAdmin && t(`projects.role.${project.role}`)];
+    const actions = actionsFor(work).map(({ page, label }, index) =>
       element(
-        "div",
-        { class: "stack tight" },
-        element("h2", { dir: "auto" }, element("a", { href: home }, project.name)),
-        element("p", { class: "muted small" }, summary),
-        mayOpen && element("p", { class: "small" }, `A task ${describePolicy(project)}.`),
-      ),
-      element(
-        "div",
-        { class: "row" },
-        mayOpen && element("a", { class: "button primary", href: home }, "Open"),
-        mayLabel &&
-          element(
-            "a",
-            { class: mayOpen ? "button" : "button primary", href: labeling },
-            mayOpen ? "Label" : "Start labeling",
-          ),
+        "a",
+        {
+          class: isFirst && index === 0 ? "button primary" : "button",
+          href: pageURL(project, page),
+          "aria-describedby": `project-${project.id}`,
+        },
+        label,
       ),
     );
+    return element(
+      "li",
+      {},
+      element(
+        "div",
+        {},
+        element("h2", { id: `project-${project.id}` }, element("a", { href: home }, element("bdi", {}, project.name))),
+        element("p", { class: "muted note" }, details.filter(Boolean).join(" · ")),
+      ),
+      element("div", { class: "project-work" }, describe(work)),
+      element("div", { class: "row" }, actions),
+    );
   }
+}
+
+function hasWork(work) {
+  return actionsFor(work).length > 0;
+}
+
+function summary(projectCount, busyCount) {
+  if (projectCount === 0) return "";
+  return busyCount === 0 ? t("projects.summary.none") : t("projects.summary.work", { count: busyCount });
+}
+
+function actionsFor({ labeling, returned, contested }) {
+  return [
+    labeling === "ready" && { page: "annotate", label: t("projects.action.label") },
+    labeling !== "ready" && returned > 0 && { page: "annotate", label: t("projects.action.read") },
+    contested > 0 && { page: "adjudicate", label: t("projects.action.settle") },
+  ].filter(Boolean);
+}
+
+function describe({ labeling, tasks, returned, contested }) {
+  const counted = (key, count) => (count < MAX_COUNT ? t(key, { count }) : t(`${key}-at-least`, { min: count }));
+  const lines = [];
+  if (returned > 0) lines.push(verdict("warn", counted("projects.returned", returned)));
+  if (labeling === "ready") lines.push(tasks === null ? t("projects.tasks-waiting") : counted("projects.tasks", tasks));
+  if (contested > 0) lines.push(verdict("warn", counted("projects.contested", contested)));
+  if (lines.length === 0 && labeling === "done") lines.push(verdict("pass", t("projects.state.done")));
+  else if (labeling && (lines.length === 0 || labeling === "paused")) {
+    lines.push(element("span", { class: "muted" }, t(`projects.state.${labeling}`)));
+  }
+  return lines.map((line) => element("p", {}, line));
 }

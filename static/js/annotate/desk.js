@@ -1,0 +1,188 @@
+import { t } from "../i18n/messages.js";
+import { showToast } from "../ui/toast.js";
+import { HistoryView, isSameAnswer } from "./history-view.js";
+
+/**
+ * The labeling loop. Every action takes effect on the page at once and reaches the server through the outbox, so the
+ * user never waits for a response.
+ */
+export class Desk {
+  #parts;
+  #historyView;
+  /** The earlier answer that is on the desk instead of the first held task, or null. */
+  #opened = null;
+  /** The `HeldTask` or `OwnAnswer` that is displayed, or null. */
+  #shown = null;
+  /** The task that was skipped since the last answer, or null. */
+  #skipped = null;
+
+  /** @param {object} parts `project`, `outbox`, `queue`, `history`, `drafts`, `input`, `player`, `notice` and the views */
+  constructor(parts) {
+    this.#parts = parts;
+    const { project, outbox, queue, history } = parts;
+    this.#historyView = new HistoryView(project, history, (own) => this.open(own));
+    queue.addEventListener("change", () => this.#render());
+    history.addEventListener("change", () => this.#historyView.render(this.#opened));
+    outbox.addEventListener("change", () => this.#shown || this.#render());
+    outbox.addEventListener("sent", ({ detail }) => detail.entry.project === project.id && this.#sent(detail));
+    outbox.addEventListener("refused", ({ detail }) => detail.entry.project === project.id && this.#refused(detail));
+  }
+
+  /** The task on the desk, or null. */
+  get task() {
+    return this.#shown?.task ?? null;
+  }
+
+  /** Whether the task on the desk takes an answer. */
+  get isEditable() {
+    return this.#shown !== null && this.#opened?.changeable !== false;
+  }
+
+  get isCorrecting() {
+    return this.#opened !== null;
+  }
+
+  saveDraft(answer) {
+    if (!this.isEditable) return;
+    this.#parts.drafts.save(this.task.id, answer);
+    this.#parts.taskView.showProblem("");
+  }
+
+  /** Tells the user why their answer was not submitted. */
+  showProblem(message) {
+    this.#parts.taskView.showProblem(message);
+    this.#parts.input.focus();
+  }
+
+  submit(answer = this.#parts.input.value) {
+    if (!this.isEditable) return;
+    const { input, queue, history, taskView } = this.#parts;
+    if (answer === "") return this.showProblem(input.missingMessage);
+    if (this.#opened) return this.#correct(answer);
+    const held = queue.shift();
+    this.#send("submit", held, answer);
+    this.#parts.drafts.discard(held.task.id);
+    this.#skipped = null;
+    history.add(held, answer);
+    taskView.showFeedback(null);
+    taskView.announce(t("desk.today", { count: history.count }));
+    this.#render();
+  }
+
+  /** Skips the task, or closes an earlier answer without changing it. */
+  skip(message = t("desk.skipped")) {
+    if (this.#opened) return this.open(null);
+    if (!this.#shown) return;
+    // The draft stays, so that undoing the skip brings it back.
+    const held = (this.#skipped = this.#parts.queue.shift());
+    this.#send("skip", held);
+    showToast(message, { undo: () => this.#skipped === held && this.undo() });
+    this.#render();
+  }
+
+  /** Brings the last skipped task or the last answer back to the desk. */
+  undo() {
+    const { history, drafts } = this.#parts;
+    if (this.#skipped) return this.#takeBack(this.#skipped, "skip", "unskip", t("desk.skip-undone"));
+    const own = history.answers.find(({ counted }) => counted);
+    if (!own) return showToast(t("desk.nothing-to-undo"));
+    if (!own.changeable) return showToast(t("desk.own.closed"));
+    drafts.save(own.task.id, own.answer);
+    history.remove(own);
+    const held = { assignment: own.assignment, task: own.task, withdrawn: own.answer };
+    this.#takeBack(held, "submit", "withdraw", t("desk.answer-undone"));
+  }
+
+  /** Puts an earlier answer on the desk. null returns to the current task. */
+  open(own) {
+    this.#opened = own;
+    this.#render();
+  }
+
+  /** Opens the answer before the one on the desk. */
+  openPrevious() {
+    const { answers } = this.#parts.history;
+    const previous = answers[answers.findIndex((own) => isSameAnswer(own, this.#opened)) + 1];
+    if (previous) this.open(previous);
+  }
+
+  /** Asks for the tasks again, because their recordings have changed. */
+  reload() {
+    this.#parts.queue.reload();
+    this.#parts.history.refresh();
+    this.open(null);
+  }
+
+  #correct(answer) {
+    const own = this.#opened;
+    if (answer !== own.answer) {
+      this.#send("correct", own, answer);
+      this.#parts.history.update(own.assignment, { answer });
+      showToast(t("desk.own.saved"));
+    }
+    this.#parts.drafts.discard(own.task.id);
+    this.open(null);
+  }
+
+  #takeBack(held, action, inverse, message) {
+    this.#skipped = null;
+    this.#parts.queue.unshift(held);
+    this.open(null);
+    if (!this.#parts.outbox.cancel(action, held.assignment)) this.#send(inverse, held);
+    showToast(message);
+  }
+
+  #send(action, { assignment, task }, answer) {
+    this.#parts.outbox.add({ action, project: this.#parts.project.id, assignment, task, answer });
+  }
+
+  #sent({ entry, result }) {
+    if (!result?.feedback) return;
+    this.#parts.taskView.showFeedback(result.feedback, entry.task);
+    this.#parts.history.update(entry.assignment, { changeable: false });
+  }
+
+  #refused({ entry }) {
+    const { queue, drafts } = this.#parts;
+    // An invalid answer leaves its task leased, so it comes back and can be edited.
+    if (entry.refusal.status === 422) drafts.save(entry.task.id, entry.answer);
+    const [first] = queue.tasks;
+    if (entry.action !== "withdraw" || first?.assignment !== entry.assignment) return;
+    // The answer stands. If the user has typed since, the task stays, and submitting keeps the new text on record.
+    if (drafts.read(first.task.id) !== first.withdrawn) return;
+    drafts.discard(queue.shift().task.id);
+    this.#render();
+  }
+
+  #render() {
+    const { queue, drafts, player, notice, taskView, noTaskView } = this.#parts;
+    const next = this.#opened ?? queue.tasks[0] ?? null;
+    if (next !== this.#shown) {
+      this.#shown = next;
+      if (!next) taskView.hide();
+      else if (this.#opened) taskView.showOwn(next, drafts.read(next.task.id));
+      else taskView.showHeld(next, drafts.read(next.task.id));
+    }
+    if (next) noTaskView.hide();
+    else this.#explainNoTask();
+    if (queue.hasLostLease && !this.#opened) {
+      notice.show("warn", t("desk.lease-lost"), [{ label: t("desk.next-task"), onClick: () => this.#drop() }]);
+    } else notice.clear();
+    player.prefetch(queue.tasks.map(({ task }) => task));
+    this.#historyView.render(this.#opened);
+  }
+
+  #explainNoTask() {
+    const { outbox, queue, noTaskView } = this.#parts;
+    if (queue.error && !queue.error.isTemporary) noTaskView.showError(queue.error);
+    else if (outbox.error || queue.error) noTaskView.showOffline();
+    else if (queue.isExhausted && outbox.pending.length === 0) noTaskView.showDone();
+    else noTaskView.showLoading();
+  }
+
+  #drop() {
+    this.#parts.queue.shift();
+    this.#parts.queue.refresh();
+    this.#render();
+  }
+}

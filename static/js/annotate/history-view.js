@@ -1,0 +1,86 @@
+import { answerText } from "../answers/shapes.js";
+import { byId, element, renderIfChanged } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { keyHint } from "../keys/keys.js";
+import { said, saidInOneLine } from "../ui/said.js";
+import { verdict } from "../ui/status.js";
+import { showToast } from "../ui/toast.js";
+
+const EXCERPT_LENGTH = 90;
+
+/** Shows the user's recent answers in the margin, their number in the bar, and experts' remarks under the task. */
+export class HistoryView {
+  #project;
+  #history;
+  #onOpen;
+  #keyHint = keyHint("history");
+
+  /** @param {(own: OwnAnswer) => void} onOpen */
+  constructor(project, history, onOpen) {
+    this.#project = project;
+    this.#history = history;
+    this.#onOpen = onOpen;
+  }
+
+  /** @param {OwnAnswer | null} opened the answer that is on the desk */
+  render(opened) {
+    const { answers, remarks, count, isLoaded } = this.#history;
+    byId("counter").textContent = isLoaded ? t("desk.today", { count }) : "";
+    byId("history").hidden = answers.length === 0;
+    const rows = answers.map(({ assignment, answer, counted, changeable }) => [assignment, answer, counted, changeable]);
+    const openedIndex = answers.findIndex((own) => isSameAnswer(own, opened));
+    renderIfChanged(byId("own-answers"), [rows, openedIndex], () =>
+      answers.map((own, index) => this.#row(own, { isOpened: index === openedIndex, isNext: index === openedIndex + 1 })),
+    );
+    renderIfChanged(byId("remarks"), remarks, () => remarks.map((remark) => this.#remark(remark)));
+  }
+
+  #row(own, { isOpened, isNext }) {
+    const { chunk, language } = own.task;
+    const content = element(
+      "span",
+      { class: "stack" },
+      chunk.text && element("span", { class: "dense muted own-task" }, saidInOneLine(excerpt(chunk.text), { language })),
+      said(excerpt(answerText(this.#project, own.answer, chunk)), { language }),
+      !own.counted && verdict("warn", t("desk.history.not-counted")),
+    );
+    const properties = { type: "button", "aria-current": isOpened && "true", on: { click: () => this.#onOpen(own) } };
+    return element("li", {}, element("button", properties, content, isNext && this.#keyHint));
+  }
+
+  #remark(remark) {
+    const { task, answer } = remark;
+    const open = () => this.#onOpen({ assignment: null, task, answer, counted: true, changeable: false });
+    const dismiss = () => this.#history.dismissRemark(remark).catch((error) => showToast(error.message));
+    const button = (text, click) => element("button", { class: "button small", type: "button", on: { click } }, text);
+    return element(
+      "div",
+      { class: "notice warn", role: "status" },
+      element(
+        "div",
+        { class: "stack tight" },
+        element("p", {}, t("desk.remark.title", { answer: excerpt(answerText(this.#project, answer, task.chunk)) })),
+        quoted(remark.remark),
+      ),
+      button(t("desk.remark.open"), open),
+      button(t("desk.dismiss"), dismiss),
+    );
+  }
+}
+
+/** Whether two entries are the same answer. The history's objects are replaced whenever it is refreshed. */
+export function isSameAnswer(a, b) {
+  return a.assignment === b?.assignment && a.counted === b.counted && a.answer === b.answer;
+}
+
+/** A paragraph of somebody's text with its line breaks. */
+export function quoted(text) {
+  return element("p", { class: "said quoted", dir: "auto" }, text);
+}
+
+/** The start of a text, up to a whole word where it has spaces. */
+function excerpt(text) {
+  const characters = Array.from(text.slice(0, 2 * EXCERPT_LENGTH + 2));
+  if (characters.length <= EXCERPT_LENGTH) return text;
+  return `${characters.slice(0, EXCERPT_LENGTH).join("").replace(/\s+\S*$/, "")} …`;
+}

@@ -1,0 +1,74 @@
+/**
+ * @typedef {object} OwnAnswer
+ * @property {number} assignment
+ * @property {object} task
+ * @property {string} answer
+ * @property {boolean} counted false if it came too late
+ * @property {boolean} changeable
+ */
+
+const MAX_ANSWERS = 10;
+const REFRESH_INTERVAL_MS = 60_000;
+
+/** The user's recent answers and unread remarks. Changes show at once, and the server's view replaces them later. */
+export class AnswerHistory extends EventTarget {
+  /** @type {OwnAnswer[]} newest first */
+  answers = [];
+  remarks = [];
+  /** The number of answers today. */
+  count = 0;
+  isLoaded = false;
+
+  #api;
+  #path;
+  #outbox;
+
+  constructor({ api, project, outbox }) {
+    super();
+    this.#api = api;
+    this.#path = `/projects/${project.id}`;
+    this.#outbox = outbox;
+    setInterval(() => document.hidden || this.refresh(), REFRESH_INTERVAL_MS);
+  }
+
+  add({ assignment, task }, answer) {
+    this.answers = [{ assignment, task, answer, counted: true, changeable: true }, ...this.answers].slice(0, MAX_ANSWERS);
+    this.count += 1;
+    this.#changed();
+  }
+
+  /** Changes fields of the counted answer to an assignment. */
+  update(assignment, fields) {
+    this.answers = this.answers.map((own) => (own.assignment === assignment && own.counted ? { ...own, ...fields } : own));
+    this.#changed();
+  }
+
+  remove(own) {
+    this.answers = this.answers.filter((other) => other !== own);
+    this.count = Math.max(this.count - 1, 0);
+    this.#changed();
+  }
+
+  async dismissRemark({ id }) {
+    await this.#api.delete(`${this.#path}/remarks/${id}`);
+    this.remarks = this.remarks.filter((remark) => remark.id !== id);
+    this.#changed();
+  }
+
+  /** Does nothing while answers are on their way, because the server does not know them yet. */
+  async refresh() {
+    const { revision, pending } = this.#outbox;
+    if (pending.length > 0) return;
+    const query = new URLSearchParams({ utc_offset: -new Date().getTimezoneOffset(), limit: MAX_ANSWERS });
+    // The queue and the outbox report a lost connection.
+    const desk = await this.#api.get(`${this.#path}/desk?${query}`).catch(() => null);
+    if (!desk || revision !== this.#outbox.revision) return;
+    [this.answers, this.remarks, this.count] = [desk.answers, desk.remarks, desk.answers_today];
+    this.isLoaded = true;
+    this.#changed();
+  }
+
+  #changed() {
+    this.dispatchEvent(new Event("change"));
+  }
+}

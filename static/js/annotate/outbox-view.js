@@ -1,0 +1,75 @@
+import { answerText } from "../answers/shapes.js";
+import { byId, element, renderIfChanged } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { showToast } from "../ui/toast.js";
+import { quoted } from "./history-view.js";
+import { answerCount } from "./outbox-storage.js";
+
+/** Tells the user about answers that are waiting for a connection, and about each one that the server refused. */
+export class OutboxView {
+  #project;
+  #outbox;
+  #history;
+
+  constructor(project, outbox, history) {
+    this.#project = project;
+    this.#outbox = outbox;
+    this.#history = history;
+    outbox.addEventListener("change", () => this.#render());
+    history.addEventListener("change", () => this.#render());
+    outbox.addEventListener("refused", ({ detail: { entry } }) => {
+      // A refused skip needs no message, because the task is gone either way.
+      if (["withdraw", "unskip"].includes(entry.action)) showToast(t("desk.not-undone", entry.refusal));
+    });
+    this.#render();
+  }
+
+  #render() {
+    const outbox = this.#outbox;
+    const waiting = outbox.error && { count: answerCount(outbox.pending), message: outbox.error.message };
+    renderIfChanged(byId("connection"), waiting, () => (waiting ? this.#waiting(waiting) : []));
+    const refused = outbox.refused
+      .filter((entry) => entry.project === this.#project.id)
+      .map((entry) => ({ entry, isKept: this.#isKept(entry) }));
+    renderIfChanged(byId("refusals"), refused, () => refused.map((each) => this.#refusal(each)));
+  }
+
+  #isKept({ assignment }) {
+    return this.#history.answers.some((own) => own.assignment === assignment && !own.counted);
+  }
+
+  #waiting({ count, message }) {
+    return element(
+      "div",
+      { class: "notice warn", role: "status" },
+      element(
+        "div",
+        { class: "stack tight" },
+        count > 0 && element("p", {}, element("b", {}, t("desk.unsent", { count }))),
+        element("p", { title: message }, t("desk.offline")),
+      ),
+      button(t("desk.send-now"), () => this.#outbox.flush()),
+    );
+  }
+
+  #refusal({ entry, isKept }) {
+    const { answer, task, refusal } = entry;
+    return element(
+      "div",
+      { class: isKept ? "notice warn" : "notice bad", role: "alert" },
+      element(
+        "div",
+        { class: "stack tight" },
+        element("p", {}, element("b", {}, isKept ? t("desk.refused.kept") : t("desk.refused.title"))),
+        quoted(answerText(this.#project, answer, task.chunk)),
+        element("p", {}, refusal.message),
+      ),
+      !isKept && refusal.status !== 422 && button(t("desk.send-again"), () => this.#outbox.retry(entry)),
+      button(t("desk.dismiss"), () => this.#outbox.dismiss(entry)),
+    );
+  }
+}
+
+function button(text, click) {
+  return element("button", { class: "button small", type: "button", on: { click } }, text);
+}

@@ -1,0 +1,146 @@
+import { API } from "../api.js";
+import { OutboxStorage } from "./outbox-storage.js";
+
+const INITIAL_DELAY_MS = 1_000;
+const MAX_DELAY_MS = 30_000;
+
+/** Each request is safe to repeat. */
+const REQUESTS = {
+  submit: (api, path, answer, take) => api.post(`${path}/annotation`, { answer, take }),
+  correct: (api, path, answer) => api.put(`${path}/annotation`, { answer }),
+  withdraw: (api, path) => api.delete(`${path}/annotation`),
+  skip: (api, path) => api.delete(path),
+  unskip: (api, path) => api.post(`${path}/heartbeat`),
+};
+
+/**
+ * Sends a user's answers, skips and undos in the background, in order, until the server has accepted or refused each.
+ * They are stored first, so they survive a reload, a crash and an expired session. A refused answer stays until the user
+ * dismisses it.
+ *
+ * Events: `change`; `sent` and `refused`, whose `detail` is `{entry, result}` and `{entry}`; `drained`.
+ */
+export class Outbox extends EventTarget {
+  /** Why sending has to wait, or null. */
+  error = null;
+  /** Increases with every change, so that a response that was requested before one can be recognised as outdated. */
+  revision = 0;
+
+  #api;
+  #storage;
+  #lockName;
+  #take;
+  #isFlushing = false;
+  #isLoggedOut = false;
+  #delay = INITIAL_DELAY_MS;
+  #timer = 0;
+
+  /**
+   * @param {Session} session
+   * @param {{take?: (entry: OutboxEntry) => number}} [options] `take`: how many tasks to lease with an answer
+   */
+  constructor({ api, user }, { take = () => 0 } = {}) {
+    super();
+    this.#api = new API({
+      onLoggedOut: () => {
+        this.#isLoggedOut = true;
+        api.loggedOut();
+      },
+    });
+    this.#storage = new OutboxStorage(user.id);
+    this.#lockName = `quorum.outbox.${user.id}`;
+    this.#take = take;
+    this.#storage.observe(() => this.#changed());
+    addEventListener("online", () => this.flush());
+    addEventListener("beforeunload", (event) => {
+      if (this.pending.length > 0 && !this.#isLoggedOut) event.preventDefault();
+    });
+  }
+
+  get pending() {
+    return this.#storage.pending;
+  }
+
+  get refused() {
+    return this.#storage.entries.filter((entry) => entry.refusal);
+  }
+
+  /** @param {{action: string, project: number, assignment: number, task: object, answer?: string}} entry */
+  add(entry) {
+    this.#storage.append(entry);
+    this.#changed();
+    if (!this.error) this.flush();
+  }
+
+  /** Removes the last pending entry of an assignment if it is this action and was never sent. Returns whether it did. */
+  cancel(action, assignment) {
+    const last = this.pending.findLast((entry) => entry.assignment === assignment);
+    if (last?.action !== action || last.isAttempted) return false;
+    this.dismiss(last);
+    return true;
+  }
+
+  dismiss(entry) {
+    this.#storage.remove(entry);
+    this.#changed();
+  }
+
+  /** Queues a refused entry again. */
+  retry(entry) {
+    this.#storage.remove(entry);
+    this.add({ ...entry, refusal: undefined });
+  }
+
+  /** Sends what is pending now. After a failure, tries again with exponential backoff. */
+  async flush() {
+    if (this.#isFlushing) return;
+    this.#isFlushing = true;
+    clearTimeout(this.#timer);
+    try {
+      // One tab sends at a time, which keeps the order. Browsers offer locks only over HTTPS and on localhost.
+      while (this.pending.length > 0) {
+        await (navigator.locks?.request(this.#lockName, () => this.#sendFirst()) ?? this.#sendFirst());
+      }
+      this.error = null;
+      this.#delay = INITIAL_DELAY_MS;
+    } catch (error) {
+      this.error = error;
+      this.#timer = setTimeout(() => this.flush(), this.#delay);
+      this.#delay = Math.min(2 * this.#delay, MAX_DELAY_MS);
+    }
+    this.#isFlushing = false;
+    this.dispatchEvent(new Event("change"));
+    if (!this.error) this.dispatchEvent(new Event("drained"));
+  }
+
+  async #sendFirst() {
+    const [entry] = this.pending;
+    if (!entry) return;
+    this.#storage.save({ ...entry, isAttempted: true });
+    let result;
+    try {
+      const path = `/assignments/${entry.assignment}`;
+      result = await REQUESTS[entry.action](this.#api, path, entry.answer, this.#take(entry));
+    } catch (error) {
+      if (error.isTemporary || error.status === 401) throw error;
+      return this.#refuse(entry, error);
+    }
+    this.error = null;
+    this.dismiss(entry);
+    this.dispatchEvent(new CustomEvent("sent", { detail: { entry, result } }));
+  }
+
+  #refuse(entry, { status, message }) {
+    const refused = { ...entry, refusal: { status, message } };
+    this.error = null;
+    if (entry.answer === undefined) this.#storage.remove(entry);
+    else this.#storage.save(refused);
+    this.#changed();
+    this.dispatchEvent(new CustomEvent("refused", { detail: { entry: refused } }));
+  }
+
+  #changed() {
+    this.revision += 1;
+    this.dispatchEvent(new Event("change"));
+  }
+}

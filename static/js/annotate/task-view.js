@@ -1,0 +1,89 @@
+import { answerText } from "../answers/shapes.js";
+import { byId, element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { Notice } from "../ui/notice.js";
+import { quoted } from "./history-view.js";
+
+/** Shows one task: its recording, the input for its answer, and the buttons that fit. */
+export class TaskView {
+  #project;
+  #player;
+  #input;
+  #flags;
+  #feedback = new Notice(byId("feedback"));
+
+  constructor({ project, player, input, flags }) {
+    this.#project = project;
+    this.#player = player;
+    this.#input = input;
+    this.#flags = flags;
+  }
+
+  /** Shows a task to answer. */
+  showHeld({ task, returned }, draft) {
+    const remark = returned && [element("p", {}, t("desk.returned")), returned.remark && quoted(returned.remark)];
+    this.#show(task, draft || returned?.answer || task.suggestion || "", { context: remark, tone: "warn" });
+    byId("suggested").hidden = !task.suggestion || Boolean(returned);
+    setButtons(t("desk.submit"), t("desk.skip"));
+  }
+
+  /** Shows an earlier answer, to correct it if that is possible. */
+  showOwn({ task, answer, counted, changeable }, draft) {
+    const closed = counted ? t("desk.own.closed") : t("desk.refused.kept");
+    const context = element("p", {}, changeable ? t("desk.own.correcting") : closed);
+    this.#show(task, (changeable && draft) || answer, { context, isLocked: !changeable });
+    byId("suggested").hidden = true;
+    setButtons(t("desk.own.save"), t("desk.own.back"));
+    if (!changeable) byId("skip").focus();
+  }
+
+  hide() {
+    for (const id of ["tape", "player", "answer-form"]) byId(id).hidden = true;
+    this.#player.unload();
+    this.#flags.show(null);
+  }
+
+  /** Shows what is wrong with the answer, or nothing for "". */
+  showProblem(message) {
+    byId("answer-problem").textContent = message;
+    byId("answer-problem").hidden = message === "";
+  }
+
+  /** Shows whether an answer to a gold task was correct. Without `feedback`, removes that message. */
+  showFeedback(feedback, task) {
+    if (!feedback) this.#feedback.clear();
+    else if (feedback.right) this.#feedback.show("good", t("desk.feedback.right"));
+    else {
+      const answer = answerText(this.#project, feedback.answer, task.chunk);
+      this.#feedback.show("warn", t("desk.feedback.wrong", { answer }));
+    }
+  }
+
+  announce(text) {
+    byId("status").textContent = text;
+  }
+
+  #show(task, value, { context, tone = "", isLocked = false }) {
+    byId("answer-form").hidden = false;
+    byId("answer-form").dataset.task = task.id;
+    byId("tape").hidden = byId("player").hidden = !task.audio;
+    byId("submit").hidden = isLocked;
+    byId("silence").hidden = isLocked || this.#project.answer_shape !== "text";
+    byId("context").hidden = !context;
+    byId("context").className = `notice ${tone}`;
+    byId("context").replaceChildren(element("div", { class: "stack tight" }, context));
+    this.showProblem("");
+    this.#input.isLocked = false;
+    this.#input.show(task, value);
+    this.#input.isLocked = isLocked;
+    scrollTo({ top: 0 });
+    this.#input.focus();
+    this.#player.load(task);
+    this.#flags.show(task);
+  }
+}
+
+function setButtons(submit, skip) {
+  byId("submit").firstChild.textContent = submit;
+  byId("skip").firstChild.textContent = skip;
+}

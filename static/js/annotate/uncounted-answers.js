@@ -1,0 +1,48 @@
+import { answerText } from "../answers/shapes.js";
+import { element } from "../dom.js";
+import { formatDateTime } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+import { said } from "../ui/said.js";
+
+/**
+ * An element that loads a task's late, corrected, withdrawn and returned answers. It stays hidden if there are none.
+ *
+ * @param {object} task an item of `GET /projects/:project/tasks`
+ */
+export function uncountedAnswers(api, project, task) {
+  const container = element("div", { class: "stack tight", hidden: true });
+  const show = (...content) => {
+    container.replaceChildren(element("h3", {}, t("record.title")), ...content);
+    container.hidden = false;
+  };
+  const row = ({ answer, sentence, remark, at }) =>
+    element(
+      "li",
+      {},
+      said(answerText(project, answer, task.chunk), { language: task.language, tag: "p" }),
+      element("p", { class: "note muted" }, sentence, " · ", element("time", { datetime: at }, formatDateTime(at))),
+      remark && element("p", { class: "note prose", dir: "auto" }, remark),
+    );
+  api.get(`/tasks/${task.id}/uncounted-answers`).then(
+    (record) => {
+      const entries = entriesOf(record);
+      if (entries.length > 0) show(element("ol", { class: "stack" }, entries.map(row)));
+    },
+    (error) => show(element("p", { class: "error" }, error.message)),
+  );
+  return container;
+}
+
+/** Newest first. A returned answer is listed once, with its remark. */
+function entriesOf({ answers, returns }) {
+  const uncounted = answers
+    .filter(({ reason }) => reason !== "returned")
+    .map(({ answer, annotator: name, reason, recorded_at: at }) => ({ answer, at, sentence: t(`record.${reason}`, { name }) }));
+  const returned = returns.map(({ answer, annotator: name, reviewer, remark, reopened, created_at: at }) => ({
+    answer,
+    at,
+    remark,
+    sentence: reopened ? t("record.returned", { name, reviewer }) : t("record.remarked", { name, reviewer }),
+  }));
+  return [...uncounted, ...returned].sort((a, b) => Date.parse(b.at) - Date.parse(a.at));
+}
