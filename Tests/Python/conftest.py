@@ -1,6 +1,7 @@
 """What tests share: a real server on an empty data folder, and a real browser."""
 
 import json
+import contextlib
 import os
 import shutil
 import subprocess
@@ -132,6 +133,12 @@ def database(request) -> list[str]:
 @pytest.fixture
 def postgres():
     """The URL of an empty PostgreSQL database."""
+    with postgres_database() as url:
+        yield url
+
+
+@contextlib.contextmanager
+def postgres_database():
     server = os.environ.get("QUORUM_TEST_POSTGRES")
     if not server:
         pytest.skip("scripts/test.sh starts PostgreSQL and names it in QUORUM_TEST_POSTGRES")

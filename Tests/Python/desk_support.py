@@ -14,14 +14,15 @@ class Team:
 
     def __init__(self, site: Site, names: list[str], tasks: int, policy: str = "1/1", **settings):
         self.site = site
+        # A new annotator joins every existing project, so they are created first.
+        for name in set(names) - set(site.people):
+            site.lead.call("POST", "/api/v1/users", {"name": name, "password": PASSWORD, "role": "annotator"})
+            site.people[name] = site.visitor.log_in(name)
         defaults = {"kind": "classification", "labels": LABELS, "policy": policy}
         self.project = site.create_project(f"Desk {next(_numbers)}", **defaults | settings)
         self.id = self.project["id"]
         self.path = f"/projects/{self.id}"
         for name in names:
-            if name not in site.people:
-                site.lead.call("POST", "/api/v1/users", {"name": name, "password": PASSWORD})
-                site.people[name] = site.visitor.log_in(name)
             self.call("lead", "POST", f"{self.path}/members", {"name": name, "role": "annotator"})
         if tasks > 0:
             self.import_table("id,text\n" + "".join(f"{number},Text {number}\n" for number in range(tasks)))

@@ -157,8 +157,8 @@ def test_frozen_and_adjudicated_answers_stay(site):
     frozen, decided = team.answer("ada", "cat"), team.answer("ada", "cat")
     team.answer("ben", "cat")
     team.answer("ben", "dog")
-    team.call("lead", "POST", f"{team.path}/versions", {"train": 1, "validation": 0, "test": 0})
-    team.call("lead", "POST", f"/tasks/{decided['task']['id']}/adjudications", {"action": "decide", "label": "dog"})
+    team.call("lead", "POST", f"{team.path}/versions", {"ratios": {"train": 1, "validation": 0, "test": 0}})
+    team.call("lead", "POST", f"/tasks/{decided['task']['id']}/adjudication", {"action": "decide", "label": "dog"})
     for served in (frozen, decided):
         with refused(409):
             team.send("ada", "PUT", served, "dog")
@@ -208,7 +208,7 @@ def test_a_returned_answer_stops_counting_and_comes_first_for_its_author(site):
 def test_the_author_of_a_frozen_answer_only_gets_the_remark(site):
     team = Team(site, ["ada", "ben"], tasks=1)
     team.answer("ada", "cat")
-    team.call("lead", "POST", f"{team.path}/versions", {"train": 1, "validation": 0, "test": 0})
+    team.call("lead", "POST", f"{team.path}/versions", {"ratios": {"train": 1, "validation": 0, "test": 0}})
     assert not team.send_back(team.tasks()[0]["annotations"][0], "It barks.")["reopened"]
     [remark] = team.desk("ada")["remarks"]
     assert (remark["answer"], remark["remark"], team.votes()) == ("cat", "It barks.", [["cat"]])
@@ -223,7 +223,7 @@ def test_erasing_a_source_erases_uncounted_answers_and_remarks(site):
     team.answer("ada", "cat")
     [task] = team.tasks()
     team.send_back(task["annotations"][0], "It barks.")
-    team.call("lead", "POST", f"{team.path}/erasures", {"source": task["chunk"]["source"]})
+    team.call("lead", "POST", f"{team.path}/erasures", {"source": task["chunk"]["source"], "confirm": True})
     assert (team.tasks(), team.work("ada")["returned"]) == ([], 0)
 
 

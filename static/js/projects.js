@@ -1,4 +1,7 @@
+import { Outbox } from "./annotate/outbox.js";
 import { byId } from "./dom.js";
+import { setTitle } from "./frame/header.js";
+import { t } from "./i18n/messages.js";
 import { Notice } from "./ui/notice.js";
 import { ProjectForm } from "./projects/project-form.js";
 import { ProjectList } from "./projects/project-list.js";
@@ -7,10 +10,14 @@ import { Session } from "./frame/session.js";
 const session = await Session.open();
 const list = new ProjectList(session);
 const notice = new Notice(byId("notice"));
+setTitle(t("projects.title"));
 await load();
+sendLeftoverAnswers();
+// Going back to this page must not invite to a project that has been finished since.
+addEventListener("pageshow", ({ persisted }) => persisted && load());
 
 if (session.isAdmin) {
-  const form = new ProjectForm(session.api, (project) => location.assign(`/projects/${project.id}#sources`));
+  const form = new ProjectForm(session.api, (project) => location.assign(`/projects/${project.id}/sources`));
   byId("new-project").hidden = false;
   byId("new-project").addEventListener("click", () => form.open());
 }
@@ -20,6 +27,14 @@ async function load() {
     await list.load();
     notice.clear();
   } catch (error) {
-    notice.show("bad", error.message, [{ label: "Try again", onClick: load }]);
+    notice.showError(error, load);
   }
+}
+
+/** Sends the answers that an earlier visit to a desk could not. */
+function sendLeftoverAnswers() {
+  const outbox = new Outbox(session);
+  if (outbox.pending.length === 0) return;
+  outbox.addEventListener("drained", load);
+  outbox.flush();
 }

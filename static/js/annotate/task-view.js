@@ -39,6 +39,7 @@ export class TaskView {
 
   hide() {
     for (const id of ["tape", "player", "answer-form"]) byId(id).hidden = true;
+    byId("main").classList.remove("wide");
     this.#player.unload();
     this.#flags.show(null);
   }
@@ -76,10 +77,19 @@ export class TaskView {
     this.#input.isLocked = false;
     this.#input.show(task, value);
     this.#input.isLocked = isLocked;
+    this.#arrange(isLocked);
     scrollTo({ top: 0 });
     this.#input.focus();
     this.#player.load(task);
     this.#flags.show(task);
+  }
+
+  /** With a long list of labels, the buttons stay in view with the chosen ones. A locked input would disable them. */
+  #arrange(isLocked) {
+    const form = byId("answer-form");
+    const parent = (!isLocked && form.querySelector(".chosen-labels")) || form;
+    if (byId("actions").parentElement !== parent) parent.append(byId("actions"));
+    byId("main").classList.toggle("wide", form.querySelector(".passage:not([hidden]) ~ * .label-list.long") !== null);
   }
 }
 
