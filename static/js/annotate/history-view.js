@@ -30,12 +30,14 @@ export class HistoryView {
     const rows = answers.map(({ assignment, answer, counted, changeable }) => [assignment, answer, counted, changeable]);
     const openedIndex = answers.findIndex((own) => isSameAnswer(own, opened));
     renderIfChanged(byId("own-answers"), [rows, openedIndex], () =>
-      answers.map((own, index) => this.#row(own, { isOpened: index === openedIndex, isNext: index === openedIndex + 1 })),
+      answers.map((own, index) => this.#row(own, index - openedIndex)),
     );
     renderIfChanged(byId("remarks"), remarks, () => remarks.map((remark) => this.#remark(remark)));
   }
 
-  #row(own, { isOpened, isNext }) {
+  /** @param {number} distance how many rows below the opened answer this is; the key opens the next one */
+  #row(own, distance) {
+    const [isOpened, isNext] = [distance === 0, distance === 1];
     const { chunk, language } = own.task;
     const content = element(
       "span",

@@ -32,14 +32,16 @@ export class AnswerHistory extends EventTarget {
   }
 
   add({ assignment, task }, answer) {
-    this.answers = [{ assignment, task, answer, counted: true, changeable: true }, ...this.answers].slice(0, MAX_ANSWERS);
+    const own = { assignment, task, answer, counted: true, changeable: true };
+    this.answers = [own, ...this.answers].slice(0, MAX_ANSWERS);
     this.count += 1;
     this.#changed();
   }
 
   /** Changes fields of the counted answer to an assignment. */
   update(assignment, fields) {
-    this.answers = this.answers.map((own) => (own.assignment === assignment && own.counted ? { ...own, ...fields } : own));
+    const isTarget = (own) => own.assignment === assignment && own.counted;
+    this.answers = this.answers.map((own) => (isTarget(own) ? { ...own, ...fields } : own));
     this.#changed();
   }
 

@@ -53,7 +53,8 @@ export class NoTaskView {
   }
 
   #checkButton() {
-    return element("button", { class: "button quiet", type: "button", on: { click: this.#onCheck } }, t("desk.none.check"));
+    const properties = { class: "button quiet", type: "button", on: { click: this.#onCheck } };
+    return element("button", properties, t("desk.none.check"));
   }
 
   /** @param {*} key tells the views apart, so that an unchanged one keeps the focus */

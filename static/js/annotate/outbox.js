@@ -15,8 +15,8 @@ const REQUESTS = {
 
 /**
  * Sends a user's answers, skips and undos in the background, in order, until the server has accepted or refused each.
- * They are stored first, so they survive a reload, a crash and an expired session. A refused answer stays until the user
- * dismisses it.
+ * They are stored first, so they survive a reload, a crash and an expired session. A refused answer stays until the
+ * user dismisses it.
  *
  * Events: `change`; `sent` and `refused`, whose `detail` is `{entry, result}` and `{entry}`; `drained`.
  */
@@ -72,7 +72,7 @@ export class Outbox extends EventTarget {
     if (!this.error) this.flush();
   }
 
-  /** Removes the last pending entry of an assignment if it is this action and was never sent. Returns whether it did. */
+  /** Removes an assignment's last entry if it is this action and was never sent. Returns whether it did. */
   cancel(action, assignment) {
     const last = this.pending.findLast((entry) => entry.assignment === assignment);
     if (last?.action !== action || last.isAttempted) return false;

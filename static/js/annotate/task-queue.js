@@ -114,9 +114,11 @@ export class TaskQueue extends EventTarget {
     const lastActions = new Map(this.#outbox.pending.map(({ assignment, action }) => [assignment, action]));
     const has = (list, held) => list.some(({ assignment }) => assignment === held.assignment);
     const isHeld = (held) => has(listed, held) || lastActions.has(held.assignment);
-    const added = listed.filter((held) => !has(this.tasks, held) && !FINISHING_ACTIONS.has(lastActions.get(held.assignment)));
+    const isFinished = (held) => FINISHING_ACTIONS.has(lastActions.get(held.assignment));
+    const added = listed.filter((held) => !has(this.tasks, held) && !isFinished(held));
     const rest = [...this.tasks.slice(1).filter(isHeld), ...added];
-    this.tasks = [...this.tasks.slice(0, 1), ...rest.filter((held) => held.returned), ...rest.filter((held) => !held.returned)];
+    rest.sort((a, b) => Boolean(b.returned) - Boolean(a.returned));
+    this.tasks = [...this.tasks.slice(0, 1), ...rest];
     this.hasLostLease = this.tasks.length > 0 && !isHeld(this.tasks[0]);
     this.isExhausted = listed.length === 0;
     this.error = null;

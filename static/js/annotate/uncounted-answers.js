@@ -37,7 +37,11 @@ export function uncountedAnswers(api, project, task) {
 function entriesOf({ answers, returns }) {
   const uncounted = answers
     .filter(({ reason }) => reason !== "returned")
-    .map(({ answer, annotator: name, reason, recorded_at: at }) => ({ answer, at, sentence: t(`record.${reason}`, { name }) }));
+    .map(({ answer, annotator: name, reason, recorded_at: at }) => ({
+      answer,
+      at,
+      sentence: t(`record.${reason}`, { name }),
+    }));
   const returned = returns.map(({ answer, annotator: name, reviewer, remark, reopened, created_at: at }) => ({
     answer,
     at,

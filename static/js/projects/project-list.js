@@ -27,8 +27,8 @@ export class ProjectList {
     this.#list.removeAttribute("aria-busy");
     this.#list.hidden = rows.length === 0;
     byId("summary").textContent = summary(rows.length, busy.length);
-    const empty = emptyState(t("projects.empty.title"), isAdmin ? t("projects.empty.admin") : t("projects.empty.member"));
-    byId("empty").replaceChildren(rows.length === 0 ? empty : "");
+    const nextStep = isAdmin ? t("projects.empty.admin") : t("projects.empty.member");
+    byId("empty").replaceChildren(rows.length === 0 ? emptyState(t("projects.empty.title"), nextStep) : "");
   }
 
   #row({ project, work }, isFirst) {
