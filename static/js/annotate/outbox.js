@@ -6,8 +6,8 @@ const MAX_DELAY_MS = 30_000;
 
 /** Each request is safe to repeat. */
 const REQUESTS = {
-  submit: (api, path, answer, take) => api.post(`${path}/annotation`, { answer, take }),
-  correct: (api, path, answer) => api.put(`${path}/annotation`, { answer }),
+  submit: (api, path, { answer, task }, take) => api.post(`${path}/annotation`, { answer, take, swapped: task.swapped }),
+  correct: (api, path, { answer }) => api.put(`${path}/annotation`, { answer }),
   withdraw: (api, path) => api.delete(`${path}/annotation`),
   skip: (api, path) => api.delete(path),
   unskip: (api, path) => api.post(`${path}/heartbeat`),
@@ -120,7 +120,7 @@ export class Outbox extends EventTarget {
     let result;
     try {
       const path = `/assignments/${entry.assignment}`;
-      result = await REQUESTS[entry.action](this.#api, path, entry.answer, this.#take(entry));
+      result = await REQUESTS[entry.action](this.#api, path, entry, this.#take(entry));
     } catch (error) {
       if (error.isTemporary || error.status === 401) throw error;
       return this.#refuse(entry, error);
