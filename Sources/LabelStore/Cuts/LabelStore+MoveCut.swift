@@ -115,6 +115,8 @@ extension Connection {
         let barred = try one("SELECT barred FROM task WHERE id = $1", old.task).decode(Int64.self)
         let position = project.dispatch.position(source: source.value, ordinal: old.position)
         let task = try insertTask(for: chunk, in: project, at: position, excluding: barred).id
+        try run(
+            "UPDATE task SET allocation = (SELECT allocation FROM task WHERE id = $1) WHERE id = $2", old.task, task)
         // Whoever saw the old answers would not answer independently, because most of the audio is the same.
         try run(
             """

@@ -113,7 +113,8 @@ function chart(name, label, drawing, labels) {
 }
 
 function path(name, points) {
-  return svgElement("path", { class: name, d: `M${points.map(([x, y]) => `${x.toFixed(1)} ${y.toFixed(1)}`).join("L")}` });
+  const corners = points.map(([x, y]) => `${x.toFixed(1)} ${y.toFixed(1)}`);
+  return svgElement("path", { class: name, d: `M${corners.join("L")}` });
 }
 
 const clamp = (value, min, max) => Math.min(Math.max(value, min), max);

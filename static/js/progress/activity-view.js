@@ -24,20 +24,21 @@ export class ActivityView {
     const concerns = people.map(({ id, name, concerns }) => ({ id, name, concerns }));
     showSection("concerns", people.length > 0 ? concerns : null, () => concernsSection(project, concerns));
     showSection("people-by-day", people.length > 0 ? activity : null, () => peopleSection(project, activity));
-    showSection("disagreements", pairs.length > 0 ? [pairs, examined] : null, () => this.#disagreements(pairs, examined));
+    showSection("disagreements", pairs.length > 0 ? { pairs, examined } : null, (found) => this.#disagreements(found));
     return false;
   }
 
-  #disagreements(pairs, examined) {
+  #disagreements({ pairs, examined }) {
     const { project } = this.#page;
     const title = project.answer_shape === "text" ? t("progress.pairs.words") : t("progress.pairs.labels");
-    const addRule =
-      mayOpen(project, "settings") && element("a", { href: pageURL(project, "settings") }, t("progress.pairs.add-rule"));
+    const href = pageURL(project, "settings");
+    const addRule = mayOpen(project, "settings") && element("a", { href }, t("progress.pairs.add-rule"));
+    const pair = (first, second) => tNodes("progress.pairs.pair", { first: said(first), second: said(second) });
     const items = pairs.map(({ first, second, tasks }) =>
       element(
         "li",
         {},
-        element("span", { class: "muted" }, tNodes("progress.pairs.pair", { first: said(first), second: said(second) })),
+        element("span", { class: "muted" }, pair(first, second)),
         element("b", { class: "number" }, formatCount(tasks)),
       ),
     );

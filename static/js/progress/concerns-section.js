@@ -9,15 +9,20 @@ import { sectionHeading } from "./section.js";
 export function concernsSection(project, people) {
   const marked = people.filter(({ concerns }) => concerns.length > 0);
   if (marked.length === 0) {
-    return [sectionHeading("concerns", t("progress.look.nobody")), element("p", { class: "muted" }, t("progress.look.rules"))];
+    const rules = element("p", { class: "muted" }, t("progress.look.rules"));
+    return [sectionHeading("concerns", t("progress.look.nobody")), rules];
   }
   const items = marked.map(({ id, name, concerns }) => {
-    const link = { href: pageURL(project, "tasks", { annotator: id }), "aria-label": t("progress.look.answers-of", { name }) };
+    const link = element(
+      "a",
+      { href: pageURL(project, "tasks", { annotator: id }), "aria-label": t("progress.look.answers-of", { name }) },
+      t("progress.look.answers"),
+    );
     return element(
       "li",
       {},
       element("b", {}, element("bdi", {}, name)),
-      element("div", { class: "stack tight" }, concerns.map(describe), element("p", {}, element("a", link, t("progress.look.answers")))),
+      element("div", { class: "stack tight" }, concerns.map(describe), element("p", {}, link)),
     );
   });
   return [

@@ -31,15 +31,18 @@ export function nextStep(project, { timeline, versions, allocations, sources }) 
 }
 
 function firstStep(sources) {
-  if (sources.some(({ state }) => state === "queued" || state === "chunking")) return { name: "cutting", page: "sources" };
-  return { name: sources.some(({ state }) => state === "failed") ? "failed" : "upload", page: "sources" };
+  const has = (wanted) => sources.some(({ state }) => state === wanted);
+  if (has("queued") || has("chunking")) return { name: "cutting", page: "sources" };
+  return { name: has("failed") ? "failed" : "upload", page: "sources" };
 }
 
 function lackOfPeople(project, { workers, stuck_tasks: stuck }, allocations) {
   const needed = Number(project.policy.split("/")[0]);
   if (workers === 0) return { name: "invite", page: "people" };
   const blocked = allocations.find(({ state, tasks }) => state === "blocked" && tasks.open > 0);
-  if (blocked) return { name: "skill", page: "allocations", values: { count: blocked.tasks.open, skill: blocked.skill } };
+  if (blocked) {
+    return { name: "skill", page: "allocations", values: { count: blocked.tasks.open, skill: blocked.skill } };
+  }
   if (workers < needed) return { name: "too-few", page: "people", values: { count: needed - workers, needed } };
   if (stuck === 0) return null;
   return { name: stuck < MAX_STUCK_TASKS ? "stuck" : "many-stuck", page: "people", values: { count: stuck } };

@@ -18,8 +18,8 @@ export function summary(project, timeline) {
   const legend = ["settled", "contested", "open", "discarded"]
     .filter((state) => state === "settled" || tasks[state] > 0)
     .map((state) => {
-      const link = element("a", { href: pageURL(project, "tasks", { state }) }, taskState(state), " ", formatCount(tasks[state]));
-      return element("li", {}, link);
+      const href = pageURL(project, "tasks", { state });
+      return element("li", {}, element("a", { href }, taskState(state), " ", formatCount(tasks[state])));
     });
   return [sentence, progressBar(tasks), element("ul", { class: "row number legend" }, legend)];
 }

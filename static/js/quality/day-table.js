@@ -1,20 +1,21 @@
-import { formatCount, formatPercent, formatRate } from "../i18n/format.js";
-import { withTrend } from "./rate-cells.js";
+import { formatCount, formatDate, formatDecimal, formatPercent, formatRate } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
 import { table } from "../ui/table.js";
-
-const day = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeZone: "UTC" });
+import { formatCoefficient, withTrend } from "./rate-cells.js";
 
 /** Each model's predictions by day, compared with its first day. */
 export function dayTable(models, isText) {
+  const columns = ["day", "predictions", "mean-score", "label-shift", isText ? "word-errors" : "labels"];
   return table(
-    ["Model", "Day", "Predictions", "Mean score", "Label shift", isText ? "Word error rate" : "Matches final label"],
+    t("quality.day-by-day"),
+    [t("quality.model"), ...columns.map((name) => t(`quality.column.${name}`))],
     models.flatMap(({ model, days }) =>
       days.map((entry) => [
         model,
-        day.format(new Date(entry.day)),
+        formatDate(entry.day, { dateStyle: "medium", timeZone: "UTC" }),
         formatCount(entry.predictions),
-        entry.mean_score === null ? "–" : entry.mean_score.toFixed(3),
-        entry.label_shift === null ? "–" : entry.label_shift.toFixed(2),
+        entry.mean_score === null ? "–" : formatDecimal(entry.mean_score, 3),
+        formatCoefficient(entry.label_shift),
         isText ? errorRateCell(entry, days[0]) : accuracyCell(entry, days[0]),
       ]),
     ),

@@ -1,10 +1,13 @@
 import { byId, element, renderIfChanged } from "../dom.js";
+import { formatCount, formatDateTime, formatPercent } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
 import { Form } from "../ui/form.js";
-import { formatCount, formatDateTime, formatPercent, formatPlural } from "../i18n/format.js";
-import { Notice } from "../ui/notice.js";
+import { table } from "../ui/table.js";
+import { showToast } from "../ui/toast.js";
 import { dayTable } from "./day-table.js";
 import { errorRateCell, matchRateCell } from "./rate-cells.js";
-import { table } from "../ui/table.js";
+
+const headers = (names) => names.map((name) => t(`quality.column.${name}`));
 
 /** Compares models with the annotators' labels, and lets a manager accept predictions as labels. */
 export class ModelView {
@@ -13,20 +16,23 @@ export class ModelView {
   #isText;
   #mayAccept;
   #form;
-  #notice = new Notice(byId("accept-notice"));
 
-  constructor(api, path, project, mayAccept) {
+  /** @param {import("../frame/project-page.js").ProjectPage} page */
+  constructor({ api, path, project, may }) {
     this.#api = api;
     this.#path = `${path}/acceptances`;
     this.#isText = project.answer_shape === "text";
-    this.#mayAccept = mayAccept;
-    byId("accept-form").hidden = !mayAccept;
+    this.#mayAccept = may("curate");
+    byId("accept-form").hidden = !this.#mayAccept;
     this.#form = new Form(byId("accept-form"), { submit: () => this.#accept() });
   }
 
   async show(models) {
-    byId("models-card").hidden = models.length === 0;
-    if (models.length === 0) return;
+    byId("models-section").hidden = models.length === 0;
+    if (models.length === 0) {
+      byId("accept-section").hidden = true;
+      return;
+    }
     renderIfChanged(byId("models"), models, () => this.#table(models));
     const dated = models.filter(({ days }) => days.length > 1);
     byId("model-days-frame").hidden = dated.length === 0;
@@ -36,10 +42,9 @@ export class ModelView {
   }
 
   #table(models) {
-    const headers = ["Model", "Predictions", "Matches final label"];
-    if (this.#isText) headers.push("Word error rate");
     return table(
-      headers,
+      t("quality.models-table"),
+      [t("quality.model"), ...headers(["predictions", "labels", ...(this.#isText ? ["word-errors"] : [])])],
       models.map((entry) => [
         entry.model,
         formatCount(entry.predictions),
@@ -60,54 +65,51 @@ export class ModelView {
   /** Lists the acceptances: batches of predictions that became labels, with a sample held out for annotators. */
   async #loadAcceptances() {
     const { acceptances } = await this.#api.get(this.#path);
-    const headers = ["Accepted", "Model", "Minimum score", "Labels", "Spot-checked", "Spot-check accuracy", ""];
+    const columns = [
+      ...headers(["accepted-at"]),
+      t("quality.model"),
+      t("quality.accept.threshold"),
+      ...headers(["accepted", "checked", "checked-accuracy", "state"]),
+    ];
+    const rows = () => acceptances.map((entry) => this.#row(entry));
+    byId("accept-section").hidden = !this.#mayAccept && acceptances.length === 0;
     renderIfChanged(byId("acceptances"), acceptances, () =>
-      acceptances.length === 0
-        ? []
-        : table(headers, acceptances.map((entry) => this.#row(entry)), [2, 3, 4, 5]),
+      acceptances.length === 0 ? [] : table(t("quality.accept.table"), columns, rows(), [2, 3, 4, 5, 6]),
     );
   }
 
   #row(entry) {
+    const inForce = this.#mayAccept ? this.#undoButton(entry) : t("quality.accept.in-force");
     return [
       element("span", { class: "nowrap" }, formatDateTime(entry.created_at)),
       entry.model,
-      String(entry.threshold),
+      formatCount(entry.threshold),
       formatCount(entry.accepted),
       `${formatCount(entry.checked)} (${formatPercent(entry.checked_share)})`,
       matchRateCell(entry.labels),
-      entry.undone_at !== null ? "undone" : this.#mayAccept ? this.#undoButton(entry) : "",
+      entry.undone_at === null ? inForce : t("quality.accept.undone"),
     ];
   }
 
-  #undoButton(entry) {
-    const button = element("button", { class: "button small", type: "button" }, "Undo");
-    button.setAttribute("aria-label", `Undo ${formatPlural(entry.accepted, "label", "labels")} of ${entry.model}`);
-    button.addEventListener("click", async () => {
-      button.disabled = true;
-      try {
-        await this.#api.delete(`${this.#path}/${entry.id}`);
-        await this.#loadAcceptances();
-      } catch (error) {
-        button.disabled = false;
-        this.#notice.show("bad", error.message);
-      }
-    });
-    return button;
+  #undoButton({ id, accepted, model }) {
+    const label = t("quality.accept.undo", { count: accepted, model });
+    const click = () => this.#undo(id).catch((error) => showToast(error.message));
+    const properties = { class: "button small", type: "button", "aria-label": label, on: { click } };
+    return element("button", properties, t("common.undo"));
+  }
+
+  async #undo(id) {
+    await this.#api.delete(`${this.#path}/${id}`);
+    await this.#loadAcceptances();
   }
 
   async #accept() {
-    this.#notice.clear();
-    const result = await this.#api.post(this.#path, {
+    const { id, accepted, checked } = await this.#api.post(this.#path, {
       model: this.#form.text("model"),
       threshold: this.#form.number("threshold"),
       checked_share: this.#form.number("checked_share") / 100,
     });
-    this.#notice.show(
-      "good",
-      `${formatPlural(result.accepted, "task has", "tasks have")} a label now; annotators will spot-check ` +
-        `${formatPlural(result.checked, "other", "others")}.`,
-    );
+    showToast(t("quality.accept.done", { count: accepted, checked }), { undo: () => this.#undo(id) });
     await this.#loadAcceptances();
   }
 }

@@ -1,28 +1,26 @@
 import { element } from "../dom.js";
-import { formatPercent, formatRate } from "../i18n/format.js";
+import { formatDecimal, formatPercent, formatRate } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+
+export function formatCoefficient(value) {
+  return value === null ? "–" : formatDecimal(value, 2);
+}
 
 /** A confidence interval in parentheses, or "" if there is none. */
 export function formatInterval(interval, format) {
-  return interval === null ? "" : ` (${format(interval.low)} to ${format(interval.high)})`;
+  return interval === null ? "" : t("quality.interval", { low: format(interval.low), high: format(interval.high) });
 }
 
 /** A match rate with its confidence interval and counts. */
 export function matchRateCell({ compared, matched, share: { value, interval } }) {
   if (compared === 0) return "–";
-  return [
-    `${formatPercent(value)} `,
-    element(
-      "span",
-      { class: "interval" },
-      `${formatInterval(interval, formatPercent).trim()} ${matched} of ${compared}`,
-    ),
-  ];
+  const counts = t("quality.matched", { matched, compared });
+  return withDetail(formatPercent(value), `${formatInterval(interval, formatPercent)} ${counts}`);
 }
 
 /** An error rate with its confidence interval. */
 export function errorRateCell({ value, interval }) {
-  if (value === null) return "–";
-  return [formatRate(value), element("span", { class: "interval" }, formatInterval(interval, formatRate).trim())];
+  return value === null ? "–" : withDetail(formatRate(value), formatInterval(interval, formatRate));
 }
 
 /** Adds "better" or "worse" if the baseline is outside the confidence interval. */
@@ -31,6 +29,13 @@ export function withTrend(text, { interval }, baseline, isLowBetter) {
   const isAbove = interval.low > baseline;
   const isBelow = interval.high < baseline;
   if (!isAbove && !isBelow) return text;
-  const isBetter = isBelow === isLowBetter;
-  return [text, " ", element("span", { class: isBetter ? "better" : "worse" }, isBetter ? "better" : "worse")];
+  const trend =
+    isBelow === isLowBetter
+      ? element("span", { class: "muted" }, t("quality.better"))
+      : element("span", { class: "verdict warn" }, t("quality.worse"));
+  return [text, " ", trend];
+}
+
+function withDetail(text, detail) {
+  return [text, " ", element("span", { class: "interval" }, detail)];
 }
