@@ -32,14 +32,18 @@ export class CutSlider {
       "div",
       { class: "stack tight" },
       element("div", { class: "tape compact cut-tape" }, element("div", { class: "now" }, this.#scrubber.canvas)),
-      element("div", { class: "row apart" }, this.#readout, element("p", { class: "hint" }, t("cut.hint"))),
+      element("div", { class: "row" }, this.#readout, element("p", { class: "hint push" }, t("cut.hint"))),
       element(
         "div",
         { class: "row" },
         button(t("cut.play-before"), () => this.#play(this.#cut - PREVIEW_SECONDS, this.#cut)),
         button(t("cut.play-after"), () => this.#play(this.#cut, this.#cut + PREVIEW_SECONDS)),
-        button(t("player.zoom-in"), () => this.#scrubber.zoom(2), "quiet push"),
-        button(t("player.zoom-out"), () => this.#scrubber.zoom(0.5), "quiet"),
+        element(
+          "div",
+          { class: "row push" },
+          button(t("player.zoom-in"), () => this.#scrubber.zoom(2), "quiet"),
+          button(t("player.zoom-out"), () => this.#scrubber.zoom(0.5), "quiet"),
+        ),
       ),
       this.#transport.elements,
     );

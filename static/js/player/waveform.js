@@ -71,7 +71,7 @@ export class Waveform {
     if (!resolution) return;
     const waveHeight = Math.ceil(height * (this.#showsSpectrogram ? WAVE_SHARE : 1));
     this.#layers = { scale, waveHeight, colors: resolveColors(canvas), spectrogram: null };
-    const step = Math.round((canvas.clientWidth < 480 ? 3 : 4) * scale);
+    const step = Math.round((window.innerWidth < 640 ? 3 : 4) * scale);
     this.#drawBars(this.#track.outline(this.#view.from, this.#view.to, Math.ceil(width / step)), 2 * scale);
     this.#paint();
     this.#refine();
