@@ -38,6 +38,11 @@ def assert_chunks_tile(client: Client, project: dict, content: bytes) -> None:
     assert [task["chunk"]["start"] for task in tasks[1:]] == [task["chunk"]["end"] for task in tasks[:-1]]
 
 
+def import_gold(site: Site, project: dict, task: dict) -> None:
+    gold = f"task,label\n{task['id']},right\n".encode()
+    site.lead.call("POST", f"/api/v1/projects/{project['id']}/imports?filename=gold.csv&as=gold", gold, "text/csv")
+
+
 def quorum(*arguments) -> str:
     done = subprocess.run([quorum_binary(), *map(str, arguments)], capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr
@@ -134,8 +139,7 @@ def test_annotator_moves_a_cut_unless_it_would_void_the_work_of_others(site, peo
 def test_gold_keeps_its_cuts_and_looks_like_the_work_of_others(site, people):
     ada, _ = people
     project, tasks = recorded(site, "Gold")
-    gold = f"task,label\n{tasks[1]['id']},right\n".encode()
-    site.lead.call("POST", f"/api/v1/projects/{project['id']}/imports?filename=gold.csv&as=gold", gold, "text/csv")
+    import_gold(site, project, tasks[1])
     assert not move_end(ada, serve(ada, project)["task"], 1600)["moved"]
     with pytest.raises(AssertionError, match="409.*gold"):
         move_end(site.lead, tasks[0], 1600)
@@ -150,6 +154,8 @@ def test_undoing_a_decision_does_not_revive_a_replaced_task(site, people):
     move_end(site.lead, tasks[0], 1600)
     site.lead.call("DELETE", f"/api/v1/adjudications/{decision['adjudication']['id']}")
     assert tasks_of(site.lead, project)[0]["state"] == "discarded"
+    with pytest.raises(AssertionError, match="cannot be gold"):
+        import_gold(site, project, tasks[0])
 
 
 def test_moved_cut_reopens_both_chunks_and_leaves_versions_alone(database, tmp_path):

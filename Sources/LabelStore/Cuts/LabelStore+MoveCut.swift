@@ -111,12 +111,11 @@ extension Connection {
         let chunk = try insert(.audio(span), of: source, ordinal: ordinal)
         try run("UPDATE chunk SET original_ordinal = $2 WHERE id = $1", chunk, old.position)
         try run("UPDATE chunk SET replaced_at = $2 WHERE id = $1", old.chunk.id, at)
-        try run("DELETE FROM consensus WHERE task = $1", old.task)
-        let barred = try one("SELECT barred FROM task WHERE id = $1", old.task).decode(Int64.self)
+        let (barred, allocation) = try one("SELECT barred, allocation FROM task WHERE id = $1", old.task).decode(
+            Int64.self, Int64.self)
         let position = project.dispatch.position(source: source.value, ordinal: old.position)
         let task = try insertTask(for: chunk, in: project, at: position, excluding: barred).id
-        try run(
-            "UPDATE task SET allocation = (SELECT allocation FROM task WHERE id = $1) WHERE id = $2", old.task, task)
+        try run("UPDATE task SET allocation = $2 WHERE id = $1", task, allocation)
         // Whoever saw the old answers would not answer independently, because most of the audio is the same.
         try run(
             """

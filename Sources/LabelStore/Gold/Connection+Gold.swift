@@ -18,6 +18,10 @@ extension Connection {
     ) throws(StoreError) {
         let goldItems = items.filter { $0.gold != nil }
         let tasks = try lockTasks(goldItems.compactMap(\.task))
+        if let task = try replacedTasks(among: Array(tasks.keys)).first {
+            throw StoreError(
+                .invalid, "A cut of task \(task) was moved, so it cannot be gold; use the task that replaced it.")
+        }
         var changed: [LockedTask] = []
         for item in goldItems {
             guard let gold = item.gold, let id = item.task, let task = tasks[id] else { continue }

@@ -130,7 +130,11 @@ extension Connection {
         for row in try query(ids, after: [], { "SELECT task FROM consensus WHERE task IN \($0)" }) {
             records[try row.decode(TaskID.self)]?.history.retainedState = .settled
         }
-        for id in try replacedTasks(among: ids) { records[id]?.history.retainedState = .discarded }
+        // A task whose cut was moved stays discarded and without a label, whatever is undone later.
+        for id in try replacedTasks(among: ids) {
+            try run("DELETE FROM consensus WHERE task = $1", id)
+            records[id]?.history.retainedState = .discarded
+        }
         let undecided = ids.filter { records[$0]?.history.retainedState == nil }
         try setAsideAnswersOfPaused(to: undecided.filter { tasks[$0]?.isGold == false }, in: project)
         for row in try query(
