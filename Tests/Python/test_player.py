@@ -169,6 +169,18 @@ def test_annotator_moves_a_cut_by_keyboard_after_reading_what_happens(site, desk
     assert numpy.array_equal(heard, samples_of(download(site.lead, f"/api/v1/tasks/{tasks[2]['id']}/audio")))
 
 
+def test_passage_shows_the_text_after_it(site, new_page, ada):
+    project = site.create_project("Story", kind="classification", labels=["a", "b"])
+    paragraphs = [f"Paragraph {number} says" + " a few <b>more</b> words" * 25 + "." for number in range(2)]
+    site.upload(project, "story.txt", "\n\n".join(paragraphs).encode())
+    page = new_page(site.base)
+    log_in(page, ada, f"/annotate/{project['id']}")
+    expect(page.get_by_text("Text before and after")).to_be_visible()
+    expect(page.get_by_text(paragraphs[1])).to_be_hidden()
+    page.keyboard.press("Alt+a")
+    expect(page.get_by_text(paragraphs[1])).to_be_visible()
+
+
 @pytest.mark.parametrize(
     ("rate", "subtype", "level"), [(8000, "PCM_16", 0), (11_025, "PCM_16", 0.375), (48_000, "PCM_24", 1)])
 def test_worker_decodes_flac_like_libsndfile(site, new_page, rate, subtype, level):

@@ -18,6 +18,7 @@ import { t } from "./i18n/messages.js";
 import { bindKey, keyHint, openShortcuts, useKeysOf } from "./keys/keys.js";
 import { editCut } from "./player/cut-editor.js";
 import { Player } from "./player/player.js";
+import { TextContext } from "./player/text-context.js";
 import { showMarkdown } from "./ui/markdown.js";
 import { Notice } from "./ui/notice.js";
 
@@ -46,7 +47,8 @@ function start() {
     onChange: (answer) => desk.saveDraft(answer),
     onSubmit: () => desk.submit(),
   });
-  const taskView = new TaskView({ project, player, input, flags });
+  const textContext = new TextContext(api, byId("text-context"));
+  const taskView = new TaskView({ project, player, textContext, input, flags });
   const noTaskView = new NoTaskView(api, project, () => outbox.flush());
   const desk = new Desk({ project, outbox, queue, history, drafts, input, player, notice, taskView, noTaskView });
   new OutboxView(project, outbox, history);

@@ -8,13 +8,15 @@ import { quoted } from "./history-view.js";
 export class TaskView {
   #project;
   #player;
+  #textContext;
   #input;
   #flags;
   #feedback = new Notice(byId("feedback"));
 
-  constructor({ project, player, input, flags }) {
+  constructor({ project, player, textContext, input, flags }) {
     this.#project = project;
     this.#player = player;
+    this.#textContext = textContext;
     this.#input = input;
     this.#flags = flags;
   }
@@ -41,6 +43,7 @@ export class TaskView {
     for (const id of ["tape", "player", "answer-form"]) byId(id).hidden = true;
     byId("main").classList.remove("wide");
     this.#player.unload();
+    this.#textContext.show(null);
     this.#flags.show(null);
   }
 
@@ -81,6 +84,7 @@ export class TaskView {
     scrollTo({ top: 0 });
     this.#input.focus();
     this.#player.load(task);
+    this.#textContext.show(task);
     this.#flags.show(task);
   }
 
