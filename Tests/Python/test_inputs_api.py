@@ -10,6 +10,7 @@ import pytest
 
 from conftest import Site, set_up_token
 from export_support import PASSWORD, Client, Server, quorum_binary
+from inputs_support import annotations, text_project
 
 ANY = {"If-Match": "*"}
 AIDS = {"tags": [], "speaker_tags": [], "glossary": [], "suggests_settled_words": True}
@@ -104,3 +105,36 @@ def test_only_words_of_several_settled_transcripts_are_suggested(site):
     assert words() == ["kestrel"]
     site.lead.call("PUT", f"{root}/transcription-aids", AIDS | {"suggests_settled_words": False}, headers=ANY)
     assert words() == []
+
+
+def test_sides_are_recorded_as_the_client_says_it_showed_them(site):
+    rows = [{"a": f"a{number}", "b": "b"} for number in range(10)]
+    project = text_project(site, "Pairs", rows, kind="pairwise", policy="2/2")
+    path = f"/api/v1/projects/{project['id']}/assignments?take=10"
+
+    def take(client):
+        served = client.call("POST", path)
+        return [served, *served["upcoming"]]
+
+    def answer_path(lease):
+        return f"/api/v1/assignments/{lease['assignment']['id']}/annotation"
+
+    def sides(leases):
+        return {lease["task"]["id"]: lease["task"]["swapped"] for lease in leases}
+
+    ann = site.people["ann"]
+    leases = take(ann)
+    assert sides(leases) == sides(take(ann)) != sides(take(site.lead))
+    swapped = [answer_path(lease) for lease in leases if lease["task"]["swapped"]]
+    ann.call("POST", swapped[0], {"answer": "a", "swapped": True})
+    ann.call("POST", swapped[1], {"answer": "a"})
+    ann.call("POST", swapped[2], {"answer": "a"})
+    ann.call("PUT", swapped[2], {"answer": "b", "swapped": True})
+    stored = [(each["answer"], each["swapped"]) for each in annotations(site, project, 3)]
+    assert stored == [("a", True), ("a", False), ("b", True)]
+
+    mood = text_project(site, "Mood", ["fine"], kind="classification", labels=["good", "bad"])
+    served = ann.call("POST", f"/api/v1/projects/{mood['id']}/assignments")
+    assert "swapped" not in served["task"]
+    with pytest.raises(AssertionError, match="422.*Only a comparison"):
+        ann.call("POST", answer_path(served), {"answer": "good", "swapped": True})

@@ -29,7 +29,8 @@ struct DeskController: Controller {
             query: [utcOffset, limit],
             response: .json(DeskJSON.self)
         ) { request, context in
-            DeskJSON(try await desk.history(of: context, utcOffset: request[utcOffset], limit: request[limit]))
+            let history = try await desk.history(of: context, utcOffset: request[utcOffset], limit: request[limit])
+            return DeskJSON(history, of: context.user.id)
         }
 
         Endpoint(

@@ -29,9 +29,9 @@ struct DeskJSON: Codable, Sendable, NamedSchema {
     /// Unread remarks. A remark on a task that is to be answered again comes with that task instead.
     let remarks: [Remark]
 
-    init(_ history: DeskHistory) {
+    init(_ history: DeskHistory, of annotator: UserID) {
         func json(_ task: LabelingTask, _ chunk: Chunk) -> ServedTaskJSON.Task {
-            ServedTaskJSON.Task(task, kind: history.kind, content: chunk.content, suggestion: nil)
+            ServedTaskJSON.Task(task, kind: history.kind, content: chunk.content, suggestion: nil, for: annotator)
         }
         answersToday = history.answerCount
         answers = history.answers.map {

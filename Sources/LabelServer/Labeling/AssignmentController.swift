@@ -32,7 +32,8 @@ struct AssignmentController: Controller {
         ) { _, context, input in
             let count = input.take ?? 0
             let submission = try await labeling.submit(
-                input.answer.text, to: context.id("assignment"), by: context.user, taking: count)
+                input.answer.text, isSwapped: input.swapped ?? false, to: context.id("assignment"), by: context.user,
+                taking: count)
             return SubmissionJSON(submission, for: context.role, requested: count)
         }
 
@@ -44,7 +45,7 @@ struct AssignmentController: Controller {
             response: .json(SubmissionJSON.Annotation.self, under: "annotation")
         ) { _, context, input in
             let annotation = try await labeling.correct(
-                input.answer.text, to: context.id("assignment"), by: context.user)
+                input.answer.text, isSwapped: input.swapped ?? false, to: context.id("assignment"), by: context.user)
             return SubmissionJSON.Annotation(id: annotation.id)
         }
 
@@ -93,10 +94,14 @@ private struct AnswerInput: Decodable, ConstrainedSchema {
     let answer: AnswerText
     /// How many tasks to lease next. The default is none.
     let take: Int?
+    /// Whether a comparison was shown with `b` first. The default is false.
+    let swapped: Bool?
 }
 
 private struct CorrectionInput: Decodable {
     let answer: AnswerText
+    /// Whether a comparison was shown with `b` first. The default is false.
+    let swapped: Bool?
 }
 
 private struct ReleaseInput: Decodable {

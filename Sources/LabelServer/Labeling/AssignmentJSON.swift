@@ -34,8 +34,13 @@ struct ServedTaskJSON: Codable, Sendable {
         @Nullable var peaks: String?
         /// A model's prediction to prefill the answer with. Omitted unless the project enables prefilling.
         let suggestion: String?
+        /// Only for comparisons: whether to show `b` first.
+        let swapped: Bool?
+        /// The language of a recording, if its source states one.
+        var language: String?
 
-        init(_ task: LabelingTask, kind: TaskKind, content: ChunkContent, suggestion: String?) {
+        init(_ task: LabelingTask, kind: TaskKind, content: ChunkContent, suggestion: String?, for annotator: UserID) {
+            swapped = kind.hasTextPair ? PairSides.areSwapped(in: task.id, for: annotator) : nil
             self.suggestion = suggestion
             id = task.id
             self.kind = kind
@@ -56,7 +61,12 @@ struct ServedTaskJSON: Codable, Sendable {
     init(_ served: ServedTask) {
         assignment = AssignmentJSON(served.assignment)
         returned = served.returned.map { Returned(answer: $0.answer, remark: $0.remark) }
-        task = Task(served.task, kind: served.kind, content: served.chunk.content, suggestion: served.suggestion)
+        var task = Task(
+            served.task, kind: served.kind, content: served.chunk.content, suggestion: served.suggestion,
+            for: served.assignment.annotator)
+        // Gold texts may have a source of their own, which its language would give away.
+        if task.audio != nil { task.language = served.source.details.language }
+        self.task = task
     }
 }
 

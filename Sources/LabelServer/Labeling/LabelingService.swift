@@ -25,7 +25,7 @@ struct LabelingService: Sendable {
 
     /// - Parameter count: The number of tasks to lease next, which may be 0.
     func submit(
-        _ answer: String, to assignment: AssignmentID, by user: User, taking count: Int
+        _ answer: String, isSwapped: Bool, to assignment: AssignmentID, by user: User, taking count: Int
     ) async throws -> Submission {
         let answer = try validated(answer)
         guard (0...ServeOptions.maxTasks).contains(count) else {
@@ -33,11 +33,15 @@ struct LabelingService: Sendable {
                 "take", "The field \"take\" is \(count); ask for 0 to \(ServeOptions.maxTasks) tasks.")
         }
         return try await store.submit(
-            assignment, by: user.id, answer: answer, serving: count == 0 ? nil : serveOptions(count), at: .now)
+            assignment, by: user.id, answer: answer, isSwapped: isSwapped,
+            serving: count == 0 ? nil : serveOptions(count), at: .now)
     }
 
-    func correct(_ answer: String, to assignment: AssignmentID, by user: User) async throws -> Annotation {
-        try await store.correctAnswer(to: assignment, by: user.id, answer: validated(answer), at: .now)
+    func correct(
+        _ answer: String, isSwapped: Bool, to assignment: AssignmentID, by user: User
+    ) async throws -> Annotation {
+        try await store.correctAnswer(
+            to: assignment, by: user.id, answer: validated(answer), isSwapped: isSwapped, at: .now)
     }
 
     /// Takes the answer back and leases the task to its author again.

@@ -60,6 +60,8 @@ struct TaskJSON: Codable, Sendable, NamedSchema {
         @Nullable var suggestion: Suggestion?
         /// Whether the answer is excluded from the vote because its annotator is paused.
         let setAside: Bool
+        /// Only for comparisons: whether the annotator saw `b` first. `answer` refers to `a` and `b` either way.
+        let swapped: Bool?
     }
 
     enum Suggestion: String, Codable, Sendable, CaseIterable {
@@ -98,7 +100,7 @@ struct TaskJSON: Codable, Sendable, NamedSchema {
                 id: $0.id, annotator: names[$0.annotator], answer: $0.answer,
                 submittedAt: $0.submittedAt.dateTime,
                 suggestion: Suggestion($0),
-                setAside: $0.isSetAside)
+                setAside: $0.isSetAside, swapped: detail.swappedAnswers?.contains($0.id))
         }
     }
 }

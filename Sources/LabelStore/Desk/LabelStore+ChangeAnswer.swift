@@ -29,7 +29,7 @@ extension LabelStore {
     /// - Throws: `.taskClosed` if the answer can no longer be changed, or `.conflict` if there is none. The correction
     ///   is then kept as a late answer.
     package func correctAnswer(
-        to id: AssignmentID, by annotator: UserID, answer: String, at: Timestamp
+        to id: AssignmentID, by annotator: UserID, answer: String, isSwapped: Bool, at: Timestamp
     ) async throws(StoreError) -> Annotation {
         try await keepingLateAnswer(answer, to: id, by: annotator, at: at) { (db) throws(StoreError) in
             guard try !db.lockAnnotator(annotator, ofAssignment: id).isPaused else { throw StoreError.paused }
@@ -41,6 +41,7 @@ extension LabelStore {
             }
             guard earlier.answer != answer else { return earlier }
             guard try db.isChangeable(earlier, in: project, at: at) else { throw StoreError.unchangeable }
+            try db.recordSides(isSwapped: isSwapped, of: id, in: project)
             var events: [AuditEntry] = []
             try db.retract(
                 earlier, of: locked, as: .corrected, in: project, by: annotator, until: at, events: &events, at: at)

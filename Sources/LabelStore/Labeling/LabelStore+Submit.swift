@@ -7,11 +7,14 @@ extension LabelStore {
     /// Submitting the same answer again returns the original result, so clients can safely retry. An answer after the
     /// lease expired still counts if a slot is free. Otherwise it is refused, but kept in the task's record.
     ///
-    /// - Parameter serving: How to serve the next tasks, or nil to serve none.
+    /// - Parameters:
+    ///   - isSwapped: Whether the annotator saw a comparison with `b` first.
+    ///   - serving: How to serve the next tasks, or nil to serve none.
     /// - Throws: `.invalid` for an invalid answer, `.conflict` for a different second answer, `.leaseExpired` if
     ///   another annotator took the slot, or `.taskClosed` if the task is decided.
     package func submit(
-        _ id: AssignmentID, by annotator: UserID, answer: String, serving: ServeOptions? = nil, at: Timestamp
+        _ id: AssignmentID, by annotator: UserID, answer: String, isSwapped: Bool = false,
+        serving: ServeOptions? = nil, at: Timestamp
     ) async throws(StoreError) -> Submission {
         try await keepingLateAnswer(answer, to: id, by: annotator, at: at) { (db) throws(StoreError) in
             // Lock order: annotator before task. This also makes a concurrent pause wait for the answer.
@@ -19,6 +22,7 @@ extension LabelStore {
             let locked = try db.lockAssignment(id, of: annotator)
             let project = try db.project(locked.task.project)
             let answer = try db.canonicalAnswer(answer, to: locked.task.id, in: project)
+            if locked.state != .answered { try db.recordSides(isSwapped: isSwapped, of: id, in: project) }
             var events: [AuditEntry] = []
             let (annotation, state) =
                 try locked.state == .answered

@@ -63,6 +63,11 @@ extension Connection {
                     task: task, chunk: chunk, source: source, annotations: answers,
                     consensus: label?.consensus(among: answers), isReplaced: isReplaced))
         }
+        guard details.contains(where: \.chunk.isPair) else { return details }
+        let swapped = try swappedAnswers(ofTasks: page, arguments)
+        for index in details.indices where details[index].chunk.isPair {
+            details[index].swappedAnswers = swapped.intersection(details[index].annotations.map(\.id))
+        }
         return details
     }
 
@@ -77,5 +82,11 @@ extension Connection {
             annotations[annotation.task, default: []].append(annotation)
         }
         return annotations
+    }
+}
+
+extension Chunk {
+    fileprivate var isPair: Bool {
+        if case .text(let span) = content { span.pair != nil } else { false }
     }
 }

@@ -32,6 +32,8 @@ package struct TaskDetail: Sendable, Hashable {
     /// Oldest first.
     package let annotations: [Annotation]
     package let consensus: ConsensusLabel?
+    /// For a comparison, the answers whose authors saw `b` first. Otherwise nil.
+    package internal(set) var swappedAnswers: Set<AnnotationID>?
     /// Whether the task was discarded because a cut of its chunk was moved.
     package var isReplaced = false
 }

@@ -43,7 +43,7 @@ export class HistoryView {
       "span",
       { class: "stack" },
       chunk.text && element("span", { class: "dense muted own-task" }, saidInOneLine(excerpt(chunk.text), { language })),
-      said(excerpt(answerText(this.#project, own.answer, chunk)), { language }),
+      said(excerpt(answerText(this.#project, own.answer, chunk, own.task)), { language }),
       !own.counted && verdict("warn", t("desk.history.not-counted")),
     );
     const properties = { type: "button", "aria-current": isOpened && "true", on: { click: () => this.#onOpen(own) } };
@@ -61,7 +61,9 @@ export class HistoryView {
       element(
         "div",
         { class: "stack tight" },
-        element("p", {}, t("desk.remark.title", { answer: excerpt(answerText(this.#project, answer, task.chunk)) })),
+        element("p", {}, t("desk.remark.title", {
+          answer: excerpt(answerText(this.#project, answer, task.chunk, task)),
+        })),
         quoted(remark.remark),
       ),
       button(t("desk.remark.open"), open),

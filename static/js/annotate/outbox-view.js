@@ -61,7 +61,7 @@ export class OutboxView {
         "div",
         { class: "stack tight" },
         element("p", {}, element("b", {}, isKept ? t("desk.refused.kept") : t("desk.refused.title"))),
-        quoted(answerText(this.#project, answer, task.chunk)),
+        quoted(answerText(this.#project, answer, task.chunk, task)),
         element("p", {}, refusal.message),
       ),
       !isKept && refusal.status !== 422 && button(t("desk.send-again"), () => this.#outbox.retry(entry)),

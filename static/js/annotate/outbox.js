@@ -7,7 +7,7 @@ const MAX_DELAY_MS = 30_000;
 /** Each request is safe to repeat. */
 const REQUESTS = {
   submit: (api, path, { answer, task }, take) => api.post(`${path}/annotation`, { answer, take, swapped: task.swapped }),
-  correct: (api, path, { answer }) => api.put(`${path}/annotation`, { answer }),
+  correct: (api, path, { answer, task }) => api.put(`${path}/annotation`, { answer, swapped: task.swapped }),
   withdraw: (api, path) => api.delete(`${path}/annotation`),
   skip: (api, path) => api.delete(path),
   unskip: (api, path) => api.post(`${path}/heartbeat`),

@@ -58,7 +58,7 @@ export class TaskView {
     if (!feedback) this.#feedback.clear();
     else if (feedback.right) this.#feedback.show("good", t("desk.feedback.right"));
     else {
-      const answer = answerText(this.#project, feedback.answer, task.chunk);
+      const answer = answerText(this.#project, feedback.answer, task.chunk, task);
       this.#feedback.show("warn", t("desk.feedback.wrong", { answer }));
     }
   }
