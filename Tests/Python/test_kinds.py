@@ -7,9 +7,9 @@ import krippendorff
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import log_in
 from conftest import Site, set_up_token
 from export_support import PASSWORD, Client, LabeledProject, Server
+from inputs_support import answers, open_desk, press
 from measure_support import measure, values
 
 PEOPLE = ["ann", "bob", "cem"]
@@ -116,10 +116,10 @@ def test_a_lead_sees_how_far_ratings_agree_in_their_order(labeled):
 
 # The keys that answer a task, and the answer that comes of them.
 KEYS = {
-    "multilabel": (["1", "3"], '["noise","speech"]'),
+    "multilabel": (["1", "3", "Enter"], '["noise","speech"]'),
     "rating": (["7"], "7"),
     "span": (
-        ["ArrowRight", "1", "ArrowRight", "ArrowRight", "2", "ArrowLeft", "ArrowRight", "Delete"],
+        ["ArrowRight", "1", "ArrowRight", "ArrowRight", "2", "ArrowLeft", "ArrowRight", "Delete", "Enter"],
         '[{"start":0,"end":3,"label":"person"}]',
     ),
     "pairwise": (["3"], "tie"),
@@ -133,13 +133,10 @@ def test_each_kind_is_answered_by_keys_alone(site, new_page, name):
     site.add_annotator(f"hand of {name}")
     keys, answer = KEYS[name]
     page = new_page(site.base)
-    log_in(page, f"hand of {name}", f"/annotate/{project['id']}")
-    expect(page.locator("#parts-answer")).to_be_visible()
-    page.keyboard.press("Enter")
+    open_desk(page, project, f"hand of {name}")
+    press(page, "Enter")
     expect(page.locator("#answer-problem")).to_be_visible()
-    for key in keys:
-        page.keyboard.press(key)
-    page.keyboard.press("Enter")
-    expect(page.locator("#counter")).to_have_text("1 answer")
+    press(page, *keys)
+    assert answers(site, project, 1) == [answer]
     tasks = site.lead.call("GET", f"/api/v1/projects/{project['id']}/tasks?state=settled")["tasks"]
     assert [task["consensus"]["label"] for task in tasks] == [answer]

@@ -4,6 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from browser_support import log_in
+from inputs_support import answers, open_desk, press
 from test_kinds import KEYS, KINDS, uploads
 
 NAMES = {"multilabel": "Multi-label", "rating": "Rating", "span": "Spans", "pairwise": "Comparison"}
@@ -53,11 +54,7 @@ def test_an_unknown_kind_with_a_known_shape_can_be_labeled(site, new_page):
     path = f"/api/v1/projects/{project['id']}"
     page = new_page(site.base)
     page.route(f"**{path}", lambda route: route.fulfill(json=project | {"kind": "tagging"}))
-    log_in(page, "lead", f"/annotate/{project['id']}")
-    expect(page.locator("#parts-answer")).to_be_visible()
+    open_desk(page, project, "lead")
     keys, answer = KEYS["multilabel"]
-    for key in [*keys, "Enter"]:
-        page.keyboard.press(key)
-    expect(page.locator("#counter")).to_have_text("1 answer")
-    [task] = site.lead.call("GET", f"{path}/tasks?state=settled")["tasks"]
-    assert task["consensus"]["label"] == answer
+    press(page, *keys)
+    assert answers(site, project, 1) == [answer]
