@@ -58,6 +58,8 @@ package struct ImportColumns: Sendable {
     /// A JSON object with the score of each label.
     package var scores = "scores"
     package var model = "model"
+    /// The roles that get no column, even if one has a matching name.
+    package var ignored: Set<ImportRole> = []
 
     package init() {}
 }

@@ -22,6 +22,11 @@ package struct Importer: Sendable {
         self.settings = settings
     }
 
+    /// Reads only the start of a file.
+    package func preview(_ path: String, _ format: ImportFormat? = nil) throws -> ImportPreview {
+        try reader(of: path, named: path, Self.format(of: path, format), nil).preview()
+    }
+
     /// Validates every row without changing anything.
     ///
     /// - Parameter name: the original file name, if it differs from `path`.

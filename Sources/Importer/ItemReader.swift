@@ -5,6 +5,9 @@ protocol ItemReader {
     /// Returns nil at the end.
     func next() throws(ImportError) -> [ImportedItem]?
 
+    /// Describes the start of the file. Call it instead of `next`.
+    func preview() throws(ImportError) -> ImportPreview
+
     /// The records and answers skipped so far.
     var leftOut: Omissions { get }
 }

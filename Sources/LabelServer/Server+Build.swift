@@ -51,6 +51,7 @@ func buildHousekeeping(
     ]
     if isWorker {
         tasks += [
+            ExpiredLinkSweep(store: store),
             RetentionSweep(store: store), UnfinishedVersionSweep(store: store),
             ErasedFileSweep(store: store, media: media, blobs: blobs, data: data), MultipartUploadSweep(media: media),
         ]
@@ -123,6 +124,7 @@ func buildControllers(
         SessionController(accounts: accounts),
         PasswordController(accounts: accounts),
         PreferenceController(store: store),
+        ResetLinkController(accounts: accounts, memberships: memberships),
         LoginController(allowsPasswords: settings.allowsPasswords, openID: openID, store: store),
         UserController(accounts: accounts),
         TokenController(tokens: TokenService(store: store)),

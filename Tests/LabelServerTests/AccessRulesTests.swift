@@ -15,6 +15,7 @@ import Testing
         DELETE /api/v1/projects/:project/allocations/:allocation/end: people, manage
         DELETE /api/v1/projects/:project/flags/:flag/resolution: adjudicate, annotate
         DELETE /api/v1/projects/:project/group-acts/:act: adjudicate, annotate
+        DELETE /api/v1/projects/:project/import-previews/:file: curate, manage
         DELETE /api/v1/projects/:project/invitations/:invitation: people, manage
         DELETE /api/v1/projects/:project/jobs/:job: curate, manage
         DELETE /api/v1/projects/:project/members/:user/pause: people, manage
@@ -50,11 +51,13 @@ import Testing
         GET /api/v1/projects/:project/invitations: people, read
         GET /api/v1/projects/:project/jobs: results, read
         GET /api/v1/projects/:project/lineage: results, read
+        GET /api/v1/projects/:project/member-candidates: people, read
         GET /api/v1/projects/:project/members/:user: people, read
         GET /api/v1/projects/:project/members: people, read
         GET /api/v1/projects/:project/progress: see, annotate read
         GET /api/v1/projects/:project/quality: results, read
         GET /api/v1/projects/:project/skills: people, read
+        GET /api/v1/projects/:project/source-search: results, read
         GET /api/v1/projects/:project/sources: results, read
         GET /api/v1/projects/:project/storage/retention: results, read
         GET /api/v1/projects/:project/storage: results, read
@@ -116,10 +119,13 @@ import Testing
         POST /api/v1/projects/:project/flags/:flag/comments: label, annotate
         POST /api/v1/projects/:project/groups/:group/acts: adjudicate, annotate
         POST /api/v1/projects/:project/groups: adjudicate, annotate
+        POST /api/v1/projects/:project/import-previews/:file/import: curate, manage
+        POST /api/v1/projects/:project/import-previews: curate, manage
         POST /api/v1/projects/:project/imports: curate, manage
         POST /api/v1/projects/:project/invitations: people, manage
         POST /api/v1/projects/:project/members/:user/pause: people, manage
-        POST /api/v1/projects/:project/members: admin, manage
+        POST /api/v1/projects/:project/members/:user/reset-link: people
+        POST /api/v1/projects/:project/members: people, manage
         POST /api/v1/projects/:project/sources: curate, manage
         POST /api/v1/projects/:project/uploads: curate, manage
         POST /api/v1/projects/:project/versions/:version/exports: curate, manage
@@ -130,12 +136,15 @@ import Testing
         POST /api/v1/projects/:project/webhooks/:webhook/test: curate, manage
         POST /api/v1/projects/:project/webhooks: curate, manage
         POST /api/v1/projects: admin, manage
+        POST /api/v1/reset-link/password: anybody
+        POST /api/v1/reset-link: anybody
         POST /api/v1/session: anybody
         POST /api/v1/setup: anybody
         POST /api/v1/tasks/:task/adjudication: adjudicate, annotate
         POST /api/v1/tasks/:task/cut: label, annotate
         POST /api/v1/tasks/:task/flags: label, annotate
         POST /api/v1/tokens: user
+        POST /api/v1/users/:user/reset-link: admin
         POST /api/v1/users: admin, manage
         PUT /api/v1/assignments/:assignment/annotation: label, annotate
         PUT /api/v1/password: user

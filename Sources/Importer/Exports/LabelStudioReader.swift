@@ -48,6 +48,15 @@ final class LabelStudioReader: ItemReader {
         return isAtEnd ? nil : items
     }
 
+    func preview() throws(ImportError) -> ImportPreview { try ImportPreview(self) }
+
+    /// The tasks among the next `count` elements of the file.
+    func firstTasks(_ count: Int) throws(ImportError) -> [LabelStudioTask] {
+        var texts: [String] = []
+        while texts.count < count, let text = try element() { texts.append(text) }
+        return texts.compactMap { JSONTree($0).flatMap(LabelStudioTask.init) }
+    }
+
     private func element() throws(ImportError) -> String? {
         do throws(TableError) {
             return try elements.next()
@@ -128,7 +137,8 @@ final class LabelStudioReader: ItemReader {
             return nil
         }
         let text = textName.flatMap(take)
-        let (a, b, group) = (take(columns.a), take(columns.b), take(columns.group))
+        let (a, b) = (take(columns.a), take(columns.b))
+        let group = columns.ignored.contains(.group) ? nil : take(columns.group)
         do {
             return try fields.content(
                 text: text, a: a, b: b, group: group, metadata: members.isEmpty ? nil : JSONTree.object(members).json,
@@ -140,7 +150,8 @@ final class LabelStudioReader: ItemReader {
     }
 
     /// The key of the text in a task's data.
-    private func textKey(_ members: [String: JSONTree]) -> String? {
+    func textKey(_ members: [String: JSONTree]) -> String? {
+        guard !fields.settings.columns.ignored.contains(.text) else { return nil }
         let configuredName = fields.settings.columns.text
         if members[configuredName] != nil { return configuredName }
         guard configuredName == ImportColumns().text, !fields.project.kind.hasTextPair else { return nil }

@@ -17,28 +17,37 @@ struct ItemColumns {
         return Set(([id, task, text, a, b, group] + subjectColumns).compactMap { $0?.name })
     }
 
+    var namesByRole: [ImportRole: String] {
+        let columns: [ImportRole: Column?] = [
+            .id: id, .task: task, .text: text, .a: a, .b: b, .group: group, .label: label, .annotator: annotator,
+            .at: at, .prediction: prediction, .score: score, .scores: scores, .model: model,
+        ]
+        return columns.compactMapValues { $0?.name }
+    }
+
     init(_ table: Table, _ names: ImportColumns) {
         let defaults = ImportColumns()
-        func column(_ name: KeyPath<ImportColumns, String>, or synonyms: [String] = []) -> Column? {
-            let wanted = names[keyPath: name]
+        func column(_ role: ImportRole, or synonyms: [String] = []) -> Column? {
+            guard !names.ignored.contains(role) else { return nil }
+            let wanted = names[role]
             // Try synonyms only if the user did not specify a name.
             let column =
-                ColumnLookup.find(wanted, or: wanted == defaults[keyPath: name] ? synonyms : [], in: table)
+                ColumnLookup.find(wanted, or: wanted == defaults[role] ? synonyms : [], in: table)
                 .flatMap { table[$0] } ?? table.nestedField(wanted)
             return column.map { table.classLabels?.applied(to: $0) ?? $0 }
         }
-        id = column(\.id, or: ["uuid", "item_id", "example_id"])
-        task = column(\.task, or: ["task_id"])
-        text = column(\.text, or: RoleNames.texts)
-        a = column(\.a)
-        b = column(\.b)
-        group = column(\.group)
-        label = column(\.label, or: RoleNames.labels)
-        annotator = column(\.annotator, or: VoteColumns.workerNames)
-        at = column(\.at, or: ["created_at", "timestamp"])
-        prediction = column(\.prediction)
-        score = column(\.score)
-        scores = column(\.scores)
-        model = column(\.model)
+        id = column(.id, or: ["uuid", "item_id", "example_id"])
+        task = column(.task, or: ["task_id"])
+        text = column(.text, or: RoleNames.texts)
+        a = column(.a)
+        b = column(.b)
+        group = column(.group)
+        label = column(.label, or: RoleNames.labels)
+        annotator = column(.annotator, or: VoteColumns.workerNames)
+        at = column(.at, or: ["created_at", "timestamp"])
+        prediction = column(.prediction)
+        score = column(.score)
+        scores = column(.scores)
+        model = column(.model)
     }
 }

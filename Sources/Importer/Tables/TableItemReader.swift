@@ -25,7 +25,19 @@ final class TableItemReader: ItemReader {
     private var batch: Batch?
 
     /// Tools with their own table layout.
-    enum Tool: String { case prodigy, doccano }
+    enum Tool: String {
+        case prodigy, doccano
+
+        init?(detectedIn table: Table) {
+            if ProdigyRecord.matches(table) {
+                self = .prodigy
+            } else if DoccanoRecord.matches(table) {
+                self = .doccano
+            } else {
+                return nil
+            }
+        }
+    }
 
     /// - Parameters:
     ///   - name: the original file name.
@@ -65,6 +77,21 @@ final class TableItemReader: ItemReader {
         return items
     }
 
+    func preview() throws(ImportError) -> ImportPreview {
+        guard let table = try nextTable() else {
+            throw ImportError("empty", fields.path, "there are no rows to import")
+        }
+        return ImportPreview(table, tool: tool, fields.settings)
+    }
+
+    private func nextTable() throws(ImportError) -> Table? {
+        do throws(TableError) {
+            return try batches.next()
+        } catch {
+            throw ImportError(error)
+        }
+    }
+
     private func item(_ batch: Batch, _ index: Int) throws(ImportError) -> ImportedItem? {
         switch tool {
         case nil: return try item(batch.columns, batch.metadata, index)
@@ -83,16 +110,8 @@ final class TableItemReader: ItemReader {
     /// The rest of the current batch, or else the next batch.
     private func nextBatch() throws(ImportError) -> Batch? {
         if let batch, !batch.rows.isEmpty { return batch }
-        let table: Table
-        do throws(TableError) {
-            guard let next = try batches.next() else { return nil }
-            table = next
-        } catch {
-            throw ImportError(error)
-        }
-        if row == 0, tool == nil, fields.settings.subject == .items {
-            tool = ProdigyRecord.matches(table) ? .prodigy : DoccanoRecord.matches(table) ? .doccano : nil
-        }
+        guard let table = try nextTable() else { return nil }
+        if row == 0, tool == nil, fields.settings.subject == .items { tool = Tool(detectedIn: table) }
         let columns = ItemColumns(table, fields.settings.columns)
         if row == 0, tool == nil { try check(columns, table) }
         let usedColumns =

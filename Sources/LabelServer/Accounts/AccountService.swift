@@ -12,6 +12,7 @@ struct AccountService: Sendable {
     static let maxNameLength = 64
     static let minPasswordLength = 8
     private static let maxPasswordBytes = 1024
+    private static let resetLinkLifetime = Duration.seconds(3600)
 
     private let store: LabelStore
     private let hasher: PasswordHasher
@@ -122,6 +123,30 @@ struct AccountService: Sendable {
         try await throttle.succeeded(key)
         try await store.changePassword(
             of: user.id, from: storedHash, to: hasher.hash(new), keeping: session.hash, at: .now)
+    }
+
+    /// Creates a link with which another user chooses a new password.
+    func createResetLink(for user: UserID, by actor: User) async throws -> (ResetLink, Secret) {
+        try checkPasswordsAllowed()
+        let (secret, now) = (Secret(), Timestamp.now)
+        let link = try await store.createResetLink(
+            for: user, tokenHash: secret.hash, expiresAt: now.advanced(by: Self.resetLinkLifetime), by: actor.id,
+            at: now)
+        return (link, secret)
+    }
+
+    func resetLink(_ secret: Secret) async throws -> ResetLink {
+        try checkPasswordsAllowed()
+        return try await store.resetLink(tokenHash: secret.hash, at: .now)
+    }
+
+    /// Sets a password with a reset link, and logs the user in.
+    func resetPassword(with link: Secret, to password: String) async throws -> NewSession {
+        // Check the link first, so that an invalid one cannot trigger an expensive password hash.
+        _ = try await resetLink(link)
+        let hash = try await hash(password)
+        let user = try await store.redeemResetLink(tokenHash: link.hash, passwordHash: hash, at: .now)
+        return try await createSession(for: user, provenBy: hash)
     }
 
     func logOut(_ token: Secret, of user: User) async throws {

@@ -2,7 +2,7 @@ import HTTPTypes
 import Hummingbird
 import QuorumCore
 
-/// Importing tables.
+/// Importing tables, at once or after a preview.
 struct ImportController: Controller {
     let tag = APITag.uploads
     let imports: ImportService
@@ -12,21 +12,69 @@ struct ImportController: Controller {
     private let tool = QueryParameter.choice("format", of: TableImport.Tool.self).ignoringEmptyValue
     private let model = QueryParameter.string("model")
     private let columns = TableImport.Column.allCases.map { (role: $0, name: QueryParameter.string($0.field)) }
+    /// Comma-separated roles that get no column, even if one has a matching name.
+    private let ignore = QueryParameter.string("ignore")
+
+    private var options: [any QueryParameterProtocol] {
+        [filename, content, tool, model] + columns.map(\.name) + [ignore]
+    }
 
     var endpoints: [Endpoint] {
         Endpoint(
             .post, "projects/:project/imports", name: "import_file",
             summary: "Import items, predictions, annotations or gold labels from a table",
             access: .member(.curate, scopes: [.manage]),
-            query: [filename, content, tool, model] + columns.map(\.name),
+            query: options,
             body: .bytes(),
             response: .json(ImportJSON.self, status: .created)
         ) { request, context, bytes in
-            var table = try TableImport(
-                filename: request[filename], content: request[content] ?? .items, tool: request[tool],
-                model: request[model])
-            for column in columns { table.columnNames[column.role] = try request[column.name] }
-            return ImportJSON(try await imports.add(table, from: bytes, to: context.project, by: context.user))
+            ImportJSON(try await imports.add(table(in: request), from: bytes, to: context.project, by: context.user))
         }
+
+        Endpoint(
+            .post, "projects/:project/import-previews", name: "preview_import",
+            summary: "Show a table's columns and first rows, and keep the file for an import",
+            access: .member(.curate, scopes: [.manage]),
+            query: [filename, tool],
+            body: .bytes(),
+            response: .json(ImportPreviewJSON.self, status: .created)
+        ) { request, context, bytes in
+            let table = try TableImport(filename: request[filename], content: .items, tool: request[tool], model: nil)
+            let (preview, file) = try await imports.preview(table, from: bytes, in: context.project, by: context.user)
+            return ImportPreviewJSON(preview, file: file)
+        }
+
+        Endpoint(
+            .post, "projects/:project/import-previews/:file/import", name: "import_previewed_file",
+            summary: "Import a previewed table without sending it again",
+            access: .member(.curate, scopes: [.manage]),
+            query: options,
+            response: .json(ImportJSON.self, status: .created)
+        ) { request, context in
+            ImportJSON(
+                try await imports.add(
+                    table(in: request), previewedAs: context.pathParameter("file"), to: context.project,
+                    by: context.user))
+        }
+
+        Endpoint(
+            .delete, "projects/:project/import-previews/:file", name: "discard_import_preview",
+            summary: "Delete a previewed table",
+            access: .member(.curate, scopes: [.manage]),
+            response: .noContent
+        ) { _, context in
+            try await imports.discardPreview(context.pathParameter("file"), in: context.project, by: context.user)
+        }
+    }
+
+    private func table(in request: Request) throws -> TableImport {
+        var table = try TableImport(
+            filename: request[filename], content: request[content] ?? .items, tool: request[tool],
+            model: request[model])
+        for column in columns { table.columnNames[column.role] = try request[column.name] }
+        table.ignoredRoles = try (request[ignore] ?? "").split(separator: ",").map {
+            try FieldRules.choice(String($0), field: "ignore")
+        }
+        return table
     }
 }

@@ -27,6 +27,8 @@ struct ImportService: Sendable {
     private let logger: Logger
     private let lock = KeyedLock()
 
+    private var staged: StagedFiles { StagedFiles(data: data) }
+
     init(_ settings: ServerSettings, store: LabelStore, data: DataDirectory, logger: Logger) {
         self.logger = logger
         self.store = store
@@ -42,6 +44,55 @@ struct ImportService: Sendable {
     func add(
         _ table: TableImport, from bytes: ByteStream, to project: ProjectID, by manager: User
     ) async throws -> ImportResult {
+        try await withFile(of: table) { file in
+            _ = try await ReceivedFile(bytes, at: file.path, limit: limit, durably: false)
+            return try await add(file, to: project, by: manager)
+        }
+    }
+
+    /// Imports a file that `preview` kept. After an error it is still there, so that other options can be tried.
+    func add(
+        _ table: TableImport, previewedAs id: String, to project: ProjectID, by manager: User
+    ) async throws -> ImportResult {
+        let owner = StagedFiles.Owner(project: project, user: manager.id)
+        return try await withFile(of: table) { file in
+            try await staged.link(id, of: owner, to: file.path)
+            let result = try await add(file, to: project, by: manager)
+            try await staged.remove(id, of: owner)
+            return result
+        }
+    }
+
+    /// Reads the start of a file, and keeps the file under the returned ID.
+    func preview(
+        _ table: TableImport, from bytes: ByteStream, in project: ProjectID, by manager: User
+    ) async throws -> (TablePreview, id: String) {
+        try await withFile(of: table) { file in
+            _ = try await ReceivedFile(bytes, at: file.path, limit: limit, durably: false)
+            // Previews have their own queue, so that they do not wait for a long import.
+            let preview = try await lock.withLock("preview") {
+                try await run(["--preview"], on: file, in: project, as: TablePreview.self, crashAdvice: "Try again.")
+            }
+            return (preview, try await staged.keep(file.path, for: .init(project: project, user: manager.id)))
+        }
+    }
+
+    func discardPreview(_ id: String, in project: ProjectID, by manager: User) async throws {
+        try await staged.remove(id, of: .init(project: project, user: manager.id))
+    }
+
+    /// A table in a work folder, and the options for reading it.
+    private struct TableFile {
+        let name: String
+        let folder: String
+        let path: String
+        let arguments: [String]
+    }
+
+    /// Validates the options, and calls `body` with a place for the file.
+    private func withFile<Value>(
+        of table: TableImport, _ body: (TableFile) async throws -> Value
+    ) async throws -> Value {
         let filename = try FieldRules.name(table.filename, field: "filename", maxLength: Self.maxFilenameLength)
         let fileExtension = filename.split(separator: ".").last.map { $0.lowercased() } ?? ""
         guard filename.contains("."), Self.extensions.contains(fileExtension) else {
@@ -52,17 +103,19 @@ struct ImportService: Sendable {
         }
         let arguments = try arguments(for: table)
         return try await WorkFolder.use(for: "import", in: data) { folder in
-            let path = "\(folder)/rows.\(fileExtension)"
-            _ = try await ReceivedFile(bytes, at: path, limit: limit, durably: false)
-            // Imports are disk-bound, so run one at a time.
-            return try await lock.withLock("import") {
-                try await run(
-                    [
-                        "import", path, "--data=\(data.path)", "--project=\(project)",
-                        "--actor=\(manager.id)", "--limit-memory=\(maxMemoryBytes)", "--limit-cpu=\(maxCPUSeconds)",
-                        "--json",
-                    ] + arguments, file: filename, path: path, in: folder)
-            }
+            try await body(
+                TableFile(name: filename, folder: folder, path: "\(folder)/rows.\(fileExtension)", arguments: arguments)
+            )
+        }
+    }
+
+    private func add(_ file: TableFile, to project: ProjectID, by manager: User) async throws -> ImportResult {
+        // Imports are disk-bound, so run one at a time.
+        try await lock.withLock("import") {
+            try await run(
+                ["--actor=\(manager.id)"], on: file, in: project, as: ImportResult.self,
+                crashAdvice: "Some rows may have been imported. Import the file again, or in smaller parts; existing "
+                    + "rows are kept.")
         }
     }
 
@@ -75,37 +128,37 @@ struct ImportService: Sendable {
         for column in TableImport.Column.allCases {
             let name = table.columnNames[column]
             if let name = try FieldRules.optionalName(name, field: column.field, maxLength: Self.maxNameLength) {
-                arguments.append("--\(column.rawValue)=\(name)")
+                arguments.append("\(column.option)=\(name)")
             }
         }
-        return arguments
+        return arguments + table.ignoredRoles.map { "--ignore=\($0.rawValue)" }
     }
 
-    private func run(
-        _ arguments: [String], file: String, path: String, in folder: String
-    ) async throws -> ImportResult {
-        let secrets = secrets.merging([ChildEnvironment.filename: file]) { $1 }
-        let result = try await runner.run(arguments, in: folder, secrets: secrets)
+    /// - Parameter crashAdvice: What to do if the command ends without reporting why. It is also logged.
+    private func run<Output: Decodable>(
+        _ options: [String], on file: TableFile, in project: ProjectID, as _: Output.Type, crashAdvice: String
+    ) async throws -> Output {
+        let command = [
+            "import", file.path, "--data=\(data.path)", "--project=\(project)", "--limit-memory=\(maxMemoryBytes)",
+            "--limit-cpu=\(maxCPUSeconds)", "--json",
+        ]
+        let secrets = secrets.merging([ChildEnvironment.filename: file.name]) { $1 }
+        let result = try await runner.run(command + options + file.arguments, in: file.folder, secrets: secrets)
         let output = Data((result.output.split(separator: "\n").last ?? "").utf8)
         let decoder = JSONDecoder()
         decoder.keyDecodingStrategy = .convertFromSnakeCase
-        if result.isSuccess, let imported = try? decoder.decode(ImportResult.self, from: output) { return imported }
+        if result.isSuccess, let value = try? decoder.decode(Output.self, from: output) { return value }
         let reported = try? decoder.decode(ErrorOutput.self, from: output).error
         // A crash or a database error is the server's failure. Any other error is a problem with the file.
         guard let reported, reported.code != "store" else {
-            logger.error("An import failed", metadata: result.metadata(hiding: file))
-            throw DomainError(.failed, Self.message(result))
+            logger.error("An import failed", metadata: result.metadata(hiding: file.name))
+            let cause = result.endedBySignal ? "Reading the file was stopped or crashed." : "The server failed."
+            throw DomainError(.failed, "\(cause) \(crashAdvice)")
         }
         let failure = JobFailure(
-            result, subject: file, redacting: [(path, file), (folder, "the upload"), (data.path, "the data folder")])
+            result, subject: file.name,
+            redacting: [(file.path, file.name), (file.folder, "the upload"), (data.path, "the data folder")])
         throw DomainError(.invalid, failure.message, field: reported.field)
-    }
-
-    /// The message for an import that ended without reporting why. It is also logged, so it omits the file name.
-    private static func message(_ result: ChildProcessRunner.Result) -> String {
-        let cause = result.endedBySignal ? "Reading the file was stopped or crashed." : "The server failed."
-        return cause
-            + " Some rows may have been imported. Import the file again, or in smaller parts; existing rows are kept."
     }
 
     /// What `quorum import --json` prints if it fails.

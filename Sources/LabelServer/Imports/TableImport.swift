@@ -11,13 +11,14 @@ struct TableImport: Sendable {
         case prodigy, doccano
     }
 
-    /// The role of a column. The raw value is the matching option of `quorum import`. `a` and `b` hold the two texts of
-    /// a pairwise comparison.
+    /// The role of a column. `a` and `b` hold the two texts of a pairwise comparison.
     enum Column: String, CaseIterable {
-        case id, task, text, a, b, group, label, annotator
+        case id, task, text, a, b, group, label, annotator, at, prediction, score, scores, model
 
         /// The name of the request field that selects the column.
         var field: String { "\(rawValue)_column" }
+        /// The matching option of `quorum import`.
+        var option: String { self == .model ? "--model-column" : "--\(rawValue)" }
     }
 
     let filename: String
@@ -27,4 +28,6 @@ struct TableImport: Sendable {
     /// The name of the model that made the predictions.
     let model: String?
     var columnNames: [Column: String] = [:]
+    /// The roles that get no column, even if one has a matching name.
+    var ignoredRoles: [Column] = []
 }

@@ -16,7 +16,7 @@ struct InvitationController: Controller {
             access: .member(.people, scopes: [.read]),
             response: .json([InvitationJSON].self, under: "invitations")
         ) { _, context in
-            try await memberships.invitations(to: context.project).map { InvitationJSON($0.invitation, by: $0.inviter) }
+            try await memberships.invitations(to: context.project).map { InvitationJSON($0.pending, by: $0.inviter) }
         }
 
         Endpoint(
@@ -27,7 +27,8 @@ struct InvitationController: Controller {
             response: .json(InvitationJSON.self, status: .created)
         ) { _, context, input in
             let (invitation, secret) = try await memberships.invite(
-                to: context.project, as: input.role, hours: input.hours, by: context.user, actorRole: context.role)
+                to: context.project, as: input.role, name: input.name, hours: input.hours, by: context.user,
+                actorRole: context.role)
             return InvitationJSON(invitation, by: context.user.name, secret: secret)
         }
 
@@ -48,9 +49,10 @@ struct InvitationController: Controller {
             body: .json(TokenInput.self),
             response: .json(InvitationPreviewJSON.self)
         ) { _, _, input in
-            let (invitation, project) = try await memberships.invitation(Secret(input.token))
+            let (pending, project) = try await memberships.invitation(Secret(input.token))
             return InvitationPreviewJSON(
-                project: project, role: invitation.role, expiresAt: invitation.expiresAt.dateTime)
+                project: project, role: pending.invitation.role, name: pending.invitee,
+                expiresAt: pending.invitation.expiresAt.dateTime)
         }
 
         Endpoint(
@@ -84,6 +86,8 @@ private struct InvitationInput: Decodable, ConstrainedSchema {
     ]
 
     let role: String
+    /// The name of the person that it is for.
+    let name: String?
     let hours: Int?
 }
 

@@ -1,3 +1,4 @@
+import LabelStore
 import QuorumCore
 
 struct InvitationJSON: Codable, Sendable, NamedSchema {
@@ -5,6 +6,8 @@ struct InvitationJSON: Codable, Sendable, NamedSchema {
 
     let id: InvitationID
     let role: ProjectRole
+    /// The name of the person that it is for.
+    @Nullable var name: String?
     /// The inviter's name.
     let createdBy: String
     let createdAt: DateTime
@@ -12,10 +15,12 @@ struct InvitationJSON: Codable, Sendable, NamedSchema {
     /// The secret of the invitation link. Only present when the invitation is created.
     let token: String?
 
-    init(_ invitation: Invitation, by name: String, secret: Secret? = nil) {
+    init(_ pending: PendingInvitation, by inviter: String, secret: Secret? = nil) {
+        let invitation = pending.invitation
         id = invitation.id
         role = invitation.role
-        createdBy = name
+        name = pending.invitee
+        createdBy = inviter
         createdAt = invitation.createdAt.dateTime
         expiresAt = invitation.expiresAt.dateTime
         token = secret?.text
@@ -27,5 +32,7 @@ struct InvitationPreviewJSON: Codable, Sendable {
     /// The project's name.
     let project: String
     let role: ProjectRole
+    /// The name of the person that it is for.
+    @Nullable var name: String?
     let expiresAt: DateTime
 }

@@ -7,6 +7,8 @@ struct MemberController: Controller {
     let tag = APITag.members
     let memberships: MembershipService
 
+    private let text = QueryParameter.string("q")
+
     var endpoints: [Endpoint] {
         Endpoint(
             .get, "projects/:project/members", name: "list_members",
@@ -29,15 +31,27 @@ struct MemberController: Controller {
         }
 
         Endpoint(
+            .get, "projects/:project/member-candidates", name: "list_member_candidates",
+            summary: "Find users whom you can add to a project, by part of their name",
+            access: .member(.people, scopes: [.read]),
+            query: [text],
+            response: .json([String].self, under: "names")
+        ) { request, context in
+            try await memberships.candidates(for: context.project, matching: request[text] ?? "", by: context.principal)
+                .map(\.name)
+        }
+
+        Endpoint(
             .post, "projects/:project/members", name: "add_member",
             summary: "Add an existing user to a project",
-            access: .admin(scopes: [.manage]),
+            access: .member(.people, scopes: [.manage]),
             body: .json(MemberInput.self),
             response: .json(MemberJSON.self, status: .created)
         ) { _, context, input in
             MemberJSON(
                 try await memberships.add(
-                    named: input.name, to: context.id("project"), as: input.role, by: context.user))
+                    named: input.name, to: context.project, as: input.role, by: context.principal,
+                    actorRole: context.role))
         }
 
         Endpoint(

@@ -4,6 +4,7 @@ import QuorumCore
 /// Manages a project's members and invitations. The `actorRole` of a change limits which roles it can affect.
 struct MembershipService: Sendable {
     private static let maxNameLength = 64
+    private static let maxCandidates = 20
     static let invitationHours = 1...720
     private static let defaultInvitationHours = 168
 
@@ -16,12 +17,22 @@ struct MembershipService: Sendable {
         try await store.member(user, of: project)
     }
 
-    func add(named name: String, to project: ProjectID, as role: String, by actor: User) async throws -> Membership {
+    /// The users whom the actor could add. A project's API token finds nobody, because it must not see other projects.
+    func candidates(for project: ProjectID, matching text: String, by actor: Principal) async throws -> [User] {
+        let text = try FieldRules.text(FieldRules.normalised(text), field: "q", maxLength: Self.maxNameLength)
+        guard actor.tokenProject == nil else { return [] }
+        return try await store.candidates(for: project, matching: text, knownTo: actor.user, limit: Self.maxCandidates)
+    }
+
+    func add(
+        named name: String, to project: ProjectID, as role: String, by actor: Principal, actorRole: ProjectRole
+    ) async throws -> Membership {
+        guard actor.tokenProject == nil else {
+            throw DomainError.forbidden("This API token is restricted to one project; use an unrestricted token.")
+        }
         let name = try FieldRules.name(name, field: "name", maxLength: Self.maxNameLength)
-        let role = try FieldRules.choice(role, field: "role", of: ProjectRole.self)
-        // The admin access rule does not check that the project exists.
-        _ = try await store.project(project)
-        return try await store.addMember(named: name, to: project, as: role, by: actor.id, at: .now)
+        let role = try Self.role(role, grantedBy: actorRole)
+        return try await store.addMember(named: name, to: project, as: role, by: actor.user.id, at: .now)
     }
 
     func change(
@@ -48,15 +59,17 @@ struct MembershipService: Sendable {
     }
 
     /// The pending invitations, each with the name of its creator.
-    func invitations(to project: ProjectID) async throws -> [(invitation: Invitation, inviter: String)] {
+    func invitations(to project: ProjectID) async throws -> [(pending: PendingInvitation, inviter: String)] {
         let names = try await store.userNames()
-        return try await store.invitations(to: project, at: .now).map { ($0, names[$0.createdBy]) }
+        return try await store.invitations(to: project, at: .now).map { ($0, names[$0.invitation.createdBy]) }
     }
 
     /// - Parameter hours: The invitation's lifetime, or nil for one week.
     func invite(
-        to project: ProjectID, as role: String, hours: Int?, by actor: User, actorRole: ProjectRole
-    ) async throws -> (Invitation, Secret) {
+        to project: ProjectID, as role: String, name: String? = nil, hours: Int?, by actor: User,
+        actorRole: ProjectRole
+    ) async throws -> (PendingInvitation, Secret) {
+        let invitee = try FieldRules.optionalName(name, field: "name", maxLength: Self.maxNameLength)
         let role = try Self.role(role, grantedBy: actorRole)
         let hours = hours ?? Self.defaultInvitationHours
         guard Self.invitationHours.contains(hours) else {
@@ -65,9 +78,9 @@ struct MembershipService: Sendable {
         let secret = Secret()
         let now = Timestamp.now
         let invitation = try await store.invite(
-            to: project, as: role, tokenHash: secret.hash, expiresAt: now.advanced(by: .seconds(hours * 3600)),
-            by: actor.id, at: now)
-        return (invitation, secret)
+            to: project, as: role, invitee: invitee, tokenHash: secret.hash,
+            expiresAt: now.advanced(by: .seconds(hours * 3600)), by: actor.id, at: now)
+        return (PendingInvitation(invitation, invitee: invitee), secret)
     }
 
     func revoke(
@@ -78,7 +91,7 @@ struct MembershipService: Sendable {
     }
 
     /// Looks up an invitation and its project's name by the secret in its link.
-    func invitation(_ secret: Secret) async throws -> (Invitation, project: String) {
+    func invitation(_ secret: Secret) async throws -> (PendingInvitation, project: String) {
         try await store.invitation(tokenHash: secret.hash, at: .now)
     }
 

@@ -12,6 +12,10 @@ struct SourceController: Controller {
     private let language = QueryParameter.string("language")
     private let licence = QueryParameter.string("licence")
     private let consent = QueryParameter.string("consent")
+    private let text = QueryParameter.string("q")
+    private let state = QueryParameter.choice("state", of: SourceState.self).ignoringEmptyValue
+    private let before = QueryParameter.before
+    private let limit = QueryParameter.limit(max: 1000, default: 100)
 
     var endpoints: [Endpoint] {
         Endpoint(
@@ -21,6 +25,19 @@ struct SourceController: Controller {
             response: .json([SourceJSON].self, under: "sources")
         ) { _, context in
             try await uploads.sources(in: context.project).map(SourceJSON.init)
+        }
+
+        Endpoint(
+            .get, "projects/:project/source-search", name: "search_sources",
+            summary: "Find a project's files by name or group, newest first",
+            access: .member(.results, scopes: [.read]),
+            query: [text, state, before, limit],
+            response: .json(SourcePageJSON.self)
+        ) { request, context in
+            SourcePageJSON(
+                try await uploads.searchSources(
+                    in: context.project, matching: request[text] ?? "", state: request[state],
+                    before: request[before], limit: request[limit]))
         }
 
         Endpoint(

@@ -13,6 +13,13 @@ struct UploadService: Sendable {
 
     func sources(in project: ProjectID) async throws -> [Source] { try await store.sources(in: project) }
 
+    func searchSources(
+        in project: ProjectID, matching text: String, state: SourceState?, before: Int64, limit: Int
+    ) async throws -> SourcePage {
+        let text = try FieldRules.text(FieldRules.normalised(text), field: "q", maxLength: 255)
+        return try await store.searchSources(in: project, matching: text, state: state, before: before, limit: limit)
+    }
+
     /// Stores a file and queues its chunking job. If this throws, nothing of the upload is kept.
     func receive(
         _ bytes: ByteStream, _ metadata: UploadMetadata, into project: ProjectID, by user: User

@@ -1,18 +1,32 @@
 package import QuorumCore
 
+/// An invitation that can still be accepted.
+package struct PendingInvitation: Sendable {
+    package let invitation: Invitation
+    /// The name of the person that it is for, if the inviter gave one.
+    package let invitee: String?
+
+    package init(_ invitation: Invitation, invitee: String?) {
+        self.invitation = invitation
+        self.invitee = invitee
+    }
+}
+
 extension LabelStore {
     /// Creates a single-use invitation to a project. Only the token's hash is stored.
+    ///
+    /// - Parameter invitee: The name of the person that it is for. It is kept only as long as the invitation.
     package func invite(
-        to project: ProjectID, as role: ProjectRole, tokenHash: String, expiresAt: Timestamp, by actor: UserID,
-        at: Timestamp
+        to project: ProjectID, as role: ProjectRole, invitee: String? = nil, tokenHash: String,
+        expiresAt: Timestamp, by actor: UserID, at: Timestamp
     ) async throws(StoreError) -> Invitation {
         try await write { (db) throws(StoreError) in
             try db.run("DELETE FROM invitation WHERE expires_at <= $1", at)
             let id: InvitationID = try db.one(
                 """
-                INSERT INTO invitation (token_hash, project, role, created_by, created_at, expires_at)
-                VALUES ($1, $2, $3, $4, $5, $6) RETURNING id
-                """, tokenHash, project, role.rawValue, actor, at, expiresAt
+                INSERT INTO invitation (token_hash, project, role, created_by, created_at, expires_at, invitee)
+                VALUES ($1, $2, $3, $4, $5, $6, $7) RETURNING id
+                """, tokenHash, project, role.rawValue, actor, at, expiresAt, invitee
             ).decode()
             try db.audit("invitation.made", "project \(project)", detail: "invitation \(id) \(role)", by: actor, at: at)
             return Invitation(
@@ -21,11 +35,11 @@ extension LabelStore {
     }
 
     /// Returns the pending invitations, oldest first.
-    package func invitations(to project: ProjectID, at: Timestamp) async throws(StoreError) -> [Invitation] {
+    package func invitations(to project: ProjectID, at: Timestamp) async throws(StoreError) -> [PendingInvitation] {
         try await read { (db) throws(StoreError) in
             try db.all(
                 """
-                SELECT \(Invitation.columns) FROM invitation i
+                SELECT \(PendingInvitation.columns) FROM invitation i
                 WHERE i.project = $1 AND i.expires_at > $2 ORDER BY i.id
                 """,
                 project, at
@@ -38,10 +52,10 @@ extension LabelStore {
     /// - Throws: `.notFound` if it is unknown, used, revoked or expired.
     package func invitation(
         tokenHash: String, at: Timestamp
-    ) async throws(StoreError) -> (invitation: Invitation, project: String) {
+    ) async throws(StoreError) -> (pending: PendingInvitation, project: String) {
         try await read { (db) throws(StoreError) in
-            let invitation = try db.invitation(tokenHash: tokenHash, at: at)
-            return (invitation, try db.project(invitation.project).name)
+            let pending = try db.invitation(tokenHash: tokenHash, at: at)
+            return (pending, try db.project(pending.invitation.project).name)
         }
     }
 
@@ -89,16 +103,16 @@ extension LabelStore {
 }
 
 extension Connection {
-    fileprivate func invitation(tokenHash: String, at: Timestamp) throws(StoreError) -> Invitation {
+    fileprivate func invitation(tokenHash: String, at: Timestamp) throws(StoreError) -> PendingInvitation {
         guard
             let row = try first(
-                "SELECT \(Invitation.columns) FROM invitation i WHERE i.token_hash = $1 AND i.expires_at > $2",
+                "SELECT \(PendingInvitation.columns) FROM invitation i WHERE i.token_hash = $1 AND i.expires_at > $2",
                 tokenHash, at)
         else {
             throw StoreError(
                 .notFound, "This invitation has been used or revoked, or has expired; ask for a new one.")
         }
-        return try row.decode(Invitation.self)
+        return try row.decode(PendingInvitation.self)
     }
 
     /// Adds an existing user to the project of a redeemed invitation.
@@ -133,11 +147,20 @@ extension Connection {
 
     /// Consumes an invitation. If several requests redeem it concurrently, only one succeeds.
     func redeemInvitation(tokenHash: String, at: Timestamp) throws(StoreError) -> Invitation {
-        let invitation = try invitation(tokenHash: tokenHash, at: at)
+        let invitation = try invitation(tokenHash: tokenHash, at: at).invitation
         guard try remove(invitation.id, at: at) else {
             throw StoreError(.notFound, "Someone else has just used this invitation; ask for a new one.")
         }
         return invitation
+    }
+}
+
+extension PendingInvitation: RowRecord {
+    /// Columns of `invitation i`.
+    static let columns: ColumnList = "\(Invitation.columns), i.invitee"
+
+    init(row: inout Row) throws(StoreError) {
+        try self.init(row.next(), invitee: row.next())
     }
 }
 

@@ -28,14 +28,19 @@ extension LabelStore {
         }
     }
 
-    /// - Throws: `.notFound` if there is no such user, or `.conflict` if they are already a member.
+    /// - Throws: `.notFound`, the same for a user whom the actor may not know of as for one who does not exist, or
+    ///   `.conflict` if they are already a member.
     package func addMember(
         named name: String, to project: ProjectID, as role: ProjectRole, by actor: UserID, at: Timestamp
     ) async throws(StoreError) -> Membership {
         try await write { (db) throws(StoreError) in
-            guard let row = try db.first("SELECT id, name FROM account WHERE name_key = $1", name.lowercased()) else {
+            guard
+                let row = try db.first(
+                    "SELECT a.id, a.name FROM account a WHERE a.name_key = $2 AND \(User.isKnown)", actor,
+                    name.lowercased())
+            else {
                 throw StoreError(
-                    .notFound, "There is no user named \"\(name)\"; enter the name of an existing account.")
+                    .notFound, "There is no user named \"\(name)\" whom you can add; check the name, or invite them.")
             }
             let (user, storedName) = try row.decode(UserID.self, String.self)
             guard try db.role(of: user, in: project) == nil else {

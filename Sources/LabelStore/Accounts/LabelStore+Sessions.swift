@@ -39,9 +39,11 @@ extension LabelStore {
         }
     }
 
-    /// Ends the sessions of all users.
+    /// Ends the sessions of all users, and revokes all reset links.
     package func endSessions() async throws(StoreError) {
-        try await write { (db) throws(StoreError) in try db.run("DELETE FROM session") }
+        try await write { (db) throws(StoreError) in
+            for table in ["session", "reset_link"] { try db.run("DELETE FROM \(table)") }
+        }
     }
 
     /// Records a failed login in the audit log.

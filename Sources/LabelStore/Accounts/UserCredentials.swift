@@ -37,5 +37,6 @@ extension Connection {
             try run("DELETE FROM \(table) WHERE account = $1", user)
         }
         try run("DELETE FROM invitation WHERE created_by = $1", user)
+        try run("DELETE FROM reset_link WHERE account = $1 OR created_by = $1", user)
     }
 }

@@ -31,6 +31,7 @@ enum PersonalDataQueries {
         Query(
             "invitation", "i.id i.project i.role i.created_at i.expires_at",
             "FROM invitation i WHERE i.created_by = $1 ORDER BY i.id"),
+        Query("reset link", "l.created_at l.expires_at", "FROM reset_link l WHERE l.account = $1"),
         Query(
             "pause", "p.project p.reason p.created_at p.lifted_at",
             "FROM pause p WHERE p.annotator = $1 ORDER BY p.id"),

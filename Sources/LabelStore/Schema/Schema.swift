@@ -13,6 +13,7 @@ enum Schema {
         tallies,
         allocations,
         desk,
+        resetLinks,
     ]
 
     /// - Throws: `.invalid` if the schema is older or newer than this program's.

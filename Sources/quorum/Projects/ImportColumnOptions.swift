@@ -18,6 +18,20 @@ struct ImportColumnOptions: ParsableArguments {
     var label: String?
     @Option(help: ArgumentHelp("Column with the annotator's name (default: annotator).", valueName: "column"))
     var annotator: String?
+    @Option(help: ArgumentHelp("Column with the time of an answer (default: at).", valueName: "column"))
+    var at: String?
+    @Option(help: ArgumentHelp("Column with an item's predicted label (default: prediction).", valueName: "column"))
+    var prediction: String?
+    @Option(help: ArgumentHelp("Column with a prediction's confidence (default: score).", valueName: "column"))
+    var score: String?
+    @Option(help: ArgumentHelp("Column with the score of each label (default: scores).", valueName: "column"))
+    var scores: String?
+    @Option(help: ArgumentHelp("Column with the model's name (default: model).", valueName: "column"))
+    var modelColumn: String?
+    @Option(
+        help: ArgumentHelp(
+            "Use no column for this role, even if one has a matching name; may be repeated.", valueName: "role"))
+    var ignore: [ImportRole] = []
 
     var names: ImportColumns {
         var names = ImportColumns()
@@ -29,6 +43,14 @@ struct ImportColumnOptions: ParsableArguments {
         if let group { names.group = group }
         if let label { names.label = label }
         if let annotator { names.annotator = annotator }
+        if let at { names.at = at }
+        if let prediction { names.prediction = prediction }
+        if let score { names.score = score }
+        if let scores { names.scores = scores }
+        if let modelColumn { names.model = modelColumn }
+        names.ignored = Set(ignore)
         return names
     }
 }
+
+extension ImportRole: ExpressibleByArgument {}

@@ -80,6 +80,9 @@ struct ImportCommand: AsyncParsableCommand {
     @Flag(help: "Validate all rows without importing them.")
     var dryRun = false
 
+    @Flag(help: "Print the columns, their roles and the first rows as JSON, without importing.")
+    var preview = false
+
     @Flag(help: "Print the result, or the error, as JSON.")
     var json = false
 
@@ -104,6 +107,10 @@ struct ImportCommand: AsyncParsableCommand {
     private func run(_ importer: Importer, _ name: String?, _ progressLine: ProgressLine) async throws {
         for file in files {
             progressLine.reset()
+            if preview {
+                print(try CommandOutput.json(importer.preview(file, format)))
+                continue
+            }
             if dryRun {
                 let check = try await importer.check(file, format, name: name)
                 let summary = check.leftOut.isEmpty ? "\(check.rows) rows, all valid" : "\(check.rows) rows are valid"

@@ -1,0 +1,25 @@
+/// What a column means to an import.
+package enum ImportRole: String, Sendable, CaseIterable {
+    case id, task, text, a, b, group, label, annotator, at, prediction, score, scores, model
+}
+
+extension ImportColumns {
+    /// The name of the column for a role.
+    subscript(role: ImportRole) -> String {
+        switch role {
+        case .id: id
+        case .task: task
+        case .text: text
+        case .a: a
+        case .b: b
+        case .group: group
+        case .label: label
+        case .annotator: annotator
+        case .at: at
+        case .prediction: prediction
+        case .score: score
+        case .scores: scores
+        case .model: model
+        }
+    }
+}

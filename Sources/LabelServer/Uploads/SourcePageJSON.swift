@@ -1,0 +1,22 @@
+import LabelStore
+import QuorumCore
+
+struct SourcePageJSON: Codable, Sendable, NamedSchema {
+    static let schemaName = "SourcePage"
+
+    let sources: [SourceJSON]
+    /// The `before` cursor of the next page, or null on the last page.
+    @Nullable var next: SourceID?
+    /// The number of files in each state. Like `bytes` and `duration`, it covers the whole project.
+    let counts: [String: Int]
+    let bytes: Int64
+    let duration: Double
+
+    init(_ page: SourcePage) {
+        sources = page.sources.map(SourceJSON.init)
+        next = page.hasMore ? page.sources.last?.id : nil
+        counts = Dictionary(uniqueKeysWithValues: SourceState.allCases.map { ($0.rawValue, page.counts[$0] ?? 0) })
+        bytes = page.bytes
+        duration = page.duration
+    }
+}
