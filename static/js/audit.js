@@ -1,15 +1,23 @@
 // The audit log page: lists the events, and asks the server to verify their hash chain.
 
 import { byId, element } from "./dom.js";
-import { formatCount, formatDateTime } from "./i18n/format.js";
-import { Notice } from "./ui/notice.js";
-import { table } from "./ui/table.js";
+import { setTitle } from "./frame/header.js";
 import { Session } from "./frame/session.js";
+import { formatCount, formatDateTime } from "./i18n/format.js";
+import { t } from "./i18n/messages.js";
+import { showHeadline } from "./ui/headline.js";
+import { Notice } from "./ui/notice.js";
+import { secretNotice } from "./ui/secret-notice.js";
+import { table } from "./ui/table.js";
+
+const HEADERS = ["audit.event", "audit.time", "audit.user", "audit.action", "audit.subject", "audit.detail"];
 
 const { api } = await Session.open();
 const notice = new Notice(byId("notice"));
 let next = null;
 
+setTitle(t("audit.title"));
+byId("notice").ariaLive = "polite";
 byId("verify").addEventListener("click", verify);
 byId("newest").addEventListener("click", () => show(null));
 byId("older").addEventListener("click", () => show(next));
@@ -21,39 +29,31 @@ async function show(before) {
     const page = await api.get(`/audit${before === null ? "" : `?before=${before}`}`);
     notice.clear();
     next = page.next;
+    if (before === null) showHeadline(byId("headline"), t("audit.headline", { count: page.events[0]?.sequence ?? 0 }));
     byId("older").disabled = next === null;
     byId("newest").disabled = before === null;
-    byId("events").replaceChildren(
-      table(["Event", "Time", "User", "Action", "Subject", "Detail"], page.events.map(row), [0]),
-    );
+    byId("events").replaceChildren(table(t("audit.title"), HEADERS.map((key) => t(key)), page.events.map(row), [0]));
+    byId("main").classList.remove("waiting");
   } catch (error) {
-    notice.show("bad", error.message, [{ label: "Try again", onClick: () => show(before) }]);
+    notice.showError(error, () => show(before));
   }
 }
 
+/** Actions, subjects and details are shown as they were recorded and hashed. */
 function row(event) {
-  return [
-    formatCount(event.sequence),
-    nowrap(formatDateTime(event.at)),
-    event.actor === null ? nowrap("the service") : (event.name ?? `user ${event.actor}`),
-    event.action,
-    nowrap(event.subject),
-    element("div", { class: "detail" }, event.detail),
-  ];
-}
-
-function nowrap(text) {
-  return element("span", { class: "nowrap" }, text);
+  const actor = event.actor === null ? t("audit.service") : (event.name ?? `#${event.actor}`);
+  const recorded = [event.action, event.subject, event.detail].map((text) => element("bdi", {}, text));
+  return [formatCount(event.sequence), formatDateTime(event.at), element("bdi", {}, actor), ...recorded];
 }
 
 async function verify() {
   byId("verify").disabled = true;
   try {
-    const { is_intact: isIntact, events, head, faults } = await api.get("/audit/verification");
-    if (isIntact) notice.show("good", `${formatCount(events)} events, none changed. The latest hash is ${head}.`);
-    else notice.show("bad", faults.join(" "));
+    const { is_intact: isIntact, events: count, head, faults } = await api.get("/audit/verification");
+    if (isIntact) byId("notice").replaceChildren(secretNotice(t("audit.intact", { count }), head));
+    else notice.show("bad", t("audit.changed", { faults: faults.join(" ") }));
   } catch (error) {
-    notice.show("bad", error.message);
+    notice.showError(error, verify);
   } finally {
     byId("verify").disabled = false;
   }

@@ -1,11 +1,17 @@
 // The page behind an invitation link: joins a project as the current user, or with a new account.
 
+import { ProviderButton } from "./account/provider.js";
 import { API } from "./api.js";
 import { byId } from "./dom.js";
-import { Form } from "./ui/form.js";
+import { languagePicker, setTitle, showHeader } from "./frame/header.js";
 import { formatDateTime } from "./i18n/format.js";
+import { t } from "./i18n/messages.js";
+import { roleName } from "./people/roles.js";
+import { Form } from "./ui/form.js";
 import { Notice } from "./ui/notice.js";
-import { ProviderButton } from "./account/provider.js";
+
+setTitle(t("invitation.title"));
+showHeader(languagePicker());
 
 const api = new API();
 const notice = new Notice(byId("notice"));
@@ -44,20 +50,21 @@ async function start() {
       api.post("/invitation", { token }), currentUser(), api.get("/login"),
     ]);
   } catch (error) {
-    return notice.show("bad", error.message, error.isTemporary ? [{ label: "Try again", onClick: start }] : []);
+    return notice.showError(error, start);
   }
+  const { name, project, role, expires_at: expiry } = invitation;
+  byId("title").textContent = t(name === null ? "invitation.greeting" : "invitation.greeting-by-name", { name, project });
+  byId("offer").textContent = t("invitation.offer", { role: roleName(role), expiry: formatDateTime(expiry) });
   byId("offer").hidden = false;
-  byId("offer-title").textContent = invitation.project;
-  byId("offer-words").textContent =
-    `You are invited to join this project with the ${invitation.role} role. ` +
-    `The invitation is valid until ${formatDateTime(invitation.expires_at)}.`;
+  byId("name").value = name ?? "";
   byId("as-member").hidden = user === null;
   byId("new-account").hidden = user !== null;
   byId("password").closest(".field").hidden = !loginMethods.password;
   byId("create").hidden = !loginMethods.password;
   byId("by-provider").hidden = loginMethods.provider === null;
   provider.show(loginMethods.provider);
-  if (user) byId("join").textContent = `Join as ${user.name}`;
+  if (user) byId("join").textContent = t("invitation.join-as", { name: user.name });
+  else byId(name === null ? "name" : "password").focus();
 }
 
 /** The logged-in user, or null. */
@@ -77,7 +84,7 @@ async function join() {
     openProject((await api.post("/invitation/membership", { token })).project);
   } catch (error) {
     byId("join").disabled = false;
-    notice.show("bad", error.message);
+    notice.showError(error);
   }
 }
 

@@ -1,68 +1,53 @@
 import { byId, element } from "../dom.js";
-import { Form } from "../ui/form.js";
-import { describeRole } from "./roles.js";
+import { pageURL } from "../frame/project-nav.js";
+import { t } from "../i18n/messages.js";
 import { copyButton } from "../ui/copy-button.js";
+import { FormDialog } from "../ui/form-dialog.js";
+import { roleOptions } from "./roles.js";
 
 // Omits characters that are easily confused.
 const ALPHABET = "abcdefghijkmnpqrstuvwxyz23456789";
 const PASSWORD_LENGTH = 16;
-const ROLES = ["annotator", "reviewer", "manager", "owner", "viewer"];
 
-/** Lets an admin create an account, and shows the credentials to pass on. */
-export class AccountForm {
-  #api;
-  #form;
-  #project;
-  #onCreate;
+/** Sets up the dialog in which an admin creates an account, and shows the credentials to pass on. */
+export function enableAccountForm({ api, project }, roles, reload) {
+  const passwordInput = byId("person-password");
 
-  constructor(api, project, onCreate) {
-    this.#api = api;
-    this.#project = project;
-    this.#onCreate = onCreate;
-    this.#form = new Form(byId("person-form"), { submit: () => this.#add() });
-    byId("account-card").hidden = false;
-    byId("person-role").replaceChildren(
-      ...ROLES.map((role) => element("option", { value: role }, describeRole(role))),
-      element("option", { value: "admin" }, "Admin: runs the whole service"),
-    );
-    byId("person-password").value = generatePassword();
+  async function create(form) {
+    const account = { name: form.text("name"), password: passwordInput.value, role: form.text("role") };
+    if (account.role !== "admin") account.projects = [project.id];
+    const { name } = await api.post("/users", account);
+    const link = location.origin + pageURL(project, account.role === "annotator" ? "annotate" : "progress");
+    byId("secret").replaceChildren(credentialsNotice(link, name, account.password));
+    passwordInput.defaultValue = generatePassword();
+    await reload();
   }
 
-  async #add() {
-    const role = byId("person-role").value;
-    const account = { name: this.#form.text("name"), password: byId("person-password").value, role };
-    if (role !== "admin") account.projects = [this.#project.id];
-    const user = await this.#api.post("/users", account);
-    this.#show(user, role, account.password);
-    this.#form.clear();
-    byId("person-password").value = generatePassword();
-    await this.#onCreate();
-  }
+  byId("person-role").append(...roleOptions([...roles, "admin"]));
+  passwordInput.defaultValue = generatePassword();
+  const dialog = new FormDialog(byId("account-dialog"), { submit: create });
+  byId("create").addEventListener("click", () => dialog.open());
+  byId("create").hidden = false;
+}
 
-  /** Shows the credentials. This is the only time that the password is shown. */
-  #show(user, role, password) {
-    const link = `${location.origin}/${role === "annotator" ? "annotate" : "projects"}/${this.#project.id}`;
-    const text = `${link}\nName: ${user.name}\nPassword: ${password}`;
-    byId("invitation").replaceChildren(
-      element(
-        "div",
-        { class: "notice good" },
-        element(
-          "div",
-          { class: "stack tight" },
-          element("p", {}, `Account created. Send this to ${user.name}; the password is not shown again.`),
-          element(
-            "dl",
-            { class: "credentials" },
-            element("dt", {}, "Link"), element("dd", {}, element("a", { href: link }, link)),
-            element("dt", {}, "Name"), element("dd", {}, user.name),
-            element("dt", {}, "Password"), element("dd", {}, element("code", {}, password)),
-          ),
-        ),
-        copyButton(text),
-      ),
-    );
-  }
+/** This is the only time that the password is shown. */
+function credentialsNotice(link, name, password) {
+  const facts = [[t("people.link"), link], [t("login.name"), name], [t("login.password"), password]];
+  const entries = facts.map(([term, value]) => [
+    element("dt", {}, term),
+    element("dd", {}, element("code", { class: "unbroken", tabindex: 0 }, element("bdi", {}, value))),
+  ]);
+  return element(
+    "div",
+    { class: "notice good" },
+    element(
+      "div",
+      { class: "stack tight" },
+      element("p", {}, t("people.account-created", { name })),
+      element("dl", { class: "credentials" }, entries),
+    ),
+    copyButton(facts.map((fact) => fact.join(": ")).join("\n")),
+  );
 }
 
 function generatePassword() {

@@ -1,90 +1,117 @@
-import { byId, element, renderIfChanged } from "../dom.js";
-import { formatCount, formatDateTime } from "../i18n/format.js";
-import { Notice } from "../ui/notice.js";
-import { roleName } from "./roles.js";
+import { resetButton } from "../account/reset-link.js";
+import { byId, element, focusLabelled, renderIfChanged } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
+import { formatCount, formatDate } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+import { confirmed } from "../ui/confirm.js";
+import { actionsHeader, rowAction } from "../ui/row-action.js";
 import { table } from "../ui/table.js";
+import { showToast } from "../ui/toast.js";
+import { warnBeforeLeaving } from "../ui/unsaved.js";
+import { roleName } from "./roles.js";
 
 /** The project's members, with controls for those whose role the user may change. */
 export class MemberTable {
-  #api;
-  #path;
-  #onChange;
-  #notice = new Notice(byId("member-notice"));
+  #page;
+  #reload;
+  #container = byId("members");
+  /** The number of answers by user id, or null until it is loaded. */
+  #answers = null;
 
-  /** @param {() => void} onChange called after changing a role or removing a member */
-  constructor(api, path, onChange) {
-    this.#api = api;
-    this.#path = path;
-    this.#onChange = onChange;
+  /** @param {() => Promise<void>} reload called after changing a role or removing a member */
+  constructor(page, reload) {
+    this.#page = page;
+    this.#reload = reload;
+    warnBeforeLeaving(() => this.#container.querySelector("select + button:not([hidden])") !== null);
   }
 
-  /**
-   * Renders the members. `governs` lists the roles that the current user may grant and revoke.
-   *
-   * @param {Map<number, number>} answers the number of answers by user id
-   */
-  show({ members, governs }, answers) {
-    renderIfChanged(byId("members"), [members, governs], () =>
-      members.length === 0
-        ? element("p", { class: "muted" }, "Nobody yet.")
-        : table(["Name", "Role", "Answers", "Since", ""], members.map((member) => this.#row(member, governs)), [2]),
-    );
-    // Update the counts in place, because a re-render would reset a role that is being selected.
-    for (const cell of byId("members").querySelectorAll("[data-member]")) {
-      cell.textContent = formatCount(answers.get(Number(cell.dataset.member)) ?? 0);
+  /** `governs` lists the roles that the user may grant and revoke. */
+  show({ members, governs }, allowsPasswords) {
+    const headers = [t("login.name"), t("people.role"), t("people.answers"), t("people.since"), actionsHeader()];
+    byId("members-section").hidden = members.length === 0;
+    renderIfChanged(this.#container, [members, governs], () => {
+      const rows = members.map((member) => this.#row(member, governs, allowsPasswords));
+      return table(t("people.member-list"), headers, rows, [2, 4]);
+    });
+    this.#showAnswerCounts();
+  }
+
+  /** Loads apart from the members, so that the table does not wait for it. */
+  async loadAnswerCounts() {
+    const { annotators } = await this.#page.api.get(`${this.#page.path}/progress`);
+    this.#answers = new Map(annotators.map(({ id, annotations }) => [id, annotations]));
+    this.#showAnswerCounts();
+    return false;
+  }
+
+  /** Updates the cells in place, because a re-render would reset a role that is being selected. */
+  #showAnswerCounts() {
+    if (this.#answers === null) return;
+    for (const cell of this.#container.querySelectorAll("[data-member]")) {
+      const annotator = Number(cell.dataset.member);
+      const href = pageURL(this.#page.project, "tasks", { annotator });
+      renderIfChanged(cell, this.#answers.get(annotator) ?? 0, (count) =>
+        count === 0 ? formatCount(count) : element("a", { href }, formatCount(count)),
+      );
     }
   }
 
-  #row(member, governs) {
-    const isEditable = governs.includes(member.role);
+  #row(member, governs, allowsPasswords) {
+    const { api, session } = this.#page;
+    const { id, name, role } = member;
+    const isEditable = governs.includes(role);
+    const mayReset = allowsPasswords && id !== session.user.id && (session.isAdmin || role !== "owner");
     return [
-      member.name,
-      isEditable ? this.#roleChoice(member, governs) : roleName(member.role),
-      element("span", { dataset: { member: String(member.id) } }),
-      element("span", { class: "nowrap" }, formatDateTime(member.since)),
-      isEditable ? this.#removeButton(member) : "",
+      element("bdi", {}, name),
+      isEditable ? this.#roleChoice(member, governs) : roleName(role),
+      element("span", { dataset: { member: id } }),
+      formatDate(member.since),
+      isEditable && [
+        mayReset && resetButton(api, this.#pathOf(member), name),
+        rowAction(t("people.remove"), t("people.remove-named", { name }), () => this.#remove(member)),
+      ],
     ];
   }
 
   #roleChoice(member, governs) {
+    const { name } = member;
     const choice = element(
       "select",
-      { class: "input", "aria-label": `Role of ${member.name}` },
+      { class: "pick", "aria-label": t("people.role-of", { name }) },
       governs.map((role) => element("option", { value: role, selected: role === member.role }, roleName(role))),
     );
-    const save = element("button", { class: "button small", type: "button", hidden: true }, "Save");
-    save.setAttribute("aria-label", `Save the role of ${member.name}`);
     // Saving is explicit, because the arrow keys fire `change` for every role they pass.
+    const save = rowAction(t("common.save"), t("people.save-role", { name }), async () => {
+      await this.#changeRole(member, choice.value);
+      focusLabelled(this.#container, choice.ariaLabel);
+    });
+    save.classList.replace("quiet", "primary");
+    save.hidden = true;
     choice.addEventListener("change", () => (save.hidden = choice.value === member.role));
-    save.addEventListener("click", () =>
-      this.#attempt(() => this.#api.put(this.#memberPath(member), { role: choice.value }, member.etag)),
-    );
-    return element("span", { class: "row" }, choice, save);
+    return [choice, save];
   }
 
-  #removeButton(member) {
-    const button = element("button", { class: "button small", type: "button" }, "Remove");
-    button.setAttribute("aria-label", `Remove ${member.name}`);
-    button.addEventListener("click", () =>
-      this.#notice.show("warn", `Remove ${member.name} from this project? Their answers are kept.`, [
-        { label: "Remove", onClick: () => this.#attempt(() => this.#api.delete(this.#memberPath(member))) },
-        { label: "Keep", onClick: () => this.#notice.clear() },
-      ]),
-    );
-    return button;
-  }
-
-  #memberPath(member) {
-    return `${this.#path}/members/${member.id}`;
-  }
-
-  async #attempt(request) {
-    this.#notice.clear();
+  async #changeRole(member, role) {
+    const { api } = this.#page;
+    const undo = () => api.put(this.#pathOf(member), { role: member.role }, "*").then(this.#reload);
     try {
-      await request();
-    } catch (error) {
-      this.#notice.show("bad", error.message);
+      await api.put(this.#pathOf(member), { role }, member.etag);
+      showToast(t("people.role-changed", { name: member.name, role: roleName(role) }), { undo });
+    } finally {
+      await this.#reload();
     }
-    await this.#onChange();
+  }
+
+  /** This asks first, because a manager cannot add somebody back who is in none of their other projects. */
+  async #remove(member) {
+    const { name } = member;
+    if (!(await confirmed(t("people.remove-title", { name }), [t("people.remove-text")], t("people.remove")))) return;
+    await this.#page.api.delete(this.#pathOf(member));
+    await this.#reload();
+    byId("invite").focus();
+  }
+
+  #pathOf(member) {
+    return `${this.#page.path}/members/${member.id}`;
   }
 }

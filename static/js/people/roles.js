@@ -1,18 +1,14 @@
-/** Descriptions of the project roles. */
-const ROLES = {
-  viewer: "sees results",
-  annotator: "answers tasks",
-  reviewer: "answers, sees results, settles contested tasks",
-  manager: "runs the project",
-  owner: "runs the project and appoints managers",
-};
+import { element } from "../dom.js";
+import { t } from "../i18n/messages.js";
 
-/** For example `Viewer: sees results`; only the name for an unknown role. */
-export function describeRole(role) {
-  const name = roleName(role);
-  return ROLES[role] ? `${name}: ${ROLES[role]}` : name;
+/** @param {string} role in a project, or on the server */
+export function roleName(role) {
+  return t(`role.${role}`);
 }
 
-export function roleName(role) {
-  return role.charAt(0).toUpperCase() + role.slice(1);
+/** Options such as `Viewer: sees results`, with the annotator as the default. */
+export function roleOptions(roles) {
+  return roles.map((role) =>
+    element("option", { value: role, selected: role === "annotator" }, t(`role-choice.${role}`)),
+  );
 }

@@ -1,0 +1,55 @@
+// A project's people: its members and pending invitations, and the three ways to bring somebody in.
+
+import { byId } from "./dom.js";
+import { openProjectPage } from "./frame/project-page.js";
+import { t } from "./i18n/messages.js";
+import { enableAccountForm } from "./people/account-form.js";
+import { enableAddForm } from "./people/add-form.js";
+import { enableInvitationForm, InvitationTable } from "./people/invitations.js";
+import { MemberTable } from "./people/member-table.js";
+import { showHeadline } from "./ui/headline.js";
+
+await openProjectPage("people", (page) => {
+  const { api, path, session } = page;
+  const reload = () => refresher.now();
+  const members = new MemberTable(page, reload);
+  const invitations = new InvitationTable(page, reload);
+  let allowsPasswords = null;
+
+  async function load() {
+    const [people, { invitations: pending }, loginMethods] = await Promise.all([
+      api.get(`${path}/members`),
+      api.get(`${path}/invitations`),
+      allowsPasswords === null && api.get("/login"),
+    ]);
+    if (allowsPasswords === null) {
+      allowsPasswords = loginMethods.password;
+      enableForms(people.governs);
+    }
+    showSummary(people.members, pending);
+    members.show(people, allowsPasswords);
+    invitations.show(pending, people.governs);
+    return false;
+  }
+
+  /** @param {string[]} roles those that the user may grant */
+  function enableForms(roles) {
+    enableInvitationForm(page, roles, reload);
+    enableAddForm(page, roles, reload);
+    if (session.isAdmin && allowsPasswords) enableAccountForm(page, roles, reload);
+    byId("actions").hidden = false;
+  }
+
+  const refresher = page.keepFresh({ load }, { load: () => members.loadAnswerCounts() });
+});
+
+function showSummary(members, invitations) {
+  const count = members.length;
+  const answer = count === 0 ? t("people.nobody") : t("people.headline", { count });
+  if (invitations.length > 0) {
+    showHeadline(byId("headline"), answer, t("people.invitations-pending", { count: invitations.length }));
+  } else {
+    const hasAnnotators = members.some(({ role }) => role === "annotator" || role === "reviewer");
+    showHeadline(byId("headline"), answer, hasAnnotators ? null : t("people.invite-annotators"));
+  }
+}

@@ -1,0 +1,69 @@
+import { byId, element, renderIfChanged } from "../dom.js";
+import { formatDateTime } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+import { FormDialog } from "../ui/form-dialog.js";
+import { actionsHeader, deleteIfPresent, rowAction } from "../ui/row-action.js";
+import { secretNotice } from "../ui/secret-notice.js";
+import { table } from "../ui/table.js";
+import { showToast } from "../ui/toast.js";
+import { roleName, roleOptions } from "./roles.js";
+
+const HEADERS = ["people.for", "people.role", "people.invited-by", "people.created", "people.expires"];
+
+/** Sets up the dialog that creates an invitation link. */
+export function enableInvitationForm({ api, path }, roles, reload) {
+  async function invite(form) {
+    const request = { name: form.text("name"), role: form.text("role"), hours: form.number("hours") };
+    const { name, token } = await api.post(`${path}/invitations`, request);
+    const message = name === null ? t("people.send-link") : t("people.send-link-to", { name });
+    // Browsers never send the fragment, so the token cannot end up in a log.
+    byId("secret").replaceChildren(secretNotice(message, `${location.origin}/invitation#${token}`));
+    await reload();
+  }
+
+  byId("invitation-role").append(...roleOptions(roles));
+  const dialog = new FormDialog(byId("invite-dialog"), { submit: invite });
+  byId("invite").addEventListener("click", () => dialog.open());
+}
+
+/** The invitations that nobody has accepted yet. */
+export class InvitationTable {
+  #api;
+  #path;
+  #reload;
+
+  constructor({ api, path }, reload) {
+    this.#api = api;
+    this.#path = `${path}/invitations`;
+    this.#reload = reload;
+  }
+
+  /** @param {string[]} roles those that the user may grant and revoke */
+  show(invitations, roles) {
+    byId("invitations-section").hidden = invitations.length === 0;
+    renderIfChanged(byId("invitations"), [invitations, roles], () => {
+      const rows = invitations.map((invitation) => this.#row(invitation, roles.includes(invitation.role)));
+      return table(t("people.invitation-list"), [...HEADERS.map((key) => t(key)), actionsHeader()], rows, [5]);
+    });
+  }
+
+  #row({ id, name, role, created_by: inviter, created_at: createdAt, expires_at: expiresAt }, mayRevoke) {
+    const time = formatDateTime(createdAt);
+    const label = name === null ? t("people.revoke-from", { time }) : t("people.revoke-for", { name });
+    return [
+      name === null ? element("span", { class: "muted" }, t("people.unnamed")) : element("bdi", {}, name),
+      roleName(role),
+      element("bdi", {}, inviter),
+      time,
+      formatDateTime(expiresAt),
+      mayRevoke && rowAction(t("people.revoke"), label, () => this.#revoke(id)),
+    ];
+  }
+
+  async #revoke(id) {
+    await deleteIfPresent(this.#api, `${this.#path}/${id}`);
+    showToast(t("people.revoked"));
+    await this.#reload();
+    byId("invite").focus();
+  }
+}

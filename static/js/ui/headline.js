@@ -1,0 +1,6 @@
+import { element, renderIfChanged } from "../dom.js";
+
+/** Fills a `.headline` with the page's answer and, in a lighter voice, what follows from it. */
+export function showHeadline(heading, answer, sequel = null) {
+  renderIfChanged(heading, [answer, sequel], () => (sequel ? [answer, " ", element("span", {}, sequel)] : answer));
+}
