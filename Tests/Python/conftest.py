@@ -117,8 +117,22 @@ class Site:
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory):
-    data = tmp_path_factory.mktemp("site") / "data"
-    with Server(data) as visitor:
+    with running_site(tmp_path_factory.mktemp("site") / "data") as running:
+        yield running
+
+
+@pytest.fixture(scope="module", params=["sqlite", "postgres"])
+def site_on_each_database(request, tmp_path_factory):
+    with (
+        postgres_database() if request.param == "postgres" else contextlib.nullcontext() as url,
+        running_site(tmp_path_factory.mktemp("site") / "data", ["--database", url] if url else []) as running,
+    ):
+        yield running
+
+
+@contextlib.contextmanager
+def running_site(data: Path, options: list[str] | None = None):
+    with Server(data, options) as visitor:
         account = {"token": set_up_token(data), "name": "lead", "password": PASSWORD}
         lead = Client(visitor.base, visitor.call("POST", "/api/v1/setup", account)["token"])
         yield Site(visitor, lead, data)

@@ -5,6 +5,7 @@ import os
 import shutil
 import sqlite3
 import subprocess
+import re
 import zipfile
 from contextlib import closing
 
@@ -150,10 +151,10 @@ def test_the_jobs_of_an_older_release_are_migrated(database, tmp_path):
 def test_exporting_anyway_on_the_page(site, leaky, new_page):
     page = new_page(site.base)
     page.set_viewport_size({"width": 360, "height": 740})
-    log_in(page, "lead", f"/projects/{leaky.id}")
-    page.get_by_role("link", name="Versions").click()
+    log_in(page, "lead", f"/projects/{leaky.id}/versions")
+    expect(page.get_by_role("heading", level=1)).to_contain_text("v1 has not been checked yet.")
     version = page.get_by_role("article", name="Version v1")
-    expect(version.locator(".version-verdict")).to_have_text("not measured")
+    expect(version.locator(".version-verdict")).to_have_text("Not checked")
     expect(version.get_by_label("Export format")).not_to_contain_text("Kaldi")
     version.get_by_label("Export format").select_option("csv")
     version.get_by_text("Export options").press("Enter")
@@ -162,16 +163,17 @@ def test_exporting_anyway_on_the_page(site, leaky, new_page):
 
     entry = version.get_by_role("listitem", name="CSV export")
     expect(entry).to_contain_text("2 of 6 test rows")
-    expect(version.locator(".version-verdict")).to_have_text("serious flaw")
+    expect(version.locator(".version-verdict")).to_have_text("Serious flaw")
+    expect(page.get_by_role("heading", level=1)).to_contain_text("Do not train on v1 yet.")
     expect(entry).to_be_focused()
     page.keyboard.press("Tab")
     page.keyboard.type(REASON + "\n")
     expect(entry).to_contain_text(f"Exported anyway: {REASON}")
-    expect(version.locator(".badge.good, .badge.done")).to_have_count(0)
+    expect(version.locator(".verdict.pass")).to_have_count(0)
     assert page.evaluate("document.documentElement.scrollWidth") <= 360
 
     with page.expect_download() as download:
-        entry.get_by_role("link", name="Download ZIP").press("Enter")
+        entry.get_by_role("link", name=re.compile(r"Download all as ZIP \([\d.]+ kB\)")).press("Enter")
     with zipfile.ZipFile(download.value.path()) as archive:
         table = next(name for name in archive.namelist() if name.endswith(".csv"))
         assert b"weight" in archive.read(table).splitlines()[0]

@@ -2,6 +2,7 @@
 
 import http.client
 import json
+import re
 import subprocess
 import urllib.parse
 
@@ -183,22 +184,45 @@ def test_other_columns_stay_with_their_item(site, new_page, tmp_path):
         assert "the other columns of the imported table" in (tmp_path / format / "README.md").read_text()
 
 
-def test_a_lead_imports_a_table_on_the_page(site, reviews, new_page, tmp_path):
+def test_a_lead_chooses_the_columns_of_a_table_on_the_page(site, reviews, new_page, tmp_path):
     table = tmp_path / "items.csv"
-    table.write_text("id,text\n1,A\n2,B\n")
+    table.write_text("id,text,body,shop\n1,Title,<b>First</b>,north\n1,Title,Second,south\n")
     page = new_page(site.base)
-    log_in(page, "lead", f"/projects/{reviews['id']}")
-    page.get_by_role("link", name="Sources").click()
-    page.get_by_text("Import a table", exact=True).click()
-    page.locator("#import-file").set_input_files(str(table))
-    page.get_by_role("button", name="Import").click()
+    page.expected += ["422", "404"]
+    uploads = []
+    page.on("request", lambda request: uploads.extend(re.findall(r"/(imports|import-previews)\?", request.url)))
+    log_in(page, "lead", f"/projects/{reviews['id']}/sources")
+
+    def choose_table():
+        with page.expect_file_chooser() as chooser:
+            page.get_by_role("button", name="Import a table").click()
+        chooser.value.set_files(table)
+        expect(page.get_by_role("cell", name="<b>First</b>")).to_be_visible()
+
+    submit = page.get_by_role("button", name="Import", exact=True)
+    choose_table()
+    expect(page.get_by_label("Text", exact=True)).to_have_value("text")
+    page.get_by_label("Text", exact=True).select_option("body")
+    page.get_by_label("Group for splits").select_option("shop")
+    submit.click()
+    expect(page.locator("#import-form [role=alert]")).to_contain_text("row 2, id")
+    page.get_by_label("Item ID").select_option(label="No column")
+    submit.click()
     expect(page.locator("#import-outcome")).to_have_text("items.csv: 2 items added.")
-    expect(page.locator("#source-table")).to_contain_text("items.csv")
-    page.expected.append("422")
-    table.write_text("id,text\n1,Another\n")
-    page.locator("#import-file").set_input_files(str(table))
-    page.get_by_role("button", name="Import").click()
-    expect(page.locator("#import-form [role=alert]")).to_contain_text("row 1, id")
+    assert uploads == ["import-previews"]
+    chunks = [task["chunk"] for task in tasks_of(site, reviews)]
+    assert [(chunk["text"], chunk["metadata"]["text"]) for chunk in chunks] == [
+        ("<b>First</b>", "Title"), ("Second", "Title")]
+    expect(page.get_by_role("link", name="items.csv")).to_have_attribute("href", re.compile(r"/tasks\?source=\d+$"))
+
+    # Another preview replaces the file on the server, so the page sends its own again.
+    choose_table()
+    site.lead.call("POST", f"/api/v1/projects/{reviews['id']}/import-previews?filename=b.csv", b"text\nB\n", "text/csv")
+    page.get_by_label("Text", exact=True).select_option("body")
+    page.get_by_label("Item ID").select_option(label="No column")
+    submit.click()
+    expect(page.locator("#import-outcome")).to_contain_text("Already present: 2 items.")
+    assert uploads[-1] == "imports"
 
 
 def test_a_model_suggests_and_its_confident_predictions_become_labels(site, new_page):

@@ -4,7 +4,6 @@ import hashlib
 import http.client
 import io
 import random
-import re
 import urllib.parse
 import urllib.request
 
@@ -101,7 +100,7 @@ def test_the_page_goes_on_after_a_lost_connection(site, new_page, long_file):
     page = new_page(site.base)
     page.expected.append("ERR_")
     log_in(page, "lead", "/")
-    page.goto(f"/projects/{project['id']}#sources")
+    page.goto(f"/projects/{project['id']}/sources")
     sent = []
 
     def lose(route):
@@ -114,10 +113,10 @@ def test_the_page_goes_on_after_a_lost_connection(site, new_page, long_file):
 
     page.route("**/uploads/*", lambda route: lose(route) if route.request.method == "PATCH" else route.continue_())
     with page.expect_file_chooser() as chooser:
-        page.get_by_text("choose files").click()
+        page.get_by_role("button", name="Choose files").click()
     chooser.value.set_files(long_file)
-    expect(page.locator("#uploads")).to_contain_text("connection lost; trying again")
-    expect(page.locator("#uploads")).to_contain_text("uploaded", timeout=60_000)
+    expect(page.locator("#uploads")).to_contain_text("Connection lost; trying again")
+    expect(page.locator("#uploads")).to_contain_text("1 file uploaded", timeout=60_000)
     assert sent == [0, 8 * MIB, 8 * MIB, 8 * MIB]
     assert source_named(site.lead, project, "long.wav")["sha256"] == digest_of(long_file)
     assert page.evaluate("localStorage.length") == 0
@@ -128,7 +127,8 @@ def test_a_file_chosen_anew_goes_on_where_it_was(site, new_page, long_file):
     page = new_page(site.base)
     page.expected.append("ERR_")
     log_in(page, "lead", "/")
-    page.on("dialog", lambda dialog: dialog.accept())
+    questions = []
+    page.on("dialog", lambda dialog: (questions.append(dialog.type), dialog.accept()))
     offsets = []
     is_reloaded = False
 
@@ -142,17 +142,18 @@ def test_a_file_chosen_anew_goes_on_where_it_was(site, new_page, long_file):
 
     def choose_file():
         with page.expect_file_chooser() as chooser:
-            page.get_by_text("choose files").click()
+            page.get_by_role("button", name="Choose files").click()
         chooser.value.set_files(long_file)
 
     page.route("**/uploads/*", lambda route: hold(route) if route.request.method == "PATCH" else route.continue_())
-    page.goto(f"/projects/{project['id']}#sources")
+    page.goto(f"/projects/{project['id']}/sources")
     choose_file()
-    expect(page.locator("#uploads")).to_contain_text("connection lost")
+    expect(page.locator("#uploads")).to_contain_text("Connection lost")
     page.reload()
     is_reloaded = True
     choose_file()
-    expect(page.locator("#uploads")).to_contain_text(re.compile("uploaded$"), timeout=60_000)
+    expect(page.locator("#uploads")).to_contain_text("1 file uploaded", timeout=60_000)
+    assert questions == ["beforeunload"]
     assert offsets.count(0) == 1
     assert source_named(site.lead, project, "long.wav")["sha256"] == digest_of(long_file)
 

@@ -1,4 +1,4 @@
-"""Tags, changes and lineage on the project page, by keyboard and on a narrow screen."""
+"""Tags, changes and lineage on the versions page, by keyboard and on a narrow screen."""
 
 import pytest
 from playwright.sync_api import expect
@@ -17,34 +17,39 @@ def test_tags_changes_and_lineage(history, new_page, tmp_path):
     out = history.export("v2", tmp_path / "out")
     page = new_page(history.lead.base)
     page.set_viewport_size({"width": 360, "height": 800})
-    log_in(page, "lead", "/projects/1")
-    page.get_by_role("link", name="Versions").press("Enter")
+    requested = []
+    page.on("request", lambda request: requested.append(request.url))
+    log_in(page, "lead", "/projects/1/versions")
     old, new = (page.get_by_role("article", name=f"Version {name}") for name in ["v1", "v2"])
 
-    def add_tag(card):
-        card.get_by_text("Add a tag").press("Enter")
+    def add_tag(version):
+        version.locator("summary", has_text="Tags").press("Enter")
         page.keyboard.press("Tab")
         page.keyboard.type("prod\n")
 
+    old.locator("summary").press("Enter")
     add_tag(old)
-    expect(old.get_by_role("list", name="Tags")).to_contain_text("prod")
+    expect(old.locator("summary").first).to_contain_text("prod")
     add_tag(new)
     page.get_by_role("button", name="Move tag", exact=True).press("Enter")
     expect(old.get_by_role("list", name="Tags")).to_be_hidden()
     expect(new.get_by_label("Tag", exact=True)).to_be_focused()
     new.get_by_role("button", name="Remove tag prod").press("Enter")
-    page.get_by_role("button", name="Remove tag", exact=True).press("Enter")
-    expect(new.get_by_text("Add a tag")).to_be_focused()
+    expect(new.get_by_role("list", name="Tags")).to_be_hidden()
     assert history.get("/versions/v2")["tags"] == []
+    page.get_by_role("button", name="Undo").press("Enter")
+    expect(new.get_by_role("list", name="Tags")).to_contain_text("prod")
 
-    new.get_by_text("Changes", exact=True).press("Enter")
+    # The lead may label, and is told before anything that reveals answers is requested.
+    expect(page.get_by_text("counts as seeing its answers")).to_be_visible()
+    assert not [url for url in requested if "/diff" in url or "/report" in url or "/archives" in url]
+    new.locator("summary", has_text="Changes (counts as seeing answers)").press("Enter")
     expect(new).to_contain_text("From v1 to v2: 1 added, 1 removed, 1 relabeled")
     new.get_by_text("Relabeled (1)").press("Enter")
     expect(new.get_by_role("listitem").filter(has_text="Review 10 <img src=x>")).to_contain_text("glad → sad")
     new.get_by_text("Export history").press("Enter")
     expect(new).to_contain_text(str(out))
 
-    page.get_by_text("Lineage", exact=True).press("Enter")
     page.get_by_label("Look for").select_option("annotator")
     page.get_by_label("Account or pseudonym").press_sequentially("chen\n")
     expect(page.locator("#lineage")).to_contain_text("1 example in v2")

@@ -1,104 +1,98 @@
-import { badge, byId, element, renderIfChanged } from "../dom.js";
-import { formatPercent, formatPlural } from "../i18n/format.js";
+import { byId, element, renderIfChanged } from "../dom.js";
+import { formatPercent } from "../i18n/format.js";
+import { t, translateServerMessage } from "../i18n/messages.js";
+import { confirmed } from "../ui/confirm.js";
+import { rowAction } from "../ui/row-action.js";
 
-const NAMES = { chunk: "Chunking", measure: "Report", export: "Export" };
+const MAX_JOBS = 1000;
 
-/** The project's running and queued jobs, with cancel buttons. Hidden when there are none. */
+/** The project's running and queued jobs in the page's `#jobs` section, which is hidden when there are none. */
 export class JobList {
-  #api;
-  #path;
-  #mayCancel;
-  #notice;
+  #page;
   #onChange;
+  #nameOfSource;
+  #list = element("ul", { class: "activity" });
 
-  /** @param {() => void} onChange called after a job is cancelled */
-  constructor(api, path, mayCancel, notice, onChange) {
-    this.#api = api;
-    this.#path = path;
-    this.#mayCancel = mayCancel;
-    this.#notice = notice;
+  /**
+   * @param {() => void} onChange called after a job is cancelled
+   * @param {(source: number) => string | undefined} [nameOfSource] a file's name, if the page knows it
+   */
+  constructor(page, onChange, nameOfSource = () => undefined) {
+    this.#page = page;
     this.#onChange = onChange;
+    this.#nameOfSource = nameOfSource;
+    byId("jobs").append(element("h2", { id: "jobs-title" }, t("jobs.title")), this.#list);
   }
 
   /** Reloads the list. Returns whether any job is running or queued. */
   async load() {
+    const { api, path } = this.#page;
     const [running, queued] = await Promise.all(
-      ["running", "queued"].map((state) => this.#api.get(`${this.#path}/jobs?state=${state}&limit=1000`)),
+      ["running", "queued"].map((state) => api.get(`${path}/jobs?state=${state}&limit=${MAX_JOBS}`)),
     );
-    return this.#show(running.jobs.toReversed(), queued.jobs.toReversed());
+    const isBusy = running.jobs.length + queued.jobs.length > 0;
+    byId("jobs").hidden = !isBusy;
+    renderIfChanged(this.#list, [running, queued], () => [
+      ...running.jobs.toReversed().map((job) => this.#runningLine(job)),
+      ...(queued.jobs.length > 0 ? [this.#queuedLine(queued)] : []),
+    ]);
+    return isBusy;
   }
 
-  #show(running, queued) {
-    byId("jobs-card").hidden = running.length + queued.length === 0;
-    renderIfChanged(byId("jobs"), running, () => running.map((job) => this.#item(job)));
-    renderIfChanged(byId("jobs-waiting"), queued, () => this.#waiting(queued));
-    return running.length + queued.length > 0;
-  }
-
-  #item(job) {
-    const name = describe(job);
-    const progress = job.progress > 0 ? { value: job.progress } : {};
+  #runningLine(job) {
+    const name = this.#describe(job);
+    const facts = [
+      t(`job-state.${job.stage ?? job.state}`),
+      job.attempt > 1 && t("jobs.attempt", { number: job.attempt }),
+      job.progress > 0 && formatPercent(job.progress),
+    ];
     return element(
       "li",
       {},
-      element(
-        "div",
-        { class: "row apart" },
-        element("span", {}, badge(job.stage ?? job.state), ` ${name}`, job.attempt > 1 && `, attempt ${job.attempt}`),
-        element(
-          "span",
-          { class: "row" },
-          job.progress > 0 && formatPercent(job.progress),
-          this.#cancelButton([job], name),
-        ),
-      ),
-      element("progress", { max: 1, ...progress, "aria-label": name }),
+      element("span", { class: "subject" }, name),
+      element("span", { class: "muted number" }, facts.filter(Boolean).join(" · ")),
+      element("progress", { max: 1, value: job.progress > 0 && job.progress, "aria-label": name }),
+      this.#cancelButton([job], name),
     );
   }
 
-  #waiting(jobs) {
-    if (jobs.length === 0) return [];
-    const summary =
-      jobs.length === 1 ? `${describe(jobs[0])} queued` : `${formatPlural(jobs.length, "job", "jobs")} queued`;
-    const reason = jobs.find((job) => job.failure)?.failure;
+  #queuedLine({ jobs, next }) {
+    const count = jobs.length;
+    const many = next === null ? t("jobs.queued", { count }) : t("jobs.queued-at-least", { number: count });
+    const summary = count === 1 ? t("jobs.queued-named", { name: this.#describe(jobs[0]) }) : many;
+    const failure = jobs.find((job) => job.failure)?.failure;
     return element(
-      "div",
-      { class: "row apart" },
-      element("p", { class: "muted small" }, `${summary}.${reason ? ` Retrying after: ${reason}` : ""}`),
+      "li",
+      {},
+      element("span", { class: "subject muted" }, summary),
+      failure && element("span", { class: "muted" }, t("jobs.retrying", { reason: translateServerMessage(failure) })),
       this.#cancelButton(jobs, summary),
     );
   }
 
+  #describe({ kind, source, version, format }) {
+    if (kind === "measure") return t("jobs.report", { version });
+    if (kind === "export") return t("jobs.export", { version, format });
+    return t("jobs.chunk", { name: this.#nameOfSource(source) ?? `#${source}` });
+  }
+
   #cancelButton(jobs, name) {
-    if (!this.#mayCancel) return null;
-    const button = element(
-      "button",
-      { class: "button small", type: "button", "aria-label": `Cancel: ${name}` },
-      "Cancel",
-    );
-    button.addEventListener("click", () => this.#cancel(jobs, button));
-    return button;
+    return this.#page.may("curate") && rowAction(t("common.cancel"), t("jobs.cancel", { name }), () => this.#cancel(jobs));
   }
 
-  async #cancel(jobs, button) {
-    button.disabled = true;
-    this.#notice.clear();
-    for (const job of jobs) {
-      try {
-        await this.#api.delete(`${this.#path}/jobs/${job.id}`);
-      } catch (error) {
-        // A 409 means that the job has already ended.
-        if (error.status === 409) continue;
-        this.#notice.show("bad", error.message);
-        button.disabled = false;
-        break;
+  async #cancel(jobs) {
+    const { api, path } = this.#page;
+    const question = [t("jobs.cancel-title", { number: jobs.length }), [t("jobs.cancel-text")], t("jobs.cancel-all")];
+    if (jobs.length > 1 && !(await confirmed(...question))) return;
+    try {
+      for (const job of jobs) {
+        await api.delete(`${path}/jobs/${job.id}`).catch((error) => {
+          // A 409 means that the job has already ended.
+          if (error.status !== 409) throw error;
+        });
       }
+    } finally {
+      this.#onChange();
     }
-    this.#onChange();
   }
-}
-
-function describe(job) {
-  if (job.kind === "chunk") return `${NAMES.chunk} source ${job.source}`;
-  return `${NAMES[job.kind]} of ${job.version}${job.format ? ` as ${job.format}` : ""}`;
 }

@@ -1,86 +1,130 @@
-import { kindOf } from "../answers/kinds.js";
 import { byId } from "../dom.js";
+import { formatList } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+import { confirmed } from "../ui/confirm.js";
 import { Form } from "../ui/form.js";
-import { formatPlural } from "../i18n/format.js";
+import { Notice } from "../ui/notice.js";
+import { warnBeforeLeaving } from "../ui/unsaved.js";
+import { ColumnRoles } from "./column-roles.js";
 
-/** Imports tables of items, predictions and past answers. */
+/** The counts of an import's result that also have a `…_present` count. */
+const ROW_KINDS = ["items", "predictions", "annotations", "gold"];
+
+/** Imports a table in two steps: the server previews and keeps the file, and then imports it with the chosen columns. */
 export class ImportForm {
   #api;
   #path;
-  #kind;
   #onImport;
-  #inputs = byId("import-form").elements;
   #form;
+  #roles;
+  #outcome = new Notice(byId("import-outcome"));
+  /** The table that is open: its `file` and, once it is previewed, its `stagedPath` on the server. */
+  #table = null;
+  #isEdited = false;
 
   /** @param {() => void} onImport called after each imported file */
-  constructor(api, path, project, onImport) {
+  constructor({ api, path, project }, onImport) {
     this.#api = api;
     this.#path = path;
-    this.#kind = kindOf(project);
     this.#onImport = onImport;
-    // Recordings cannot be imported from a table, only their transcripts.
-    if (this.#kind.medium === "audio") this.#inputs.as.options[0].text = "Transcripts from Label Studio";
-    this.#form = new Form(byId("import-form"), { submit: () => this.#send() });
-    byId("import-as").addEventListener("change", () => this.#update());
-    this.#update();
+    this.#roles = new ColumnRoles(project);
+    this.#form = new Form(byId("import-form"), { submit: () => this.#import() });
+    byId("import-form").addEventListener("input", () => (this.#isEdited = true));
+    byId("import-cancel").addEventListener("click", () => this.#cancel());
+    warnBeforeLeaving(() => this.#table !== null);
   }
 
-  #update() {
-    const rowType = this.#inputs.as.value;
-    byId("import-model-field").hidden = rowType === "annotations" || rowType === "gold";
-    byId("import-columns").textContent = this.#columnHint(rowType);
-  }
-
-  #columnHint(rowType) {
-    switch (rowType) {
-      case "predictions": return "Columns id (or task) and label; optionally score (0 to 1) and model.";
-      case "annotations": return "Columns id (or task), annotator and label; optionally at (a timestamp).";
-      case "gold": return "Columns id (or task) and label. Gold tasks test annotators and stay out of the dataset.";
-      default: {
-        if (this.#kind.medium === "audio") return "A JSON export. Recordings are matched by file name.";
-        const texts = this.#kind.hasTextPair ? "Columns a and b" : "Column text";
-        return `${texts}; optionally id, group, prediction, score and model.`;
-      }
+  async open(file) {
+    const table = { file };
+    this.#outcome.clear();
+    this.#setTable(table);
+    byId("import-title").textContent = t("import.title", { name: file.name });
+    byId("import-title").focus();
+    try {
+      const preview = await this.#upload("import-previews", { filename: file.name });
+      table.stagedPath = `${this.#path}/import-previews/${preview.file}`;
+      if (table !== this.#table) return this.#discard(table);
+      this.#roles.show(preview);
+      byId("import-choices").hidden = byId("import-submit").hidden = false;
+      byId("import-progress").hidden = true;
+    } catch (error) {
+      if (table !== this.#table) return;
+      this.#setTable(null);
+      this.#outcome.showError(error, () => this.open(file));
     }
   }
 
-  async #send() {
-    const [file] = this.#inputs.filename.files;
-    const query = new URLSearchParams({ filename: file.name, as: this.#inputs.as.value });
-    const model = this.#form.text("model");
-    if (model && !byId("import-model-field").hidden) query.set("model", model);
-    const [bar, outcome] = [byId("import-progress"), byId("import-outcome")];
-    outcome.hidden = true;
-    bar.hidden = false;
-    bar.value = 0;
+  #setTable(table) {
+    this.#table = table;
+    this.#isEdited = false;
+    this.#form.clear();
+    byId("import-form").hidden = table === null;
+    byId("upload-form").hidden = table !== null;
+    byId("import-choices").hidden = byId("import-submit").hidden = true;
+    if (table === null) byId("choose-table").focus();
+  }
+
+  async #cancel() {
+    if (this.#isEdited && !(await confirmed(t("unsaved.title"), [t("unsaved.text")], t("unsaved.discard")))) return;
+    this.#discard(this.#table);
+    this.#setTable(null);
+  }
+
+  #discard({ stagedPath }) {
+    // If this fails, the server deletes the file within an hour.
+    if (stagedPath) this.#api.delete(stagedPath).catch(() => {});
+  }
+
+  async #import() {
+    const { file, stagedPath } = this.#table;
+    const query = { filename: file.name, ...this.#roles.query };
+    byId("import-cancel").disabled = true;
+    showProgress(1);
     try {
-      const result = await this.#api.upload(`${this.#path}/imports?${query}`, file, (fraction) => {
-        // Once the file is sent, the bar is indeterminate while the server imports the rows.
-        if (fraction < 1) bar.value = fraction;
-        else bar.removeAttribute("value");
+      const result = await this.#api.post(`${stagedPath}/import?${new URLSearchParams(query)}`).catch((error) => {
+        // The server no longer has the file.
+        if (error.status === 404) return this.#upload("imports", query);
+        throw error;
       });
-      outcome.textContent = `${file.name}: ${describe(result)}.`;
-      outcome.hidden = false;
-      this.#inputs.filename.value = "";
+      this.#setTable(null);
+      this.#outcome.show(result.left_out.length > 0 ? "warn" : "good", describe(file.name, result));
       this.#onImport();
     } finally {
-      bar.hidden = true;
+      byId("import-cancel").disabled = false;
+      byId("import-progress").hidden = true;
     }
+  }
+
+  #upload(resource, query) {
+    const table = this.#table;
+    showProgress(0);
+    return this.#api.upload(`${this.#path}/${resource}?${new URLSearchParams(query)}`, table.file, (fraction) => {
+      if (table === this.#table) showProgress(fraction);
+    });
   }
 }
 
-function describe(result) {
-  const parts = [];
-  for (const [singular, plural, added, present] of [
-    ["item", "items", result.items, result.items_present],
-    ["prediction", "predictions", result.predictions, result.predictions_present],
-    ["answer", "answers", result.annotations, result.annotations_present],
-    ["gold answer", "gold answers", result.gold, result.gold_present],
-  ]) {
-    if (added + present === 0) continue;
-    parts.push(`${formatPlural(added, singular, plural)} added${present > 0 ? `, ${present} already present` : ""}`);
-  }
-  if (result.people > 0) parts.push(`${formatPlural(result.people, "account", "accounts")} created without a login`);
-  if (result.settled > 0) parts.push(`${formatPlural(result.settled, "task", "tasks")} settled`);
-  return [parts.join("; ") || "nothing to add", ...result.left_out].join("; ");
+/** Once the file is sent, the bar is indeterminate while the server reads it. */
+function showProgress(fraction) {
+  const bar = byId("import-progress");
+  bar.hidden = false;
+  if (fraction < 1) bar.value = fraction;
+  else bar.removeAttribute("value");
+}
+
+function describe(name, result) {
+  const list = (suffix) =>
+    formatList(
+      ROW_KINDS.filter((kind) => result[kind + suffix] > 0).map((kind) =>
+        t(`import-count.${kind}`, { count: result[kind + suffix] }),
+      ),
+    );
+  const [added, present] = [list(""), list("_present")];
+  return [
+    added ? t("import.added", { name, rows: added }) : t("import.nothing-added", { name }),
+    present && t("import.present", { rows: present }),
+    result.people > 0 && t("import.accounts", { count: result.people }),
+    result.settled > 0 && t("import.settled", { count: result.settled }),
+    result.left_out.length > 0 && t("import.left-out", { reasons: result.left_out.join("; ") }),
+  ].filter(Boolean).join(" ");
 }

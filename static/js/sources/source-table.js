@@ -1,96 +1,137 @@
-import { badge, byId, element, focusLabelled, renderIfChanged } from "../dom.js";
-import { formatBytes, formatDateTime, formatSeconds } from "../i18n/format.js";
-import { Notice } from "../ui/notice.js";
+import { byId, element, renderIfChanged } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
+import { formatBytes, formatDateTime, formatSeconds, formatUnit } from "../i18n/format.js";
+import { t, translateServerMessage } from "../i18n/messages.js";
 import { Eraser } from "../storage/eraser.js";
+import { showHeadline } from "../ui/headline.js";
+import { actionsHeader, rowAction } from "../ui/row-action.js";
+import { verdict } from "../ui/status.js";
 import { table } from "../ui/table.js";
+import { showToast } from "../ui/toast.js";
 
-const HEADERS = ["File", "State", "Length", "Size", "Group", "Language, licence, consent"];
+const PAGE_SIZE = 50;
+/** The optional facts about a file. A column is shown if a file on the page has its fact. */
+const DETAILS = ["group", "language", "licence", "consent"];
 
-/** The project's source files and their processing state. */
+/** The project's files, a page at a time, and the sentence that sums them up. The search is kept in the address. */
 export class SourceTable {
-  #api;
-  #path;
-  #onChange;
-  #mayRemove;
-  #mayErase;
-  #eraser;
-  #notice = new Notice(byId("source-notice"));
+  #page;
+  #reload;
+  #filters = { q: byId("source-search"), state: byId("source-state") };
+  /** The `before` cursors of the pages that the user went through. */
+  #cursors = [];
+  #result = null;
+  #latestRequest;
 
-  /**
-   * @param {() => void} onChange called after a file is removed or erased
-   * @param {(permission: string) => boolean} may whether the user has a permission
-   */
-  constructor(api, path, onChange, may) {
-    this.#api = api;
-    this.#path = path;
-    this.#onChange = onChange;
-    this.#mayRemove = may("curate");
-    this.#mayErase = may("people");
-    this.#eraser = new Eraser(api, path);
+  /** @param {() => Promise<void>} reload called after a file is removed or erased */
+  constructor(page, reload) {
+    this.#page = page;
+    this.#reload = reload;
+    for (const [name, input] of Object.entries(this.#filters)) {
+      input.value = new URLSearchParams(location.search).get(name) ?? "";
+      input.addEventListener("input", () => {
+        history.replaceState(null, "", pageURL(page.project, "sources", this.#filter()));
+        this.#turnTo([]);
+      });
+    }
+    byId("newer").addEventListener("click", () => this.#turnTo(this.#cursors.slice(0, -1)));
+    byId("older").addEventListener("click", () => this.#turnTo([...new Set([...this.#cursors, this.#result.next])]));
   }
 
-  get #mayDelete() {
-    return this.#mayRemove || this.#mayErase;
+  /** The name of a file on the current page, or undefined. */
+  nameOf(id) {
+    return this.#result?.sources.find((source) => source.id === id)?.filename;
   }
 
+  /** Returns whether files are still being cut. */
   async load() {
-    const { sources } = await this.#api.get(`${this.#path}/sources`);
-    renderIfChanged(byId("source-table"), sources, () =>
-      sources.length === 0
-        ? element(
-            "p",
-            { class: "muted" },
-            `None yet.${this.#mayRemove ? " Upload files above, or import a table." : ""}`,
-          )
-        : table(this.#mayDelete ? [...HEADERS, ""] : HEADERS, sources.map((source) => this.#row(source)), [2, 3]),
-    );
-    return sources.some((source) => source.state === "queued" || source.state === "chunking");
+    const query = new URLSearchParams({ ...this.#filter(), limit: PAGE_SIZE });
+    if (this.#cursors.length > 0) query.set("before", this.#cursors.at(-1));
+    const request = this.#page.api.get(`${this.#page.path}/source-search?${query}`);
+    this.#latestRequest = request;
+    const result = await request;
+    if (request === this.#latestRequest) this.#show(result);
+    return result.counts.queued + result.counts.chunking > 0;
   }
 
-  #row(source) {
-    return [
-      [
-        element("span", { class: "filename" }, source.filename),
-        element("div", { class: "small muted nowrap", dir: "ltr" }, formatDateTime(source.created_at)),
-      ],
-      [badge(source.state), source.failure && element("p", { class: "small failure" }, source.failure)],
-      source.duration === null ? "–" : formatSeconds(source.duration),
+  #filter() {
+    const entries = Object.entries(this.#filters).map(([name, input]) => [name, input.value.trim()]);
+    return Object.fromEntries(entries.filter(([, value]) => value !== ""));
+  }
+
+  #turnTo(cursors) {
+    this.#cursors = cursors;
+    this.load().catch((error) => this.#page.notice.showError(error, this.#reload));
+  }
+
+  #show(result) {
+    const { sources, next, counts } = result;
+    const count = Object.values(counts).reduce((sum, each) => sum + each);
+    this.#result = result;
+    if (count > 0) showHeadline(byId("headline"), t("sources.headline", { count }), describeState(result));
+    else showHeadline(byId("headline"), t("sources.none"), this.#page.may("curate") ? t("sources.first-step") : null);
+    byId("file-list").hidden = count === 0;
+    byId("newer").disabled = this.#cursors.length === 0;
+    byId("older").disabled = next === null;
+    byId("pager").hidden = this.#cursors.length === 0 && next === null;
+    renderIfChanged(byId("source-table"), sources, () =>
+      sources.length === 0 ? element("p", { class: "muted" }, t("sources.no-match")) : this.#table(sources),
+    );
+  }
+
+  #table(sources) {
+    const details = DETAILS.filter((name) => sources.some((source) => source[name] !== null));
+    const headers = ["file", "state", "length", "size", ...details, "added"].map((name) => t(`sources.${name}`));
+    const rows = sources.map((source) => [
+      this.#name(source),
+      state(source),
+      source.duration === null ? "" : formatSeconds(source.duration, 0),
       formatBytes(source.bytes),
-      source.group ?? "–",
-      [source.language, source.licence, source.consent].filter((detail) => detail !== null).join(" · ") || "–",
-      ...(this.#mayDelete ? [this.#deleteButton(source)] : []),
-    ];
+      ...details.map((name) => element("bdi", {}, source[name])),
+      formatDateTime(source.created_at),
+      this.#deleteButton(source),
+    ]);
+    return table(t("sources.list"), [...headers, actionsHeader()], rows, [2, 3, headers.length]);
+  }
+
+  #name({ id, filename, state }) {
+    const name = element("bdi", {}, filename);
+    if (state !== "ready") return name;
+    return element("a", { href: pageURL(this.#page.project, "tasks", { source: id }) }, name);
   }
 
   /** A failed file is simply removed. Erasing any other file also deletes its labels, so it needs confirmation. */
-  #deleteButton(source) {
-    const { id, filename, state } = source;
-    const remove = () => this.#api.delete(`${this.#path}/sources/${id}`).then(() => `${filename} was removed.`);
-    const erase = () => this.#eraser.erase({ source: id }, filename);
-    const isFailed = state === "failed";
-    if (!(isFailed ? this.#mayRemove : this.#mayErase)) return "";
-    const [verb, action] = isFailed ? ["Remove", remove] : ["Erase", erase];
-    const button = element("button", { class: "button small", type: "button" }, verb);
-    button.setAttribute("aria-label", `${verb} ${filename}`);
-    button.addEventListener("click", () => this.#attempt(action, button));
-    return button;
+  #deleteButton({ id, filename: name, state }) {
+    const { api, path, may } = this.#page;
+    const remove = () => api.delete(`${path}/sources/${id}`).then(() => t("sources.removed", { name }));
+    const erase = () => new Eraser(api, path).erase({ source: id }, name);
+    return state === "failed"
+      ? may("curate") && rowAction(t("sources.remove"), t("sources.remove-named", { name }), () => this.#delete(remove))
+      : may("people") && rowAction(t("sources.erase"), t("sources.erase-named", { name }), () => this.#delete(erase));
   }
 
-  /** Runs a deletion. `action` resolves to the message to show, or to null if the user cancelled. */
-  async #attempt(action, button) {
-    this.#notice.clear();
-    button.disabled = true;
-    try {
-      const outcome = await action();
-      if (outcome !== null) {
-        this.#notice.show("good", outcome);
-        await this.#onChange();
-        return byId("source-title").focus();
-      }
-    } catch (error) {
-      this.#notice.show("bad", error.message);
-    }
-    button.disabled = false;
-    focusLabelled(byId("source-table"), button.getAttribute("aria-label"));
+  /** @param {() => Promise<string | null>} deletion resolves to what happened, or to null if the user cancelled */
+  async #delete(deletion) {
+    const outcome = await deletion();
+    if (outcome === null) return;
+    showToast(outcome);
+    await this.#reload();
+    byId(byId("file-list").hidden ? "main" : "source-title").focus();
   }
+}
+
+function describeState({ counts, bytes, duration }) {
+  const unfinished = counts.queued + counts.chunking;
+  if (unfinished > 0) return t("sources.unfinished", { count: unfinished });
+  if (counts.failed > 0) return t("sources.failures", { count: counts.failed });
+  const size = formatBytes(bytes);
+  if (duration === 0) return t("sources.total-size", { size });
+  const [unit, seconds] = duration >= 3600 ? ["hour", 3600] : duration >= 60 ? ["minute", 60] : ["second", 1];
+  return t("sources.total-length", { length: formatUnit(duration / seconds, unit, 1), size });
+}
+
+function state({ state: name, failure }) {
+  const text = t(`source-state.${name}`);
+  if (name !== "failed") return element("span", { class: name === "ready" ? null : "muted" }, text);
+  return [verdict("fail", text), element("p", { class: "failure", dir: "auto" }, translateServerMessage(failure ?? ""))];
 }

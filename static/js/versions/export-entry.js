@@ -1,9 +1,8 @@
-import { badge, element, renderIfChanged } from "../dom.js";
-import { formatBytes, formatPlural } from "../i18n/format.js";
+import { element, renderIfChanged } from "../dom.js";
+import { formatBytes } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
 import { reasonForm } from "./export-form.js";
-import { gateBadge, gateFindings } from "./verdict.js";
-
-const MAX_EXPANDED_FILES = 12;
+import { failureMessage, gateFindings, gateVerdict, isActive, jobState } from "./verdict.js";
 
 /** One export of a version: its verdict, its findings and its files. */
 export class ExportEntry {
@@ -11,7 +10,7 @@ export class ExportEntry {
   #api;
   #path;
   #onExport;
-  #options = element("span", { class: "muted" });
+  #options = element("bdi", { class: "muted" });
   #status = element("span", { role: "status" });
   #result = element("div", { class: "stack tight" });
 
@@ -20,11 +19,10 @@ export class ExportEntry {
     this.#api = api;
     this.#path = path;
     this.#onExport = onExport;
-    const heading = element("p", {}, element("strong", {}, title), " ", this.#options);
     this.element = element(
       "li",
-      { tabindex: -1, "aria-label": `${title} export` },
-      element("div", { class: "row apart" }, heading, this.#status),
+      { class: "stack tight", tabindex: -1, "aria-label": t("export.named", { format: title }) },
+      element("div", { class: "row" }, element("strong", {}, title), this.#status, this.#options),
       this.#result,
     );
   }
@@ -40,44 +38,42 @@ export class ExportEntry {
     const hasVerdict = latest === done || isStopped(latest);
     this.#options.textContent = describeOptions(latest.options ?? {});
     renderIfChanged(this.#status, [latest.state, latest.gate, versionVerdict], () =>
-      hasVerdict ? gateBadge(latest.gate, versionVerdict) : badge(latest.state),
+      hasVerdict ? gateVerdict(latest.gate, versionVerdict) : jobState(latest),
     );
     renderIfChanged(this.#result, [latest.id, latest.state, latest.verdict, done?.verdict], () => {
-      if (latest.state === "queued" || latest.state === "running") return [];
+      if (isActive(latest)) return [];
       return [this.#outcome(latest), done && this.#download(done, latest !== done)].flat().filter(Boolean);
     });
   }
 
   #outcome(job) {
     if (job.state === "done") return job.gate && gateFindings(job.gate);
-    if (!isStopped(job)) return failureMessage(job.failure ?? "The job failed.");
+    if (!isStopped(job)) return failureMessage(job.failure);
+    const exportAnyway = (reason) => this.#onExport({ format: job.format, ...job.options, reason });
     return [
-      failureMessage("The quality gate stopped this export. Fix the data and freeze a new version."),
+      failureMessage(t("gate.explanation")),
       gateFindings(job.gate),
-      this.#onExport && reasonForm((reason) => this.#onExport({ format: job.format, ...job.options, reason })),
+      this.#onExport && reasonForm(`reason-${job.id}`, exportAnyway),
     ];
   }
 
   /** Returns an element that fills with download links once the export's manifest has loaded. */
   #download(job, isEarlier) {
-    const archive = { class: "button small", href: this.#api.url(`${this.#path}/archives/${job.export_name}`) };
+    const href = this.#api.url(`${this.#path}/archives/${job.export_name}`);
+    const archive = { class: "button", href, download: true, "aria-describedby": "blindness" };
     const content = (manifest) => [
-      isEarlier && element("p", { class: "small muted" }, "An earlier export is still available."),
-      job.gate?.reason && element("p", { class: "small" }, "Exported anyway: ", element("bdi", {}, job.gate.reason)),
-      element("p", {}, element("a", { ...archive, download: "" }, "Download ZIP")),
+      isEarlier && element("p", { class: "muted" }, t("export.earlier")),
+      job.gate?.reason && element("p", {}, t("export.anyway-because", { reason: job.gate.reason })),
+      element("p", {}, element("a", archive, t("export.download", { size: formatBytes(totalBytes(manifest)) }))),
       fileList(manifest, job.result),
     ];
     const container = element("div", { class: "stack tight" });
     this.#api.get(`${this.#path}/exports/${job.export_name}`).then(
       (manifest) => container.append(...content(manifest).filter(Boolean)),
-      (error) => container.append(failureMessage(error.status === 404 ? "This export was deleted." : error.message)),
+      (error) => container.append(failureMessage(error.status === 404 ? t("export.deleted") : error.message)),
     );
     return container;
   }
-}
-
-export function failureMessage(text) {
-  return element("p", { class: "failure small", role: "alert" }, text);
 }
 
 /** Whether the quality gate (the data checks before an export) failed the job, with no `reason` to override it. */
@@ -85,28 +81,32 @@ function isStopped(job) {
   return job.state === "failed" && job.gate?.verdict === "fail" && !job.gate.reason;
 }
 
-/** The options in one line, without `format` and `reason`, which are shown elsewhere. */
+/** The options under their names in the API, without `format` and `reason`, which are shown elsewhere. */
 function describeOptions(options) {
   return Object.entries(options)
     .filter(([name]) => name !== "format" && name !== "reason")
-    .map(([name, value]) => `${name.replace("_", " ")}: ${[value].flat().join(", ")}`)
+    .map(([name, value]) => `${name}: ${[value].flat().join(", ")}`)
     .join(" · ");
 }
 
-function fileList(manifest, folder) {
-  const url = (path) => folder + path.split("/").map(encodeURIComponent).join("/");
-  const link = (path, note) =>
-    element("li", {}, element("a", { href: url(path), download: "" }, path), ` ${note}`);
-  const shards = manifest.shards.map((shard) =>
-    link(shard.path, `${formatPlural(shard.rows, "row", "rows")}, ${formatBytes(shard.bytes)}`),
-  );
-  const files = manifest.files.map((file) => link(file.path, formatBytes(file.bytes)));
-  const rows = formatPlural(manifest.rows, "row", "rows");
-  const count = formatPlural(manifest.shards.length, "shard", "shards");
-  return element(
-    "details",
-    { open: shards.length + files.length <= MAX_EXPANDED_FILES },
-    element("summary", {}, `${rows} in ${count}, ${formatBytes(manifest.bytes)}`),
-    element("ul", { class: "files" }, shards, files, link("manifest.json", "every file with its SHA-256")),
-  );
+/** The archive adds only the manifest and headers. Asking for its length would count as seeing the answers. */
+function totalBytes({ shards, files }) {
+  return [...shards, ...files].reduce((sum, file) => sum + file.bytes, 0);
+}
+
+/** An export may have thousands of recordings, so the list is built when it is opened. */
+function fileList({ shards, files, rows }, folder) {
+  const link = (path, note) => {
+    const href = folder + path.split("/").map(encodeURIComponent).join("/");
+    return element("li", {}, element("a", { href, download: true, dir: "ltr" }, path), " ", note);
+  };
+  const list = element("ul", { class: "files" });
+  const fill = () =>
+    renderIfChanged(list, folder, () => [
+      ...shards.map(({ path, rows: count, bytes }) => link(path, t("export.shard", { count, size: formatBytes(bytes) }))),
+      ...files.map(({ path, bytes }) => link(path, formatBytes(bytes))),
+      link("manifest.json", t("export.manifest")),
+    ]);
+  const summary = element("summary", {}, t("export.files", { count: rows }));
+  return element("details", { on: { toggle: fill } }, summary, list);
 }

@@ -1,12 +1,14 @@
 import { element } from "../dom.js";
+import { t, translateServerMessage } from "../i18n/messages.js";
 import { Form } from "../ui/form.js";
+import { FormDraft } from "../ui/unsaved.js";
 
 /** What makes the quality gate stop an export, as `[fail_on value, text]`. "" leaves it to the server's default. */
 const GATES = [
-  ["", "Leakage"],
-  ["fail", "Any failed check"],
-  ["warn", "Any warning"],
-  ["none", "Nothing (do not check)"],
+  ["", t("gate.on-leakage")],
+  ["fail", t("gate.on-failure")],
+  ["warn", t("gate.on-warning")],
+  ["none", t("gate.never")],
 ];
 
 let fieldCount = 0;
@@ -17,32 +19,34 @@ export class ExportForm {
   #choices;
   #form;
   #summary = element("p", { class: "hint" });
-  #button = element("button", { class: "button primary" });
+  #button = element("button", { class: "button" });
 
   /**
+   * @param {string} name identifies the form's draft
    * @param {object} choices the project's export options, from the server
    * @param {(request: object) => Promise<void>} onSubmit
    */
-  constructor(choices, onSubmit) {
+  constructor(name, choices, onSubmit) {
     this.#choices = choices;
-    const formats = choices.formats.map((format) => [format.name, format.title]);
+    const formats = choices.formats.map((format) => [format.name, translateServerMessage(format.title)]);
     this.element = element(
       "form",
       { class: "stack export-form", novalidate: true, on: { change: () => this.#update() } },
-      field("Export format", select("format", formats), this.#summary),
-      element("details", {}, element("summary", {}, "Export options"), optionFields(choices)),
+      field(t("export.format"), select("format", formats), this.#summary),
+      element("details", {}, element("summary", {}, t("export.options")), optionFields(choices)),
       element("div", { class: "row" }, this.#button),
     );
-    this.#form = new Form(this.element, { submit: () => onSubmit(this.#request()) });
     this.#update();
+    const draft = new FormDraft(this.element, name);
+    this.#form = new Form(this.element, { submit: () => onSubmit(this.#request()).then(() => draft.markSaved()) });
   }
 
   /** Shows only the options that the selected format supports. */
   #update() {
     const { format, features, dtype } = this.element.elements;
     const { title, summary, stores_features, stores_extra_columns } = this.#choices.formats[format.selectedIndex];
-    this.#summary.textContent = summary;
-    this.#button.textContent = `Generate ${title}`;
+    this.#summary.textContent = translateServerMessage(summary);
+    this.#button.textContent = t("export.generate", { format: translateServerMessage(title) });
     const offersFeatures = stores_features && this.#choices.features.length > 0;
     if (!offersFeatures) features.value = "";
     features.closest(".field").hidden = !offersFeatures;
@@ -68,56 +72,58 @@ export class ExportForm {
   }
 }
 
-/** A form that asks why a stopped export should be written anyway. */
-export function reasonForm(onSubmit) {
-  const hint = element("p", { class: "hint" }, "It is recorded in the manifest, the dataset card and the audit log.");
+/** A form that asks why a stopped export should be written anyway. `name` identifies its draft. */
+export function reasonForm(name, onSubmit) {
+  const hint = element("p", { class: "hint" }, t("export.reason-hint"));
   const reason = input("reason", { required: true, maxlength: 1000, dir: "auto" });
   const form = element(
     "form",
     { class: "stack tight", novalidate: true },
-    field("Reason to export anyway", reason, hint),
-    element("div", { class: "row" }, element("button", { class: "button" }, "Export anyway")),
+    field(t("export.reason"), reason, hint),
+    element("div", { class: "row" }, element("button", { class: "button" }, t("export.anyway"))),
   );
-  new Form(form, { submit: () => onSubmit(reason.value) });
+  const draft = new FormDraft(form, name);
+  new Form(form, { submit: () => onSubmit(reason.value).then(() => draft.markSaved()) });
   return form;
 }
 
 function optionFields({ features, dtypes, columns }) {
   const verbatim = (values) => values.map((value) => [value, value]);
-  const lines = (name) => element("textarea", { class: "input", name, rows: 2, placeholder: "One per line" });
+  const lines = (name) => element("textarea", { class: "input", name, rows: 2, placeholder: t("export.one-per-line") });
   return element(
     "div",
     { class: "stack" },
     element(
       "div",
       { class: "columns" },
-      field("Stop on", select("fail_on", GATES)),
-      field("Features", select("features", [["", "None"], ...verbatim(features)])),
-      field("Precision", select("dtype", verbatim(dtypes))),
+      field(t("gate.stop-on"), select("fail_on", GATES)),
+      field(t("export.features"), select("features", [["", t("export.no-features")], ...verbatim(features)])),
+      field(t("export.precision"), select("dtype", verbatim(dtypes))),
     ),
     element(
       "fieldset",
       { class: "stack tight" },
-      element("legend", { class: "field-name" }, "Extra columns"),
+      element("legend", {}, t("export.columns")),
       columns.map(columnCheckbox),
     ),
     element(
       "div",
       { class: "columns" },
-      field("Minimum matching answers", input("min_support", { type: "number", min: 0, step: 1 })),
-      field("Minimum agreement (0 to 1)", input("min_agreement", { type: "number", min: 0, max: 1, step: "any" })),
-      field("Only these languages", lines("languages")),
-      field("Only these groups", lines("groups")),
+      field(t("export.min-support"), input("min_support", { type: "number", min: 0, step: 1 })),
+      field(t("export.min-agreement"), input("min_agreement", { type: "number", min: 0, max: 1, step: "any" })),
+      field(t("export.languages"), lines("languages")),
+      field(t("export.groups"), lines("groups")),
     ),
   );
 }
 
 function columnCheckbox({ name, summary }) {
+  const description = translateServerMessage(summary);
   return element(
     "label",
     { class: "check" },
     element("input", { type: "checkbox", name: "columns", value: name }),
-    element("span", {}, name, element("span", { class: "muted" }, `: ${summary}`)),
+    element("span", {}, element("code", {}, name), " ", element("span", { class: "muted" }, description)),
   );
 }
 

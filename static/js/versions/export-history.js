@@ -1,7 +1,8 @@
 import { element, renderIfChanged } from "../dom.js";
-import { formatCount, formatDateTime, formatPlural } from "../i18n/format.js";
+import { formatDateTime } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
 import { Notice } from "../ui/notice.js";
-import { gateBadge } from "./verdict.js";
+import { gateVerdict } from "./verdict.js";
 
 /** Every finished export of a version, including those from the command line. */
 export class ExportHistory {
@@ -16,7 +17,7 @@ export class ExportHistory {
     this.#path = `${path}/versions/${name}/exports`;
     const notice = element("div", { class: "notice-area" });
     this.#notice = new Notice(notice);
-    const summary = element("summary", {}, "Export history");
+    const summary = element("summary", {}, t("export.history"));
     this.element = element("details", { on: { toggle: () => this.load() } }, summary, notice, this.#list);
   }
 
@@ -27,11 +28,11 @@ export class ExportHistory {
       this.#notice.clear();
       renderIfChanged(this.#list, exports, () =>
         exports.length === 0
-          ? element("p", { class: "muted" }, "Not exported yet.")
+          ? element("p", { class: "muted" }, t("export.never"))
           : element("ul", { class: "entries" }, exports.toReversed().map((record) => exportEntry(record))),
       );
     } catch (error) {
-      this.#notice.show("bad", error.message, [{ label: "Try again", onClick: () => this.load() }]);
+      this.#notice.showError(error, () => this.load());
     }
   }
 }
@@ -42,23 +43,15 @@ export class ExportHistory {
  * @param {number} [matches] how many of its examples a lineage query found
  */
 export function exportEntry(record, matches) {
-  const total = formatPlural(record.examples, "example", "examples");
-  const examples = matches === undefined ? total : `${formatCount(matches)} of ${total}`;
-  const erased = formatPlural(record.erased, "example that was", "examples that were");
+  const { format, examples: count, destination, reason, erased } = record;
+  const examples = matches === undefined ? t("versions.examples", { count }) : t("lineage.matches", { matches, count });
   return element(
     "li",
-    {},
-    element("p", {}, element("strong", {}, record.format), `: ${examples}, ${formatDateTime(record.created_at)}`),
-    element("p", { class: "small" }, element("code", {}, record.destination)),
-    record.verdict &&
-      element(
-        "p",
-        { class: "small" },
-        "Quality gate: ",
-        // The gate runs only some checks, so a pass gets no green badge: the version can still have other flaws.
-        record.verdict === "pass" ? "passed" : gateBadge(record),
-        record.reason && [" Accepted because: ", element("bdi", {}, record.reason)],
-      ),
-    record.erased > 0 && element("p", { class: "small failure" }, `Any remaining copy contains ${erased} erased later.`),
+    { class: "stack tight" },
+    element("p", {}, t("export.record", { format, examples, time: formatDateTime(record.created_at) })),
+    element("code", { class: "unbroken", dir: "ltr", tabindex: 0 }, destination),
+    record.verdict && element("p", {}, gateVerdict(record)),
+    reason && element("p", {}, t("export.anyway-because", { reason })),
+    erased > 0 && element("p", { class: "error" }, t("export.contains-erased", { count: erased })),
   );
 }

@@ -1,15 +1,10 @@
 import { byId, element } from "../dom.js";
+import { formatList } from "../i18n/format.js";
+import { t, tNodes } from "../i18n/messages.js";
 import { Form } from "../ui/form.js";
-import { formatCount, formatPlural } from "../i18n/format.js";
 import { exportEntry } from "./export-history.js";
 
-/** The label of the text input for each kind of subject. */
-const PROMPTS = {
-  source: "File name, ID or SHA-256",
-  group: "Speaker or author",
-  annotator: "Account or pseudonym",
-  example: "Example ID",
-};
+const KINDS = ["source", "group", "annotator", "example"];
 const SPLITS = ["train", "validation", "test"];
 
 /** Finds the versions and exports that contain a file, a group, a person's votes or an example. */
@@ -21,14 +16,14 @@ export class LineageForm {
   constructor(api, path) {
     this.#api = api;
     this.#path = path;
-    const fields = Object.fromEntries(Object.keys(PROMPTS).map((kind) => [kind, "subject"]));
+    const fields = Object.fromEntries(KINDS.map((kind) => [kind, "subject"]));
     this.#form = new Form(byId("lineage-form"), { submit: () => this.#trace(), fields });
     byId("lineage-kind").addEventListener("change", () => this.#showPrompt());
     this.#showPrompt();
   }
 
   #showPrompt() {
-    byId("lineage-prompt").textContent = PROMPTS[this.#form.text("kind")];
+    byId("lineage-prompt").textContent = t(`lineage-prompt.${this.#form.text("kind")}`);
     byId("lineage").replaceChildren();
   }
 
@@ -38,24 +33,25 @@ export class LineageForm {
     const query = new URLSearchParams({ [this.#form.text("kind")]: this.#form.text("subject") });
     const { sources, versions } = await this.#api.get(`${this.#path}/lineage?${query}`);
     result.replaceChildren(...sources.map(sourceLine), ...versions.toReversed().map(versionEntry));
-    if (versions.length === 0) result.append(element("p", {}, "Not in any version."));
+    if (versions.length === 0) result.append(element("p", {}, t("lineage.no-version")));
   }
 }
 
-function sourceLine({ id, filename, sha256 }) {
+function sourceLine({ id, filename: name, sha256 }) {
   const digest = element("code", { title: sha256 }, sha256.slice(0, 12));
-  const name = element("bdi", { class: "filename" }, filename);
-  return element("p", { class: "small muted" }, `File ${id}: `, name, ", SHA-256 ", digest);
+  return element("p", { class: "muted" }, tNodes("lineage.file", { id: String(id), name, digest }));
 }
 
-function versionEntry({ name, matches, splits, exports }) {
-  const counts = SPLITS.filter((split) => split in splits).map((split) => `${split} ${formatCount(splits[split])}`);
+function versionEntry({ name, matches: count, splits, exports }) {
+  const counts = SPLITS.filter((split) => split in splits).map((split) =>
+    t("lineage.split", { split: t(`split.${split}`), number: splits[split] }),
+  );
   return element(
     "div",
     { class: "stack tight" },
-    element("h3", {}, `${formatPlural(matches, "example", "examples")} in ${name} (${counts.join(", ")})`),
+    element("h3", {}, t("lineage.found", { count, name, splits: formatList(counts, "unit") })),
     exports.length === 0
-      ? element("p", { class: "muted" }, "Not in any export of this version.")
+      ? element("p", { class: "muted" }, t("lineage.no-export"))
       : element("ul", { class: "entries" }, exports.map((match) => exportEntry(match.export, match.matches))),
   );
 }

@@ -1,47 +1,47 @@
-import { badge, element, renderIfChanged } from "../dom.js";
-import { ExportEntry, failureMessage } from "./export-entry.js";
+import { element, renderIfChanged } from "../dom.js";
+import { t, translateServerMessage } from "../i18n/messages.js";
+import { rowAction } from "../ui/row-action.js";
+import { ExportEntry } from "./export-entry.js";
 import { ExportForm } from "./export-form.js";
-import { verdictBadge, verdictOfVersion } from "./verdict.js";
+import { checkVerdict, failureMessage, isActive, jobState, verdictOfVersion } from "./verdict.js";
 
 /** A version's report and exports, and the form that starts an export. */
 export class OutputList {
   element;
-  /** The version's verdict, to be placed beside its name. */
-  verdict = element("span", { class: "version-verdict" });
   #api;
   #path;
   #mayGenerate;
   #onChange;
-  #list = element("ul", { class: "products" });
+  #list = element("ul", { class: "outputs" });
   #form = element("div");
   /** The `ExportEntry` for each export name. Jobs that repeat an export share its name. */
   #exports = new Map();
   #reportStatus = element("span", { role: "status" });
   #reportResult = element("div");
-  #reportButton = element("button", { class: "button small", type: "button", "aria-label": "Generate Report" });
+  #reportButton = rowAction("", null, () => this.measure());
 
-  /**
-   * @param {boolean} mayGenerate whether the user may start reports and exports
-   * @param {() => Promise<unknown>} onChange called after a job is queued, to refresh the list
-   */
-  constructor(api, path, mayGenerate, onChange) {
-    this.#mayGenerate = mayGenerate;
+  /** @param {() => Promise<unknown>} onChange called after a job is queued, to refresh the list */
+  constructor({ api, path, may }, name, onChange) {
     this.#api = api;
-    this.#path = path;
+    this.#path = `${path}/versions/${name}`;
+    this.#mayGenerate = may("curate");
     this.#onChange = onChange;
-    this.#list.append(this.#reportEntry());
-    this.element = element("div", { class: "stack" }, this.#list, mayGenerate && this.#form);
+    this.#reportButton.className = "button small push";
+    const title = element("strong", {}, t("report.name"));
+    const heading = element("div", { class: "row" }, title, this.#reportStatus, this.#mayGenerate && this.#reportButton);
+    this.#list.append(element("li", { class: "stack tight" }, heading, this.#reportResult));
+    this.element = element("div", {}, this.#list, this.#form);
   }
 
   /**
    * @param {object[]} jobs the version's jobs, newest first
    * @param {object} choices the project's export options
-   * @returns {boolean} whether any job is queued or running
    */
   show(jobs, choices) {
-    const verdict = verdictOfVersion(jobs);
-    renderIfChanged(this.verdict, verdict, verdictBadge);
-    renderIfChanged(this.#form, choices, () => new ExportForm(choices, (request) => this.#export(request)).element);
+    if (this.#mayGenerate) {
+      const onSubmit = (request) => this.#export(request);
+      renderIfChanged(this.#form, choices, () => new ExportForm(this.#path, choices, onSubmit).element);
+    }
     this.#showReport(jobs.find((job) => job.kind === "measure"));
     for (const job of jobs.toReversed()) {
       if (job.kind === "export" && !this.#exports.has(job.export_name)) this.#addExport(job, choices);
@@ -49,13 +49,21 @@ export class OutputList {
     for (const [name, entry] of this.#exports) {
       const own = jobs.filter((job) => job.export_name === name);
       // A response that arrives late may not have the newest export yet.
-      if (own.length > 0) entry.show(own, verdict);
+      if (own.length > 0) entry.show(own, verdictOfVersion(jobs));
     }
-    return jobs.some(isActive);
+  }
+
+  async measure() {
+    await this.#api.post(`${this.#path}/report`);
+    await this.#onChange();
+  }
+
+  focusForm() {
+    this.#form.querySelector("select").focus();
   }
 
   #addExport(job, { formats }) {
-    const title = formats.find((format) => format.name === job.format)?.title ?? job.format;
+    const title = translateServerMessage(formats.find((format) => format.name === job.format)?.title ?? job.format);
     const onExport = this.#mayGenerate ? (request) => this.#export(request) : null;
     const entry = new ExportEntry(this.#api, this.#path, title, onExport);
     this.#exports.set(job.export_name, entry);
@@ -68,51 +76,26 @@ export class OutputList {
     this.#exports.get(job.export_name)?.element.focus();
   }
 
-  #reportEntry() {
-    this.#reportButton.addEventListener("click", () => this.#measure());
-    const description = element("span", { class: "muted" }, "statistics, duplicates, leakage, agreement");
-    return element(
-      "li",
-      {},
-      element(
-        "div",
-        { class: "row apart" },
-        element("p", {}, element("strong", {}, "Report"), " ", description),
-        element("div", { class: "row" }, this.#reportStatus, this.#mayGenerate && this.#reportButton),
-      ),
-      this.#reportResult,
-    );
-  }
-
-  async #measure() {
-    try {
-      await this.#api.post(`${this.#path}/report`);
-      await this.#onChange();
-    } catch (error) {
-      this.#reportResult.replaceChildren(failureMessage(error.message));
-    }
-  }
-
   #showReport(job) {
-    this.#reportButton.textContent = job && !isActive(job) ? "Regenerate" : "Generate";
-    if (!job) return;
-    const isDone = job.state === "done";
-    renderIfChanged(this.#reportStatus, [job.state, job.verdict], () =>
-      isDone ? verdictBadge(job.verdict ?? "out of date") : badge(job.state),
-    );
-    renderIfChanged(this.#reportResult, [job.id, job.state], () => {
-      if (isActive(job)) return [];
-      return isDone ? reportLinks(job) : failureMessage(job.failure ?? "The job failed.");
+    this.#reportButton.textContent = t(job && !isActive(job) ? "report.regenerate" : "report.generate");
+    const isDone = job?.state === "done";
+    renderIfChanged(this.#reportStatus, [job?.state, job?.verdict], () => {
+      if (!job) return [];
+      return isDone ? checkVerdict(job.verdict ?? "outdated") : jobState(job);
+    });
+    renderIfChanged(this.#reportResult, [job?.id, job?.state], () => {
+      if (!job || isActive(job)) return element("p", { class: "muted" }, t("report.contents"));
+      return isDone ? reportLinks(job) : failureMessage(job.failure);
     });
   }
 }
 
-function isActive(job) {
-  return job.state === "queued" || job.state === "running";
-}
-
-function reportLinks(job) {
-  const report = { href: job.result, target: "_blank", rel: "noopener" };
-  const data = { href: job.result.replace(/\.html$/, ".json"), download: "" };
-  return element("p", { class: "row" }, element("a", report, "Open the report"), element("a", data, "As JSON"));
+function reportLinks({ result }) {
+  const link = (attributes, text) => element("a", { ...attributes, "aria-describedby": "blindness" }, text);
+  return element(
+    "p",
+    { class: "row" },
+    link({ href: result, target: "_blank" }, t("report.open")),
+    link({ href: result.replace(/\.html$/, ".json"), download: true }, t("report.json")),
+  );
 }

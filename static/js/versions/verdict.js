@@ -2,32 +2,26 @@
 // is written, and stops it on a failure unless the user gives a reason to go on.
 
 import { element } from "../dom.js";
+import { t, translateServerMessage } from "../i18n/messages.js";
+import { verdict } from "../ui/status.js";
 
-const VERDICTS = {
-  pass: { text: "passed", tone: "good" },
-  warn: { text: "warnings", tone: "warn" },
-  fail: { text: "serious flaw", tone: "bad" },
-  skipped: { text: "no check applies" },
-};
-
-/** A badge for the verdict of a report or a gate. Any other text is shown as it is. */
-export function verdictBadge(verdict) {
-  const { text, tone } = VERDICTS[verdict] ?? { text: verdict };
-  return tonedBadge(text, tone);
+/** @param {"pass" | "warn" | "fail" | "skipped" | "unmeasured" | "outdated"} name */
+export function checkVerdict(name) {
+  return verdict(["pass", "warn", "fail"].includes(name) ? name : "skipped", t(`check-verdict.${name}`));
 }
 
-/** A badge for an export's gate. It is never green if the version has a flaw that the gate did not cover. */
-export function gateBadge(gate, versionVerdict) {
-  if (!gate) return verdictBadge("not checked");
-  if (gate.verdict === "fail") return tonedBadge(gate.reason ? "flaw accepted" : "stopped", "bad");
-  if (gate.verdict === "pass" && versionVerdict === "fail") return tonedBadge("gate passed, version flawed", "warn");
-  return verdictBadge(gate.verdict);
+/** The verdict of an export's gate. It never shows a pass if the version has a flaw that the gate did not cover. */
+export function gateVerdict(gate, versionVerdict) {
+  if (!gate) return checkVerdict("unmeasured");
+  if (gate.verdict === "fail") return verdict("fail", t(gate.reason ? "gate.accepted" : "gate.stopped"));
+  if (gate.verdict === "pass" && versionVerdict === "fail") return verdict("warn", t("gate.version-flawed"));
+  return gate.verdict === "pass" ? verdict("pass", t("gate.passed")) : checkVerdict(gate.verdict);
 }
 
 /** The verdict of a version's report, or "fail" if the gate of one of its exports saw a check fail. */
 export function verdictOfVersion(jobs) {
   if (jobs.some((job) => job.gate?.checks.some((check) => check.verdict === "fail"))) return "fail";
-  return jobs.find((job) => job.kind === "measure" && job.verdict)?.verdict ?? "not measured";
+  return jobs.find((job) => job.kind === "measure" && job.verdict)?.verdict ?? "unmeasured";
 }
 
 /** Lists a gate's failures or, if it has none, its warnings. Returns null if it has neither. */
@@ -36,17 +30,26 @@ export function gateFindings({ failures, checks }) {
     element(
       "li",
       {},
-      element("code", {}, id),
-      `: ${summary}.`,
-      examples.length > 0 && element("p", { class: "muted" }, `For example ${examples.join(", ")}`),
+      element("p", { lang: "en", dir: "auto" }, element("code", {}, id), `: ${summary}.`),
+      examples.length > 0 && element("p", { class: "muted" }, t("gate.examples", { examples: examples.join(", ") })),
     );
   const items =
     failures.length > 0
       ? failures.map((failure) => finding(failure.check, failure.summary, failure.examples))
       : checks.filter((check) => check.verdict === "warn").map((check) => finding(check.id, check.summary));
-  return items.length > 0 ? element("ul", { class: "facts small" }, items) : null;
+  return items.length > 0 ? element("ul", { class: "findings" }, items) : null;
 }
 
-function tonedBadge(text, tone = "") {
-  return element("span", { class: `badge ${tone}` }, text);
+export function isActive(job) {
+  return job.state === "queued" || job.state === "running";
+}
+
+/** How a job stands that has no verdict. */
+export function jobState({ state }) {
+  const text = t(`job-state.${state}`);
+  return state === "failed" ? verdict("fail", text) : element("span", { class: "muted" }, text);
+}
+
+export function failureMessage(text) {
+  return element("p", { class: "error", role: "alert" }, translateServerMessage(text ?? t("jobs.failed")));
 }

@@ -1,9 +1,10 @@
 import { answerText } from "../answers/shapes.js";
 import { element, renderIfChanged } from "../dom.js";
-import { formatCount } from "../i18n/format.js";
+import { t, tNodes } from "../i18n/messages.js";
 import { Notice } from "../ui/notice.js";
+import { said } from "../ui/said.js";
 
-const KINDS = { added: "Added", removed: "Removed", relabeled: "Relabeled", moved: "Moved between splits" };
+const KINDS = ["added", "removed", "relabeled", "moved"];
 const MAX_EXAMPLES = 20;
 
 /**
@@ -19,17 +20,18 @@ export class VersionDiff {
   #latestRequest;
   #result = element("div", { class: "stack tight", "aria-live": "polite" });
 
-  constructor(api, path, name, project) {
+  constructor({ api, path, project, may }, name) {
     this.#api = api;
     this.#path = `${path}/versions/${name}/diff`;
     this.#project = project;
     const id = `base-${name}`;
     this.#base = element("select", { class: "input", id, on: { change: () => this.#load() } });
-    const field = element("div", { class: "field" }, element("label", { for: id }, "Compared with"), this.#base);
+    const field = element("div", { class: "field" }, element("label", { for: id }, t("diff.base")), this.#base);
+    const warning = element("span", { class: "hint" }, t("diff.shows-labels"));
     this.element = element(
       "details",
       { on: { toggle: () => this.#load() } },
-      element("summary", {}, "Changes"),
+      element("summary", {}, t("diff.title"), " ", may("label") && warning),
       element("div", { class: "stack tight" }, field, this.#result),
     );
   }
@@ -37,14 +39,14 @@ export class VersionDiff {
   show(version, others) {
     this.element.hidden = others.length === 0;
     const selected = this.#base.value || version.parent;
-    const option = (name) =>
-      element("option", { value: name, selected: name === selected }, name, name === version.parent && " (parent)");
+    const text = (name) => (name === version.parent ? t("diff.parent", { name }) : name);
+    const option = (name) => element("option", { value: name, selected: name === selected }, text(name));
     renderIfChanged(this.#base, others.map((other) => other.name), (names) => names.map(option));
   }
 
   async #load() {
     if (!this.element.open) return;
-    this.#result.replaceChildren(element("p", { class: "muted" }, "Comparing…"));
+    this.#result.replaceChildren(element("p", { class: "muted" }, t("diff.comparing")));
     const request = this.#api.get(`${this.#path}?base=${this.#base.value}&limit=${MAX_EXAMPLES}`);
     this.#latestRequest = request;
     try {
@@ -52,45 +54,47 @@ export class VersionDiff {
       if (request === this.#latestRequest) this.#render(diff);
     } catch (error) {
       if (request !== this.#latestRequest) return;
-      new Notice(this.#result).show("bad", error.message, [{ label: "Try again", onClick: () => this.#load() }]);
+      new Notice(this.#result).showError(error, () => this.#load());
     }
   }
 
   #render(diff) {
-    const kinds = Object.keys(KINDS);
-    const counts = kinds.map((kind) => `${formatCount(diff[kind].count)} ${kind}`).join(", ");
+    const counts = Object.fromEntries(KINDS.map((kind) => [kind, diff[kind].count]));
+    const { base, version, unchanged } = diff;
     this.#result.replaceChildren(
-      element("p", {}, `From ${diff.base} to ${diff.version}: ${counts}, ${formatCount(diff.unchanged)} unchanged.`),
-      ...kinds.filter((kind) => diff[kind].count > 0).map((kind) => this.#changes(diff, kind)),
+      element("p", {}, t("diff.summary", { base, version, unchanged, ...counts })),
+      ...KINDS.filter((kind) => counts[kind] > 0).map((kind) => this.#changes(diff, kind)),
     );
   }
 
   #changes(diff, kind) {
-    const { count, examples } = diff[kind];
-    const moves = diff.moves.map((move) => `${formatCount(move.count)} from ${move.before} to ${move.after}`);
+    const { count: number, examples } = diff[kind];
+    const moves = diff.moves.map(({ count, before, after }) =>
+      element("p", {}, t("diff.move", { before: t(`split.${before}`), after: t(`split.${after}`), number: count })),
+    );
     return element(
       "details",
       {},
-      element("summary", {}, `${KINDS[kind]} (${formatCount(count)})`),
+      element("summary", {}, t(`diff-kind.${kind}`, { number })),
       element(
         "div",
         { class: "stack tight" },
-        kind === "moved" && element("p", {}, `${moves.join(", ")}.`),
+        kind === "moved" && moves,
         element("ul", { class: "entries" }, examples.map((example) => this.#example(example))),
-        examples.length < count && element("p", { class: "small muted" }, `Showing the first ${examples.length}.`),
+        examples.length < number && element("p", { class: "hint" }, t("diff.first", { number: examples.length })),
       ),
     );
   }
 
   #example(example) {
     const label = change(example, (state) => answerText(this.#project, state.label, example));
-    const split = change(example, (state) => state.split);
+    const split = change(example, (state) => t(`split.${state.split}`));
     return element(
       "li",
       {},
-      element("p", { class: "excerpt", dir: "auto" }, example.text ?? example.filename),
-      element("p", {}, element("strong", {}, label)),
-      element("p", { class: "small muted" }, split, " · ", element("code", {}, example.id)),
+      element("p", { class: "excerpt" }, example.text ? said(example.text) : element("bdi", {}, example.filename)),
+      element("p", {}, element("strong", {}, said(label))),
+      element("p", { class: "hint" }, split, " · ", element("code", {}, example.id)),
     );
   }
 }
@@ -99,5 +103,5 @@ export class VersionDiff {
 function change({ before, after }, describe) {
   const [from, to] = [describe(before ?? after), describe(after ?? before)];
   if (from === to) return element("bdi", {}, to);
-  return [element("del", { dir: "auto" }, from), " → ", element("ins", { dir: "auto" }, to)];
+  return tNodes("diff.change", { from: element("del", { dir: "auto" }, from), to: element("ins", { dir: "auto" }, to) });
 }

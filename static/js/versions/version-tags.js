@@ -1,46 +1,43 @@
-import { confirmed } from "../ui/confirm.js";
 import { element, renderIfChanged } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { confirmed } from "../ui/confirm.js";
 import { Form } from "../ui/form.js";
-import { Notice } from "../ui/notice.js";
+import { rowAction } from "../ui/row-action.js";
+import { showToast } from "../ui/toast.js";
+import { FormDraft } from "../ui/unsaved.js";
 
-/** A version's tags, with controls to add, move and remove them. */
+/** The controls that add, move and remove a version's tags. Hidden from users who may not. */
 export class VersionTags {
   element;
   #api;
   #path;
   #name;
-  #mayEdit;
   #reload;
   #form;
-  #notice;
+  #draft;
+  #input;
   #others = [];
-  #list = element("ul", { class: "row tags", "aria-label": "Tags" });
-  #summary = element("summary", {}, "Add a tag");
+  #list = element("ul", { "aria-label": t("tags.title") });
 
-  constructor(api, path, name, mayEdit, reload) {
+  constructor({ api, path, may }, name, reload) {
     this.#api = api;
     this.#path = path;
     this.#name = name;
-    this.#mayEdit = mayEdit;
     this.#reload = reload;
     const id = `tag-${name}`;
+    const attributes = { id, name: "tag", required: true, maxlength: 64, autocapitalize: "off", dir: "ltr" };
+    this.#input = element("input", { class: "input", ...attributes });
+    const label = element("label", { for: id }, t("tags.tag"));
     const form = element(
       "form",
       { class: "stack tight", novalidate: true, autocomplete: "off" },
-      element(
-        "div",
-        { class: "field" },
-        element("label", { for: id }, "Tag"),
-        element("input", { class: "input", id, name: "tag", required: true, maxlength: 64, autocapitalize: "off" }),
-        element("p", { class: "hint" }, `Another name for ${name} in commands and the API, such as production.`),
-      ),
-      element("div", { class: "row" }, element("button", { class: "button small" }, "Add tag")),
+      element("div", { class: "field" }, label, this.#input, element("p", { class: "hint" }, t("tags.hint", { name }))),
+      element("div", { class: "row" }, element("button", { class: "button" }, t("tags.add"))),
     );
-    const notice = element("div", { class: "notice-area" });
-    const editor = mayEdit && element("details", {}, this.#summary, form);
-    this.#form = new Form(form, { submit: () => this.#add(form.elements.tag) });
-    this.#notice = new Notice(notice);
-    this.element = element("div", { class: "stack tight" }, this.#list, notice, editor);
+    this.#form = new Form(form, { submit: () => this.#submit() });
+    this.#draft = new FormDraft(form, id);
+    const summary = element("summary", {}, t("tags.title"));
+    this.element = element("details", { hidden: !may("curate") }, summary, form, this.#list);
   }
 
   show(version, others) {
@@ -50,34 +47,33 @@ export class VersionTags {
   }
 
   #item(tag) {
-    const properties = { type: "button", "aria-label": `Remove tag ${tag}`, on: { click: () => this.#remove(tag) } };
-    return element("li", { class: "badge" }, tag, this.#mayEdit && element("button", properties, "×"));
+    const remove = rowAction(t("tags.remove"), t("tags.remove-named", { tag }), () => this.#remove(tag));
+    return element("li", { class: "row" }, element("span", { class: "tag" }, tag), remove);
   }
 
-  async #add(input) {
+  async #submit() {
     // The submit button is disabled by now, and a dialog could not return the focus to it.
-    input.focus();
+    this.#input.focus();
     const tag = this.#form.text("tag");
     const tagged = this.#others.find((version) => version.tags.includes(tag));
     if (tagged) {
-      const consequence = `Anything that uses this tag will get ${this.#name} instead of ${tagged.name}.`;
-      if (!(await confirmed(`Move the tag ${tag}?`, [consequence], "Move tag"))) return;
+      const consequence = t("tags.move-text", { name: this.#name, previous: tagged.name });
+      if (!(await confirmed(t("tags.move-title", { tag }), [consequence], t("tags.move")))) return;
     }
-    await this.#api.post(`${this.#path}/versions/${this.#name}/tags`, { tag, move: tagged !== undefined });
+    await this.#add(tag, tagged !== undefined);
     this.#form.clear();
+    this.#draft.markSaved();
+  }
+
+  async #add(tag, move) {
+    await this.#api.post(`${this.#path}/versions/${this.#name}/tags`, { tag, move });
     await this.#reload();
   }
 
   async #remove(tag) {
-    this.#notice.clear();
-    const consequence = `Anything that uses this tag will no longer find ${this.#name}.`;
-    if (!(await confirmed(`Remove the tag ${tag}?`, [consequence], "Remove tag"))) return;
-    try {
-      await this.#api.delete(`${this.#path}/tags/${encodeURIComponent(tag)}`);
-      await this.#reload();
-      this.#summary.focus();
-    } catch (error) {
-      this.#notice.show("bad", error.message);
-    }
+    await this.#api.delete(`${this.#path}/tags/${encodeURIComponent(tag)}`);
+    showToast(t("tags.removed", { tag, name: this.#name }), { undo: () => this.#add(tag, false) });
+    await this.#reload();
+    this.#input.focus();
   }
 }

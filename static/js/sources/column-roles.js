@@ -1,0 +1,147 @@
+import { kindOf } from "../answers/kinds.js";
+import { byId, element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { said } from "../ui/said.js";
+import { table } from "../ui/table.js";
+
+const CONTENT_ROLES = ["text", "a", "b"];
+
+/** Shows the first rows of a table, and lets the user say what the rows are and which column has which role. */
+export class ColumnRoles {
+  #kind;
+  #inputs = byId("import-form").elements;
+  #preview;
+  /** The column for each role, or "" for none. It outlasts a change of what the rows are. */
+  #chosen;
+
+  constructor(project) {
+    this.#kind = kindOf(project);
+    this.#inputs.as.addEventListener("change", () => this.#render());
+    this.#inputs.format.addEventListener("change", () => this.#render());
+  }
+
+  /** @param {object} preview the response of `POST /projects/:project/import-previews` */
+  show(preview) {
+    const { as, format } = this.#inputs;
+    this.#preview = preview;
+    this.#chosen = { ...preview.roles };
+    const formats = preview.format === null ? ["table", "prodigy", "doccano"] : [preview.format];
+    format.replaceChildren(...formats.map((name) => element("option", { value: name }, t(`import-format.${name}`))));
+    // Recordings cannot be imported from a table, only what was said about them.
+    as.options[0].disabled = this.#isAudio && preview.format === null;
+    as.disabled = preview.format === "label-studio";
+    as.value = this.#likelyContent();
+    byId("import-roles").replaceChildren();
+    this.#render();
+  }
+
+  /** The options of the import. Only choices that differ from what the importer infers are sent. */
+  get query() {
+    const { roles: inferred } = this.#preview;
+    const query = { as: this.#inputs.as.value };
+    const offered = this.#roles().map(([role]) => role);
+    const columnOf = (role) => (offered.includes(role) && this.#chosen[role]) || undefined;
+    for (const role of offered) {
+      if (columnOf(role) && columnOf(role) !== inferred[role]) query[`${role}_column`] = columnOf(role);
+    }
+    const ignored = Object.keys(inferred).filter((role) => !columnOf(role));
+    if (offered.length > 0 && ignored.length > 0) query.ignore = ignored.join(",");
+    if (this.#tool !== null) query.format = this.#tool;
+    for (const name of ["model", "label_column"]) {
+      const input = this.#inputs[name];
+      if (input?.value.trim() && !input.closest("[hidden]")) query[name] = input.value.trim();
+    }
+    return query;
+  }
+
+  get #isAudio() {
+    return this.#kind.medium === "audio";
+  }
+
+  /** The tool whose export the file is read as, or null for a plain table. */
+  get #tool() {
+    const { as, format } = this.#inputs;
+    return as.value === "items" && format.value !== "table" ? format.value : null;
+  }
+
+  #likelyContent() {
+    const { format, roles } = this.#preview;
+    if (format !== null) return "items";
+    if (roles.annotator && roles.label) return "annotations";
+    const hasContent = CONTENT_ROLES.some((role) => role in roles);
+    return this.#isAudio || (!hasContent && (roles.scores || (roles.label && roles.score))) ? "predictions" : "items";
+  }
+
+  /** The roles that apply, as `[role, isRequired]`. */
+  #roles() {
+    const required = (...roles) => roles.map((role) => [role, true]);
+    const optional = (...roles) => roles.map((role) => [role, false]);
+    const content = (isRequired) => {
+      if (this.#isAudio) return [];
+      const texts = this.#kind.hasTextPair ? [["a", isRequired], ["b", isRequired]] : [];
+      return [...texts, ["text", isRequired && texts.length === 0], ["group", false]];
+    };
+    if (this.#tool !== null) return this.#tool === "label-studio" ? content(true) : [];
+    const reference = [...optional("id", "task"), ...content(false)];
+    switch (this.#inputs.as.value) {
+      case "items": return [...content(true), ...optional("id", "prediction", "score", "scores", "model")];
+      case "predictions": return [...optional("label", "score", "scores", "model"), ...reference];
+      case "annotations": return [...required("label", "annotator"), ...optional("at"), ...reference];
+      default: return [...required("label"), ...reference];
+    }
+  }
+
+  #render() {
+    const { as, format, model } = this.#inputs;
+    const { columns, controls } = this.#preview;
+    const selects = this.#roles().map(([role, isRequired]) => this.#roleField(role, isRequired, columns));
+    if (controls.length > 1) selects.push(field(t("import.control"), "label_column", select(controls, "", true)));
+    const modelInput = element("input", { class: "input", maxlength: 200, dir: "auto", value: model?.value });
+    modelInput.required = this.#tool === null;
+    format.closest(".field").hidden = as.value !== "items";
+    byId("import-hint").textContent = t(`import-hint.${this.#tool === null ? as.value : "tool"}`);
+    byId("import-roles").replaceChildren(...selects, field(t("import.model-name"), "model", modelInput));
+    this.#update();
+  }
+
+  #roleField(role, isRequired, columns) {
+    const choice = select(columns, this.#chosen[role], isRequired);
+    choice.addEventListener("change", () => {
+      this.#chosen[role] = choice.value;
+      this.#update();
+    });
+    return field(t(`import-role.${role}`), `column-${role}`, choice);
+  }
+
+  /** Marks the chosen columns in the preview, and asks for the model's name if no column has it. */
+  #update() {
+    const { columns, rows } = this.#preview;
+    const roles = this.#roles().map(([role]) => role).filter((role) => this.#chosen[role]);
+    const rolesOf = columns.map((column) => roles.filter((role) => this.#chosen[role] === column));
+    const headers = columns.map((column, index) => [
+      element("span", { class: "role" }, rolesOf[index].map((role) => t(`import-role.${role}`)).join(" · ")),
+      element("bdi", {}, column),
+    ]);
+    const cell = (text, index) =>
+      rolesOf[index].some((role) => CONTENT_ROLES.includes(role)) ? said(text) : element("bdi", {}, text);
+    byId("import-preview").replaceChildren(table(t("import.first-rows"), headers, rows.map((row) => row.map(cell))));
+    const hasPredictions =
+      this.#inputs.as.value === "predictions" || roles.includes("prediction") || roles.includes("scores");
+    const needsName = this.#tool === "label-studio" || (hasPredictions && !roles.includes("model"));
+    this.#inputs.model.closest(".field").hidden = !needsName;
+  }
+}
+
+function field(label, name, control) {
+  Object.assign(control, { name, id: `import-${name}` });
+  return element("div", { class: "field" }, element("label", { for: control.id }, label), control);
+}
+
+function select(names, selected, isRequired) {
+  return element(
+    "select",
+    { class: "input", required: isRequired },
+    element("option", { value: "" }, t(isRequired ? "import.choose" : "import.no-column")),
+    names.map((name) => element("option", { value: name, selected: name === selected }, name)),
+  );
+}

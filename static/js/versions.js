@@ -1,0 +1,40 @@
+// A project's frozen versions, with their reports, exports, changes and tags.
+
+import { byId, renderIfChanged } from "./dom.js";
+import { openProjectPage } from "./frame/project-page.js";
+import { JobList } from "./jobs/job-list.js";
+import { freezeDialog } from "./versions/freeze-dialog.js";
+import { LineageForm } from "./versions/lineage-form.js";
+import { showNextStep } from "./versions/next-step.js";
+import { isActive } from "./versions/verdict.js";
+import { VersionRow } from "./versions/version-row.js";
+
+await openProjectPage("versions", (page) => {
+  const { api, path, may } = page;
+  /** The row of each version by name. Rows are kept, so that what is open or typed in them survives a refresh. */
+  const rows = new Map();
+  const reload = () => refresher.now();
+  const dialog = may("curate") ? freezeDialog(page, () => [...rows.keys()], reload) : null;
+
+  async function load() {
+    const [{ versions }, { jobs }, choices, { tasks }] = await Promise.all(
+      ["versions", "version-jobs", "export-options", "counts"].map((resource) => api.get(`${path}/${resource}`)),
+    );
+    const latest = versions.at(-1);
+    const jobsOf = (version) => jobs.filter((job) => job.version === version?.name);
+    for (const version of versions) {
+      const isNew = !rows.has(version.name);
+      if (isNew) rows.set(version.name, new VersionRow(page, version, reload));
+      rows.get(version.name).show({ version, versions, jobs: jobsOf(version), choices });
+      if (isNew && (version === latest || location.hash === `#${version.name}`)) rows.get(version.name).open();
+    }
+    renderIfChanged(byId("version-list"), [...rows.keys()], () => [...rows.values()].map((row) => row.element).reverse());
+    byId("versions").hidden = byId("lineage-section").hidden = latest === undefined;
+    byId("blindness").hidden = latest === undefined || !may("label");
+    showNextStep(page, { latest, jobs: jobsOf(latest), row: rows.get(latest?.name), settled: tasks.settled, dialog });
+    return jobs.some(isActive);
+  }
+
+  new LineageForm(api, path);
+  const refresher = page.keepFresh({ load }, new JobList(page, reload));
+});

@@ -1,0 +1,117 @@
+import { element, renderIfChanged } from "../dom.js";
+import { formatDate, formatDateTime, formatList, formatPercent } from "../i18n/format.js";
+import { t, tNodes } from "../i18n/messages.js";
+import { ExportHistory } from "./export-history.js";
+import { OutputList } from "./output-list.js";
+import { checkVerdict, verdictOfVersion } from "./verdict.js";
+import { VersionDiff } from "./version-diff.js";
+import { VersionTags } from "./version-tags.js";
+
+/** One version: a row with its size, verdict and tags. What it opens to is built when it is first opened. */
+export class VersionRow {
+  element;
+  #page;
+  #reload;
+  #details;
+  #verdict = element("span", { class: "version-verdict" });
+  #tags = element("span", { class: "row" });
+  #facts = element("div", { class: "stack tight" });
+  #parts = null;
+  #state;
+
+  /** @param {() => Promise<void>} reload called after a job is queued or the tags have changed */
+  constructor(page, { name, examples: count, created_at: time }, reload) {
+    this.#page = page;
+    this.#reload = reload;
+    const summary = element(
+      "summary",
+      {},
+      element("strong", { class: "name" }, name),
+      element("span", { class: "examples number" }, t("versions.examples", { count })),
+      element("time", { class: "muted", datetime: time }, formatDate(time)),
+      this.#verdict,
+      this.#tags,
+    );
+    this.#details = element("details", { on: { toggle: () => this.#showBody() } }, summary);
+    const label = t("versions.named", { name });
+    this.element = element("article", { class: "version", id: name, "aria-label": label }, this.#details);
+  }
+
+  /**
+   * @param {object} state
+   * @param {object} state.version
+   * @param {object[]} state.versions all of the project's, oldest first
+   * @param {object[]} state.jobs this version's, newest first
+   * @param {object} state.choices the project's export options
+   */
+  show(state) {
+    const { tags, filter } = state.version;
+    const marks = filter ? [t("versions.filtered"), ...tags] : tags;
+    this.#state = state;
+    renderIfChanged(this.#verdict, verdictOfVersion(state.jobs), checkVerdict);
+    renderIfChanged(this.#tags, marks, () => marks.map((mark) => element("span", { class: "tag" }, mark)));
+    this.#showBody();
+  }
+
+  open() {
+    this.#details.open = true;
+    this.#showBody();
+  }
+
+  measure() {
+    this.open();
+    return this.#parts.outputs.measure();
+  }
+
+  focusExportForm() {
+    this.open();
+    this.#parts.outputs.focusForm();
+  }
+
+  #showBody() {
+    if (!this.#details.open) return;
+    const { version, versions, jobs, choices } = this.#state;
+    const others = versions.filter(({ id }) => id !== version.id);
+    this.#parts ??= this.#buildBody(version.name);
+    renderIfChanged(this.#facts, version, facts);
+    this.#parts.outputs.show(jobs, choices);
+    this.#parts.diff.show(version, others);
+    this.#parts.tags.show(version, others);
+    this.#parts.history.load();
+  }
+
+  #buildBody(name) {
+    const { api, path } = this.#page;
+    const outputs = new OutputList(this.#page, name, this.#reload);
+    const diff = new VersionDiff(this.#page, name);
+    const history = new ExportHistory(api, path, name);
+    const tags = new VersionTags(this.#page, name, this.#reload);
+    const aside = element("div", { class: "history" }, diff.element, history.element, tags.element);
+    this.#details.append(element("div", { class: "version-body dense" }, this.#facts, outputs.element, aside));
+    return { outputs, diff, history, tags };
+  }
+}
+
+/** An erasure is the only way in which a version's content can change. */
+function facts({ ratios, digest, created_at: time, erased, filter }) {
+  const shares = Object.fromEntries(Object.entries(ratios).map(([split, share]) => [split, formatPercent(share)]));
+  const shortDigest = element("code", { title: digest }, digest.slice(0, 12));
+  const summary = tNodes("versions.facts", { time: formatDateTime(time), ...shares, digest: shortDigest });
+  return [
+    element("p", { class: "muted" }, summary),
+    filter && element("p", {}, t("versions.filter", { conditions: describeFilter(filter) })),
+    erased > 0 && element("p", { class: "error" }, t("versions.erased", { count: erased })),
+  ].filter(Boolean);
+}
+
+/** The conditions under their names in the API, such as `min_agreement = 80`. An erasure empties a filter. */
+function describeFilter({ columns = [], ...conditions }) {
+  const signs = { equals: "=", contains: "∋", min: "≥", max: "≤" };
+  const parts = [
+    ...Object.entries(conditions).map(([name, value]) => `${name} = ${value}`),
+    ...columns.flatMap(({ name, ...tests }) =>
+      Object.entries(tests).map(([test, value]) => `${name} ${signs[test]} ${value}`),
+    ),
+  ];
+  return parts.length > 0 ? formatList(parts) : t("versions.filter-erased");
+}
