@@ -1,7 +1,7 @@
 """What tests share: a real server on an empty data folder, and a real browser."""
 
-import json
 import contextlib
+import json
 import os
 import shutil
 import subprocess

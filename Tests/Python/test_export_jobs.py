@@ -2,10 +2,10 @@
 
 import json
 import os
+import re
 import shutil
 import sqlite3
 import subprocess
-import re
 import zipfile
 from contextlib import closing
 

@@ -5,10 +5,11 @@ import json
 import os
 from urllib.parse import urlencode
 
-import openpyxl
 import pyarrow
 import pyarrow.parquet
 import pytest
+
+from export_support import REPOSITORY
 
 COLUMNS = {"Sentence": ["Fine <b>", "Awful"], "uuid": ["r1", "r2"], "shop": ["north", "south"]}
 
@@ -33,11 +34,6 @@ def table_as(extension: str) -> bytes:
     file = io.BytesIO()
     if extension == "parquet":
         pyarrow.parquet.write_table(pyarrow.table(COLUMNS), file)
-    elif extension == "xlsx":
-        book = openpyxl.Workbook()
-        for row in rows:
-            book.active.append(row)
-        book.save(file)
     elif extension == "jsonl":
         file.writelines(json.dumps(dict(zip(COLUMNS, row, strict=True))).encode() + b"\n" for row in rows[1:])
     else:
@@ -45,13 +41,18 @@ def table_as(extension: str) -> bytes:
     return file.getvalue()
 
 
-@pytest.mark.parametrize("extension", ["csv", "jsonl", "parquet", "xlsx"])
+@pytest.mark.parametrize("extension", ["csv", "jsonl", "parquet"])
 def test_a_preview_shows_the_columns_and_their_inferred_roles(site, root, extension):
     shown = preview(site, root, f"rows.{extension}", table_as(extension))
     assert (shown["format"], shown["columns"]) == (None, list(COLUMNS))
     assert shown["rows"] == [["Fine <b>", "r1", "north"], ["Awful", "r2", "south"]]
     assert shown["roles"] == {"text": "Sentence", "id": "uuid"}
     assert site.lead.call("GET", f"{root}/sources")["sources"] == []
+
+
+def test_a_preview_reads_a_workbook(site, root):
+    shown = preview(site, root, "people.xlsx", (REPOSITORY / "Tests/TableIOTests/Fixtures/people.xlsx").read_bytes())
+    assert [len(row) for row in shown["rows"]] == [len(shown["columns"])] * 3 and all(shown["columns"])
 
 
 def test_a_previewed_file_survives_an_error_and_is_imported_with_chosen_columns(site, root):

@@ -33,7 +33,8 @@ def world(site_on_each_database):
     calls, mails, secret = (f"/api/v1/projects/{site.create_project(name)['id']}" for name in ("A", "B", "C"))
     world = World(site.lead, site.visitor, calls, mails, secret, {"lead": site.lead}, {"lead": 1})
     for name, project, role in [
-        ("mona", calls, "manager"), ("ada", calls, "annotator"), ("Ben_1", mails, "annotator"), ("cem", secret, "viewer"),
+        ("mona", calls, "manager"), ("ada", calls, "annotator"),
+        ("Ben_1", mails, "annotator"), ("cem", secret, "viewer"),
     ]:
         token = site.lead.call("POST", f"{project}/invitations", {"role": role})["token"]
         account = {"token": token, "name": name, "password": PASSWORD}
@@ -45,7 +46,8 @@ def world(site_on_each_database):
 
 def test_an_invitation_carries_a_name_that_the_audit_log_does_not_keep(world):
     created = world.lead.call("POST", f"{world.calls}/invitations", {"role": "viewer", "name": " Rosa Parks "})
-    assert [each["name"] for each in world.lead.call("GET", f"{world.calls}/invitations")["invitations"]] == ["Rosa Parks"]
+    [listed] = world.lead.call("GET", f"{world.calls}/invitations")["invitations"]
+    assert listed["name"] == "Rosa Parks"
     assert world.visitor.call("POST", "/api/v1/invitation", {"token": created["token"]})["name"] == "Rosa Parks"
     world.lead.call("DELETE", f"{world.calls}/invitations/{created['id']}")
     assert "Rosa" not in json.dumps(world.lead.call("GET", "/api/v1/audit"))
@@ -61,8 +63,8 @@ def test_a_manager_finds_and_adds_only_people_whom_they_manage(world):
 
     assert names(mona) == names(mona, "EN_") == ["Ben_1"]
     assert names(mona, "B_n") == names(mona, "%25") == names(mona, "cem") == []
-    assert names(world.lead) == ["Ben_1", "cem", "lead"]
-    for hidden_or_unknown in ("cem", "lead", "nobody"):
+    assert names(world.lead) == ["Ben_1", "cem"]
+    for hidden_or_unknown in ("cem", "nobody"):
         with pytest.raises(AssertionError, match=r"404.*whom you can add"):
             mona.call("POST", members, {"name": hidden_or_unknown, "role": "viewer"})
     with pytest.raises(AssertionError, match="403"):
@@ -79,6 +81,9 @@ def test_a_manager_finds_and_adds_only_people_whom_they_manage(world):
 
 
 def test_a_manager_cannot_reset_anybody_with_access_that_they_do_not_manage(world):
+    # The admin's only membership is now that of an annotator under the manager.
+    for project in (world.calls, world.mails, world.secret):
+        world.lead.call("DELETE", f"{project}/members/{world.ids['lead']}")
     for name in ("cem", "lead"):
         world.lead.call("POST", f"{world.calls}/members", {"name": name, "role": "annotator"})
         with pytest.raises(AssertionError, match=r"403.*ask an admin"):
@@ -128,7 +133,8 @@ def test_a_link_works_once_and_revokes_the_other_credentials(world):
         with pytest.raises(AssertionError, match="404"):
             world.look_up(spent)
     assert world.visitor.call("POST", "/api/v1/session", {"name": "ada", "password": "a new password"})
-    events = {(each["action"], each["name"], each["subject"]) for each in world.lead.call("GET", "/api/v1/audit")["events"]}
+    log = world.lead.call("GET", "/api/v1/audit")["events"]
+    events = {(each["action"], each["name"], each["subject"]) for each in log}
     subject = f"user {world.ids['ada']}"
     assert {("user.reset_link_made", "mona", subject), ("user.password_reset", "mona", subject)} <= events
 

@@ -53,7 +53,8 @@ async function start() {
     return notice.showError(error, start);
   }
   const { name, project, role, expires_at: expiry } = invitation;
-  byId("title").textContent = t(name === null ? "invitation.greeting" : "invitation.greeting-by-name", { name, project });
+  const greeting = name === null ? "invitation.greeting" : "invitation.greeting-by-name";
+  byId("title").textContent = t(greeting, { name, project });
   byId("offer").textContent = t("invitation.offer", { role: roleName(role), expiry: formatDateTime(expiry) });
   byId("offer").hidden = false;
   byId("name").value = name ?? "";

@@ -28,7 +28,9 @@ await openProjectPage("versions", (page) => {
       rows.get(version.name).show({ version, versions, jobs: jobsOf(version), choices });
       if (isNew && (version === latest || location.hash === `#${version.name}`)) rows.get(version.name).open();
     }
-    renderIfChanged(byId("version-list"), [...rows.keys()], () => [...rows.values()].map((row) => row.element).reverse());
+    renderIfChanged(byId("version-list"), versions.map(({ name }) => name), (names) =>
+      names.toReversed().map((name) => rows.get(name).element),
+    );
     byId("versions").hidden = byId("lineage-section").hidden = latest === undefined;
     byId("blindness").hidden = latest === undefined || !may("label");
     showNextStep(page, { latest, jobs: jobsOf(latest), row: rows.get(latest?.name), settled: tasks.settled, dialog });

@@ -77,7 +77,8 @@ export class JobList {
   }
 
   #cancelButton(jobs, name) {
-    return this.#page.may("curate") && rowAction(t("common.cancel"), t("jobs.cancel", { name }), () => this.#cancel(jobs));
+    if (!this.#page.may("curate")) return null;
+    return rowAction(t("common.cancel"), t("jobs.cancel", { name }), () => this.#cancel(jobs));
   }
 
   async #cancel(jobs) {

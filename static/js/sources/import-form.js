@@ -10,7 +10,7 @@ import { ColumnRoles } from "./column-roles.js";
 /** The counts of an import's result that also have a `…_present` count. */
 const ROW_KINDS = ["items", "predictions", "annotations", "gold"];
 
-/** Imports a table in two steps: the server previews and keeps the file, and then imports it with the chosen columns. */
+/** Imports a table in two steps: the server previews and keeps the file, then imports it with the chosen columns. */
 export class ImportForm {
   #api;
   #path;

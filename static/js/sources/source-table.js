@@ -133,5 +133,6 @@ function describeState({ counts, bytes, duration }) {
 function state({ state: name, failure }) {
   const text = t(`source-state.${name}`);
   if (name !== "failed") return element("span", { class: name === "ready" ? null : "muted" }, text);
-  return [verdict("fail", text), element("p", { class: "failure", dir: "auto" }, translateServerMessage(failure ?? ""))];
+  const reason = translateServerMessage(failure ?? "");
+  return [verdict("fail", text), element("p", { class: "failure", dir: "auto" }, reason)];
 }

@@ -103,7 +103,9 @@ function fileList({ shards, files, rows }, folder) {
   const list = element("ul", { class: "files" });
   const fill = () =>
     renderIfChanged(list, folder, () => [
-      ...shards.map(({ path, rows: count, bytes }) => link(path, t("export.shard", { count, size: formatBytes(bytes) }))),
+      ...shards.map(({ path, rows: count, bytes }) =>
+        link(path, t("export.shard", { count, size: formatBytes(bytes) })),
+      ),
       ...files.map(({ path, bytes }) => link(path, formatBytes(bytes))),
       link("manifest.json", t("export.manifest")),
     ]);

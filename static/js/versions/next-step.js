@@ -28,7 +28,8 @@ export function showNextStep({ api, path, project }, { latest, jobs, row, settle
   const state = verdict === "unmeasured" && reports.some(isActive) ? "measuring" : verdict;
   showHeadline(byId("headline"), t(`fitness.${state}`, { name }), t(`fitness-sequel.${state}`));
 
-  const measure = dialog && !reports.some(isActive) && { text: t("versions.check", { name }), run: () => row.measure() };
+  const mayMeasure = dialog !== null && !reports.some(isActive);
+  const measure = mayMeasure && { text: t("versions.check", { name }), run: () => row.measure() };
   const read = report && { text: t("versions.read-report", { name }), href: report.result, target: "_blank" };
   const download = exported && {
     text: t("versions.download", { name, format: exported.format }),

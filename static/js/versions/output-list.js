@@ -28,7 +28,8 @@ export class OutputList {
     this.#onChange = onChange;
     this.#reportButton.className = "button small push";
     const title = element("strong", {}, t("report.name"));
-    const heading = element("div", { class: "row" }, title, this.#reportStatus, this.#mayGenerate && this.#reportButton);
+    const heading = element("div", { class: "row" }, title, this.#reportStatus);
+    if (this.#mayGenerate) heading.append(this.#reportButton);
     this.#list.append(element("li", { class: "stack tight" }, heading, this.#reportResult));
     this.element = element("div", {}, this.#list, this.#form);
   }

@@ -103,5 +103,8 @@ export class VersionDiff {
 function change({ before, after }, describe) {
   const [from, to] = [describe(before ?? after), describe(after ?? before)];
   if (from === to) return element("bdi", {}, to);
-  return tNodes("diff.change", { from: element("del", { dir: "auto" }, from), to: element("ins", { dir: "auto" }, to) });
+  return tNodes("diff.change", {
+    from: element("del", { dir: "auto" }, from),
+    to: element("ins", { dir: "auto" }, to),
+  });
 }
