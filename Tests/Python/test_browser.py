@@ -15,7 +15,7 @@ def has_waveform(page) -> bool:
     return page.evaluate(
         """() => {
           const canvas = document.getElementById("waveform");
-          if (canvas.dataset.drawn !== "true" || canvas.width === 0) return false;
+          if (canvas?.dataset.drawn !== "true" || canvas.width === 0) return false;
           const { data } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
           let painted = 0;
           for (let index = 3; index < data.length; index += 4) painted += data[index] > 0;

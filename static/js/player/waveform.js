@@ -47,6 +47,7 @@ export class Waveform {
    *   `[start, end]`; and `extent`, the `[start, end]` that a zoomed view is part of
    */
   mark(marks) {
+    if (Object.entries(marks).every(([name, value]) => this.#marks[name] === value)) return;
     Object.assign(this.#marks, marks);
     this.#paint();
   }
