@@ -77,11 +77,11 @@ def test_annotator_listens_types_submits_and_gets_the_next(site, spoken, new_pag
     wait_for(lambda: page.evaluate("() => audio.ended"), "the first playing to end")
     page.locator("#waveform").click(position={"x": 1, "y": 20})
     assert seconds_played(page) < 0.2
-    page.get_by_role("button", name="Play").click()
+    page.get_by_role("button", name="Play", exact=True).click()
     wait_for(lambda: seconds_played(page) > 0.3, "the recording to play")
     field.focus()
     page.keyboard.press("Control+Space")
-    expect(page.get_by_role("button", name="Play")).to_be_visible()
+    expect(page.get_by_role("button", name="Play", exact=True)).to_be_visible()
     expect(field).to_be_focused()
     page.keyboard.press("Control+ArrowDown")
     assert page.evaluate("() => [audio.playbackRate, audio.preservesPitch]") == [0.9, True]
@@ -89,7 +89,7 @@ def test_annotator_listens_types_submits_and_gets_the_next(site, spoken, new_pag
     first = current_task(page)
     page.keyboard.type("four seven secret of ada")
     page.keyboard.press("Enter")
-    expect(page.locator("#counter")).to_have_text("1 answer")
+    expect(page.locator("#counter")).to_have_text("1 answer today")
     wait_for(lambda: current_task(page) not in ("", first), "another task")
     wait_for(lambda: has_waveform(page), "its waveform")
     expect(field).to_have_value("")
@@ -136,7 +136,7 @@ def test_draft_survives_a_reload_and_an_answer_an_outage(site, spoken, new_page)
     page.context.set_offline(False)
     # The button is gone if the automatic retry came first.
     retry.evaluate_all("buttons => buttons.forEach(button => button.click())")
-    expect(page.locator("#counter")).to_have_text("1 answer")
+    expect(page.locator("#counter")).to_have_text("1 answer today")
     expect(field).to_have_value("")
 
 
