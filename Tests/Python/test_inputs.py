@@ -25,7 +25,7 @@ def annotators(site):
 def test_one_digit_of_any_layout_answers_but_arrows_and_held_keys_do_not(site, new_page):
     project = text_project(site, "Mood", TEXTS, kind="classification", labels=["good", "bad", "mixed"])
     page = open_desk(new_page(site.base), project, "ann")
-    press(page, "ArrowDown", "ArrowDown")
+    press(page, "Space", "ArrowDown", "ArrowDown")
     press_in_layout(page, "1", "Digit1", repeat=True)
     expect(page.locator(".passage")).to_have_text("Message 0")
     press(page, "Enter", "2")
@@ -54,6 +54,7 @@ def test_a_long_list_takes_digits_in_its_search_and_keeps_the_chosen_in_view(sit
     search, sound = page.get_by_role("searchbox"), page.get_by_role("checkbox", name="Device/Sound")
     expect(search).to_be_focused()
     position = sound.bounding_box()
+    press_in_layout(page, "é", "Digit2")
     page.keyboard.type("21ch")
     expect(search).to_have_value("ch")
     expect(page.locator(".label-choice.match")).to_have_count(3)

@@ -3,11 +3,13 @@ import { t } from "../i18n/messages.js";
 
 /** Keeps the chosen labels of a long list in view. A click on one removes it. */
 export class ChosenLabels {
-  #chips = element("div", { class: "chips" });
+  #chips = element("div", {
+    class: "chips", role: "group", "aria-label": t("answers.chosen"), "aria-live": "polite",
+  });
   #onRemove;
   element = element(
     "div",
-    { class: "chosen-labels", role: "group", "aria-label": t("answers.chosen"), "aria-live": "polite" },
+    { class: "chosen-labels" },
     element("p", { class: "muted", "aria-hidden": "true" }, t("answers.chosen")),
     this.#chips,
   );

@@ -8,16 +8,16 @@ export class RadioGroup {
   #radios;
   #onChange;
   #onSubmit;
-  /** Arrow keys also click a radio button, but they only move through the choices. */
-  #isArrowDown = false;
+  /** Arrows and Space also click a radio button, but do not submit: they browse the choices, or were meant to play. */
+  #isBrowsing = false;
 
   /** @param {HTMLElement} list contains the radio buttons */
   constructor(list, { root, onChange, onSubmit }) {
     this.#radios = [...list.querySelectorAll("[type='radio']")];
     this.#onChange = onChange;
     this.#onSubmit = onSubmit;
-    list.addEventListener("keydown", (event) => (this.#isArrowDown = event.key.startsWith("Arrow")));
-    for (const type of ["keyup", "pointerdown"]) list.addEventListener(type, () => (this.#isArrowDown = false));
+    list.addEventListener("keydown", (event) => (this.#isBrowsing = /^(Arrow| $)/.test(event.key)));
+    list.addEventListener("pointerdown", () => (this.#isBrowsing = false));
     list.addEventListener("click", (event) => this.#click(event));
     if (onSubmit) addToShortcuts(root, () => preferenceSwitch("choice-submits", t("answers.choice-submits")));
   }
@@ -49,7 +49,7 @@ export class RadioGroup {
     // The second click of a double click would answer the next task unseen.
     if (event.detail > 1 && this.#submits) return event.preventDefault();
     if (!this.#radios.includes(event.target)) return;
-    if (this.#isArrowDown) this.#onChange();
+    if (this.#isBrowsing) this.#onChange();
     else this.choose(event.target.value);
   }
 }

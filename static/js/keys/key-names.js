@@ -48,8 +48,9 @@ export function digitOf(event) {
   const point = event.key.length === 1 ? event.key.charCodeAt(0) : -1;
   const zero = ZEROS.find((each) => point >= each && point <= each + 9);
   if (zero !== undefined) return String(point - zero);
-  // A French layout has its digits on Shift.
-  return event.shiftKey ? null : (/^Digit(\d)$/.exec(event.code)?.[1] ?? null);
+  // A French layout has its digits on Shift. Without it, those keys count too, except where "é" is to be typed.
+  const isTyped = event.shiftKey || event.target.matches?.("textarea, [type='search']");
+  return isTyped ? null : (/^Digit(\d)$/.exec(event.code)?.[1] ?? null);
 }
 
 /** Whether a text field needs the key for writing or for moving the caret. */

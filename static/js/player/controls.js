@@ -2,6 +2,7 @@ import { element } from "../dom.js";
 import { formatCount, formatSeconds, formatUnit } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { keyHint } from "../keys/keys.js";
+import { onPreferencesChange } from "../keys/preferences.js";
 import { Notice } from "../ui/notice.js";
 import { icon } from "./icons.js";
 import { changeSetting, settings } from "./settings.js";
@@ -88,6 +89,7 @@ export class Controls {
         return element("option", { value: seconds, selected: seconds === settings.stepBack }, name);
       }),
     );
+    onPreferencesChange(() => (stepBack.value = settings.stepBack));
     return element(
       "div",
       { class: "pop player-menu", id: uniqueID("player-menu"), popover: true },
@@ -114,5 +116,6 @@ export class Controls {
 function autoplayCheckbox() {
   const on = { change: (event) => changeSetting("autoplay", event.target.checked) };
   const checkbox = element("input", { type: "checkbox", checked: settings.autoplay, on });
+  onPreferencesChange(() => (checkbox.checked = settings.autoplay));
   return element("label", { class: "check" }, t("player.autoplay"), checkbox);
 }

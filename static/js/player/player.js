@@ -1,5 +1,6 @@
 import { t } from "../i18n/messages.js";
 import { bindKey } from "../keys/keys.js";
+import { onPreferencesChange } from "../keys/preferences.js";
 import { Controls, SPEEDS } from "./controls.js";
 import { RecordingLoader } from "./recording-loader.js";
 import { Recording } from "./recording.js";
@@ -48,6 +49,10 @@ export class Player {
     this.#tape.scrubber.addEventListener("seek", (event) => this.#transport.seek(event.detail));
     this.#tape.scrubber.addEventListener("select", (event) => this.#transport.setLoop(true, event.detail));
     if (keys) this.#bindKeys(actions);
+    onPreferencesChange(() => {
+      this.#tape.showsSpectrogram = settings.spectrogram;
+      this.#show();
+    });
     this.#show();
   }
 
@@ -118,11 +123,7 @@ export class Player {
       ...(this.#options.context && { context: () => this.#playWithContext() }),
       "zoom-in": () => this.#tape.scrubber.zoom(2),
       "zoom-out": () => this.#tape.scrubber.zoom(0.5),
-      spectrogram: () => {
-        changeSetting("spectrogram", !settings.spectrogram);
-        this.#tape.showsSpectrogram = settings.spectrogram;
-        this.#show();
-      },
+      spectrogram: () => changeSetting("spectrogram", !settings.spectrogram),
     };
   }
 

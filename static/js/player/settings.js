@@ -1,12 +1,18 @@
+import { onPreferencesChange, preference, setPreference } from "../keys/preferences.js";
+
 const DEFAULTS = { autoplay: true, stepBack: 1, spectrogram: false };
 const STORAGE_KEY = "quorum.player";
 
-/** The player's settings in this browser. `stepBack` is the number of seconds that resuming repeats. */
-export const settings = { ...DEFAULTS, ...stored() };
+/** The player's settings. `stepBack` is the number of seconds that resuming repeats. */
+export const settings = { ...DEFAULTS, ...stored(), ...preference("player", {}) };
+
+// The browser's copy serves pages that do not load the person's preferences.
+onPreferencesChange(() => Object.assign(settings, preference("player", {})));
 
 export function changeSetting(name, value) {
   settings[name] = value;
   localStorage.setItem(STORAGE_KEY, JSON.stringify(settings));
+  setPreference("player", { ...settings });
 }
 
 function stored() {
