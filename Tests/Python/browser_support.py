@@ -10,7 +10,8 @@ WIDE = {"width": 1440, "height": 900}
 NARROW = {"width": 360, "height": 740}
 
 FIND_VIOLATIONS = """async () => {
-  const { violations } = await axe.run({ resultTypes: ["violations"] });
+  // To preload style sheets, axe writes inline styles, which the content security policy reports.
+  const { violations } = await axe.run({ resultTypes: ["violations"], preload: { assets: ["media"] } });
   return violations.flatMap(({ id, nodes }) => nodes.map(({ target }) => `${id}: ${target}`));
 }"""
 
