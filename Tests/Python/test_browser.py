@@ -109,10 +109,11 @@ def test_nobody_sees_another_answer(site, spoken, new_page):
     page.on("response", lambda response: responses.append(response))  # noqa: PLW0108
     page.goto(f"/annotate/{spoken['id']}")
     wait_for(lambda: has_waveform(page), "the waveform to be drawn")
+    expect(page.locator("#counter")).to_have_text("0 answers today")
     assert "ada" not in page.locator("main").inner_text()
     told = [response for response in responses if "json" in response.headers.get("content-type", "")]
     calls = {response.url.rsplit("/", 1)[1].partition("?")[0] for response in told}
-    assert calls >= {"session", "progress", "assignments", "peaks"}
+    assert calls >= {"session", "desk", "assignments", "peaks"}
     for response in told:
         assert "ada" not in response.text(), response.url
 
@@ -129,19 +130,20 @@ def test_draft_survives_a_reload_and_an_answer_an_outage(site, spoken, new_page)
 
     page.context.set_offline(True)
     page.keyboard.press("Control+Enter")
-    expect(page.get_by_role("alert").first).to_contain_text("cannot be reached")
+    expect(page.locator("#connection")).to_contain_text("cannot be reached")
     retry = page.get_by_role("button", name="Try now")
     expect(retry).to_be_visible()
-    expect(field).to_have_value("kept words")
+    expect(page.locator("#own-answers")).to_contain_text("kept words")
     page.context.set_offline(False)
     # The button is gone if the automatic retry came first.
     retry.evaluate_all("buttons => buttons.forEach(button => button.click())")
+    expect(retry).to_have_count(0)
+    page.reload()
     expect(page.locator("#counter")).to_have_text("1 answer today")
-    expect(field).to_have_value("")
 
 
-def test_skipping_asks_first_and_brings_another_task(site, new_page):
-    # A project of its own: who has a page open holds two tasks, and others have to find one.
+def test_skipping_brings_another_task(site, new_page):
+    # A project of its own: who has a page open holds tasks, and others have to find one.
     spoken = site.create_project("Skipped digits")
     site.upload_speech(spoken)
     site.add_annotator("dua")
@@ -150,10 +152,8 @@ def test_skipping_asks_first_and_brings_another_task(site, new_page):
     wait_for(lambda: has_waveform(page), "the waveform to be drawn")
     first = current_task(page)
     page.keyboard.press("Escape")
-    expect(page.get_by_role("dialog")).to_contain_text("Skip this task?")
-    page.keyboard.press("Enter")
     wait_for(lambda: current_task(page) not in ("", first), "another task")
-    expect(page.locator("#counter")).to_have_text("0 answers")
+    expect(page.locator("#counter")).to_have_text("0 answers today")
 
 
 def test_labels_are_chosen_by_number_keys_until_all_is_done(site, new_page):
@@ -162,13 +162,12 @@ def test_labels_are_chosen_by_number_keys_until_all_is_done(site, new_page):
     site.add_annotator("eda")
     page = new_page(site.base)
     log_in(page, "eda", f"/annotate/{project['id']}")
-    expect(page.locator("#passage-text")).to_contain_text("<b>nobody</b> came")
+    expect(page.locator(".passage")).to_contain_text("<b>nobody</b> came")
     page.keyboard.press("Enter")
     expect(page.get_by_role("alert")).to_have_text("Choose a label first.")
     page.keyboard.press("2")
-    expect(page.get_by_role("radio", name="angry")).to_be_checked()
-    page.keyboard.press("Enter")
-    expect(page.get_by_role("heading", name="All done for now")).to_be_visible()
+    expect(page.locator("#own-answers")).to_contain_text("angry")
+    expect(page.get_by_role("heading", name="All done")).to_be_visible()
 
 
 def test_lead_takes_recordings_to_a_frozen_version(site, new_page):

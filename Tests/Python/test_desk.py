@@ -144,7 +144,8 @@ def test_an_old_answer_can_be_changed_only_while_its_task_is_open(site):
     settled, still_open = team.answer("ada", "cat"), team.answer("ada", "cat")
     team.answer("ben", "cat")
     with contextlib.closing(sqlite3.connect(site.data / "quorum.sqlite")) as db, db:
-        db.execute("UPDATE annotation SET submitted_at = submitted_at - 3600000 WHERE task >= ?", [settled["task"]["id"]])
+        db.execute(
+            "UPDATE annotation SET submitted_at = submitted_at - 3600000 WHERE task >= ?", [settled["task"]["id"]])
     assert [own["changeable"] for own in team.desk("ada")["answers"]] == [True, False]
     team.send("ada", "PUT", still_open, "dog")
     with refused(409):

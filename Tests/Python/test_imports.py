@@ -235,11 +235,13 @@ def test_a_model_suggests_and_its_confident_predictions_become_labels(site, new_
     site.add_annotator("hand of suggestions")
     page = new_page(site.base)
     log_in(page, "hand of suggestions", f"/annotate/{project['id']}")
-    expect(page.locator("#passage-text")).to_have_text("Text 7")
+    expect(page.locator(".passage")).to_have_text("Text 7")
     expect(page.locator("#suggested")).to_be_visible()
-    page.keyboard.press("2")
-    page.keyboard.press("Enter")
-    expect(page.locator("#counter")).to_have_text("1 answer")
+    with page.expect_response("**/annotation") as submission:
+        page.keyboard.press("2")
+    # Predictions are not accepted for the answered task or for those that the desk holds.
+    unserved = 20 - 2 - len(submission.value.json()["served"]["upcoming"])
+    expect(page.locator("#counter")).to_have_text("1 answer today")
     lead = new_page(site.base)
     log_in(lead, "lead", f"/projects/{project['id']}")
     lead.get_by_role("link", name="Quality").click()
@@ -247,11 +249,11 @@ def test_a_model_suggests_and_its_confident_predictions_become_labels(site, new_
     lead.locator("#accept-threshold").fill("0.9")
     lead.locator("#accept-share").fill("0")
     lead.get_by_role("button", name="Accept").click()
-    expect(lead.locator("#accept-notice")).to_contain_text("17 tasks have a label now")
+    expect(lead.locator("#accept-notice")).to_contain_text(f"{unserved} tasks have a label now")
     tasks = tasks_of(site, project)
     assert [answer["suggestion"] for task in tasks for answer in task["annotations"]] == ["changed"]
     methods = [task["consensus"]["method"] for task in tasks if task["consensus"]]
-    assert methods.count("prediction") == 17
+    assert methods.count("prediction") == unserved
     lead.get_by_role("button", name="Undo").click()
     expect(lead.locator("#acceptances")).to_contain_text("undone")
     assert [task["state"] for task in tasks_of(site, project)].count("open") == 19
@@ -268,9 +270,9 @@ def test_gold_is_told_and_who_gets_it_wrong_is_paused_and_let_go_on(site, new_pa
     page.expected.append("403")
     log_in(page, "hand of gold", f"/annotate/{project['id']}")
     for key, told in (("1", "it is right"), ("2", "The correct answer was: good"), ("2", "The correct answer was")):
-        expect(page.locator("#passage-text")).to_contain_text("Gold")
-        page.keyboard.press(key)
-        page.keyboard.press("Enter")
+        expect(page.locator(".passage")).to_contain_text("Gold")
+        with page.expect_response("**/annotation"):
+            page.keyboard.press(key)
         expect(page.locator("#feedback")).to_contain_text(told)
     lead = new_page(site.base)
     log_in(lead, "lead", f"/projects/{project['id']}")

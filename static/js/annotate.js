@@ -106,7 +106,7 @@ function bindActions(desk, flags, input) {
   if (project.answer_shape === "text") bindButton("silence", () => submitSilence(desk, input), () => desk.isEditable);
   bindKey("history", () => desk.openPrevious());
   if (byId("guidelines").hidden) return;
-  byId("guidelines-title").append(" ", keyHint("guidelines"));
+  byId("guidelines-title").append(keyHint("guidelines"));
   bindKey("guidelines", () => byId("guidelines").toggleAttribute("open"));
 }
 
@@ -119,7 +119,7 @@ function submitSilence(desk, input) {
 async function flagTask(desk, flags, input) {
   const { task } = desk;
   const flag = await flags.open();
-  if (flag?.reason === "cut" && task.audio && (await editCut(api, project, task))) desk.reload();
+  if (flag?.reason === "cut" && task.audio && (await editCut(api, project, task))) desk.followMovedCut();
   else if (flag && flag.reason !== "question" && desk.task === task) desk.skip(t("desk.flagged"));
   else input.focus();
 }

@@ -16,7 +16,7 @@ export class Desk {
   /** The task that was skipped since the last answer, or null. */
   #skipped = null;
 
-  /** @param {object} parts `project`, `outbox`, `queue`, `history`, `drafts`, `input`, `player`, `notice` and the views */
+  /** @param {object} parts `project`, `outbox`, `queue`, `history`, `drafts`, `input`, `player`, `notice`, views */
   constructor(parts) {
     this.#parts = parts;
     const { project, outbox, queue, history } = parts;
@@ -106,11 +106,22 @@ export class Desk {
     if (previous) this.open(previous);
   }
 
-  /** Asks for the tasks again, because their recordings have changed. */
-  reload() {
-    this.#parts.queue.reload();
-    this.#parts.history.refresh();
+  /** Goes on after a cut of the task on the desk was moved. The task that replaces it gets what was typed. */
+  async followMovedCut() {
+    const { queue, history, drafts, input } = this.#parts;
+    const [{ chunk }, typed] = [this.task, input.value];
+    const known = new Set(queue.tasks.map(({ task }) => task.id));
+    const reloading = queue.reload();
     this.open(null);
+    history.refresh();
+    await reloading;
+    const sharesEdge = ({ start, end }) => start === chunk.start || end === chunk.end;
+    const successor = queue.tasks.find(({ task }) => !known.has(task.id) && sharesEdge(task.chunk));
+    if (!successor) return;
+    drafts.save(successor.task.id, typed);
+    // A copy, so that it is displayed again if it is on the desk already.
+    queue.unshift({ ...successor });
+    this.#render();
   }
 
   #correct(answer) {
@@ -138,7 +149,7 @@ export class Desk {
 
   #sent({ entry, result }) {
     if (!result?.feedback) return;
-    this.#parts.taskView.showFeedback(result.feedback, entry.task);
+    this.#parts.taskView.showFeedback(result.feedback, entry);
     this.#parts.history.update(entry.assignment, { changeable: false });
   }
 

@@ -27,7 +27,7 @@ export class HistoryView {
     const { answers, remarks, count, isLoaded } = this.#history;
     byId("counter").textContent = isLoaded ? t("desk.today", { count }) : "";
     byId("history").hidden = answers.length === 0;
-    const rows = answers.map(({ assignment, answer, counted, changeable }) => [assignment, answer, counted, changeable]);
+    const rows = answers.map((own) => [own.assignment, own.answer, own.counted, own.changeable]);
     const openedIndex = answers.findIndex((own) => isSameAnswer(own, opened));
     renderIfChanged(byId("own-answers"), [rows, openedIndex], () =>
       answers.map((own, index) => this.#row(own, index - openedIndex)),
@@ -39,10 +39,11 @@ export class HistoryView {
   #row(own, distance) {
     const [isOpened, isNext] = [distance === 0, distance === 1];
     const { chunk, language } = own.task;
+    const text = chunk.text ? saidInOneLine(excerpt(chunk.text), { language }) : null;
     const content = element(
       "span",
       { class: "stack" },
-      chunk.text && element("span", { class: "dense muted own-task" }, saidInOneLine(excerpt(chunk.text), { language })),
+      text && element("span", { class: "dense muted own-task" }, text),
       said(excerpt(answerText(this.#project, own.answer, chunk, own.task)), { language }),
       !own.counted && verdict("warn", t("desk.history.not-counted")),
     );
@@ -83,7 +84,7 @@ export function quoted(text) {
 }
 
 /** The start of a text, up to a whole word where it has spaces. */
-function excerpt(text) {
+export function excerpt(text) {
   const characters = Array.from(text.slice(0, 2 * EXCERPT_LENGTH + 2));
   if (characters.length <= EXCERPT_LENGTH) return text;
   return `${characters.slice(0, EXCERPT_LENGTH).join("").replace(/\s+\S*$/, "")} …`;

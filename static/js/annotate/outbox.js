@@ -1,12 +1,14 @@
-import { API } from "../api.js";
+import { API, APIError, UNREACHABLE } from "../api.js";
 import { OutboxStorage } from "./outbox-storage.js";
 
 const INITIAL_DELAY_MS = 1_000;
 const MAX_DELAY_MS = 30_000;
+const TIMEOUT_MS = 30_000;
 
 /** Each request is safe to repeat. */
 const REQUESTS = {
-  submit: (api, path, { answer, task }, take) => api.post(`${path}/annotation`, { answer, take, swapped: task.swapped }),
+  submit: (api, path, { answer, task }, take) =>
+    api.post(`${path}/annotation`, { answer, take, swapped: task.swapped }),
   correct: (api, path, { answer, task }) => api.put(`${path}/annotation`, { answer, swapped: task.swapped }),
   withdraw: (api, path) => api.delete(`${path}/annotation`),
   skip: (api, path) => api.delete(path),
@@ -120,7 +122,7 @@ export class Outbox extends EventTarget {
     let result;
     try {
       const path = `/assignments/${entry.assignment}`;
-      result = await REQUESTS[entry.action](this.#api, path, entry, this.#take(entry));
+      result = await withTimeout(REQUESTS[entry.action](this.#api, path, entry, this.#take(entry)));
     } catch (error) {
       if (error.isTemporary || error.status === 401) throw error;
       return this.#refuse(entry, error);
@@ -143,4 +145,12 @@ export class Outbox extends EventTarget {
     this.revision += 1;
     this.dispatchEvent(new Event("change"));
   }
+}
+
+/** A connection that dies silently would otherwise hold up the outbox for minutes, without a word to the user. */
+function withTimeout(request) {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => reject(new APIError(0, UNREACHABLE)), TIMEOUT_MS);
+    request.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
 }

@@ -2,7 +2,7 @@ import { answerText } from "../answers/shapes.js";
 import { byId, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { Notice } from "../ui/notice.js";
-import { quoted } from "./history-view.js";
+import { excerpt, quoted } from "./history-view.js";
 
 /** Shows one task: its recording, the input for its answer, and the buttons that fit. */
 export class TaskView {
@@ -54,13 +54,13 @@ export class TaskView {
   }
 
   /** Shows whether an answer to a gold task was correct. Without `feedback`, removes that message. */
-  showFeedback(feedback, task) {
-    if (!feedback) this.#feedback.clear();
-    else if (feedback.right) this.#feedback.show("good", t("desk.feedback.right"));
-    else {
-      const answer = answerText(this.#project, feedback.answer, task.chunk, task);
-      this.#feedback.show("warn", t("desk.feedback.wrong", { answer }));
-    }
+  showFeedback(feedback, { task, answer } = {}) {
+    if (!feedback) return this.#feedback.clear();
+    // The message quotes the user's answer, because they may have given others since.
+    const text = (stored) => answerText(this.#project, stored, task.chunk, task);
+    const values = { own: excerpt(text(answer)), answer: text(feedback.answer) };
+    if (feedback.right) this.#feedback.show("good", t("desk.feedback.right", values));
+    else this.#feedback.show("warn", t("desk.feedback.wrong", values));
   }
 
   announce(text) {

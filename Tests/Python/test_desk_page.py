@@ -1,0 +1,216 @@
+"""The annotator's desk in Chromium: slow and lost connections, undo, corrections and the list of projects."""
+
+from playwright.sync_api import expect
+
+from browser_support import log_in
+from desk_support import LABELS, Team
+from export_support import recording, wait_for
+
+OFFLINE = "net::ERR_INTERNET_DISCONNECTED"
+
+
+def open_desk(new_page, team: Team, name: str):
+    page = new_page(team.site.base)
+    log_in(page, name, f"/annotate/{team.id}")
+    expect(page.locator("#answer-form")).to_be_visible()
+    return page
+
+
+def delay(page, milliseconds: int) -> None:
+    devtools = page.context.new_cdp_session(page)
+    devtools.send("Network.enable")
+    conditions = {"offline": False, "latency": milliseconds, "downloadThroughput": -1, "uploadThroughput": -1}
+    devtools.send("Network.emulateNetworkConditions", conditions)
+
+
+def shown_text(page):
+    return page.locator("#answer .passage")
+
+
+def wait_until_sent(page) -> None:
+    is_empty = """() => Object.keys(localStorage).every((key) =>
+        !key.startsWith("quorum.outbox.") || JSON.parse(localStorage[key]).refusal)"""
+    wait_for(lambda: page.evaluate(is_empty), "the outbox to be empty")
+
+
+def spoken_team(site, name: str, tasks: int) -> Team:
+    team = Team(site, [name], tasks=0, kind="transcription", labels=[], chunking={"min": 0.3, "max": 2, "pause": 0.3})
+    site.upload(team.project, "digits.wav", recording([f"digits/{1 + index % 5}" for index in range(tasks)], 1))
+    return team
+
+
+def test_fifty_items_by_keyboard_alone(site, new_page):
+    team = Team(site, ["ada"], tasks=50)
+    page = open_desk(new_page, team, "ada")
+    for number in range(50):
+        expect(shown_text(page)).to_have_text(f"Text {number}")
+        page.keyboard.press(str(1 + number % 2))
+    expect(page.get_by_role("heading", name="All done")).to_be_focused()
+    expect(page.locator("#counter")).to_have_text("50 answers today")
+    assert team.votes() == [[LABELS[number % 2]] for number in range(50)]
+
+
+def test_six_quick_choices_count_six_on_a_slow_connection(site, new_page):
+    team = Team(site, ["ada"], tasks=6)
+    page = open_desk(new_page, team, "ada")
+    delay(page, 400)
+    page.keyboard.type("122121")
+    expect(page.get_by_role("heading", name="All done")).to_be_visible()
+    assert team.votes() == [["cat"], ["dog"], ["dog"], ["cat"], ["dog"], ["cat"]]
+
+
+def test_fifty_transcripts_lose_no_letter_on_a_slow_connection(site, new_page):
+    team = spoken_team(site, "ada", 50)
+    page = open_desk(new_page, team, "ada")
+    delay(page, 400)
+    typed = [f"alpha {number}" for number in range(50)]
+    # The first ten are typed without a glance at the page. A robot then outruns the connection, which nobody who
+    # listens does, so it has to see each further task before it types.
+    page.keyboard.type("\n".join(typed[:10]) + "\n")
+    for text in typed[10:]:
+        expect(page.get_by_label("What do you hear?")).to_be_focused()
+        page.keyboard.type(text + "\n")
+    wait_until_sent(page)
+    assert team.votes()[:50] == [[text] for text in typed]
+
+
+def test_ten_answers_offline_and_back(site, new_page):
+    team = spoken_team(site, "ada", 12)
+    page = new_page(site.base)
+    page.expected.append(OFFLINE)
+    loaded = set()
+    page.on("requestfinished", lambda request: request.url.endswith(("/audio", "/peaks")) and loaded.add(request.url))
+    log_in(page, "ada", f"/annotate/{team.id}")
+    wait_for(lambda: page.evaluate("true") and len(loaded) >= 20, "ten recordings and their waveforms")
+    page.context.set_offline(True)
+    for number in range(10):
+        expect(page.locator("#player .play")).to_be_enabled()
+        page.keyboard.type(f"offline {number}\n")
+    expect(page.get_by_text("10 answers are not sent yet")).to_be_visible()
+    expect(page.get_by_role("heading", name="Waiting for a connection")).to_be_visible()
+    page.get_by_role("button", name="Log out").click()
+    expect(page.get_by_role("dialog")).to_contain_text("10 answers are not sent yet")
+    page.keyboard.press("Escape")
+    page.context.set_offline(False)
+    wait_until_sent(page)
+    expect(page.get_by_label("What do you hear?")).to_be_focused()
+    assert team.votes()[:10] == [[f"offline {number}"] for number in range(10)]
+
+
+def test_unsent_answers_survive_an_expired_session_and_are_sent_once_by_two_tabs(site, new_page):
+    team = Team(site, ["ada"], tasks=4)
+    page = open_desk(new_page, team, "ada")
+    page.expected.append("401")
+    page.context.clear_cookies()
+    page.keyboard.press("2")
+    page.wait_for_url("**/login*")
+    assert team.votes() == [[]] * 4
+    log_in(page, "ada", f"/annotate/{team.id}")
+    page.context.new_page().goto(f"/annotate/{team.id}")
+    expect(page.locator("#counter")).to_have_text("1 answer today")
+    assert team.votes() == [["dog"], [], [], []]
+
+
+def test_of_two_people_on_one_task_the_late_one_is_told(site, new_page):
+    team = Team(site, ["ada", "ben"], tasks=1)
+    late = open_desk(new_page, team, "ada")
+    late.expected += [OFFLINE, "409"]
+    late.context.set_offline(True)
+    late.keyboard.press("1")
+    team.release("ada")
+    other = open_desk(new_page, team, "ben")
+    other.keyboard.press("2")
+    wait_until_sent(other)
+    late.context.set_offline(False)
+    for _ in ("at once", "after a reload"):
+        expect(late.get_by_role("alert")).to_contain_text("too late to count. It is kept")
+        expect(late.get_by_role("alert").locator(".said")).to_have_text("cat")
+        expect(late.locator("#own-answers")).to_contain_text("Kept, not counted")
+        late.reload()
+    assert team.votes() == [["dog"]]
+    assert team.uncounted(team.tasks()[0]["id"]) == [("ada", "cat", "late")]
+
+
+def test_one_key_undoes_an_answer_and_another_opens_it_for_correction(site, new_page):
+    team = spoken_team(site, "ada", 4)
+    page = open_desk(new_page, team, "ada")
+    field = page.get_by_label("What do you hear?")
+    page.keyboard.type("one\ntoo\nhalf typed")
+    wait_until_sent(page)
+    page.keyboard.press("Alt+z")
+    expect(field).to_have_value("too")
+    page.keyboard.type(" late\n")
+    expect(field).to_have_value("half typed")
+
+    page.keyboard.press("Alt+ArrowUp")
+    page.keyboard.press("Alt+ArrowUp")
+    expect(field).to_have_value("one")
+    expect(page.locator("#player .play")).to_be_enabled()
+    page.keyboard.type(" more\n")
+    expect(field).to_have_value("half typed")
+    page.keyboard.press("Alt+s")
+    expect(page.get_by_role("alert")).to_contain_text("You have typed an answer")
+    field.clear()
+    page.keyboard.press("Alt+s")
+    wait_until_sent(page)
+    expect(page.locator("#own-answers .said")).to_have_text(["[silence]", "too late", "one more"])
+    assert team.votes()[:3] == [["one more"], ["too late"], ["[silence]"]]
+    first, second, *_ = team.tasks()
+    assert team.uncounted(first["id"]) + team.uncounted(second["id"]) == [
+        ("ada", "one", "corrected"), ("ada", "too", "withdrawn")]
+
+
+def test_a_skip_can_be_undone_and_a_flag_moves_on(site, new_page):
+    team = Team(site, ["ada"], tasks=3)
+    page = open_desk(new_page, team, "ada")
+    page.keyboard.press("Escape")
+    expect(shown_text(page)).to_have_text("Text 1")
+    wait_until_sent(page)
+    page.get_by_role("button", name="Undo", exact=True).click()
+    expect(shown_text(page)).to_have_text("Text 0")
+    page.keyboard.press("2")
+    page.keyboard.press("Alt+f")
+    page.keyboard.type("2\n")
+    expect(shown_text(page)).to_have_text("Text 2")
+    wait_until_sent(page)
+    assert team.votes() == [["dog"], [], []]
+    assert team.work("ada")["tasks"] == 1
+
+
+def test_leaving_the_page_hands_the_tasks_to_colleagues(site, new_page):
+    team = Team(site, ["ada", "ben"], tasks=2)
+    page = open_desk(new_page, team, "ada")
+    assert team.work("ben")["labeling"] == "waiting"
+    page.get_by_role("link", name="Quorum").click()
+    wait_for(lambda: team.work("ben")["tasks"] == 2, "the tasks to be released")
+
+
+def test_the_list_leads_to_a_returned_answer_and_then_says_done(site, new_page):
+    team = Team(site, ["ida"], tasks=1)
+    team.answer("ida", "cat")
+    team.send_back(team.tasks()[0]["annotations"][0], "It <b>barks</b>.")
+    page = new_page(site.base)
+    log_in(page, "ida", "/")
+    row = page.get_by_role("listitem").filter(has=page.get_by_role("link", name=team.project["name"], exact=True))
+    expect(row).to_contain_text("1 answer came back with a remark")
+    row.get_by_role("link", name="Start labeling").click()
+    expect(page.locator("#context")).to_contain_text("It <b>barks</b>.")
+    expect(page.get_by_role("radio", name="cat")).to_be_checked()
+    page.keyboard.press("2")
+    page.get_by_role("link", name="Your projects").click()
+    expect(row).to_contain_text("Done: nothing is left for you")
+    expect(row.get_by_role("link", name="Start labeling")).to_have_count(0)
+    assert team.votes() == [["dog"]]
+
+
+def test_what_was_typed_follows_a_moved_cut(site, new_page):
+    team = spoken_team(site, "ada", 3)
+    page = open_desk(new_page, team, "ada")
+    old_task = page.locator("#answer-form").get_attribute("data-task")
+    page.keyboard.type("one and")
+    page.keyboard.press("Alt+f")
+    page.keyboard.press("Enter")
+    page.get_by_role("dialog").get_by_role("slider").press("ArrowLeft")
+    page.get_by_role("dialog").locator(".button.primary").click()
+    expect(page.locator("#answer-form")).not_to_have_attribute("data-task", old_task)
+    expect(page.get_by_label("What do you hear?")).to_have_value("one and")
