@@ -110,6 +110,7 @@ func buildControllers(
     let contexts = ContextService(store: store)
     let cuts = CutService(
         store: store, contexts: contexts, recutter: Recutter(settings, data: data, media: media, logger: logger))
+    let search = TaskSearchService(store: store)
     let versions = VersionService(store: store, onJobQueued: onJobQueued)
     let openID = settings.openID.map {
         OpenIDService(provider: OpenIDProvider($0), store: store, accounts: accounts, logger: logger)
@@ -142,6 +143,8 @@ func buildControllers(
         DeskController(desk: DeskService(store: store)),
         TaskController(labeling: labeling, files: mediaFiles),
         CutController(contexts: contexts, cuts: cuts, files: mediaFiles),
+        TaskSearchController(search: search),
+        LookupController(lookups: LookupService(settings, search: search, data: data, logger: logger)),
         FlagController(flags: FlagService(store: store)),
         AdjudicationController(adjudication: AdjudicationService(store: store)),
         GroupController(groups: GroupService(store: store)),

@@ -11,7 +11,7 @@ struct Quorum: AsyncParsableCommand {
         subcommands: [
             ServeCommand.self, WorkerCommand.self, JobCommand.self, ProjectCommand.self, UserCommand.self,
             TokenCommand.self, VersionCommand.self, ChunkCommand.self, MeasureCommand.self,
-            MapReduceCommand.self, SearchCommand.self,
+            MapReduceCommand.self, SearchCommand.self, LookupCommand.self,
             ConsensusCommand.self, ExportCommand.self, LineageCommand.self, ImportCommand.self, AuditCommand.self,
             GenerateCommand.self, BackupCommand.self,
             RestoreCommand.self, EraseCommand.self, PersonCommand.self, MediaCommand.self, RecutCommand.self,

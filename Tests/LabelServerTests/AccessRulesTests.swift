@@ -61,6 +61,10 @@ import Testing
         GET /api/v1/projects/:project/sources: results, read
         GET /api/v1/projects/:project/storage/retention: results, read
         GET /api/v1/projects/:project/storage: results, read
+        GET /api/v1/projects/:project/task-search/choices: results, read
+        GET /api/v1/projects/:project/task-search/counts: results, read
+        GET /api/v1/projects/:project/task-search/download: results, read
+        GET /api/v1/projects/:project/task-search: results, read
         GET /api/v1/projects/:project/tasks: results, read
         GET /api/v1/projects/:project/transcription-aids: see, annotate read
         GET /api/v1/projects/:project/timeline: results, read
@@ -90,6 +94,7 @@ import Testing
         GET /api/v1/tasks/:task/notes: see, annotate read
         GET /api/v1/tasks/:task/peaks: see, annotate read
         GET /api/v1/tasks/:task/uncounted-answers: results, read
+        GET /api/v1/tasks/:task: results, read
         GET /api/v1/tokens: user
         GET /api/v1/users: admin, read
         GET /api/v1/work: user, annotate read
@@ -126,6 +131,9 @@ import Testing
         POST /api/v1/projects/:project/members/:user/pause: people, manage
         POST /api/v1/projects/:project/members/:user/reset-link: people
         POST /api/v1/projects/:project/members: people, manage
+        POST /api/v1/projects/:project/lookups/recording: results, read
+        POST /api/v1/projects/:project/lookups/text: results, read
+        POST /api/v1/projects/:project/members: admin, manage
         POST /api/v1/projects/:project/sources: curate, manage
         POST /api/v1/projects/:project/uploads: curate, manage
         POST /api/v1/projects/:project/versions/:version/exports: curate, manage

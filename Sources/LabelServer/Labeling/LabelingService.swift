@@ -89,5 +89,12 @@ struct LabelingService: Sendable {
         return (project, tasks)
     }
 
+    /// A task with all its answers. The reader can no longer answer it, unless it has none yet.
+    func task(_ id: TaskID, for reader: User) async throws -> (Project, TaskDetail) {
+        let detail = try await store.task(id)
+        try await store.recordViewing(of: [detail], by: reader.id, at: .now)
+        return (try await store.project(detail.task.project), detail)
+    }
+
     func userNames() async throws -> UserNames { try await store.userNames() }
 }

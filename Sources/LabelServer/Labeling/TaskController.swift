@@ -15,6 +15,16 @@ struct TaskController: Controller {
 
     var endpoints: [Endpoint] {
         Endpoint(
+            .get, "tasks/:task", name: "get_task",
+            summary: "Get a task with its answers and consensus",
+            access: .member(.results, via: .task, scopes: [.read]),
+            response: .json(TaskJSON.self)
+        ) { _, context in
+            let (project, task) = try await labeling.task(context.id("task"), for: context.user)
+            return try await TaskJSON(task, policy: project.policy, names: labeling.userNames())
+        }
+
+        Endpoint(
             .get, "tasks/:task/audio", name: "get_task_audio",
             summary: "Download a task's audio",
             access: .member(.see, via: .task, scopes: [.read, .annotate]),

@@ -56,6 +56,15 @@ extension QueryParameter<Int> {
     ) -> Self { integer("limit", in: 1...max, default: defaultValue) }
 }
 
+extension QueryParameter<Int?> {
+    /// An empty value counts as absent.
+    static func optionalInteger(_ name: String, in range: ClosedRange<Int>) -> Self {
+        Self(parameter: Parameter(name: name, schema: .range(range))) { text in
+            try text.map { try parseInteger($0, named: name, in: range) }
+        }.ignoringEmptyValue
+    }
+}
+
 extension QueryParameter<Int64> {
     /// The cursor of a list in descending order: the last ID of the previous page.
     static let before = Self(parameter: Parameter(name: "before", schema: .id)) { text in

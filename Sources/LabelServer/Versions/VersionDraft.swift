@@ -9,4 +9,6 @@ struct VersionDraft: Decodable, Sendable {
     let ratios: Ratios?
     let seed: Seed?
     let includeGold: Bool?
+    /// Freezes only the settled tasks that match.
+    var filter: TaskFilterJSON?
 }

@@ -15,9 +15,11 @@ struct VersionJSON: Codable, Sendable, NamedSchema {
     let id: VersionID
     let name: String
     let digest: String
-    /// The name of the version that was the latest when this one was frozen.
+    /// The name of the latest version with the same filter or none, at the time when this one was frozen.
     @Nullable var parent: String?
     let tags: [String]
+    /// The filter that selected the tasks, or null if the version has all. An erasure empties it.
+    @Nullable var filter: TaskFilterJSON?
     let examples: Int
     /// How many of the examples have been erased since the version was frozen.
     let erased: Int
@@ -29,6 +31,7 @@ struct VersionJSON: Codable, Sendable, NamedSchema {
         name = version.name
         digest = version.digest
         parent = history.parent(of: version)?.name
+        filter = history.filter(of: version).flatMap { try? TaskFilterJSON(storedJSON: $0) }
         tags = history.tags(of: version)
         examples = version.exampleCount
         erased = version.erasedCount

@@ -20,7 +20,8 @@ struct VersionService: Sendable {
     func freeze(_ project: ProjectID, _ draft: VersionDraft, by user: User) async throws -> DatasetVersion {
         try await store.freeze(
             project: project, ratios: try Self.ratios(draft.ratios), seed: draft.seed?.value ?? 0,
-            includingGold: draft.includeGold ?? false, by: user.id, at: .now)
+            includingGold: draft.includeGold ?? false, matching: try draft.filter?.versionFilter(), by: user.id,
+            at: .now)
     }
 
     func measure(_ version: String, of project: ProjectID, by user: User) async throws -> (Job, DatasetVersion) {

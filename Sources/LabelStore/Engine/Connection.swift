@@ -4,6 +4,10 @@ protocol Connection {
 
     func query(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [Row]
 
+    /// Like `query`, but does not keep the prepared statement. For SQL that is built from a request, and so has too many
+    /// forms to cache.
+    func queryOnce(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [Row]
+
     /// - Returns: The number of changed rows.
     func execute(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> Int
 

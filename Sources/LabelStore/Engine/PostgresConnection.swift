@@ -105,7 +105,15 @@ final class PostgresConnection: Connection, @unchecked Sendable {
     }
 
     func query(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [Row] {
-        let result = try self.result(of: sql, arguments)
+        try rows(of: result(of: sql, arguments))
+    }
+
+    func queryOnce(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [Row] {
+        try rows(of: result(of: sql, arguments, prepares: false))
+    }
+
+    /// Reads and frees a result.
+    private func rows(of result: OpaquePointer?) throws(StoreError) -> [Row] {
         defer { PQclear(result) }
         let width = PQnfields(result)
         let types = (0..<width).map { PQftype(result, $0) }
@@ -155,10 +163,12 @@ final class PostgresConnection: Connection, @unchecked Sendable {
     }
 
     /// The caller must free the result with `PQclear`.
-    private func result(of sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> OpaquePointer? {
+    private func result(
+        of sql: String, _ arguments: [any SQLConvertible], prepares: Bool = true
+    ) throws(StoreError) -> OpaquePointer? {
         var values: [String?] = []
         for argument in arguments { values.append(try argument.sql.validated().stringValue) }
-        let name = isBehindTransactionPooler ? nil : try statement(sql)
+        let name = isBehindTransactionPooler || !prepares ? nil : try statement(sql)
         let result = withCStrings(values) {
             if let name { return PQexecPrepared(handle, name, Int32(values.count), $0, nil, nil, 0) }
             return PQexecParams(handle, sql, Int32(values.count), nil, $0, nil, nil, 0)

@@ -11,7 +11,22 @@ struct SQLiteConnection: Connection {
     var isInTransaction: Bool { sqlite3_get_autocommit(database.sqliteConnection) == 0 }
 
     func query(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [Row] {
-        let statement = try bound(sql, arguments)
+        try rows(of: bound(sql, arguments))
+    }
+
+    func queryOnce(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [Row] {
+        let statement: Statement
+        do {
+            statement = try database.makeStatement(sql: sql)
+        } catch {
+            throw StoreError(sqlite: error)
+        }
+        defer { withExtendedLifetime(statement) {} }
+        try bind(arguments, to: statement.sqliteStatement, sql)
+        return try rows(of: statement.sqliteStatement)
+    }
+
+    private func rows(of statement: OpaquePointer) throws(StoreError) -> [Row] {
         defer { sqlite3_reset(statement) }
         let width = sqlite3_column_count(statement)
         var values: [SQLValue] = []
@@ -66,8 +81,6 @@ struct SQLiteConnection: Connection {
     }
 
     /// Returns a statement from GRDB's cache with its arguments bound.
-    ///
-    /// SQLite treats `$1` as a named parameter and numbers parameters by first appearance, so they are matched by name.
     private func bound(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> OpaquePointer {
         let statement: OpaquePointer
         do {
@@ -75,6 +88,13 @@ struct SQLiteConnection: Connection {
         } catch {
             throw StoreError(sqlite: error)
         }
+        try bind(arguments, to: statement, sql)
+        return statement
+    }
+
+    /// SQLite treats `$1` as a named parameter and numbers parameters by first appearance, so they are matched by name.
+    private func bind(_ arguments: [any SQLConvertible], to statement: OpaquePointer, _ sql: String) throws(StoreError)
+    {
         guard Int(sqlite3_bind_parameter_count(statement)) == arguments.count else {
             throw StoreError(.corrupt, "A statement was given \(arguments.count) arguments: \(sql)")
         }
@@ -89,7 +109,6 @@ struct SQLiteConnection: Connection {
                 throw lastError
             }
         }
-        return statement
     }
 
     /// - Returns: Whether there is a row to read.

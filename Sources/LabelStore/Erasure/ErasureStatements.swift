@@ -37,6 +37,8 @@ enum ErasureStatements {
     ]
 
     static let all = [
+        // A filter may quote the content or name the speaker.
+        "UPDATE version SET task_filter = '{}' WHERE task_filter IS NOT NULL AND id IN (\(versions))",
         "DELETE FROM version_vote WHERE annotation IN (\(annotations))",
         "DELETE FROM version_adjudication WHERE adjudication IN (\(adjudications))",
         "DELETE FROM version_prediction WHERE prediction IN (\(predictions))",

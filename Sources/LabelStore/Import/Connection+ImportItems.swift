@@ -22,6 +22,10 @@ extension Connection {
                 }
             }, into: "chunk",
             ["source", "ordinal", "first_unit", "end_unit", "text", "option_a", "option_b", "group_name", "metadata"])
+        let rowsWithColumns = newItems.filter { $0.content?.metadata != nil }.map(\.row)
+        if let first = rowsWithColumns.min(), let last = rowsWithColumns.max() {
+            try recordColumns(of: source, rows: first...last)
+        }
         try insertTasks(of: newItems, from: source, in: project)
         let rows = newItems.map(\.row)
         try allocateNewTasks(of: source, ordinals: (rows.min() ?? 0)...(rows.max() ?? 0), in: project.id, at: at)

@@ -32,12 +32,11 @@ extension LabelStore {
         try await write { (db) throws(StoreError) in
             // Wait for any submission in progress.
             _ = try db.lockAnnotator(reader, in: project)
-            for task in unrecorded {
-                try db.run(
-                    """
-                    INSERT INTO answer_reader (account, task) SELECT $1, t.id FROM task t WHERE t.id = $2
-                    ON CONFLICT DO NOTHING
-                    """, reader, task)
+            _ = try db.query(unrecorded, after: [reader]) {
+                """
+                INSERT INTO answer_reader (account, task) SELECT $1, t.id FROM task t WHERE t.id IN \($0)
+                ON CONFLICT DO NOTHING
+                """
             }
             try db.releaseRevealedTasks(of: reader, in: project, at: at)
         }

@@ -96,7 +96,7 @@ extension Connection {
         try run(
             """
             UPDATE task SET state = $2, discarded = $3, answers = $4, leases = $5, wanted = $6, max_answers = $7,
-                turn = COALESCE($8, turn)
+                turn = COALESCE($8, turn), answered_at = (SELECT MAX(a.submitted_at) FROM annotation a WHERE a.task = $1)
             WHERE id = $1
             """, task.id, (isDiscarded ? TaskState.contested : counters.state).rawValue, isDiscarded,
             counters.answers, counters.leases, counters.wanted, counters.maxAnswers, turn)

@@ -14,6 +14,7 @@ enum Schema {
         allocations,
         desk,
         resetLinks,
+        taskSearch,
     ]
 
     /// - Throws: `.invalid` if the schema is older or newer than this program's.

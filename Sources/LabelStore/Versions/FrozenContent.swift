@@ -19,23 +19,21 @@ struct FrozenContent {
     private let settings: FrozenSettings
 
     /// Assigns groups to splits and computes the digest. If the ratios and seed are unchanged, groups keep the splits
-    /// that they had in the previous version.
+    /// that they had in earlier versions.
     ///
     /// - Throws: `.conflict` when no task is settled.
     init(of request: FreezeRequest, in db: any Connection) throws(StoreError) {
         let project = try db.project(request.project)
-        let tasks = try SettledTasks(of: project.id, includingGold: request.includesGold, in: db)
+        let tasks = try SettledTasks(
+            of: project, matching: request.filter?.filter, includingGold: request.includesGold, in: db)
+        guard tasks.count > 0 || request.filter == nil else {
+            throw StoreError(.conflict, "No settled task matches the filter, so there is nothing to freeze; widen it.")
+        }
         guard tasks.count > 0 else {
             throw StoreError(
                 .conflict, "No task in the project is settled yet, so there is nothing to freeze; label some first.")
         }
-        let parent = try db.latestVersion(of: project.id)
-        let previousSplits: [String: Split] =
-            if let parent, parent.version.ratios == request.ratios, parent.seed == request.seed {
-                try db.splits(of: parent.version.id)
-            } else {
-                [:]
-            }
+        let (parent, previousSplits) = try db.ancestry(of: request)
         let groups = tasks.groups.map { (name: $0.key, examples: $0.value) }.sorted { $0.name < $1.name }
         let splits = GroupSplit.assign(groups, ratios: request.ratios, seed: request.seed, keeping: previousSplits)
         var digest = NetstringDigest()
@@ -45,7 +43,7 @@ struct FrozenContent {
         }
         self.digest = digest.hexadecimal
         summary = Summary(
-            digest: self.digest, parent: parent?.version.id, examples: tasks.count,
+            digest: self.digest, parent: parent, examples: tasks.count,
             lastErasure: try db.lastErasure(in: project.id))
         self.tasks = tasks
         self.splits = splits
@@ -84,22 +82,33 @@ extension NetstringDigest {
 }
 
 extension Connection {
-    fileprivate func latestVersion(
-        of project: ProjectID
-    ) throws(StoreError) -> (version: DatasetVersion, seed: UInt64)? {
-        guard
-            let row = try first(
-                """
-                SELECT \(DatasetVersion.columns), v.seed FROM version v
-                WHERE v.project = $1 AND v.unfinished = 0 ORDER BY v.id DESC LIMIT 1
-                """, project)
-        else { return nil }
-        let (version, seed) = try row.decode(DatasetVersion.self, String.self)
-        return (version, UInt64(seed) ?? 0)
-    }
-
-    fileprivate func splits(of version: VersionID) throws(StoreError) -> [String: Split] {
-        try all("SELECT group_name, split FROM version_group WHERE version = $1", version).decodeDictionary()
+    /// The parent of a new version, and the splits that its groups must keep.
+    ///
+    /// A filtered version has only some of the groups, so it must not replace its predecessors. The splits come from the
+    /// latest unfiltered version and all later ones, if their ratios and seed are the same. The parent is the latest of
+    /// those versions that has the same filter or none.
+    fileprivate func ancestry(
+        of request: FreezeRequest
+    ) throws(StoreError) -> (parent: VersionID?, splits: [String: Split]) {
+        var parent: VersionID?
+        var splits: [String: Split] = [:]
+        for row in try all(
+            """
+            SELECT \(DatasetVersion.columns), v.seed, v.task_filter FROM version v
+            WHERE v.project = $1 AND v.unfinished = 0 ORDER BY v.id DESC
+            """, request.project)
+        {
+            let (version, seed, filter) = try row.decode(DatasetVersion.self, String.self, String?.self)
+            if parent == nil, filter == nil || filter == request.filter?.json { parent = version.id }
+            if version.ratios == request.ratios, UInt64(seed) == request.seed {
+                let earlier: [String: Split] = try all(
+                    "SELECT group_name, split FROM version_group WHERE version = $1", version.id
+                ).decodeDictionary()
+                splits.merge(earlier) { later, _ in later }
+            }
+            if filter == nil { break }
+        }
+        return (parent, splits)
     }
 
     fileprivate func insert(_ tasks: [SettledTask], at first: Int, into version: VersionID) throws(StoreError) {

@@ -13,14 +13,17 @@ extension LabelStore {
     /// The content is read from one snapshot and written in batches, so other writers are not blocked. Examples are
     /// left out if their audio was erased, or if their source lacks a required consent or licence.
     ///
-    /// - Parameter includingGold: Whether to include gold tasks, labeled with their gold answers.
+    /// - Parameters:
+    ///   - includingGold: Whether to include gold tasks, labeled with their gold answers.
+    ///   - filter: Selects the tasks, if not all are wanted. The version records it.
     /// - Throws: `.conflict` if no task is settled.
     package func freeze(
-        project: ProjectID, ratios: SplitRatios, seed: UInt64, includingGold: Bool = false, by admin: UserID,
-        at: Timestamp
+        project: ProjectID, ratios: SplitRatios, seed: UInt64, includingGold: Bool = false,
+        matching filter: VersionFilter? = nil, by admin: UserID, at: Timestamp
     ) async throws(StoreError) -> DatasetVersion {
         let request = FreezeRequest(
-            project: project, ratios: ratios, seed: seed, includesGold: includingGold, admin: admin, at: at)
+            project: project, ratios: ratios, seed: seed, includesGold: includingGold, filter: filter, admin: admin,
+            at: at)
         // Freeze one version at a time, because each needs two connections.
         return try await freezeLock.withLock("") { () async throws(StoreError) -> DatasetVersion in
             for _ in 0..<maxAttempts {
@@ -76,6 +79,7 @@ struct FreezeRequest: Sendable {
     let ratios: SplitRatios
     let seed: UInt64
     let includesGold: Bool
+    let filter: VersionFilter?
     let admin: UserID
     let at: Timestamp
 }
@@ -117,8 +121,10 @@ extension Connection {
         ).decode(Int.self)
         let name = "v\(number + 1)"
         let finished = try run(
-            "UPDATE version SET name = $2, digest = $3, parent = $4, examples = $5, unfinished = 0 WHERE id = $1", id,
-            name, summary.digest, summary.parent, summary.examples)
+            """
+            UPDATE version SET name = $2, digest = $3, parent = $4, examples = $5, task_filter = $6, unfinished = 0
+            WHERE id = $1
+            """, id, name, summary.digest, summary.parent, summary.examples, request.filter?.json)
         guard finished == 1 else { return nil }
         try enqueueWebhookEvent(
             .versionFrozen, in: request.project,

@@ -32,19 +32,25 @@ struct SettledTasks {
     /// Lists the settled tasks whose content still exists and whose source has any required consent and licence.
     ///
     /// - Complexity: O(*n* log *n*) for *n* tasks, using 24 bytes each.
-    init(of project: ProjectID, includingGold: Bool, in db: any Connection) throws(StoreError) {
-        let requirements = try db.storageRules(of: project).requirements
+    init(of project: Project, matching filter: TaskFilter?, includingGold: Bool, in db: any Connection)
+        throws(StoreError)
+    {
+        let requirements = try db.storageRules(of: project.id).requirements
+        var filter = filter ?? TaskFilter()
+        filter.state = .settled
+        var settled = try TaskQuery(filter, in: project, db: db)
+        // Booleans are 0 or 1, so this admits gold tasks only with `includingGold`.
+        let isAdmitted = "t.gold <= \(settled.bind(includingGold))"
         var last = TaskID(0)
         while true {
-            // Booleans are 0 or 1, so `t.gold <= $3` admits gold tasks only with `includingGold`.
-            let rows = try db.all(
+            var query = settled
+            query.require("t.id > \(query.bind(last))", joining: .chunk, .source)
+            let rows = try db.queryOnce(
                 """
                 SELECT \(Position.columns), \(Self.group),
-                    CASE WHEN t.gold <= $3 AND \(VersionExample.hasContent) \(requirements) THEN 1 ELSE 0 END
-                FROM task t JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source
-                WHERE t.project = $1 AND t.state = 'settled' AND t.discarded = 0 AND t.id > $2
-                ORDER BY t.id LIMIT \(Self.pageSize)
-                """, project, last, includingGold)
+                    CASE WHEN \(isAdmitted) AND \(VersionExample.hasContent) \(requirements) THEN 1 ELSE 0 END
+                \(query.clauses) ORDER BY t.id LIMIT \(Self.pageSize)
+                """, query.arguments)
             guard !rows.isEmpty else { break }
             for row in rows {
                 let (position, group, isIncluded) = try row.decode(Position.self, String.self, Bool.self)

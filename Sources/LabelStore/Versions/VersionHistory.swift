@@ -6,15 +6,20 @@ package struct VersionHistory: Sendable {
     package let versions: [DatasetVersion]
     private let versionsByID: [VersionID: DatasetVersion]
     private let tagsByVersion: [VersionID: [String]]
+    private let filters: [VersionID: String]
 
-    init(versions: [DatasetVersion], tags: [String: VersionID]) {
+    init(versions: [DatasetVersion], tags: [String: VersionID], filters: [VersionID: String] = [:]) {
+        self.filters = filters
         self.versions = versions
         versionsByID = Dictionary(uniqueKeysWithValues: versions.map { ($0.id, $0) })
         tagsByVersion = Dictionary(grouping: tags, by: \.value).mapValues { $0.map(\.key).sorted() }
     }
 
-    /// The version that was the latest when `version` was frozen.
+    /// The latest version with the same filter or none, at the time when `version` was frozen.
     package func parent(of version: DatasetVersion) -> DatasetVersion? { version.parent.flatMap { versionsByID[$0] } }
+
+    /// The JSON of the filter that selected the version's tasks, if any. An erasure replaces it with an empty object.
+    package func filter(of version: DatasetVersion) -> String? { filters[version.id] }
 
     /// In alphabetical order.
     package func tags(of version: DatasetVersion) -> [String] { tagsByVersion[version.id] ?? [] }

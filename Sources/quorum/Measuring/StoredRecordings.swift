@@ -6,7 +6,7 @@ import MediaStorage
 import QuorumCore
 import Synchronization
 
-/// Decodes a version's recordings from its media store, and remembers those that cannot be read.
+/// Decodes the recordings of tasks from their media store, and remembers those that cannot be read.
 ///
 /// Remote recordings are downloaded into memory shortly before they are needed. `read` blocks while it waits for one,
 /// so it must not run on the cooperative pool.
@@ -29,10 +29,14 @@ final class StoredRecordings: AudioReading {
     private let keys: [String]
     private let state = Mutex(State())
 
-    init(of version: VersionTable, in media: any MediaStore) {
+    init(_ keys: [String], in media: any MediaStore) {
+        self.keys = keys
         self.media = media
         folder = "\(media.name)/\(MediaKey.media.dropLast())"
-        keys = version.splits.flatMap { version.mediaKeys[$0.split] ?? [] }.compactMap { $0 }
+    }
+
+    convenience init(of version: VersionTable, in media: any MediaStore) {
+        self.init(version.splits.flatMap { version.mediaKeys[$0.split] ?? [] }.compactMap { $0 }, in: media)
     }
 
     /// The paths of the recordings that were missing or could not be decoded.
@@ -49,7 +53,9 @@ final class StoredRecordings: AudioReading {
     }
 
     func read(_ recording: Recording, _ body: (AudioBlock) -> Void) throws(MeasureError) {
-        guard case .file(let path) = recording else { return try AudioFileReader().read(recording, body) }
+        guard case .file(let path) = recording, path.hasPrefix(folder + "/") else {
+            return try AudioFileReader().read(recording, body)
+        }
         do {
             try checkComplete()
             let content: Recording = media.isRemote ? try download(String(path.dropFirst(folder.count + 1))) : recording

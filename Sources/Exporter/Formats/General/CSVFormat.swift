@@ -66,9 +66,6 @@ struct CSVFormat: DatasetFormat {
 }
 
 private final class CSVWriter: ShardWriter {
-    /// Includes the full-width forms, which spreadsheets accept in East Asian locales.
-    private static let formulaPrefixes = Set("=+-@＝＋－＠".unicodeScalars)
-
     private let columns: [ExportColumn]
     private let folder: OutputFolder
     private let exact: OutputFile
@@ -120,10 +117,7 @@ private final class CSVWriter: ShardWriter {
     }
 
     private static func looksLikeFormula(_ cell: ColumnValue) -> Bool {
-        guard case .string(let text) = cell,
-            let first = text.unicodeScalars.first(where: { !$0.properties.isWhitespace })
-        else { return false }
-        return formulaPrefixes.contains(first) && (first != "-" || Int(text) == nil)
+        if case .string(let text) = cell { text.looksLikeFormula } else { false }
     }
 }
 

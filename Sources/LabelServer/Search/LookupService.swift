@@ -1,0 +1,102 @@
+import Foundation
+import LabelStore
+import Logging
+import QuorumCore
+
+/// Looks for copies of a text or a recording by comparing it with every task, in a child process.
+struct LookupService: Sendable {
+    struct Result: Sendable {
+        let output: LookupOutput
+        let tasks: [ListedTask]
+        let placements: [TaskID: [VersionPlacement]]
+    }
+
+    private static let maxTextLength = 20_000
+    private static let maxRecordingMegabytes: Int64 = 100
+    /// Every recording is decoded for each lookup, while the caller waits.
+    private static let maxHours = 10
+
+    let search: TaskSearchService
+    private let data: DataDirectory
+    private let runner: ChildProcessRunner
+    private let secrets: [String: String]
+    private let limits: [String]
+    private let logger: Logger
+    private let lock = KeyedLock()
+
+    init(_ settings: ServerSettings, search: TaskSearchService, data: DataDirectory, logger: Logger) {
+        self.search = search
+        self.data = data
+        self.logger = logger
+        runner = ChildProcessRunner(executable: settings.executable, data: data)
+        secrets = settings.secrets
+        limits = ["--limit-memory=\(settings.jobMemory)", "--limit-cpu=\(settings.jobProcessorSeconds)"]
+    }
+
+    func find(text: String, among filter: TaskFilterJSON, for reader: MemberContext) async throws -> Result {
+        _ = try filter.validated()
+        let text = try FieldRules.trimmed(FieldRules.text(text, field: "text", maxLength: Self.maxTextLength))
+        guard !text.isEmpty else { throw DomainError.invalid("text", "The text is empty; enter one.") }
+        return try await WorkFolder.use(for: "lookup", in: data) { folder in
+            let request = LookupRequest(project: reader.project, conditions: filter, text: text, recording: nil)
+            return try await compare(request, in: folder, for: reader)
+        }
+    }
+
+    func find(recording: ByteStream, among filter: TaskFilterJSON, for reader: MemberContext) async throws -> Result {
+        let maxBytes = Self.maxRecordingMegabytes * 1_000_000
+        guard recording.declaredLength ?? 0 <= maxBytes else {
+            throw DomainError(
+                .tooLarge, "The recording is larger than \(Self.maxRecordingMegabytes) MB; use a part of it.")
+        }
+        let seconds = try await search.store.duration(
+            in: search.store.project(reader.project), matching: filter.validated())
+        guard seconds <= Double(Self.maxHours * 3600) else {
+            throw DomainError.conflict(
+                "A recording can be compared with at most \(Self.maxHours) hours of audio; filter the tasks first, for "
+                    + "example by source or speaker.")
+        }
+        return try await WorkFolder.use(for: "lookup", in: data) { folder in
+            let (received, decoded) = ("\(folder)/recording", "\(folder)/decoded.wav")
+            _ = try await ReceivedFile(recording, at: received, limit: UploadLimit(bytes: maxBytes), durably: false)
+            // The process that parses the untrusted file gets no credentials.
+            _ = try await run("decode", [received, decoded], in: folder, secrets: [:])
+            let request = LookupRequest(project: reader.project, conditions: filter, text: nil, recording: decoded)
+            return try await compare(request, in: folder, for: reader)
+        }
+    }
+
+    private func compare(_ request: LookupRequest, in folder: String, for reader: MemberContext) async throws -> Result
+    {
+        let path = "\(folder)/request.json"
+        try await blocking { try JSONEncoder().encode(request).write(to: URL(fileURLWithPath: path)) }
+        let printed = try await run("compare", [path, "--data=\(data.path)"], in: folder, secrets: secrets)
+        let output = try JSONDecoder().decode(LookupOutput.self, from: Data(printed.utf8))
+        let ids = output.matches.map(\.task)
+        let found = try await search.store.foundTasks(ids, in: reader.project, for: reader.user.id)
+        return try await Result(
+            output: output, tasks: search.list(found, revealing: false, for: reader),
+            placements: search.store.placements(of: ids))
+    }
+
+    /// Runs one step of `quorum lookup` and returns what it printed.
+    private func run(
+        _ step: String, _ arguments: [String], in folder: String, secrets: [String: String]
+    ) async throws -> String {
+        let stepFolder = "\(folder)/\(step)"
+        try await blocking {
+            try FileManager.default.createDirectory(atPath: stepFolder, withIntermediateDirectories: false)
+        }
+        // A lookup uses every processor, so run one at a time.
+        let result = try await lock.withLock("lookup") {
+            try await runner.run(["lookup", step] + arguments + limits, in: stepFolder, secrets: secrets)
+        }
+        if result.isSuccess { return result.output }
+        logger.warning("A lookup failed", metadata: result.metadata())
+        guard step == "decode" else {
+            throw DomainError(.failed, "The comparison failed; try again, or ask the operator to check the log.")
+        }
+        let failure = JobFailure(result, subject: "The recording", redacting: [(folder, "the upload")])
+        throw DomainError(.invalid, failure.message)
+    }
+}

@@ -1,0 +1,94 @@
+import Exporter
+import Foundation
+import LabelStore
+import QuorumCore
+
+/// Writes found tasks as CSV or JSON Lines.
+struct TaskDownload: Sendable {
+    enum Format: String, CaseIterable, Sendable {
+        case csv, jsonl
+
+        var mediaType: String { self == .csv ? "text/csv; charset=utf-8" : "application/x-ndjson" }
+    }
+
+    let format: Format
+    /// The imported columns, which follow the others in a CSV file.
+    let columns: [String]
+
+    private static let names = [
+        "task", "item", "state", "file", "group", "start", "end", "text", "a", "b", "label", "support", "votes",
+        "method", "answered_at", "flags", "answers",
+    ]
+
+    /// What precedes the first task. The byte order mark makes Excel read the file as UTF-8.
+    var header: [UInt8] {
+        guard format == .csv else { return [] }
+        let imported = columns.map { Self.names.contains($0) ? "metadata.\($0)" : $0 }
+        return Array("\u{FEFF}".utf8) + Self.csvLine((Self.names + imported).map(JSONValue.string))
+    }
+
+    func lines(of tasks: [ListedTask], names: UserNames) throws -> [UInt8] {
+        let encoder = JSONEncoder.api
+        var bytes: [UInt8] = []
+        for task in tasks {
+            let row = TaskRowJSON(task, names: names)
+            let values = Self.values(of: row) + [Self.answers(to: task, names: names)]
+            switch format {
+            case .csv:
+                let metadata = row.chunk.metadata?.members ?? [:]
+                let cells = try (values + columns.map { metadata[$0] ?? .null }).map { value -> JSONValue in
+                    switch value {
+                    case .array, .object: .string(String(decoding: try encoder.encode(value), as: UTF8.self))
+                    default: value
+                    }
+                }
+                bytes += Self.csvLine(cells)
+            case .jsonl:
+                var members = Dictionary(uniqueKeysWithValues: zip(Self.names, values))
+                members["metadata"] = row.chunk.metadata ?? .null
+                bytes += try encoder.encode(JSONValue.object(members))
+                bytes.append(UInt8(ascii: "\n"))
+            }
+        }
+        return bytes
+    }
+
+    /// The values for all of `names` but the last.
+    private static func values(of row: TaskRowJSON) -> [JSONValue] {
+        func text(_ value: String?) -> JSONValue { value.map(JSONValue.string) ?? .null }
+        func count(_ value: Int?) -> JSONValue { value.map { .integer(Int64($0)) } ?? .null }
+        func seconds(_ value: Double?) -> JSONValue { value.map(JSONValue.number) ?? .null }
+        let (chunk, label) = (row.chunk, row.consensus)
+        return [
+            .integer(row.id.value), text(row.item), text(row.state.rawValue), text(chunk.filename), text(row.group),
+            seconds(chunk.start), seconds(chunk.end), text(chunk.text), text(chunk.a), text(chunk.b),
+            text(label?.label), count(label?.support), count(label?.votes), text(label?.method),
+            text(row.answeredAt?.rawValue), count(row.flags),
+        ]
+    }
+
+    /// The answers that count, or null if they are hidden.
+    private static func answers(to task: ListedTask, names: UserNames) -> JSONValue {
+        let annotations = task.found.detail.annotations
+        guard task.showsAnswers || annotations.isEmpty else { return .null }
+        return .array(
+            annotations.filter { !$0.isSetAside }.map {
+                .object(["annotator": .string(names[$0.annotator]), "answer": .string($0.answer)])
+            })
+    }
+
+    private static func csvLine(_ cells: [JSONValue]) -> [UInt8] {
+        var line: [UInt8] = []
+        for (index, cell) in cells.enumerated() {
+            if index > 0 { line.append(UInt8(ascii: ",")) }
+            switch cell {
+            case .string(let text): line.appendSpreadsheetCell(text)
+            case .integer(let number): line += String(number).utf8
+            case .number(let number): line += String(number).utf8
+            case .bool(let truth): line += String(truth).utf8
+            case .null, .array, .object: break
+            }
+        }
+        return line + [UInt8(ascii: "\n")]
+    }
+}

@@ -1,0 +1,81 @@
+import LabelStore
+import QuorumCore
+
+/// A task as a row of a table.
+struct TaskRowJSON: Codable, Sendable, NamedSchema {
+    static let schemaName = "TaskRow"
+
+    /// The answer that was given most often, and by how many.
+    struct Leading: Codable, Sendable {
+        let answer: String
+        let support: Int
+    }
+
+    let id: TaskID
+    @Nullable var item: String?
+    let state: TaskState
+    let chunk: TaskJSON.Chunk
+    @Nullable var group: String?
+    /// The number of answers that count.
+    let answers: Int
+    let maxAnswers: Int
+    let annotators: [String]
+    @Nullable var answeredAt: DateTime?
+    /// The number of flags that are not resolved.
+    let flags: Int
+    @Nullable var consensus: TaskJSON.Consensus?
+    /// null for a settled task, and if there are no answers or they are hidden.
+    @Nullable var leading: Leading?
+    /// Whether the task has answers that the caller has not seen and did not ask for.
+    let hidden: Bool
+
+    init(_ listed: ListedTask, names: UserNames) {
+        let detail = listed.found.detail
+        let counted = detail.annotations.filter { !$0.isSetAside }
+        id = detail.task.id
+        item = listed.found.item
+        state = detail.task.state
+        chunk = TaskJSON.Chunk(detail.chunk, of: detail.source)
+        group = listed.found.group
+        answers = counted.count
+        maxAnswers = detail.task.maxAnswers
+        annotators = detail.annotations.map { names[$0.annotator] }
+        answeredAt = detail.annotations.map(\.submittedAt).max()?.dateTime
+        flags = listed.found.openFlags
+        hidden = !listed.showsAnswers && !detail.annotations.isEmpty
+        guard listed.showsAnswers else { return }
+        if let label = detail.consensus {
+            consensus = TaskJSON.Consensus(
+                label: label.label, support: label.support, votes: label.votes, agreement: label.agreement,
+                method: label.method)
+        } else {
+            let support = Dictionary(counted.map { ($0.key, 1) }, uniquingKeysWith: +)
+            let first = counted.max { support[$0.key, default: 0] < support[$1.key, default: 0] }
+            leading = first.map { Leading(answer: $0.answer, support: support[$0.key, default: 0]) }
+        }
+    }
+}
+
+struct TaskRowPageJSON: Codable, Sendable {
+    let tasks: [TaskRowJSON]
+    /// The `after` cursor of the next page, or null on the last page.
+    @Nullable var next: String?
+}
+
+struct TaskFilterChoicesJSON: Codable, Sendable {
+    struct Choice: Codable, Sendable {
+        let id: Int64
+        let name: String
+    }
+
+    /// The names of the imported columns.
+    let columns: [String]
+    let sources: [Choice]
+    let annotators: [Choice]
+
+    init(_ choices: TaskFilterChoices) {
+        columns = choices.columns
+        sources = choices.sources.map { Choice(id: $0.id.value, name: $0.name) }
+        annotators = choices.annotators.map { Choice(id: $0.id.value, name: $0.name) }
+    }
+}

@@ -1,0 +1,114 @@
+import HTTPTypes
+import Hummingbird
+import LabelStore
+import NIOCore
+import QuorumCore
+
+/// Searching a project's tasks, and downloading the matches.
+struct TaskSearchController: Controller {
+    private enum Direction: String, CaseIterable, Sendable { case asc, desc }
+
+    private static let downloadPageSize = 1024
+
+    let tag = APITag.labeling
+    let search: TaskSearchService
+
+    private let filters = TaskFilterParameters()
+    private let sort = QueryParameter.choice("sort", of: TaskOrder.Key.self).ignoringEmptyValue
+    private let sortColumn = QueryParameter.string("sort_column")
+    private let direction = QueryParameter.choice("order", of: Direction.self).ignoringEmptyValue
+    private let reveal = QueryParameter.choice("reveal", of: TaskFilterParameters.Switch.self)
+    private let after = QueryParameter.string("after")
+    private let limit = QueryParameter.limit(max: 500, default: 100)
+    private let format = QueryParameter.choice("format", of: TaskDownload.Format.self)
+
+    var endpoints: [Endpoint] {
+        Endpoint(
+            .get, "projects/:project/task-search", name: "search_tasks",
+            summary: "Filter and sort a project's tasks",
+            access: .member(.results, scopes: [.read]),
+            query: filters.all + [sort, sortColumn, direction, reveal, after, limit],
+            response: .json(TaskRowPageJSON.self)
+        ) { request, context in
+            let page = try await search.search(
+                filters.filter(of: request).validated(), order: order(of: request), after: cursor(of: request),
+                limit: request[limit], revealing: request[reveal] == .true, for: context)
+            let names = try await search.store.userNames()
+            return TaskRowPageJSON(
+                tasks: page.tasks.map { TaskRowJSON($0, names: names) }, next: page.next?.description)
+        }
+
+        Endpoint(
+            .get, "projects/:project/task-search/counts", name: "count_tasks",
+            summary: "Count the tasks that match a filter, by state",
+            access: .member(.results, scopes: [.read]),
+            query: filters.all,
+            response: .json([String: Int].self, under: "counts")
+        ) { request, context in
+            ProgressJSON.counts(try await search.counts(filters.filter(of: request).validated(), in: context.project))
+        }
+
+        Endpoint(
+            .get, "projects/:project/task-search/choices", name: "list_task_filter_choices",
+            summary: "List the imported columns, sources and annotators that tasks can be filtered by",
+            access: .member(.results, scopes: [.read]),
+            response: .json(TaskFilterChoicesJSON.self)
+        ) { _, context in
+            TaskFilterChoicesJSON(try await search.store.filterChoices(in: context.project))
+        }
+
+        Endpoint(
+            .get, "projects/:project/task-search/download", name: "download_tasks",
+            summary: "Download the tasks that match a filter as CSV or JSON Lines",
+            access: .member(.results, scopes: [.read]),
+            query: filters.all + [format, reveal],
+            response: .file("*/*")
+        ) { request, context in
+            try await download(request, context)
+        }
+    }
+
+    private func order(of request: Request) throws -> TaskOrder {
+        let column = try request[sortColumn]
+        let key = try request[sort] ?? (column == nil ? .id : .column)
+        guard (key == .column) == (column != nil) else {
+            throw DomainError.invalid("sort_column", "To sort by an imported column, give only \"sort_column\".")
+        }
+        return TaskOrder(by: key, column: column ?? "", descending: try request[direction] == .desc)
+    }
+
+    private func cursor(of request: Request) throws -> TaskCursor? {
+        guard let text = try request[after] else { return nil }
+        guard let cursor = TaskCursor(text) else {
+            throw DomainError.invalid("after", "\"after\" must be a cursor, as returned in \"next\".")
+        }
+        return cursor
+    }
+
+    /// Streams the matches in ID order. Each page is recorded as seen before it is sent.
+    private func download(_ request: Request, _ context: MemberContext) async throws -> Response {
+        let filter = try filters.filter(of: request).validated()
+        let revealing = try request[reveal] == .true
+        let download = try await TaskDownload(
+            format: request[format] ?? .csv, columns: search.store.filterChoices(in: context.project).columns)
+        let headers: HTTPFields = [
+            .contentType: download.format.mediaType, .cacheControl: "no-store",
+            .contentDisposition: "attachment; filename=\"tasks-\(context.project).\(download.format.rawValue)\"",
+        ]
+        guard request.method != .head else { return Response(status: .ok, headers: headers) }
+        let names = try await search.store.userNames()
+        let body = ResponseBody { writer in
+            var (pending, cursor) = (download.header, TaskCursor?.none)
+            repeat {
+                let page = try await search.search(
+                    filter, order: TaskOrder(), after: cursor, limit: Self.downloadPageSize, revealing: revealing,
+                    isBulk: true, for: context)
+                pending += try await blocking { try download.lines(of: page.tasks, names: names) }
+                if !pending.isEmpty { try await writer.write(ByteBuffer(bytes: pending)) }
+                (pending, cursor) = ([], page.next)
+            } while cursor != nil
+            try await writer.finish(nil)
+        }
+        return Response(status: .ok, headers: headers, body: body)
+    }
+}

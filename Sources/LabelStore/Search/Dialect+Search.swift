@@ -1,0 +1,20 @@
+/// The JSON and text functions that searching needs.
+extension Dialect {
+    var isSQLite: Bool { hasSingleWriter }
+
+    /// The imported columns of `chunk c` as JSON. PostgreSQL cannot parse an escaped NUL character.
+    var metadata: String { isSQLite ? "c.metadata" : #"CAST(REPLACE(c.metadata, '\u0000', '\ufffd') AS JSONB)"# }
+
+    /// A table with a `key` and a `value` for each imported column of `chunk c`.
+    var metadataMembers: String { "\(isSQLite ? "json_each" : "jsonb_each")(\(metadata))" }
+
+    /// A sort value for a text: its beginning, without regard to the case of ASCII letters.
+    func sortable(_ text: String) -> String {
+        isSQLite ? "SUBSTR(\(text), 1, 64) COLLATE NOCASE" : #"LOWER(SUBSTR(\#(text), 1, 64) COLLATE "C")"#
+    }
+
+    /// The condition that a text contains another one exactly.
+    func text(_ text: String, contains part: String) -> String {
+        "\(isSQLite ? "INSTR" : "STRPOS")(\(text), \(part)) > 0"
+    }
+}

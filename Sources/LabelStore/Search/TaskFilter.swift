@@ -1,0 +1,59 @@
+package import QuorumCore
+
+/// Selects tasks of a project, for a search, a download or a version. A task must meet every condition that is set.
+///
+/// No condition looks at the answers to an unsettled task, so a match reveals nothing about a vote in progress.
+package struct TaskFilter: Sendable, Hashable {
+    /// A condition on an imported column.
+    package struct Column: Sendable, Hashable {
+        package enum Comparison: Sendable, Hashable {
+            case equals, contains
+            /// Inclusive bounds. A number is compared with numbers, and any other text with texts.
+            case min, max
+        }
+
+        let name: String
+        let comparison: Comparison
+        let value: String
+
+        package init(_ name: String, _ comparison: Comparison, _ value: String) {
+            self.name = name
+            self.comparison = comparison
+            self.value = value
+        }
+    }
+
+    /// Words and "quoted phrases" that must all occur in the task's text or transcript, in any case. The task with this
+    /// number or item ID matches too, and `#` before either selects that task alone.
+    package var text: String?
+    /// The label of a settled task, or one of its labels.
+    package var label: String?
+    package var state: TaskState?
+    package var source: SourceID?
+    /// The speaker or other group of the item or its source.
+    package var group: String?
+    /// Somebody who answered the task.
+    package var annotator: UserID?
+    /// Bounds on the percentage of votes that support the label of a settled task.
+    package var minAgreement: Int?
+    package var maxAgreement: Int?
+    /// Bounds on the time of the last answer, or of the answer by `annotator`. `answeredBefore` is exclusive.
+    package var answeredSince: Timestamp?
+    package var answeredBefore: Timestamp?
+    /// Whether the task has a flag that is not resolved.
+    package var isFlagged: Bool?
+    package var columns: [Column] = []
+
+    package init() {}
+}
+
+/// The filter of a version, with the JSON that the version keeps as its description.
+package struct VersionFilter: Sendable {
+    let filter: TaskFilter
+    let json: String
+
+    package init(_ filter: TaskFilter, json: String) {
+        self.filter = filter
+        self.json = json
+    }
+}

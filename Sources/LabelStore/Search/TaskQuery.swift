@@ -1,0 +1,158 @@
+internal import QuorumCore
+
+/// Builds a statement over the tasks of a project that match a filter.
+///
+/// The statement reads `task t` first, so that a search in ID order stops as soon as its page is full. It joins
+/// `chunk c`, `source s` and `consensus d` only if they are needed, because each costs a lookup per task.
+struct TaskQuery {
+    enum Table { case chunk, source, consensus }
+
+    let project: Project
+    let dialect: Dialect
+    private(set) var arguments: [any SQLConvertible] = []
+    private var conditions: [String] = []
+    private var tables: Set<Table> = []
+
+    init(_ filter: TaskFilter, in project: Project, db: any Connection) throws(StoreError) {
+        self.project = project
+        dialect = db.dialect
+        require("t.project = \(bind(project.id))")
+        // The cheapest conditions come first.
+        if let state = filter.state {
+            require("t.state = \(bind((state == .discarded ? .contested : state).rawValue))")
+            require("t.discarded = \(bind(state == .discarded))")
+        } else {
+            // Selects the index `task_search`.
+            require("t.chunk <> 0")
+        }
+        if let isFlagged = filter.isFlagged {
+            require(
+                """
+                t.id \(isFlagged ? "IN" : "NOT IN")
+                (SELECT f.task FROM flag f WHERE f.project = $1 AND f.resolved_at IS NULL)
+                """)
+        }
+        requireAnswers(of: filter)
+        if let source = filter.source { require("c.source = \(bind(source))", joining: .chunk) }
+        if let group = filter.group { require("\(Self.group) = \(bind(group))", joining: .chunk, .source) }
+        if let label = filter.label { requireLabel(label) }
+        if let min = filter.minAgreement { require("\(Self.agreement) >= \(bind(min * 100))", joining: .consensus) }
+        if let max = filter.maxAgreement {
+            require("\(Self.agreement) < \(bind(max * 100 + 100))", joining: .consensus)
+        }
+        if let text = filter.text { try requireText(text, db: db) }
+        for column in filter.columns { requireColumn(column) }
+    }
+
+    static let group = "COALESCE(c.group_name, s.group_name)"
+    /// In hundredths of a percent. Null for a label that nobody voted on.
+    static let agreement = "d.support * 10000 / NULLIF(d.votes, 0)"
+
+    /// The `FROM` and `WHERE` clauses. SQLite keeps the order of a `CROSS JOIN`, and PostgreSQL chooses its own.
+    var clauses: String {
+        var from = "task t"
+        var links: [String] = []
+        if tables.contains(.chunk) {
+            from += " CROSS JOIN chunk c"
+            links.append("c.id = t.chunk")
+        }
+        if tables.contains(.source) {
+            from += " CROSS JOIN source s"
+            links.append("s.id = c.source")
+        }
+        if tables.contains(.consensus) {
+            // The unary plus keeps SQLite from starting with this table.
+            from += " LEFT JOIN consensus d ON d.task = \(dialect.isSQLite ? "+" : "")t.id"
+        }
+        return "FROM \(from) WHERE \((links + conditions).joined(separator: " AND "))"
+    }
+
+    /// Adds an argument and returns its placeholder.
+    mutating func bind(_ value: any SQLConvertible) -> String {
+        arguments.append(value)
+        return "$\(arguments.count)"
+    }
+
+    mutating func join(_ needed: Table...) { tables.formUnion(needed) }
+
+    mutating func require(_ condition: String, joining needed: Table...) {
+        conditions.append("(\(condition))")
+        tables.formUnion(needed)
+    }
+
+    /// The condition that any of the texts contains `part`, in any case.
+    mutating func anyOf(_ texts: [String], contains part: String) -> String {
+        let pattern = CaselessPattern(part, dialect: dialect)
+        let placeholders = pattern.patterns.map { bind($0) }
+        let tests = texts.flatMap { text in placeholders.map { "\(text) \(pattern.comparison) \($0)\(pattern.suffix)" }
+        }
+        return "(\(tests.joined(separator: " OR ")))"
+    }
+
+    private mutating func requireAnswers(of filter: TaskFilter) {
+        let since = filter.answeredSince.map { bind($0) }
+        let before = filter.answeredBefore.map { bind($0) }
+        if let since { require("t.answered_at >= \(since)") }
+        guard let annotator = filter.annotator else {
+            if let before { require("t.answered_at < \(before)") }
+            return
+        }
+        let period = [since.map { " AND a.submitted_at >= \($0)" }, before.map { " AND a.submitted_at < \($0)" }]
+        require(
+            """
+            EXISTS (SELECT 1 FROM annotation a
+                    WHERE a.task = t.id AND a.annotator = \(bind(annotator))\(period.compactMap { $0 }.joined()))
+            """)
+    }
+
+    private mutating func requireLabel(_ label: String) {
+        // Lists are stored as compact JSON.
+        let prefixes: [String] =
+            switch project.kind.answerShape {
+            case .labels: ["[", ","]
+            case .spans: [#""label":"#]
+            case .text, .label, .number: []
+            }
+        let tests = prefixes.map { dialect.text("d.label", contains: bind($0 + label.jsonLiteral)) }
+        require(tests.isEmpty ? "d.label = \(bind(label))" : tests.joined(separator: " OR "), joining: .consensus)
+    }
+
+    private mutating func requireText(_ text: String, db: any Connection) throws(StoreError) {
+        let isReference = text.hasPrefix("#")
+        let name = isReference ? String(text.dropFirst()) : text
+        var named = try db.all("SELECT id FROM task WHERE project = $1 AND item IN ($2, $3)", project.id, name, text)
+            .decodeAll(TaskID.self)
+        if let number = TaskID(name) { named = isReference ? [number] : named + [number] }
+        let isNamed = named.map { "t.id = \(bind($0))" }
+        // Any other text that starts with `#`, such as a hashtag, is searched for.
+        if isReference, !named.isEmpty { return require(isNamed.joined(separator: " OR ")) }
+        var fields = ["c.text"]
+        if project.kind == .pairwise { fields += ["c.option_a", "c.option_b"] }
+        if project.kind.answerShape == .text {
+            fields.append("d.label")
+            join(.consensus)
+        }
+        let tests = Self.terms(of: text).map { anyOf(fields, contains: $0) }
+        guard !tests.isEmpty else { return }
+        require((isNamed + [tests.joined(separator: " AND ")]).joined(separator: " OR "), joining: .chunk)
+    }
+
+    /// The words and quoted phrases of a search. The longest come first, because they rule out the most tasks.
+    private static func terms(of text: String) -> [String] {
+        let parts = text.split(separator: "\"", omittingEmptySubsequences: false).enumerated()
+        let terms = parts.flatMap {
+            $0.offset % 2 == 1 ? [$0.element] : $0.element.split(whereSeparator: \.isWhitespace)
+        }
+        .filter { !$0.isEmpty }
+        return terms.isEmpty && !text.isEmpty ? [text] : terms.sorted { $0.count > $1.count }.map(String.init)
+    }
+}
+
+extension String {
+    /// The text as a JSON string, with its quotes.
+    var jsonLiteral: String {
+        var bytes: [UInt8] = []
+        bytes.appendJSONString(self)
+        return String(decoding: bytes, as: UTF8.self)
+    }
+}
