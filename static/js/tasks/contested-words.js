@@ -1,25 +1,27 @@
 import { element } from "../dom.js";
+import { formatCount } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
 
 /**
- * Renders a partly settled transcript, with the candidates and their votes for each contested word.
+ * The words of a partly settled transcript, with the candidates and their votes for each contested word.
  *
  * @param {{settled: boolean, candidates: {text: string, votes: number}[]}[]} words
  */
 export function contestedWords(words) {
-  return element("p", { class: "label", dir: "auto" }, words.flatMap((word) => [slot(word), " "]));
+  return words.flatMap((word) => [slot(word), " "]);
 }
 
 function slot({ settled, candidates }) {
   if (settled) return candidates[0].text;
   return element(
-    "span",
-    { class: "contested-word", role: "group", "aria-label": "Contested word" },
+    "mark",
+    { class: "contested-word" },
     candidates.map(({ text, votes }) =>
       element(
         "span",
         { class: "candidate" },
-        text === "" ? element("em", {}, "no word") : text,
-        element("span", { class: "count", "aria-label": votes === 1 ? "1 vote" : `${votes} votes` }, votes),
+        text === "" ? element("em", {}, t("tasks.panel.no-word")) : text,
+        element("sup", { role: "img", "aria-label": t("review.votes", { count: votes }) }, formatCount(votes)),
       ),
     ),
   );

@@ -1,0 +1,30 @@
+import { element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { field, openFormDialog, select } from "./dialog-form.js";
+import { matchCount } from "./filter-bar.js";
+
+/** Downloads the matching tasks. Somebody who may label is told first what the answers in the file cost them. */
+export function openDownloadDialog({ api, path, may }, address, counts) {
+  const count = matchCount(counts, address.get("state"));
+  const formats = [["csv", t("tasks.download.csv")], ["jsonl", t("tasks.download.jsonl")]];
+  const content = [
+    element("p", {}, t("tasks.download.explanation")),
+    field(t("tasks.download.format"), select("format", formats)),
+    may("label") && [
+      element(
+        "label",
+        { class: "check" },
+        element("input", { type: "checkbox", name: "reveal", value: "true" }),
+        t("tasks.download.reveal"),
+      ),
+      element("p", { class: "notice" }, t("tasks.download.warning")),
+    ],
+  ];
+  openFormDialog(count === null ? t("tasks.download.title") : t("tasks.download.title-count", { count }), content, {
+    submitLabel: t("tasks.download.open"),
+    submit(data) {
+      const href = api.url(`${path}/task-search/download?${address.query(Object.fromEntries(data))}`);
+      element("a", { href, download: true }).click();
+    },
+  });
+}

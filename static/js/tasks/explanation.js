@@ -1,0 +1,27 @@
+import { t } from "../i18n/messages.js";
+import { groupAnswers } from "../review/answer-groups.js";
+
+/** The methods by which a task gets its label without a vote. */
+const UNVOTED = new Set(["gold", "prediction", "adjudicated"]);
+
+/**
+ * Why a task stands as it does, in the reader's language.
+ *
+ * @param {object} task an item of `GET /projects/:project/tasks`
+ */
+export function explanation(project, { state, consensus, annotations, words }) {
+  const needed = Number.parseInt(project.policy, 10);
+  const counted = annotations.filter((annotation) => !annotation.set_aside);
+  if (state === "discarded") return t("tasks.why.discarded");
+  if (consensus) {
+    const values = { support: consensus.support, votes: consensus.votes, needed };
+    if (UNVOTED.has(consensus.method)) return t(`tasks.why.${consensus.method}`, values);
+    return t(consensus.method === "quorum" ? "tasks.why.quorum" : "tasks.why.parts", values);
+  }
+  if (counted.length === 0) return t("tasks.why.unanswered");
+  const next = t(`tasks.why.${state}`);
+  const unsettledWords = words?.filter((word) => !word.settled).length;
+  if (unsettledWords > 0) return `${t("tasks.why.words", { count: unsettledWords, needed })} ${next}`;
+  const values = { support: groupAnswers(counted)[0].annotations.length, votes: counted.length, needed };
+  return `${t(project.match === "answer" ? "tasks.why.short" : "tasks.why.short-parts", values)} ${next}`;
+}

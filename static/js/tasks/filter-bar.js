@@ -1,0 +1,158 @@
+import { kindOf, labelChoices } from "../answers/kinds.js";
+import { byId, element, renderIfChanged } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
+import { formatCount, formatDate, formatPercent } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+import { taskState } from "../ui/status.js";
+import { COMPARISONS, openFilterDialog } from "./filter-dialog.js";
+import { openViewDialog } from "./view-dialog.js";
+
+const STATES = ["settled", "open", "contested", "discarded"];
+const TYPING_PAUSE_MS = 250;
+
+/** The number of matches in a state, or in all if it is "". null while they are not counted. */
+export function matchCount(counts, state) {
+  return counts && (state === "" ? STATES : [state]).reduce((sum, each) => sum + (counts[each] ?? 0), 0);
+}
+
+/** The search field, the facets, the pickers, and a chip for each further condition. */
+export class FilterBar {
+  /** What the project's tasks can be filtered by. */
+  choices = { columns: [], sources: [], annotators: [] };
+  #page;
+  #address;
+  #search = byId("search");
+  #typingTimer = 0;
+
+  constructor(page, address) {
+    this.#page = page;
+    this.#address = address;
+    byId("facets").append(...["", ...STATES].map((state) => this.#facet(state)));
+    this.#search.addEventListener("input", (event) => this.#searchSoon(event.isComposing ? null : TYPING_PAUSE_MS));
+    this.#search.addEventListener("compositionend", () => this.#searchSoon(TYPING_PAUSE_MS));
+    this.#search.addEventListener("keydown", (event) => {
+      if (event.key === "Enter" && !event.isComposing) this.#searchSoon(0);
+    });
+    addEventListener("popstate", () => (this.#search.value = address.get("q")));
+  }
+
+  async loadChoices() {
+    this.choices = await this.#page.api.get(`${this.#page.path}/task-search/choices`);
+    this.#showPicks();
+  }
+
+  /** @param {object | null} counts the matches by state */
+  show(counts) {
+    if (document.activeElement !== this.#search) this.#search.value = this.#address.get("q");
+    for (const facet of byId("facets").children) {
+      const count = matchCount(counts, facet.value);
+      facet.ariaPressed = String(facet.value === this.#address.get("state"));
+      // The old number keeps its place until the new one arrives, so that nothing moves.
+      facet.classList.toggle("counting", count === null);
+      if (count !== null) facet.firstChild.textContent = formatCount(count);
+    }
+    if (counts) this.#showSettleLink(counts.contested);
+    this.#showPicks();
+    const chips = this.#chips();
+    renderIfChanged(byId("chips"), chips, () => chips.map((chip) => this.#chip(chip)));
+  }
+
+  /** Refining a search replaces its step in the history. `delay` null waits for the end of a composition. */
+  #searchSoon(delay) {
+    clearTimeout(this.#typingTimer);
+    const run = () => {
+      const q = this.#search.value.trim();
+      if (q !== this.#address.get("q")) this.#address.change({ q }, { replace: q !== "" && this.#address.get("q") !== "" });
+    };
+    if (delay !== null) this.#typingTimer = setTimeout(run, delay);
+  }
+
+  #facet(state) {
+    return element(
+      "button",
+      { class: "facet", type: "button", value: state, on: { click: () => this.#address.change({ state }) } },
+      element("b", {}, "\u00a0"),
+      " ",
+      state === "" ? t("tasks.all") : taskState(state),
+    );
+  }
+
+  /** The link leads to all contested tasks, so it shows their number only without a filter. */
+  #showSettleLink(count) {
+    const link = byId("settle");
+    link.hidden = !count || !this.#page.may("adjudicate");
+    link.href = pageURL(this.#page.project, "adjudicate");
+    link.textContent = this.#address.query({ state: "" }) === "" ? t("tasks.settle-count", { count }) : t("tasks.settle-all");
+  }
+
+  #labels() {
+    const { project } = this.#page;
+    const { lowest = 1, highest = 0 } = project.scale ?? {};
+    const ratings = Array.from({ length: highest - lowest + 1 }, (_, index) => String(lowest + index));
+    return [...labelChoices(project), ...ratings].map((id) => ({ id, name: kindOf(project).fixedLabels?.[id] ?? id }));
+  }
+
+  #showPicks() {
+    const picks = { label: this.#labels(), source: this.choices.sources, annotator: this.choices.annotators };
+    const values = Object.keys(picks).map((name) => this.#address.get(name));
+    const button = (key, open) =>
+      element("button", { class: "button quiet", type: "button", "aria-label": t(key), on: { click: open } }, t(key));
+    renderIfChanged(byId("picks"), [picks, values], () => [
+      ...Object.entries(picks).flatMap(([name, options]) => this.#pick(name, options)),
+      button("tasks.filter.open", () => openFilterDialog(this.#address, this.choices)),
+      button("tasks.view.open", () => openViewDialog(this.#page.project, this.#address, this.choices)),
+    ]);
+  }
+
+  #pick(name, options) {
+    const value = this.#address.get(name);
+    // An address may name something that is not offered, such as a label that was renamed.
+    if (value !== "" && !options.some(({ id }) => String(id) === value)) options = [...options, { id: value, name: value }];
+    if (options.length === 0) return [];
+    const change = (event) => this.#address.change({ [name]: event.target.value });
+    return element(
+      "select",
+      { class: value === "" ? "pick" : "pick chosen", "aria-label": t(`tasks.column.${name}`), on: { change } },
+      element("option", { value: "" }, t(`tasks.any.${name}`)),
+      options.map(({ id, name }) => element("option", { value: id, selected: String(id) === value }, name)),
+    );
+  }
+
+  /** The conditions that only the dialog sets, each with the change that removes it. */
+  #chips() {
+    const percent = (value) => formatPercent(value / 100);
+    const day = (value) => formatDate(`${value}T00:00`);
+    const formats = { group: String, min_agreement: percent, max_agreement: percent, since: day, until: day };
+    const chips = Object.entries(formats)
+      .filter(([name]) => this.#address.get(name) !== "")
+      .map(([name, format]) => ({
+        text: t(`tasks.chip.${name.replace("_", "-")}`, { value: format(this.#address.get(name)) }),
+        removal: { [name]: "" },
+      }));
+    const { flagged } = this.#address.filter;
+    if (flagged !== undefined) chips.push({ text: t(flagged ? "tasks.flagged" : "tasks.not-flagged"), removal: { flagged: "" } });
+    const conditions = this.#address.columnConditions;
+    for (const condition of conditions) {
+      const others = conditions.filter((other) => other !== condition);
+      for (const comparison of COMPARISONS.filter((each) => condition[each])) {
+        chips.push({
+          text: t(`tasks.chip.${comparison}`, { name: condition.name, value: String(condition[comparison]) }),
+          removal: { columns: others.length > 0 ? JSON.stringify(others) : "" },
+        });
+      }
+    }
+    return chips;
+  }
+
+  #chip({ text, removal }) {
+    const remove = () => {
+      this.#address.change(removal);
+      this.#search.focus();
+    };
+    return element(
+      "button",
+      { class: "button small chip", type: "button", "aria-label": t("tasks.chip.remove", { text }), on: { click: remove } },
+      text,
+    );
+  }
+}

@@ -1,0 +1,61 @@
+import { element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { field, openFormDialog, select } from "./dialog-form.js";
+
+export const COMPARISONS = ["equals", "contains", "min", "max"];
+const SIMPLE_FIELDS = ["group", "flagged", "min_agreement", "max_agreement", "since", "until"];
+const MAX_CONDITIONS = 10;
+
+/** Lets the user set the conditions that have no picker. */
+export function openFilterDialog(address, choices) {
+  const input = (name, properties) =>
+    field(t(`tasks.filter.${name.replace("_", "-")}`), element("input", { name, value: address.get(name), ...properties }));
+  const pair = (...fields) => element("div", { class: "columns" }, fields);
+  const percent = { type: "number", min: 0, max: 100 };
+  const date = { type: "date", max: "9999-12-31" };
+  const flags = [["", t("tasks.filter.either")], ["true", t("tasks.flagged")], ["false", t("tasks.not-flagged")]];
+  const content = [
+    pair(input("group", { dir: "auto", maxlength: 1000 }), field(t("tasks.filter.flags"), select("flagged", flags, address.get("flagged")))),
+    pair(input("min_agreement", percent), input("max_agreement", percent)),
+    element("p", { class: "hint" }, t("tasks.filter.agreement-hint")),
+    pair(input("since", date), input("until", date)),
+    element("p", { class: "hint" }, t("tasks.filter.date-hint")),
+    choices.columns.length > 0 && columnConditions(choices.columns, address.columnConditions),
+  ];
+  openFormDialog(t("tasks.filter.open"), content, {
+    submitLabel: t("tasks.filter.submit"),
+    submit(data) {
+      const [names, comparisons, values] = ["name", "comparison", "value"].map((name) => data.getAll(name));
+      const columns = values.flatMap((value, index) => (value ? { name: names[index], [comparisons[index]]: value } : []));
+      address.change({
+        ...Object.fromEntries(SIMPLE_FIELDS.map((name) => [name, data.get(name).trim()])),
+        columns: columns.length > 0 ? JSON.stringify(columns) : "",
+      });
+    },
+  });
+}
+
+/** A line for each condition on an imported column. One without a value is dropped. */
+function columnConditions(names, conditions) {
+  const line = (name, comparison, value) =>
+    element(
+      "div",
+      { class: "columns condition" },
+      field(t("tasks.filter.column"), select("name", names.map((each) => [each, each]), name)),
+      field(
+        t("tasks.filter.comparison"),
+        select("comparison", COMPARISONS.map((each) => [each, t(`tasks.filter.${each}`)]), comparison),
+      ),
+      field(t("tasks.filter.value"), element("input", { name: "value", value, dir: "auto", maxlength: 1000 })),
+    );
+  const existing = conditions.flatMap((condition) =>
+    COMPARISONS.filter((each) => condition[each]).map((each) => line(condition.name, each, condition[each])),
+  );
+  const lines = element("div", { class: "stack" }, existing.length > 0 ? existing : line());
+  const add = element("button", { class: "button", type: "button" }, t("tasks.filter.add"));
+  add.addEventListener("click", () => {
+    lines.appendChild(line()).querySelector("select").focus();
+    add.disabled = lines.children.length >= MAX_CONDITIONS;
+  });
+  return [lines, element("div", {}, add)];
+}

@@ -1,0 +1,47 @@
+import { element } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
+import { t } from "../i18n/messages.js";
+import { field, openFormDialog } from "./dialog-form.js";
+
+const DEFAULT_RATIOS = { train: 0.8, validation: 0.1, test: 0.1 };
+
+/** Freezes the settled tasks among the matches as a version. */
+export async function openFreezeDialog({ api, path, project, notice, refreshCounts }, address, counts) {
+  let versions;
+  try {
+    ({ versions } = await api.get(`${path}/versions`));
+  } catch (error) {
+    return notice.showError(error);
+  }
+  // Groups keep their splits only if the ratios and the seed stay the same.
+  const latest = versions.findLast((version) => !version.filter) ?? versions.at(-1);
+  const { state, ...filter } = address.filter;
+  const share = (split) => Number(((latest?.ratios ?? DEFAULT_RATIOS)[split] * 100).toFixed(6));
+  const number = { type: "number", min: 0, max: 100, step: "any", required: true };
+  const inputs = Object.keys(DEFAULT_RATIOS).map((name) => element("input", { name, value: share(name), ...number }));
+  const seed = { name: "seed", value: latest?.seed ?? 0, inputmode: "numeric", pattern: "[0-9]{1,20}", required: true };
+  const content = [
+    element("p", {}, counts ? t("tasks.freeze.count", { count: counts.settled ?? 0 }) : t("tasks.freeze.explanation")),
+    element(
+      "div",
+      { class: "columns ratios" },
+      inputs.map((input) => field(t(`tasks.freeze.${input.name}`), input)),
+      field(t("tasks.freeze.seed"), element("input", seed)),
+    ),
+    element("p", { class: "hint" }, t("tasks.freeze.hint")),
+  ];
+  const total = () => inputs.reduce((sum, input) => sum + input.valueAsNumber, 0);
+  openFormDialog(t("tasks.freeze.title"), content, {
+    submitLabel: t("tasks.freeze.open"),
+    check: () => (Math.abs(total() - 100) > 1e-4 ? ["train", t("tasks.freeze.sum", { total: total() })] : null),
+    async submit(data) {
+      const ratios = Object.fromEntries(inputs.map((input) => [input.name, input.valueAsNumber / 100]));
+      const version = await api.post(`${path}/versions`, { ratios, seed: data.get("seed"), filter });
+      const isNew = !versions.some(({ id }) => id === version.id);
+      const open = { label: t("tasks.freeze.show"), onClick: () => location.assign(pageURL(project, "versions")) };
+      const values = { version: version.name, count: version.examples };
+      notice.show("good", t(isNew ? "tasks.freeze.done" : "tasks.freeze.exists", values), [open]);
+      refreshCounts();
+    },
+  });
+}

@@ -1,0 +1,125 @@
+// The parts of the side panel. `row` is an item of the task search, and `task` the same task with its answers.
+
+import { returnAnswer } from "../annotate/return-answer.js";
+import { answerText } from "../answers/shapes.js";
+import { element } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
+import { formatCount, formatDateTime, formatList, formatSeconds } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+import { answerGroups } from "../review/answer-groups.js";
+import { correctLabel } from "../review/correct-label.js";
+import { labelHistory } from "../review/label-history.js";
+import { said } from "../ui/said.js";
+import { votes } from "./columns.js";
+import { contestedWords } from "./contested-words.js";
+import { explanation } from "./explanation.js";
+
+const section = (title, ...content) => element("div", { class: "stack tight" }, element("h3", {}, title), content);
+
+/** A text task's text, and the two texts of a comparison. */
+export function contentOf({ text, a, b }) {
+  const passage = (content) => element("div", { class: "prose" }, said(content, { tag: "p" }));
+  return [
+    Boolean(text) && passage(text),
+    a !== null && [section(t("answers.text.a"), passage(a)), section(t("answers.text.b"), passage(b))],
+  ];
+}
+
+/** Says what opening the answers costs, before they are opened. */
+export function hiddenAnswers(page, row, onOpen) {
+  return element(
+    "div",
+    { class: "stack" },
+    element("p", {}, t("tasks.panel.has-answers", { count: row.annotators.length })),
+    element("p", { class: "notice" }, t("tasks.panel.warning")),
+    element(
+      "div",
+      { class: "row" },
+      element("button", { class: "button", type: "button", on: { click: onOpen } }, t("tasks.panel.open-answers")),
+      settleLink(page, row),
+    ),
+  );
+}
+
+/** The label, why the task stands so, what can be done, the answers and the history. */
+export function answerSections(page, row, task, onChange) {
+  const { api, project, may } = page;
+  const action = (text, name, run) =>
+    element(
+      "button",
+      { class: "button small", type: "button", "aria-label": name, on: { click: async () => (await run()) && onChange() } },
+      text,
+    );
+  const sendBack = (annotation) =>
+    may("adjudicate") &&
+    action(t("tasks.panel.return"), t("tasks.panel.return-to", { name: annotation.annotator }), () =>
+      returnAnswer(api, project, annotation),
+    );
+  const mayCorrect = may("adjudicate") && task.consensus !== null && task.consensus.method !== "gold";
+  const correct = () => correctLabel(api, project, task, { onUndo: onChange });
+  const label = task.consensus ? [answerText(project, task.consensus.label, task.chunk)] : contestedWords(task.words ?? []);
+  return [
+    element(
+      "div",
+      { class: "stack" },
+      label.length > 0 && element("div", { class: "task-label" }, said(label, { tag: "p" })),
+      element("p", {}, votes(project, row), " ", explanation(project, task)),
+      element("div", { class: "row" }, settleLink(page, task), mayCorrect && action(t("tasks.panel.correct"), t("tasks.panel.correct"), correct)),
+    ),
+    task.annotations.length > 0 &&
+      section(
+        t("tasks.answer-count", { count: task.annotations.length }),
+        answerGroups(project, task, { showNames: true, actions: sendBack }),
+      ),
+    uncountedAnswers(page, task),
+    section(t("review.history.title"), labelHistory(api, project, task, { onChange })),
+  ];
+}
+
+/** Where the task comes from, with its imported columns. A source or speaker links to all of its tasks. */
+export function factsOf({ project, may }, row) {
+  const { chunk } = row;
+  const link = (query, text) => element("a", { href: pageURL(project, "tasks", query) }, text);
+  const flags = formatCount(row.flags);
+  const facts = [
+    [t("tasks.column.source"), link({ source: chunk.source }, chunk.filename)],
+    [t("tasks.panel.chunk"), formatCount(chunk.ordinal + 1)],
+    [t("tasks.panel.time"), chunk.start !== null && t("tasks.panel.span", { start: formatSeconds(chunk.start), end: formatSeconds(chunk.end) })],
+    [t("tasks.panel.cut"), chunk.cut === "forced" && t("tasks.panel.forced")],
+    [t("tasks.column.group"), row.group && link({ group: row.group }, row.group)],
+    [t("tasks.column.item"), row.item],
+    [t("tasks.column.annotator"), formatList(row.annotators)],
+    [t("tasks.column.answered"), row.answered_at && formatDateTime(row.answered_at)],
+    [t("tasks.filter.flags"), row.flags > 0 && (may("adjudicate") ? element("a", { href: pageURL(project, "flags") }, flags) : flags)],
+    ...Object.entries(chunk.metadata ?? {}).map(([name, value]) => [name, typeof value === "string" ? value : JSON.stringify(value)]),
+  ];
+  const entry = ([name, value]) => [element("dt", {}, element("bdi", {}, name)), element("dd", {}, element("bdi", {}, value))];
+  return section(t("tasks.panel.about"), element("dl", { class: "task-facts" }, facts.filter(([, value]) => value).map(entry)));
+}
+
+function settleLink({ project, may }, { id, state }) {
+  const href = pageURL(project, "adjudicate", { task: id });
+  return state === "contested" && may("adjudicate") && element("a", { class: "button primary", href }, t("tasks.panel.settle"));
+}
+
+/** The answers that came too late, or that were replaced, withdrawn or returned. Hidden while there are none. */
+function uncountedAnswers({ api, project, notice }, task) {
+  const list = element("ul", { class: "stack tight" });
+  const container = section(t("tasks.panel.uncounted"), list);
+  container.hidden = true;
+  const item = ({ annotator: name, answer, reason, recorded_at: time }) =>
+    element(
+      "li",
+      {},
+      said(answerText(project, answer, task.chunk), { tag: "p" }),
+      element("p", { class: "note muted" }, t(`tasks.uncounted.${reason}`, { name, time: formatDateTime(time) })),
+    );
+  api.get(`/tasks/${task.id}/uncounted-answers`).then(
+    ({ answers }) => {
+      list.append(...answers.map(item));
+      container.hidden = answers.length === 0;
+    },
+    (error) => notice.showError(error),
+  );
+  return container;
+}

@@ -1,0 +1,125 @@
+import { byId, element, renderIfChanged } from "../dom.js";
+import { formatSeconds } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+import { Player } from "../player/player.js";
+import { taskState } from "../ui/status.js";
+import { answerSections, contentOf, factsOf, hiddenAnswers } from "./task-details.js";
+
+/** The task beside the list. On a narrow screen it lies over the list, and only when it was opened. */
+export class TaskPanel extends EventTarget {
+  #page;
+  #address;
+  #onChange;
+  #panel = byId("panel");
+  #player;
+  #room = matchMedia("(min-width: 80rem)");
+  #row = null;
+  /** Settles when the recording of `#row` has loaded. */
+  #loading = null;
+  #loadedTask = null;
+  /** The task to play as soon as it is shown. */
+  #taskToPlay = null;
+
+  /** @param {{onChange: () => void}} options `onChange` is called after the task was changed or its answers were opened */
+  constructor(page, address, { onChange }) {
+    super();
+    this.#page = page;
+    this.#address = address;
+    this.#onChange = onChange;
+    this.#player = new Player(page.api, { tape: byId("tape"), controls: byId("controls") }, { compact: true, keys: false });
+    this.#room.addEventListener("change", () => this.show(this.#row).catch((error) => page.notice.showError(error)));
+    byId("close-panel").addEventListener("click", () => this.close());
+  }
+
+  get isBesideList() {
+    return this.#room.matches;
+  }
+
+  get coversList() {
+    return !this.isBesideList && !this.#panel.hidden;
+  }
+
+  get hasAudio() {
+    return this.#loadedTask !== null;
+  }
+
+  close() {
+    this.#address.change({ task: "" });
+  }
+
+  /** Plays or pauses a task, now or as soon as it is shown. */
+  async play(task = this.#loadedTask) {
+    if (task !== this.#loadedTask) return void (this.#taskToPlay = task);
+    this.#taskToPlay = null;
+    await this.#loading;
+    if (task === this.#loadedTask) await this.#player.toggle();
+  }
+
+  /** @param {object | null} row an item of the task search */
+  async show(row) {
+    const isOther = row?.id !== this.#row?.id;
+    this.#row = row;
+    this.#setVisible(row !== null && (this.isBesideList || this.#address.get("task") !== ""));
+    this.#loadRecording(this.#panel.hidden || row.chunk.text !== null ? null : row);
+    if (this.#panel.hidden) return;
+    renderIfChanged(byId("panel-head"), [row.id, row.state], () => heading(row));
+    // Asking for the answers records them as seen, so it is done only if the row shows them already.
+    const hasAnswers = !row.hidden && (row.annotators.length > 0 || row.state !== "open");
+    if (isOther) this.#panel.scrollTop = 0;
+    if (isOther || !hasAnswers) this.#showBody(row, null, hasAnswers);
+    if (!hasAnswers) return;
+    const task = await this.#page.api.get(`/tasks/${row.id}`);
+    if (this.#row === row) this.#showBody(row, task, false);
+  }
+
+  #setVisible(isVisible) {
+    const wasCovering = byId("list").inert;
+    this.#panel.hidden = !isVisible;
+    byId("list").inert = byId("header").inert = this.coversList;
+    if (this.coversList && !wasCovering) this.#panel.focus();
+    if (wasCovering && !this.coversList) this.dispatchEvent(new Event("close"));
+  }
+
+  #loadRecording(row) {
+    byId("panel-player").hidden = row === null;
+    if ((row?.id ?? null) === this.#loadedTask) return;
+    this.#loadedTask = row?.id ?? null;
+    if (row === null) return this.#player.unload();
+    const [audio, peaks] = ["audio", "peaks"].map((file) => this.#page.api.url(`/tasks/${row.id}/${file}`));
+    this.#loading = this.#player.load({ id: row.id, audio, peaks, chunk: row.chunk });
+    if (this.#taskToPlay === row.id) this.play();
+  }
+
+  #showBody(row, task, isLoading) {
+    const hadFocus = byId("panel-body").contains(document.activeElement);
+    renderIfChanged(byId("panel-body"), [row, task], () =>
+      [
+        contentOf(row.chunk),
+        task && answerSections(this.#page, row, task, this.#onChange),
+        row.hidden && hiddenAnswers(this.#page, row, () => this.#reveal(row)),
+        !task && !row.hidden && !isLoading && element("p", {}, t("tasks.why.unanswered")),
+        !isLoading && factsOf(this.#page, row),
+      ].flat(Infinity).filter(Boolean),
+    );
+    if (hadFocus && document.activeElement === document.body) this.#panel.focus();
+  }
+
+  async #reveal({ id }) {
+    try {
+      await this.#page.api.get(`/tasks/${id}`);
+    } catch (error) {
+      return this.#page.notice.showError(error);
+    }
+    this.#onChange();
+  }
+}
+
+function heading({ id, state, chunk }) {
+  const { filename: name, start } = chunk;
+  const place = start === null ? name : t("tasks.panel.place", { name, time: formatSeconds(start) });
+  return [
+    element("h2", { id: "panel-title" }, t("tasks.task", { task: id })),
+    taskState(state),
+    element("bdi", { class: "name push note muted", title: place }, place),
+  ];
+}

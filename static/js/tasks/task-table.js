@@ -1,0 +1,131 @@
+import { byId, element, renderIfChanged } from "../dom.js";
+import { formatCount, formatUnit } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+import { icon } from "../player/icons.js";
+import { fixedColumns, isSortedBy, optionalColumns } from "./columns.js";
+import { rowWaveform } from "./row-waveform.js";
+
+const TIGHT_EXCEPT = new Set(["text", "label"]);
+
+/** One page of tasks as a table with sortable headers. */
+export class TaskTable {
+  #api;
+  #project;
+  #address;
+  #onPlay;
+  #table = byId("table");
+  #body = this.#table.tBodies[0];
+  #current = null;
+
+  /** @param {{onPlay: (task: number) => void}} options */
+  constructor({ api, project }, address, { onPlay }) {
+    this.#api = api;
+    this.#project = project;
+    this.#address = address;
+    this.#onPlay = onPlay;
+    this.#body.addEventListener("click", (event) => this.#click(event));
+  }
+
+  /** The ID of the highlighted task. */
+  get current() {
+    return this.#current;
+  }
+
+  /** Only the highlighted row is a tab stop. The arrow keys reach the others. */
+  set current(id) {
+    this.#current = id;
+    const rows = [...this.#body.rows];
+    const current = rows.find((row) => row.dataset.task === String(id));
+    for (const row of rows) {
+      row.ariaSelected = row === current ? "true" : null;
+      for (const control of row.querySelectorAll("a, button")) control.tabIndex = row === (current ?? rows[0]) ? 0 : -1;
+    }
+  }
+
+  focusCurrent() {
+    this.#body.querySelector("[aria-selected] a")?.focus({ preventScroll: true });
+    this.#body.querySelector("[aria-selected]")?.scrollIntoView({ block: "nearest" });
+  }
+
+  /** Redraws only the rows that have changed, which keeps the focus and the scroll position. */
+  show(tasks, choices) {
+    this.#table.hidden = tasks.length === 0;
+    const columns = this.#columns(tasks, choices);
+    const layout = columns.map(({ id, room }) => [id, room]);
+    const hadFocus = this.#body.contains(document.activeElement);
+    this.#table.classList.toggle("with-text", columns.some(({ id }) => id === "text"));
+    renderIfChanged(this.#table.tHead, [layout, this.#address.order], () =>
+      element("tr", {}, columns.map((column) => this.#header(column))),
+    );
+    const ids = tasks.map(({ id }) => id);
+    renderIfChanged(this.#body, ids, () => ids.map((task) => element("tr", { dataset: { task } })));
+    const rows = [...this.#body.rows];
+    for (const [index, task] of tasks.entries()) {
+      renderIfChanged(rows[index], [task, layout], () =>
+        columns.map((column) => element("td", { class: classOf(column) }, column.cell(task))),
+      );
+    }
+    this.current = this.#current;
+    if (hadFocus && document.activeElement === document.body) this.#body.querySelector("[tabindex='0']")?.focus();
+  }
+
+  #columns(tasks, choices) {
+    const shown = this.#address.shownColumns;
+    const isNeeded = (column) => shown?.includes(column.id) || isSortedBy(this.#address, column);
+    const optional = optionalColumns(choices.columns).flatMap((column) => {
+      if (isNeeded(column)) return { ...column, room: null };
+      return shown === null && column.room ? column : [];
+    });
+    const hasAudio = tasks.some(({ chunk }) => chunk.text === null);
+    return [
+      { id: "id", title: t("tasks.column.id"), order: { sort: "", sort_column: "" }, cell: (task) => this.#link(task) },
+      hasAudio && { id: "sound", title: t("tasks.column.sound"), order: null, cell: (task) => this.#clip(task) },
+      ...fixedColumns(this.#project, { hasText: tasks.some(({ chunk }) => chunk.text !== null) }),
+      ...optional,
+    ].filter(Boolean);
+  }
+
+  #header(column) {
+    const { title, order } = column;
+    const isDescending = this.#address.get("order") === "desc";
+    const isSorted = isSortedBy(this.#address, column);
+    const sort = () => this.#address.change({ ...order, order: isSorted && !isDescending ? "desc" : "" });
+    return element(
+      "th",
+      { scope: "col", class: classOf(column), "aria-sort": isSorted && (isDescending ? "descending" : "ascending") },
+      order ? element("button", { type: "button", "aria-label": title, on: { click: sort } }, element("bdi", {}, title)) : title,
+    );
+  }
+
+  #link({ id }) {
+    return element("a", { href: `?task=${id}`, "aria-label": t("tasks.task", { task: id }) }, formatCount(id));
+  }
+
+  #clip({ id, chunk }) {
+    if (chunk.duration === null) return null;
+    const play = { class: "button quiet icon", type: "button", "aria-label": t("tasks.play", { task: id }) };
+    return element(
+      "span",
+      { class: "clip" },
+      element("button", play, icon("play")),
+      rowWaveform(this.#api, id),
+      element("span", { class: "muted" }, formatUnit(chunk.duration, "second", 1)),
+    );
+  }
+
+  #click(event) {
+    const id = Number(event.target.closest("tr")?.dataset.task);
+    // With a modifier, the link opens in another tab.
+    if (!id || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    this.current = id;
+    if (event.target.closest("button")) return this.#onPlay(id);
+    this.focusCurrent();
+    this.#address.change({ task: id });
+  }
+}
+
+function classOf({ id, room }) {
+  const kind = id.includes(":") ? "imported" : id;
+  return [`cell-${kind}`, !TIGHT_EXCEPT.has(id) && "tight", room].filter(Boolean).join(" ");
+}

@@ -1,0 +1,205 @@
+import { byId, element } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
+import { t, tNodes } from "../i18n/messages.js";
+import { confirmed } from "../ui/confirm.js";
+import { emptyState } from "../ui/status.js";
+import { FilterBar, matchCount } from "./filter-bar.js";
+import { TaskPanel } from "./task-panel.js";
+import { TaskTable } from "./task-table.js";
+
+const PAGE_SIZE = 100;
+const OWN_KEYS = "input, select, textarea, dialog, [role='slider']";
+
+/** Loads the tasks that the address asks for, and shows them in the table and the side panel. */
+export class TasksView {
+  /** The number of matches in each state, or null until they are counted. */
+  counts = null;
+  #page;
+  #address;
+  #filters;
+  #table;
+  #panel;
+  #rows = [];
+  #next = null;
+  /** The query of the rows that are shown, and that of the counts. */
+  #shown = { rows: null, counts: null };
+  /** This is not in the address, so that following a link never costs anybody tasks. */
+  #reveals = false;
+  #searchInProgress = null;
+
+  /** @param {import("../frame/project-page.js").ProjectPage} page */
+  constructor(page, address) {
+    this.#page = page;
+    this.#address = address;
+    this.#filters = new FilterBar(page, address);
+    this.#table = new TaskTable(page, address, { onPlay: (id) => this.#play(id) });
+    this.#panel = new TaskPanel(page, address, { onChange: () => this.#report(this.load()) });
+    address.addEventListener("change", () => this.#report(this.#update()));
+    this.#panel.addEventListener("close", () => this.#table.focusCurrent());
+    byId("next-page").addEventListener("click", () => this.#turnPage(1));
+    byId("previous-page").addEventListener("click", () => this.#turnPage(-1));
+    byId("reveal").addEventListener("click", () => this.#report(this.#toggleReveal()));
+    addEventListener("keydown", (event) => this.#press(event));
+  }
+
+  /** Loads everything again. Returns false, which tells `Refresher` that no work is in progress. */
+  async load() {
+    await Promise.all([this.#filters.loadChoices(), this.#update({ reloads: true })]);
+    this.#table.show(this.#rows, this.#filters.choices);
+    return false;
+  }
+
+  get #rowsQuery() {
+    const { order } = this.#address;
+    const reveal = this.#reveals ? "true" : "";
+    return this.#address.query({ ...order, after: this.#address.get("after"), limit: PAGE_SIZE, reveal });
+  }
+
+  async #update({ reloads = false } = {}) {
+    if (this.#countsQuery !== this.#shown.counts) this.counts = null;
+    this.#filters.show(this.counts);
+    if (reloads || this.#rowsQuery !== this.#shown.rows) await this.#loadRows();
+    this.#show();
+    // Counting reads every task, so it follows the rows.
+    await Promise.all([this.#showPanel(), (reloads || this.counts === null) && this.#loadCounts()]);
+  }
+
+  /** Runs one search at a time, so that fast typing does not queue up searches that nobody will see. */
+  async #loadRows() {
+    while (this.#searchInProgress) await this.#searchInProgress;
+    const query = this.#rowsQuery;
+    const isNew = query !== this.#shown.rows;
+    byId("scroll").ariaBusy = String(isNew);
+    const search = this.#page.api.get(`${this.#page.path}/task-search?${query}`);
+    this.#searchInProgress = search.catch(() => {}).then(() => (this.#searchInProgress = null));
+    try {
+      ({ tasks: this.#rows, next: this.#next } = await search);
+    } finally {
+      byId("scroll").ariaBusy = "false";
+    }
+    this.#shown.rows = query;
+    if (isNew) byId("scroll").scrollTop = 0;
+  }
+
+  get #countsQuery() {
+    return this.#address.query({ state: "" });
+  }
+
+  async #loadCounts() {
+    if (this.#rowsQuery !== this.#shown.rows) return;
+    const query = this.#countsQuery;
+    const { counts } = await this.#page.api.get(`${this.#page.path}/task-search/counts?${query}`);
+    if (query !== this.#countsQuery) return;
+    [this.counts, this.#shown.counts] = [counts, query];
+    this.#filters.show(counts);
+    this.#showFoot();
+  }
+
+  #show() {
+    this.#table.show(this.#rows, this.#filters.choices);
+    byId("empty").replaceChildren(this.#rows.length === 0 ? this.#emptyState() : "");
+    this.#showFoot();
+  }
+
+  #showFoot() {
+    const earlierPages = this.#address.earlierPages;
+    const first = (earlierPages?.length ?? 0) * PAGE_SIZE;
+    const total = matchCount(this.counts, this.#address.get("state"));
+    let range = "";
+    if (total !== null && (earlierPages === null || total <= PAGE_SIZE)) range = t("tasks.count", { count: total });
+    else if (total !== null) range = t("tasks.range", { first: first + 1, last: first + this.#rows.length, total });
+    byId("range").textContent = range;
+    const isPaged = this.#next !== null || earlierPages?.length !== 0;
+    byId("previous-page").hidden = byId("next-page").hidden = !isPaged;
+    byId("previous-page").disabled = earlierPages?.length === 0;
+    byId("previous-page").textContent = t(earlierPages === null ? "tasks.first-page" : "tasks.previous");
+    byId("next-page").disabled = this.#next === null;
+    byId("download").disabled = byId("freeze").disabled = this.#rows.length === 0;
+    byId("reveal").hidden = !this.#reveals && !this.#rows.some((row) => row.hidden);
+    byId("reveal").textContent = t(this.#reveals ? "tasks.reveal.stop" : "tasks.reveal.open");
+    const key = (name) => element("kbd", {}, name);
+    const keys = { up: key("↑"), down: key("↓"), space: key(t("keys.name.space")) };
+    const hasAudio = this.#rows.some((row) => row.chunk.text === null);
+    byId("key-hints").replaceChildren(...tNodes(hasAudio ? "tasks.keys.audio" : "tasks.keys.text", keys));
+    byId("key-hints").hidden = this.#rows.length === 0;
+  }
+
+  #emptyState() {
+    const { project, may } = this.#page;
+    if (this.#address.isFiltered || this.#address.get("after") !== "") {
+      const clear = { class: "button", type: "button", on: { click: () => this.#address.clearFilter() } };
+      return emptyState(t("tasks.empty.filtered"), t("tasks.empty.widen"), element("button", clear, t("tasks.clear")));
+    }
+    if (!may("curate")) return emptyState(t("tasks.empty.title"), t("tasks.empty.wait"));
+    const add = element("a", { class: "button primary", href: pageURL(project, "sources") }, t("tasks.empty.add"));
+    return emptyState(t("tasks.empty.title"), t("tasks.empty.explanation"), add);
+  }
+
+  /** Shows the task in the address, which need not be among the rows, or else the first row. */
+  async #showPanel() {
+    const id = this.#address.get("task");
+    let row = id === "" ? this.#rows[0] : this.#rows.find((each) => String(each.id) === id);
+    if (!row && id !== "") {
+      const query = new URLSearchParams({ q: `#${id}`, limit: 1 });
+      const { tasks } = await this.#page.api.get(`${this.#page.path}/task-search?${query}`);
+      if (id !== this.#address.get("task")) return;
+      row = tasks.find((each) => String(each.id) === id);
+      if (!row) this.#page.notice.show("warn", t("tasks.not-found", { task: id }));
+    }
+    this.#table.current = row?.id ?? null;
+    await this.#panel.show(row ?? null);
+  }
+
+  #turnPage(step) {
+    const earlier = this.#address.earlierPages;
+    if (step > 0) {
+      const earlierPages = earlier && [...earlier, this.#address.get("after")];
+      this.#address.change({ after: this.#next, task: "" }, { earlierPages });
+    } else {
+      this.#address.change({ after: earlier?.at(-1) ?? "", task: "" }, { earlierPages: earlier?.slice(0, -1) ?? [] });
+    }
+  }
+
+  async #toggleReveal() {
+    const warning = [t("tasks.reveal.warning"), t("tasks.reveal.alternative")];
+    if (!this.#reveals && !(await confirmed(t("tasks.reveal.title"), warning, t("tasks.reveal.confirm")))) return;
+    this.#reveals = !this.#reveals;
+    await this.#update();
+  }
+
+  #play(id) {
+    this.#panel.play(id);
+    this.#address.change({ task: id });
+  }
+
+  #press(event) {
+    if (event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey) return;
+    if (event.target.closest(OWN_KEYS) || document.querySelector("dialog[open]")) return;
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (step && !event.target.closest("#panel")) this.#move(step);
+    else if (event.key === " " && this.#panel.hasAudio && !event.target.matches("button, summary")) this.#panel.play();
+    else if (event.key === "/") byId("search").focus();
+    else if (event.key === "Escape" && this.#panel.coversList) this.#panel.close();
+    else return;
+    event.preventDefault();
+  }
+
+  #move(step) {
+    if (this.#rowsQuery !== this.#shown.rows) return;
+    const index = this.#rows.findIndex((row) => row.id === this.#table.current) + step;
+    if (index === this.#rows.length && this.#next !== null) return this.#turnPage(1);
+    if (!this.#rows[index]) return;
+    this.#table.current = this.#rows[index].id;
+    this.#table.focusCurrent();
+    if (this.#panel.isBesideList) this.#address.change({ task: this.#table.current }, { replace: true });
+  }
+
+  async #report(work) {
+    this.#page.notice.clear();
+    try {
+      await work;
+    } catch (error) {
+      this.#page.notice.showError(error, () => this.#report(this.load()));
+    }
+  }
+}

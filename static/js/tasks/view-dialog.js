@@ -1,0 +1,42 @@
+import { element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { fixedColumns, isSortedBy, optionalColumns } from "./columns.js";
+import { field, openFormDialog, select } from "./dialog-form.js";
+
+/** Lets the user choose the optional columns, and sort by any column, also one that is not shown. */
+export function openViewDialog(project, address, choices) {
+  const optional = optionalColumns(choices.columns);
+  const byNumber = { id: "id", title: t("tasks.column.id"), order: { sort: "", sort_column: "" } };
+  const hasText = project.answer_shape !== "text";
+  const sortable = [byNumber, ...fixedColumns(project, { hasText }), ...optional].filter(({ order }) => order);
+  const sorted = sortable.find((column) => isSortedBy(address, column));
+  const directions = [["", t("tasks.view.ascending")], ["desc", t("tasks.view.descending")]];
+  const checkbox = ({ id, title }) =>
+    element(
+      "label",
+      { class: "check" },
+      element("input", { type: "checkbox", name: "show", value: id, checked: address.shownColumns?.includes(id) }),
+      element("bdi", {}, title),
+    );
+  const content = [
+    element(
+      "div",
+      { class: "columns" },
+      field(t("tasks.view.sort"), select("sort", sortable.map(({ id, title }) => [id, title]), sorted?.id)),
+      field(t("tasks.view.order"), select("order", directions, address.get("order"))),
+    ),
+    element(
+      "fieldset",
+      {},
+      element("legend", {}, t("tasks.view.columns")),
+      element("div", { class: "columns column-choices" }, optional.map(checkbox)),
+    ),
+  ];
+  openFormDialog(t("tasks.view.open"), content, {
+    submitLabel: t("tasks.view.submit"),
+    submit(data) {
+      const { order } = sortable.find(({ id }) => id === data.get("sort"));
+      address.change({ ...order, order: data.get("order"), show: data.getAll("show") });
+    },
+  });
+}
