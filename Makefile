@@ -1,6 +1,6 @@
 # Each target first installs what it needs (scripts/setup.sh).
 .PHONY: help demo screenshots test test-readers test-spark serve build package test-install image generate format lint
-.PHONY: bench bench-audio bench-export bench-measures bench-server bench-spark chaos
+.PHONY: bench bench-audio bench-export bench-measures bench-pages bench-server bench-spark chaos
 
 SWIFT_PATHS = Package.swift Sources Tests examples/swift/Package.swift examples/swift/Sources
 
@@ -58,6 +58,11 @@ bench-measures: ## Duplicates, words and a profile, compared with rensa, dataske
 	@scripts/setup.sh
 	@scripts/build.sh release
 	@.venv/bin/python Benchmarks/measure_peers.py
+
+bench-pages: ## Load times of every page and of the task searches, in a project of a million tasks (TASKS=1000000)
+	@scripts/setup.sh
+	@scripts/build.sh release
+	@.venv/bin/python Benchmarks/pages.py --tasks $(or $(TASKS),1000000)
 
 bench-server: ## Label cycles per second with 1 to 256 clients, 10,000 and 1,000,000 tasks; LABEL_STUDIO=1 compares
 	@scripts/setup.sh

@@ -63,6 +63,9 @@ def add_tasks(database: sqlite3.Connection, tasks: int) -> None:
                                'ticket', 100000 + i, 'minutes', i * 31 % 977 / 10.0)
             FROM n CROSS JOIN phrase a CROSS JOIN phrase b
             WHERE a.id = i * 17 % {PHRASES} AND b.id = (i / {PHRASES} * 13 + i * 5) % {PHRASES}""")
+    database.execute(
+        """INSERT INTO source_column (source, name)
+           SELECT s.id, m.key FROM source s, chunk c, json_each(c.metadata) m WHERE c.id = 1""")
     answered = f"id <= {int(tasks * ANSWERED_SHARE)}"
     database.execute(
         f"""INSERT INTO task (project, chunk, state, answers, leases, wanted, max_answers, position, turn, item)
@@ -86,7 +89,7 @@ def add_answers(database: sqlite3.Connection, answered: int) -> None:
     database.execute(
         f"""{numbers(3)} INSERT INTO assignment (project, task, annotator, state, created_at, expires_at, place)
             SELECT 1, t.id, 2 + (t.id / 7 + i) % {len(PEOPLE)}, 'answered', {moment} + i * 9000,
-                   {moment} + 600000, i % 2
+                   {moment} + i * 9000 + 8000, i % 2
             FROM task t CROSS JOIN n WHERE i < t.answers""")
     # All three answers to a contested task differ. Of three answers to a settled task, the second differs.
     answer = label(
@@ -99,4 +102,7 @@ def add_answers(database: sqlite3.Connection, answered: int) -> None:
         f"""INSERT INTO consensus (task, label, answer_key, support, votes, method, decided_at)
             SELECT t.id, {label("t.id / 3")}, {label("t.id / 3")}, 2, t.answers, 'quorum', {moment} + 26000
             FROM task t WHERE t.state = 'settled'""")
+    database.execute(
+        """UPDATE task SET answered_at = (SELECT MAX(a.submitted_at) FROM annotation a WHERE a.task = task.id)
+           WHERE answers > 0""")
     database.execute(f"UPDATE dispatch SET turn = {answered}")

@@ -24,6 +24,7 @@ struct VersionJSON: Codable, Sendable, NamedSchema {
     /// How many of the examples have been erased since the version was frozen.
     let erased: Int
     let ratios: Ratios
+    let seed: UInt64
     let createdAt: DateTime
 
     init(_ version: DatasetVersion, in history: VersionHistory) {
@@ -36,6 +37,7 @@ struct VersionJSON: Codable, Sendable, NamedSchema {
         examples = version.exampleCount
         erased = version.erasedCount
         ratios = Ratios(train: version.ratios.train, validation: version.ratios.validation, test: version.ratios.test)
+        seed = history.seed(of: version)
         createdAt = version.createdAt.dateTime
     }
 }

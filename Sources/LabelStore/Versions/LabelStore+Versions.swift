@@ -20,6 +20,7 @@ extension LabelStore {
             try VersionHistory(
                 versions: db.versions(of: project),
                 tags: db.all("SELECT name, version FROM version_tag WHERE project = $1", project).decodeDictionary(),
+                seeds: db.all("SELECT id, seed FROM version WHERE project = $1", project).decodeDictionary(),
                 filters: db.all(
                     "SELECT id, task_filter FROM version WHERE project = $1 AND task_filter IS NOT NULL", project
                 ).decodeDictionary())

@@ -6,9 +6,13 @@ package struct VersionHistory: Sendable {
     package let versions: [DatasetVersion]
     private let versionsByID: [VersionID: DatasetVersion]
     private let tagsByVersion: [VersionID: [String]]
+    private let seeds: [VersionID: String]
     private let filters: [VersionID: String]
 
-    init(versions: [DatasetVersion], tags: [String: VersionID], filters: [VersionID: String] = [:]) {
+    init(
+        versions: [DatasetVersion], tags: [String: VersionID], seeds: [VersionID: String], filters: [VersionID: String]
+    ) {
+        self.seeds = seeds
         self.filters = filters
         self.versions = versions
         versionsByID = Dictionary(uniqueKeysWithValues: versions.map { ($0.id, $0) })
@@ -17,6 +21,9 @@ package struct VersionHistory: Sendable {
 
     /// The latest version with the same filter or none, at the time when `version` was frozen.
     package func parent(of version: DatasetVersion) -> DatasetVersion? { version.parent.flatMap { versionsByID[$0] } }
+
+    /// The seed that shuffled the version's groups into splits.
+    package func seed(of version: DatasetVersion) -> UInt64 { seeds[version.id].flatMap { UInt64($0) } ?? 0 }
 
     /// The JSON of the filter that selected the version's tasks, if any. An erasure replaces it with an empty object.
     package func filter(of version: DatasetVersion) -> String? { filters[version.id] }

@@ -39,7 +39,7 @@ struct DecodedRecording {
     /// Writes a WAV file of 32-bit floating-point samples.
     func write(to path: String) throws {
         var file = Data()
-        func append(_ numbers: some FixedWidthInteger...) {
+        func append<Number: FixedWidthInteger>(_ numbers: Number...) {
             for number in numbers { withUnsafeBytes(of: number.littleEndian) { file.append(contentsOf: $0) } }
         }
         let length = UInt32(samples.count * 4)

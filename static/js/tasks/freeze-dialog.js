@@ -19,7 +19,7 @@ export async function openFreezeDialog({ api, path, project, notice, refreshCoun
   const share = (split) => Number(((latest?.ratios ?? DEFAULT_RATIOS)[split] * 100).toFixed(6));
   const number = { type: "number", min: 0, max: 100, step: "any", required: true };
   const inputs = Object.keys(DEFAULT_RATIOS).map((name) => element("input", { name, value: share(name), ...number }));
-  const seed = { name: "seed", value: latest?.seed ?? 0, inputmode: "numeric", pattern: "[0-9]{1,20}", required: true };
+  const seed = { name: "seed", value: latest?.seed ?? 0, type: "number", min: 0, max: Number.MAX_SAFE_INTEGER, required: true };
   const content = [
     element("p", {}, counts ? t("tasks.freeze.count", { count: counts.settled ?? 0 }) : t("tasks.freeze.explanation")),
     element(
@@ -36,7 +36,7 @@ export async function openFreezeDialog({ api, path, project, notice, refreshCoun
     check: () => (Math.abs(total() - 100) > 1e-4 ? ["train", t("tasks.freeze.sum", { total: total() })] : null),
     async submit(data) {
       const ratios = Object.fromEntries(inputs.map((input) => [input.name, input.valueAsNumber / 100]));
-      const version = await api.post(`${path}/versions`, { ratios, seed: data.get("seed"), filter });
+      const version = await api.post(`${path}/versions`, { ratios, seed: Number(data.get("seed")), filter });
       const isNew = !versions.some(({ id }) => id === version.id);
       const open = { label: t("tasks.freeze.show"), onClick: () => location.assign(pageURL(project, "versions")) };
       const values = { version: version.name, count: version.examples };

@@ -1,0 +1,138 @@
+"""The tasks page in a browser."""
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from browser_support import NARROW, WIDE, log_in
+from export_support import recording
+from search_support import ROWS, create, create_messages
+
+TEXTS = {item: text for item, text, *_ in ROWS}
+
+
+@pytest.fixture(scope="module")
+def messages(site):
+    return create_messages(site.lead, "messages")
+
+
+def open_tasks(site, new_page, project: int, query: str = "", viewport=WIDE):
+    page = new_page(site.base, viewport=viewport)
+    log_in(page, "lead", f"/projects/{project}/tasks{query}")
+    return page
+
+
+def expect_rows(page, items: str) -> None:
+    expect(page.locator("td.cell-text")).to_have_text([TEXTS[item] for item in items])
+
+
+def test_the_filter_and_the_order_are_in_the_address(site, messages, new_page):
+    page = open_tasks(site, new_page, messages.id)
+    page.get_by_role("searchbox").fill("FOX")
+    expect_rows(page, "dg")
+    page.get_by_role("button", name="1 Open").click()
+    expect_rows(page, "g")
+    page.go_back()
+    expect_rows(page, "dg")
+    page.go_back()
+    expect(page.get_by_role("searchbox")).to_have_value("")
+
+    page.get_by_role("button", name="More filters").click()
+    page.get_by_label("Imported column").select_option("year")
+    page.get_by_label("Comparison").select_option("min")
+    page.get_by_label("Value").fill("2000")
+    page.get_by_label("Answered until").fill("2024-03-04")
+    page.get_by_role("button", name="Filter", exact=True).click()
+    page.get_by_role("button", name="Columns").click()
+    page.get_by_role("checkbox", name="year").check()
+    page.get_by_role("button", name="Apply").click()
+    page.get_by_role("button", name="year", exact=True).click()
+    page.reload()
+    expect(page.locator("td.cell-imported")).to_have_text(["2019", "2020", "2021"])
+    page.get_by_role("combobox", name="Label").select_option("secret")
+    page.get_by_role("button", name="Show all tasks").click()
+    expect_rows(page, "eacbfdg")
+
+
+def test_a_lead_is_told_what_opening_answers_costs_before_they_look(site, new_page):
+    tasks = create_messages(site.lead, "warned")
+    page = open_tasks(site, new_page, tasks.id, f"?state=settled&task={tasks.row('f')['id']}")
+    panel = page.locator("#panel")
+    expect(panel).to_contain_text("If you open the answers, you will not be asked this task.")
+    assert tasks.row("f")["hidden"]
+    panel.get_by_role("button", name="Open the answers").click()
+    expect(panel.get_by_role("list", name="Answers").first).to_contain_text("secret")
+    expect(panel).to_contain_text("The most frequent answer has 1 of the 2 votes it needs.")
+    assert tasks.served_texts() == {TEXTS["g"]}
+
+    page.get_by_role("button", name="7 All").click()
+    page.get_by_role("button", name="Show answers").click()
+    expect(page.get_by_role("dialog")).to_contain_text("You will not be asked any task whose answers are shown")
+    assert tasks.row("e")["hidden"]
+    page.get_by_role("button", name="Show the answers").click()
+    expect(page.locator("td.cell-label").nth(4)).to_have_text("ham")
+
+
+def test_the_matches_are_downloaded_frozen_and_found_again(site, messages, new_page):
+    page = open_tasks(site, new_page, messages.id, "?label=ham")
+    expect(page.locator("#range")).to_have_text("2 tasks")
+    page.get_by_role("button", name="Download").click()
+    dialog = page.get_by_role("dialog")
+    expect(dialog).to_contain_text("You will not be asked any task whose answers or label are in the file.")
+    with page.expect_download() as download:
+        dialog.get_by_role("button", name="Download").click()
+    assert len(download.value.path().read_text().splitlines()) == 3
+
+    page.get_by_role("button", name="Freeze").click()
+    for name, share in [("Train", "100"), ("Validation", "0"), ("Test", "0")]:
+        dialog.get_by_label(name).fill(share)
+    dialog.get_by_role("button", name="Freeze").click()
+    expect(page.get_by_text("v1 is frozen with 2 tasks.")).to_be_visible()
+
+    page.get_by_role("button", name="Is this in the data?").click()
+    dialog.get_by_label("Text to look for").fill("quick brown fox jumps")
+    dialog.get_by_role("button", name="Look for it").click()
+    expect(dialog).to_contain_text("Yes, in 1 task.")
+    expect(dialog.get_by_role("listitem")).to_contain_text("v1: train")
+
+
+def test_pages_follow_the_arrow_keys_and_a_phone_opens_a_task_over_the_list(site, new_page):
+    tasks = create(site.lead, "paged")
+    page = open_tasks(site, new_page, tasks.id)
+    expect(page.get_by_role("link", name="Add sources")).to_be_visible()
+    tasks.add("items", [{"id": number, "text": f"text {number}"} for number in range(130)])
+    page.reload()
+    page.get_by_role("cell", name="text 98").click()
+    page.keyboard.press("ArrowDown")
+    expect(page.locator("#panel")).to_contain_text("text 99")
+    page.keyboard.press("ArrowDown")
+    expect(page.locator("#range")).to_have_text("101 to 130 of 130")
+    page.get_by_role("button", name="Previous").click()
+    expect(page.locator("#range")).to_have_text("1 to 100 of 130")
+
+    page.set_viewport_size(NARROW)
+    expect(page.locator("#panel")).to_be_hidden()
+    page.get_by_text("text 3", exact=True).click()
+    expect(page.locator("#panel")).to_be_focused()
+    page.get_by_role("button", name="Back to the list").click()
+    expect(page.locator("[aria-selected] a")).to_be_focused()
+
+
+def test_space_plays_a_task_and_a_dropped_recording_is_found(site, new_page):
+    project = site.create_project("speech", chunking={"min": 2, "max": 4, "pause": 0.2})
+    site.upload_speech(project)
+    page = open_tasks(site, new_page, project["id"])
+    page.locator("td.cell-state").nth(1).click()
+    expect(page).to_have_url(re.compile(r"task=\d+"))
+    page.keyboard.press("Space")
+    expect(page.locator("#panel").get_by_role("button", name="Pause")).to_be_visible()
+
+    dropped = page.evaluate_handle(
+        """(bytes) => {
+          const transfer = new DataTransfer();
+          transfer.items.add(new File([Uint8Array.from(bytes)], "found.wav"));
+          return transfer;
+        }""", list(recording(["digits/4", "digits/7"], seed=1)))
+    page.dispatch_event("#list", "drop", {"dataTransfer": dropped})
+    expect(page.get_by_role("dialog")).to_contain_text("Yes, in 1 task.")
