@@ -147,6 +147,7 @@ func buildControllers(
         LookupController(lookups: LookupService(settings, search: search, data: data, logger: logger)),
         FlagController(flags: FlagService(store: store)),
         AdjudicationController(adjudication: AdjudicationService(store: store)),
+        SpotCheckController(checks: SpotCheckService(store: store)),
         GroupController(groups: GroupService(store: store)),
         AcceptanceController(acceptances: AcceptanceService(store: store)),
         QualityController(service: QualityService(store: store)),

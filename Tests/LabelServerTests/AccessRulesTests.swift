@@ -26,6 +26,7 @@ import Testing
         DELETE /api/v1/projects/:project/uploads/:upload: curate, manage
         DELETE /api/v1/projects/:project/webhooks/:webhook: curate, manage
         DELETE /api/v1/session: user
+        DELETE /api/v1/tasks/:task/spot-check: adjudicate, annotate
         DELETE /api/v1/tokens/:token: user
         GET /api/v1/audit/events.jsonl: admin, read
         GET /api/v1/audit/verification: admin, read
@@ -59,6 +60,7 @@ import Testing
         GET /api/v1/projects/:project/skills: people, read
         GET /api/v1/projects/:project/source-search: results, read
         GET /api/v1/projects/:project/sources: results, read
+        GET /api/v1/projects/:project/spot-checks: results, annotate read
         GET /api/v1/projects/:project/storage/retention: results, read
         GET /api/v1/projects/:project/storage: results, read
         GET /api/v1/projects/:project/task-search/choices: results, read
@@ -91,6 +93,7 @@ import Testing
         GET /api/v1/tasks/:task/context/:chunk/audio: see, annotate read
         GET /api/v1/tasks/:task/context/:chunk/peaks: see, annotate read
         GET /api/v1/tasks/:task/context: see, annotate read
+        GET /api/v1/tasks/:task/decisions: results, read
         GET /api/v1/tasks/:task/notes: see, annotate read
         GET /api/v1/tasks/:task/peaks: see, annotate read
         GET /api/v1/tasks/:task/uncounted-answers: results, read
@@ -135,6 +138,7 @@ import Testing
         POST /api/v1/projects/:project/lookups/text: results, read
         POST /api/v1/projects/:project/members: admin, manage
         POST /api/v1/projects/:project/sources: curate, manage
+        POST /api/v1/projects/:project/spot-checks/leases: adjudicate, annotate
         POST /api/v1/projects/:project/uploads: curate, manage
         POST /api/v1/projects/:project/versions/:version/exports: curate, manage
         POST /api/v1/projects/:project/versions/:version/report: curate, manage
@@ -150,7 +154,9 @@ import Testing
         POST /api/v1/setup: anybody
         POST /api/v1/tasks/:task/adjudication: adjudicate, annotate
         POST /api/v1/tasks/:task/cut: label, annotate
+        POST /api/v1/tasks/:task/corrections: adjudicate, annotate
         POST /api/v1/tasks/:task/flags: label, annotate
+        POST /api/v1/tasks/:task/spot-check: adjudicate, annotate
         POST /api/v1/tokens: user
         POST /api/v1/users/:user/reset-link: admin
         POST /api/v1/users: admin, manage
@@ -160,6 +166,7 @@ import Testing
         PUT /api/v1/projects/:project/flags/:flag/resolution: adjudicate, annotate
         PUT /api/v1/projects/:project/members/:user/skills: people, manage
         PUT /api/v1/projects/:project/members/:user: people, manage
+        PUT /api/v1/projects/:project/spot-checks/share: curate, manage
         PUT /api/v1/projects/:project/storage/quota: admin, manage
         PUT /api/v1/projects/:project/storage/rules: curate, manage
         PUT /api/v1/projects/:project/transcription-aids: curate, manage

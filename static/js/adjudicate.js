@@ -1,81 +1,53 @@
 // The page on which an expert decides contested tasks, whose annotators did not agree.
 
-import { AdjudicationQueue } from "./adjudicate/adjudication-queue.js";
-import { AnswerList } from "./adjudicate/answer-list.js";
-import { DecisionForm } from "./adjudicate/decision-form.js";
-import { WordPicker } from "./adjudicate/word-picker.js";
-import { byId } from "./dom.js";
-import { showMarkdown } from "./ui/markdown.js";
+import { Adjudication } from "./adjudicate/adjudication.js";
+import { openOwnDecisions } from "./adjudicate/own-decisions.js";
+import { byId, element } from "./dom.js";
+import { showHeader } from "./frame/header.js";
+import { pageURL } from "./frame/project-nav.js";
 import { openProjectPage } from "./frame/project-page.js";
+import { t } from "./i18n/messages.js";
+import { bindKey, openShortcuts, useKeysOf } from "./keys/keys.js";
+import { bindCommands, openGuidelines } from "./review/commands.js";
 
-const PAGE = { title: "Contested tasks", permission: "adjudicate", fallbackPage: "annotate" };
-
-await openProjectPage(PAGE, async ({ api, project, notice }) => {
-  byId("guidelines").hidden = project.guidelines.trim() === "";
-  showMarkdown(byId("guidelines-text"), project.guidelines_html);
-  const answers = new AnswerList((annotation) => decision.useAnswer(annotation));
-  const decision = new DecisionForm(project, answers);
-  const picker = new WordPicker((text) => decision.useText(text));
-  const queue = new AdjudicationQueue({ api, project, picker, answers, decision, notice });
-  bindControls(queue, answers, decision);
-  await queue.start();
+await openProjectPage("adjudicate", async (page) => {
+  const { project, session } = page;
+  useKeysOf(session.user);
+  showBar(project);
+  const adjudication = new Adjudication(page);
+  bindCommands({
+    submit: () => adjudication.decide(),
+    "ask-more": () => adjudication.askMore(),
+    skip: () => adjudication.skip(),
+    edit: () => adjudication.edit(),
+    discard: () => adjudication.discard(),
+    guidelines: () => openGuidelines(project),
+    shortcuts: openShortcuts,
+  });
+  bindKey("undo", () => adjudication.undoLast());
+  const openDecisions = () => openOwnDecisions(page, (decision) => adjudication.undo(decision));
+  byId("own-decisions").addEventListener("click", openDecisions);
+  bindKey("history", openDecisions, { name: t("adjudicate.own-decisions") });
+  byId("reasons").addEventListener("submit", (event) => {
+    event.preventDefault();
+    adjudication.decide();
+  });
+  await adjudication.start(Number(new URLSearchParams(location.search).get("task")));
 });
 
-function bindControls(queue, answers, decision) {
-  const openDialog = (dialog) => queue.isReady && byId(dialog).showModal();
-  const actions = {
-    m: () => openDialog("more-dialog"),
-    x: () => openDialog("discard-dialog"),
-    n: () => queue.isReady && queue.next(),
-    u: () => queue.undo(),
-    e: () => decision.edit(),
-    p: toggleAudio,
-    "?": () => byId("help").showModal(),
-  };
-  byId("decision").addEventListener("submit", (event) => {
-    event.preventDefault();
-    queue.decide();
-  });
-  byId("more").addEventListener("click", actions.m);
-  byId("discard").addEventListener("click", actions.x);
-  byId("later").addEventListener("click", actions.n);
-  byId("again").addEventListener("click", () => queue.start());
-  byId("show-help").addEventListener("click", actions["?"]);
-  onChoice("more-dialog", "more", () => queue.askMore(byId("votes").valueAsNumber || null));
-  onChoice("discard-dialog", "discard", () => queue.discard());
-  document.addEventListener("keydown", (event) => {
-    if (event.isComposing || document.querySelector("dialog[open]")) return;
-    if (event.ctrlKey && event.key === "Enter") return run(event, () => queue.decide());
-    if (event.ctrlKey && event.key === " ") return run(event, toggleAudio);
-    if (event.ctrlKey || event.altKey || event.metaKey) return;
-    if (event.target.matches("textarea, select, input:not([type='radio'], [type='checkbox'])")) return;
-    const action = actions[event.key.toLowerCase()];
-    if (action) return run(event, action);
-    // Inside the label's own input (`#parts`), a digit edits the label. Otherwise it picks an annotator's answer.
-    if (/^[0-9]$/.test(event.key) && event.target.closest("#parts") && decision.press(event.key)) {
-      return event.preventDefault();
-    }
-    if (/^[1-9]$/.test(event.key)) run(event, () => answers.choose(Number(event.key) - 1));
-  });
-}
-
-function run(event, action) {
-  event.preventDefault();
-  action();
-}
-
-/** Calls `handler` whenever the dialog `id` is closed by the button with this `value`. */
-function onChoice(id, value, handler) {
-  const dialog = byId(id);
-  dialog.addEventListener("close", () => {
-    if (dialog.returnValue === value) handler();
-    dialog.returnValue = "";
-  });
-}
-
-function toggleAudio() {
-  const audio = byId("audio");
-  if (audio.hidden) return;
-  if (audio.paused) audio.play().catch(() => {});
-  else audio.pause();
+/** Replaces the side navigation with a bar, so that the recording gets the whole width. */
+function showBar(project) {
+  const button = (id, text, hidden = false) => element("button", { class: "button quiet", type: "button", id, hidden }, text);
+  showHeader(
+    element("a", { class: "project-name", href: pageURL(project, "progress"), dir: "auto" }, project.name),
+    document.querySelector(".subnav"),
+    element("p", { class: "note muted number", id: "remaining" }),
+    element(
+      "div",
+      { class: "row push" },
+      button("own-decisions", t("adjudicate.own-decisions")),
+      button("guidelines", t("review.guidelines"), project.guidelines.trim() === ""),
+      button("shortcuts", t("review.shortcuts")),
+    ),
+  );
 }

@@ -2,7 +2,7 @@ import HTTPTypes
 import Hummingbird
 import QuorumCore
 
-/// Expert review of contested tasks.
+/// Expert review of contested tasks, and corrections of settled ones.
 struct AdjudicationController: Controller {
     let tag = APITag.adjudication
     let adjudication: AdjudicationService
@@ -49,8 +49,29 @@ struct AdjudicationController: Controller {
         }
 
         Endpoint(
+            .post, "tasks/:task/corrections", name: "correct_label",
+            summary: "Correct a settled task's label",
+            access: .member(.adjudicate, via: .task, scopes: [.annotate]),
+            body: .json(CorrectionDraft.self),
+            response: .json(AdjudicationOutcomeJSON.self, status: .created)
+        ) { _, context, draft in
+            let outcome = try await adjudication.correct(context.id("task"), draft, by: context.user)
+            return AdjudicationOutcomeJSON(outcome, names: try await adjudication.userNames())
+        }
+
+        Endpoint(
+            .get, "tasks/:task/decisions", name: "get_label_history",
+            summary: "Get a task's label with all decisions and corrections",
+            access: .member(.results, via: .task, scopes: [.read]),
+            response: .json(LabelHistoryJSON.self)
+        ) { _, context in
+            let history = try await adjudication.labelHistory(of: context.id("task"), for: context.user)
+            return LabelHistoryJSON(history, names: try await adjudication.userNames())
+        }
+
+        Endpoint(
             .delete, "adjudications/:adjudication", name: "undo_adjudication",
-            summary: "Undo a decision",
+            summary: "Undo a decision or a correction",
             access: .member(.adjudicate, via: .adjudication, scopes: [.annotate]),
             response: .json(AdjudicationOutcomeJSON.self)
         ) { _, context in

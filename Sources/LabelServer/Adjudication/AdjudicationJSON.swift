@@ -9,6 +9,9 @@ struct AdjudicationQueueJSON: Codable, Sendable {
         let opinions: Int
         /// Earlier adjudications of the task, oldest first.
         let history: [AdjudicationJSON]
+        /// The labels of the adjacent chunks of the same recording, if they are settled.
+        @Nullable var labelBefore: String?
+        @Nullable var labelAfter: String?
     }
 
     let tasks: [Contested]
@@ -28,7 +31,8 @@ struct AdjudicationQueueJSON: Codable, Sendable {
             Contested(
                 task: try TaskJSON(contested.detail, policy: project.policy, names: names),
                 opinions: contested.opinions,
-                history: contested.history.map { AdjudicationJSON($0, names: names) })
+                history: contested.history.map { AdjudicationJSON($0, names: names) },
+                labelBefore: contested.before?.consensus?.label, labelAfter: contested.after?.consensus?.label)
         }
         next = tasks.count == limit ? tasks.last?.detail.task.id : nil
         self.remaining = remaining

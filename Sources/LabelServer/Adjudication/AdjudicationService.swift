@@ -1,7 +1,7 @@
 import LabelStore
 import QuorumCore
 
-/// Applies experts' decisions to contested tasks.
+/// Applies experts' decisions to contested tasks, and their corrections to settled ones.
 struct AdjudicationService: Sendable {
     private static let maxLabelLength = 100_000
     private static let maxNoteLength = 2_000
@@ -16,7 +16,8 @@ struct AdjudicationService: Sendable {
     ) async throws -> (project: Project, tasks: [ContestedTask], remaining: Int) {
         let project = try await store.project(id)
         let tasks = try await store.contestedTasks(in: id, for: expert.id, after: after, limit: limit)
-        try await store.recordViewing(of: tasks.map(\.detail), by: expert.id, at: .now)
+        try await store.recordViewing(
+            of: tasks.flatMap { [$0.before, $0.detail, $0.after].compactMap(\.self) }, by: expert.id, at: .now)
         return (project, tasks, try await store.contestedCount(in: id))
     }
 
@@ -34,11 +35,29 @@ struct AdjudicationService: Sendable {
         return try await store.adjudicate(task, by: expert.id, decision, at: .now)
     }
 
+    func correct(_ task: TaskID, _ draft: CorrectionDraft, by expert: User) async throws -> AdjudicationOutcome {
+        let correction = try Self.validatedCorrection(draft.label, errors: draft.errors, note: draft.note)
+        return try await store.correct(task, from: draft.replaces.text, correction, by: expert.id, at: .now)
+    }
+
+    /// The history shows labels, so the reader can no longer answer the task as an annotator.
+    func labelHistory(of task: TaskID, for reader: User) async throws -> LabelHistory {
+        let history = try await store.labelHistory(of: task, for: reader.id)
+        if history.label != nil || !history.decisions.isEmpty {
+            try await store.recordViewing(of: [task], in: history.project, by: reader.id, at: .now)
+        }
+        return history
+    }
+
     func undo(_ adjudication: AdjudicationID, by expert: User) async throws -> AdjudicationOutcome {
         try await store.undoAdjudication(adjudication, by: expert.id, at: .now)
     }
 
     func userNames() async throws -> UserNames { try await store.userNames() }
+
+    static func validatedCorrection(_ label: AnswerText, errors: [String]?, note: String?) throws -> Correction {
+        try Correction(label: validatedLabel(label.text), errors: validatedErrors(errors), note: validatedNote(note))
+    }
 
     static func validatedErrors(_ errors: [String]?) throws -> [String] {
         let errors = errors ?? []

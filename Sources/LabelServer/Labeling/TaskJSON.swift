@@ -55,6 +55,8 @@ struct TaskJSON: Codable, Sendable, NamedSchema {
         let id: AnnotationID
         let annotator: String
         let answer: String
+        /// The answer as the quorum compares it. Equal answers have the same key.
+        let key: String
         let submittedAt: DateTime
         /// Whether the annotator kept or changed the prefilled prediction. null if there was none.
         @Nullable var suggestion: Suggestion?
@@ -97,7 +99,7 @@ struct TaskJSON: Codable, Sendable, NamedSchema {
         words = explanation.words
         annotations = detail.annotations.map {
             Annotation(
-                id: $0.id, annotator: names[$0.annotator], answer: $0.answer,
+                id: $0.id, annotator: names[$0.annotator], answer: $0.answer, key: $0.key,
                 submittedAt: $0.submittedAt.dateTime,
                 suggestion: Suggestion($0),
                 setAside: $0.isSetAside, swapped: detail.swappedAnswers?.contains($0.id))

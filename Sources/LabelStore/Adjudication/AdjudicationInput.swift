@@ -38,4 +38,7 @@ package struct ContestedTask: Sendable, Hashable {
     package let history: [Adjudication]
     /// The number of experts with an active decision.
     package let opinions: Int
+    /// The adjacent chunks of the same recording, if they are settled.
+    package let before: TaskDetail?
+    package let after: TaskDetail?
 }

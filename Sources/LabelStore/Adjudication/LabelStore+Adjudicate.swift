@@ -72,11 +72,13 @@ extension Connection {
     /// - Parameter group: The group action that this decision is part of.
     func recordDecision(
         _ label: String, _ request: AdjudicationInput, of expert: UserID, to task: TaskID, in project: Project,
-        with group: GroupActionID? = nil, at: Timestamp
+        with group: GroupActionID? = nil, isCorrection: Bool = false, at: Timestamp
     ) throws(StoreError) -> AdjudicationID {
         let key = AnswerKey.key(for: label, kind: project.kind, normalisation: project.policy.normalisation)
         guard !key.isEmpty else { throw StoreError(.invalid, "The label has no visible characters; enter it again.") }
-        return try insert(.decide, request, on: task, by: expert, label: label, key: key, with: group, at: at)
+        return try insert(
+            .decide, request, on: task, by: expert, label: label, key: key, with: group, isCorrection: isCorrection,
+            at: at)
     }
 
     /// Records a request that raises the task's answer limit, and withdraws the decisions that await a second opinion.
@@ -139,23 +141,24 @@ extension Connection {
 
     fileprivate func insert(
         _ action: Adjudication.Action, _ request: AdjudicationInput, on task: TaskID, by expert: UserID,
-        label: String? = nil,
-        key: String? = nil, votes: Int? = nil, with group: GroupActionID? = nil, at: Timestamp
+        label: String? = nil, key: String? = nil, votes: Int? = nil, with group: GroupActionID? = nil,
+        isCorrection: Bool = false, at: Timestamp
     ) throws(StoreError) -> AdjudicationID {
         let existing = try first(
             """
             SELECT 1 FROM adjudication
             WHERE task = $1 AND expert = $2 AND undone_at IS NULL AND action <> 'more_votes'
             """, task, expert)
-        guard existing == nil else {
+        guard existing == nil || isCorrection else {
             throw StoreError(
                 .conflict, "You have already decided this task; undo that first, or wait for the other expert.")
         }
         let id: AdjudicationID = try one(
             """
-            INSERT INTO adjudication (task, expert, action, label, answer_key, votes, note, created_at, group_act)
-            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9) RETURNING id
-            """, task, expert, action.rawValue, label, key, votes, request.note, at, group
+            INSERT INTO adjudication
+                (task, expert, action, label, answer_key, votes, note, created_at, group_act, is_correction)
+            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) RETURNING id
+            """, task, expert, action.rawValue, label, key, votes, request.note, at, group, isCorrection
         ).decode()
         for error in Set(request.errors) {
             try run("INSERT INTO adjudication_error (adjudication, name) VALUES ($1, $2)", id, error)

@@ -25,7 +25,11 @@ extension LabelStore {
                     let revealsOtherOpinion = isBlind && entry.expert != expert && entry.action != .moreVotes
                     return !activeDecisions.contains(entry) && !revealsOtherOpinion
                 }
-                tasks.append(ContestedTask(detail: detail, history: visibleHistory, opinions: activeDecisions.count))
+                tasks.append(
+                    ContestedTask(
+                        detail: detail, history: visibleHistory, opinions: activeDecisions.count,
+                        before: try db.settledNeighbour(of: detail, offset: -1),
+                        after: try db.settledNeighbour(of: detail, offset: 1)))
             }
             return tasks
         }
@@ -67,6 +71,18 @@ extension LabelStore {
 }
 
 extension Connection {
+    /// The task of an adjacent chunk of the same recording, if it is settled.
+    fileprivate func settledNeighbour(of detail: TaskDetail, offset: Int) throws(StoreError) -> TaskDetail? {
+        guard case .audio = detail.chunk.content else { return nil }
+        let row = try first(
+            """
+            SELECT t.id FROM chunk c JOIN task t ON t.chunk = c.id
+            WHERE c.source = $1 AND c.ordinal = $2 AND t.state = 'settled' AND t.gold = 0
+            """, detail.source.id, detail.chunk.ordinal + offset)
+        guard let task = try row?.decode(TaskID.self) else { return nil }
+        return try details("t.id = $1", [task]).first
+    }
+
     func adjudication(_ id: AdjudicationID) throws(StoreError) -> Adjudication {
         guard let adjudication = try adjudications("d.id = $1", [id]).first else {
             throw StoreError(.notFound, "There is no adjudication \(id).")
@@ -75,7 +91,7 @@ extension Connection {
     }
 
     /// - Parameter condition: A `WHERE` clause on `adjudication d` and `task t`, including any ordering.
-    fileprivate func adjudications(
+    func adjudications(
         _ condition: String, _ arguments: [any SQLConvertible]
     ) throws(StoreError) -> [Adjudication] {
         try query(

@@ -3,48 +3,62 @@ package import QuorumCore
 extension LabelStore {
     /// Undoes an adjudication and decides the task again without it.
     ///
-    /// Undoing a request for more votes restores the decisions that it withdrew. Frozen versions are not affected.
+    /// Undoing a request for more votes restores the decisions that it withdrew, and undoing a correction restores
+    /// the label that it replaced. Frozen versions are not affected.
     ///
     /// - Throws: `.conflict` if it is already undone, or a later change depends on it.
     package func undoAdjudication(
         _ id: AdjudicationID, by expert: UserID, at: Timestamp
     ) async throws(StoreError) -> AdjudicationOutcome {
         try await write { (db) throws(StoreError) in
-            let adjudication = try db.adjudication(id)
-            if let group = adjudication.groupAction {
-                throw StoreError(
-                    .conflict, "This decision is part of group action \(group); undo that action instead.")
-            }
-            guard let task = try db.lockTask(adjudication.task, db.dialect.forUpdate) else {
-                throw StoreError(.corrupt, "The task of adjudication \(id) is missing.")
-            }
-            guard !task.isGold else {
-                throw StoreError(
-                    .conflict, "The task has become gold in the meantime; its gold answer cannot be undone.")
-            }
-            if adjudication.action == .moreVotes, task.state != .open, task.state != .contested {
-                throw StoreError(
-                    .conflict, "More people have been asked in the meantime, and the task is \(task.state.rawValue).")
-            }
-            guard try db.undoAdjudications("id = $1", id, by: expert, at: at) else {
-                throw StoreError(.conflict, "This decision has already been undone.")
-            }
-            try db.restoreDecisions(withdrawnBy: id)
-            var events = [
-                AuditEntry("adjudication.undone", "adjudication \(id)", detail: "task \(task.id)", by: expert)
-            ]
-            let project = try db.project(task.project)
-            let state = try db.decide([task], in: project, by: expert, events: &events, at: at)[task.id] ?? task.state
-            try db.audit(events, at: at)
-            let undone = try db.adjudication(id)
-            // An expert who may still have to decide the task must not learn the other expert's opinion.
-            let isBlind = project.adjudication.experts > 1 && undone.expert != expert && state != .settled
-            return AdjudicationOutcome(adjudication: isBlind ? undone.redacted : undone, taskState: state)
+            try db.undoAdjudication(id, by: expert, at: at)
         }
     }
 }
 
 extension Connection {
+    /// See `LabelStore.undoAdjudication`.
+    func undoAdjudication(_ id: AdjudicationID, by expert: UserID, at: Timestamp) throws(StoreError)
+        -> AdjudicationOutcome
+    {
+        let adjudication = try self.adjudication(id)
+        if let group = adjudication.groupAction {
+            throw StoreError(
+                .conflict, "This decision is part of group action \(group); undo that action instead.")
+        }
+        guard let task = try lockTask(adjudication.task, dialect.forUpdate) else {
+            throw StoreError(.corrupt, "The task of adjudication \(id) is missing.")
+        }
+        guard !task.isGold else {
+            throw StoreError(
+                .conflict, "The task has become gold in the meantime; its gold answer cannot be undone.")
+        }
+        if adjudication.action == .moreVotes, task.state != .open, task.state != .contested {
+            throw StoreError(
+                .conflict, "More people have been asked in the meantime, and the task is \(task.state.rawValue).")
+        }
+        let latestCorrection = try latestCorrection(of: task.id)
+        guard try undoAdjudications("id = $1", id, by: expert, at: at) else {
+            throw StoreError(.conflict, "This decision has already been undone.")
+        }
+        guard latestCorrection == nil || latestCorrection == id else { throw .correctedSince(task.id) }
+        if let replaced = try label(replacedBy: id) {
+            try reopenSpotCheck(correctedBy: id)
+            try restore(replaced, in: task.project, at: at)
+        }
+        try restoreDecisions(withdrawnBy: id)
+        var events = [
+            AuditEntry("adjudication.undone", "adjudication \(id)", detail: "task \(task.id)", by: expert)
+        ]
+        let project = try self.project(task.project)
+        let state = try decide([task], in: project, by: expert, events: &events, at: at)[task.id] ?? task.state
+        try audit(events, at: at)
+        let undone = try self.adjudication(id)
+        // An expert who may still have to decide the task must not learn the other expert's opinion.
+        let isBlind = project.adjudication.experts > 1 && undone.expert != expert && state != .settled
+        return AdjudicationOutcome(adjudication: isBlind ? undone.redacted : undone, taskState: state)
+    }
+
     /// Marks adjudications as undone and removes the labels and discards based on them. The caller must then decide
     /// their tasks again.
     ///
@@ -84,6 +98,12 @@ extension Connection {
                 SELECT 1 FROM adjudication o WHERE o.task = adjudication.task AND o.expert = adjudication.expert
                     AND o.undone_at IS NULL AND o.action <> 'more_votes')
             """, request)
+    }
+}
+
+extension StoreError {
+    static func correctedSince(_ task: TaskID) -> StoreError {
+        StoreError(.conflict, "The label of task \(task) has been corrected since; undo that correction first.")
     }
 }
 

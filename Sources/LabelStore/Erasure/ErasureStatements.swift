@@ -63,6 +63,7 @@ enum ErasureStatements {
         "DELETE FROM gold_answer WHERE annotation IN (\(annotations))",
         "DELETE FROM gold WHERE task IN (\(tasks))",
         "DELETE FROM adjudication_error WHERE adjudication IN (\(adjudications))",
+        // Rows of `replaced_label` and `spot_check` follow their adjudication or task by cascade.
         "DELETE FROM adjudication WHERE task IN (\(tasks))",
         "DELETE FROM consensus WHERE task IN (\(tasks))",
         "DELETE FROM uncounted_answer WHERE task IN (\(tasks))",

@@ -61,6 +61,9 @@ enum PersonalDataQueries {
             "decision", "d.task d.action d.label d.note d.created_at",
             "FROM adjudication d WHERE d.expert = $1 ORDER BY d.id"),
         Query(
+            "spot check", "k.task k.checked_at k.correction",
+            "FROM spot_check k WHERE k.reviewer = $1 AND k.checked_at IS NOT NULL ORDER BY k.task"),
+        Query(
             "group act", "g.project g.id g.task_group g.action g.label g.note g.created_at",
             "FROM group_act g WHERE g.expert = $1 ORDER BY g.id"),
         Query(
@@ -116,6 +119,12 @@ enum PersonalDataQueries {
         Query(
             "decision", "d.task d.action d.label d.note d.created_at",
             "\(tasks) JOIN adjudication d ON d.task = t.id \(isSpeaker) ORDER BY d.id"),
+        Query(
+            "replaced label", "d.task r.label r.method r.decided_at",
+            """
+            \(tasks) JOIN adjudication d ON d.task = t.id JOIN replaced_label r ON r.correction = d.id
+            \(isSpeaker) ORDER BY d.id
+            """),
         Query(
             "label", "l.task l.label l.method l.decided_at",
             "\(tasks) JOIN consensus l ON l.task = t.id \(isSpeaker) ORDER BY l.task"),

@@ -85,6 +85,7 @@ extension Connection {
             throw StoreError(
                 .conflict, "Task \(gold) has become gold in the meantime; its gold answer cannot be undone.")
         }
+        for task in ids where try latestCorrection(of: task) != nil { throw .correctedSince(task) }
         _ = try undoAdjudications("group_act = $1", action, by: expert, at: at)
         var events: [AuditEntry] = []
         try decide(

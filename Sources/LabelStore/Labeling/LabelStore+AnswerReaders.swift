@@ -17,7 +17,8 @@ extension LabelStore {
         try await recordViewing(of: revealed, in: diff.version.project, by: reader, at: at)
     }
 
-    func recordViewing(
+    /// Records that a user has seen an answer or a label of each of these tasks.
+    package func recordViewing(
         of revealed: [TaskID], in project: ProjectID, by reader: UserID, at: Timestamp
     ) async throws(StoreError) {
         let unrecorded = try await read { (db) throws(StoreError) in

@@ -15,6 +15,8 @@ enum Schema {
         desk,
         resetLinks,
         taskSearch,
+        corrections,
+        spotChecks,
     ]
 
     /// - Throws: `.invalid` if the schema is older or newer than this program's.

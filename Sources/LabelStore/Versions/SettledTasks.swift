@@ -112,7 +112,8 @@ struct SettledTasks {
         return page
     }
 
-    /// Adds the adjudications and accepted predictions behind the tasks' labels.
+    /// Adds the adjudications and accepted predictions behind the tasks' labels. A corrected label rests on its latest
+    /// correction alone.
     private func readDecisions(
         of ids: [TaskID], from db: any Connection, into tasks: inout [TaskID: SettledTask]
     ) throws(StoreError) {
@@ -123,6 +124,8 @@ struct SettledTasks {
                 """
                 SELECT o.task, o.id, o.expert, o.label FROM adjudication o JOIN consensus d ON d.task = o.task
                 WHERE o.task IN \($0) AND o.undone_at IS NULL AND o.action = 'decide' AND o.answer_key = d.answer_key
+                    AND NOT EXISTS (SELECT 1 FROM adjudication l WHERE l.task = o.task AND l.id > o.id
+                                    AND l.is_correction = 1 AND l.undone_at IS NULL)
                 ORDER BY o.id
                 """
             })

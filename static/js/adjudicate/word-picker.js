@@ -1,60 +1,69 @@
-import { byId, element } from "../dom.js";
-import { formatPlural } from "../i18n/format.js";
+import { element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { voteCount } from "../review/answer-groups.js";
 
-/** A partly settled transcript in which the expert picks a candidate for each contested word. */
+/** A partly settled transcript, in which the expert picks a candidate for each contested word. */
 export class WordPicker {
+  #container;
+  #onText;
   #words = [];
   /** The word at each position: "" for no word, or null while undecided. */
   #chosen = [];
-  #onText;
+  #buttons = [];
 
   /** @param {(text: string) => void} onText receives the transcript after each pick, once no word is undecided */
-  constructor(onText) {
+  constructor(container, onText) {
+    this.#container = container;
     this.#onText = onText;
   }
 
-  /** @param {{settled: boolean, candidates: {text: string, votes: number}[]}[] | null} words */
-  show(words) {
-    this.#words = words ?? [];
-    this.#chosen = this.#words.map(({ settled, candidates }) => (settled ? candidates[0].text : null));
-    byId("words-frame").hidden = this.#undecidedCount === 0;
-    byId("words").replaceChildren(...this.#words.flatMap((word, index) => [this.#slot(word, index), " "]));
-    this.#updateHint();
+  get contestedCount() {
+    return this.#words.filter(({ settled }) => !settled).length;
   }
 
-  get #undecidedCount() {
-    return this.#chosen.filter((text) => text === null).length;
+  /** @param {{settled: boolean, candidates: {text: string, votes: number}[]}[]} words */
+  show(words) {
+    this.#words = words;
+    this.#buttons = [];
+    this.#container.hidden = this.contestedCount === 0;
+    this.#container.replaceChildren(...words.flatMap((word, index) => [this.#slot(word, index), " "]));
+    this.#clear();
+  }
+
+  /** Drops the picks when the decision no longer is the text that they make. */
+  follow(decision) {
+    if (decision !== this.#text) this.#clear();
+  }
+
+  get #text() {
+    return this.#chosen.includes(null) ? null : this.#chosen.filter((word) => word !== "").join(" ");
+  }
+
+  #clear() {
+    this.#chosen = this.#words.map(({ settled, candidates }) => (settled ? candidates[0].text : null));
+    this.#showPicks();
   }
 
   #slot({ settled, candidates }, index) {
     if (settled) return candidates[0].text;
-    return element(
-      "span",
-      { class: "contested", role: "group", "aria-label": `Word ${index + 1}` },
-      candidates.map(({ text, votes }) => this.#candidate(index, text, votes)),
-    );
+    const buttons = candidates.map(({ text, votes }) => {
+      const word = text === "" ? element("i", {}, t("review.no-word")) : text;
+      const click = () => this.#choose(index, text);
+      const button = element("button", { type: "button", on: { click } }, word, voteCount(votes));
+      this.#buttons.push({ button, index, text });
+      return button;
+    });
+    const name = t("adjudicate.word", { number: index + 1 });
+    return element("span", { class: "candidates", role: "group", "aria-label": name }, buttons);
   }
 
-  #candidate(index, text, votes) {
-    const choose = ({ currentTarget }) => this.#choose(index, text, currentTarget);
-    return element(
-      "button",
-      { class: "candidate", type: "button", "aria-pressed": "false", on: { click: choose } },
-      text === "" ? element("em", {}, "no word") : text,
-      element("span", { class: "count", "aria-label": formatPlural(votes, "vote", "votes") }, votes),
-    );
-  }
-
-  #choose(index, text, button) {
+  #choose(index, text) {
     this.#chosen[index] = text;
-    for (const other of button.parentElement.children) other.setAttribute("aria-pressed", String(other === button));
-    this.#updateHint();
-    if (this.#undecidedCount === 0) this.#onText(this.#chosen.filter((word) => word !== "").join(" "));
+    this.#showPicks();
+    if (this.#text !== null) this.#onText(this.#text);
   }
 
-  #updateHint() {
-    const count = this.#undecidedCount;
-    byId("words-hint").textContent =
-      count === 0 ? "Your choices are filled in below." : `${formatPlural(count, "word", "words")} to choose.`;
+  #showPicks() {
+    for (const { button, index, text } of this.#buttons) button.setAttribute("aria-pressed", this.#chosen[index] === text);
   }
 }

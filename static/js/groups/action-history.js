@@ -1,73 +1,71 @@
 import { answerText } from "../answers/shapes.js";
 import { byId, element } from "../dom.js";
-import { formatDateTime, formatPlural } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+import { historyEntry, undoButton } from "../review/history-entry.js";
+import { showToast } from "../ui/toast.js";
 
-/** The history of group actions, each with an undo button. */
+/** The history of group actions, each of which can be undone. */
 export class ActionHistory {
-  #api;
+  #page;
   #path;
-  #project;
-  #notice;
   #onUndo;
+  /** The actions of this visit that stand, oldest first. */
+  #own = [];
 
-  /** @param {object} parts `api`, `project`, `notice`, `onUndo` */
-  constructor({ api, project, notice, onUndo }) {
-    this.#api = api;
-    this.#path = `/projects/${project.id}/group-acts`;
-    this.#project = project;
-    this.#notice = notice;
+  /** @param {ProjectPage} page */
+  constructor(page, onUndo) {
+    this.#page = page;
+    this.#path = `${page.path}/group-acts`;
     this.#onUndo = onUndo;
   }
 
-  async show() {
-    let acts;
+  async load() {
     try {
-      ({ acts } = await this.#api.get(`${this.#path}?limit=20`));
+      const { acts } = await this.#page.api.get(`${this.#path}?limit=20`);
+      byId("history").hidden = acts.length === 0;
+      byId("actions").replaceChildren(...acts.map((action) => this.#entry(action)));
     } catch (error) {
-      return this.#notice.show("bad", error.message, [{ label: "Try again", onClick: () => this.show() }]);
+      this.#page.notice.showError(error, () => this.load());
     }
-    byId("acts-frame").hidden = acts.length === 0;
-    byId("acts").replaceChildren(...acts.map((entry) => this.#row(entry)));
   }
 
-  /** Announces an action and offers to undo it. */
-  announce(entry) {
-    this.#notice.show("good", this.describe(entry), [{ label: "Undo", onClick: () => this.undo(entry) }]);
-    return this.show();
+  /** Reports an action and offers to undo it. */
+  announce(action) {
+    this.#own.push(action);
+    showToast(this.#describe(action), { undo: () => this.#undo(action) });
+    this.#page.refreshCounts();
+    return this.load();
   }
 
-  async undo(entry) {
+  undoLast() {
+    return this.#own.length === 0 ? showToast(t("review.nothing-to-undo")) : this.#undo(this.#own.at(-1));
+  }
+
+  async #undo(action) {
     try {
-      await this.#api.delete(`${this.#path}/${entry.id}`);
+      await this.#page.api.delete(`${this.#path}/${action.id}`);
     } catch (error) {
-      return this.#notice.show("bad", error.message);
+      return this.#page.notice.showError(error);
     }
-    this.#notice.show("good", `Undone: group ${entry.group} is as it was.`);
-    await this.#onUndo();
-    await this.show();
+    this.#own = this.#own.filter(({ id }) => id !== action.id);
+    showToast(t("groups.undone", { group: String(action.group) }));
+    await Promise.all([this.#onUndo(), this.load(), this.#page.refreshCounts()]);
   }
 
-  describe({ action, group, tasks, label }) {
-    const count = formatPlural(tasks, "task", "tasks");
-    return {
-      confirm: `Group ${group} is confirmed.`,
-      remove: `${count} removed from group ${group}.`,
-      split: `${count} split off group ${group}.`,
-      merge: `${count} merged into group ${group}.`,
-      settle: `${count} of group ${group} labeled: ${label === null ? "" : answerText(this.#project, label)}`,
-      dissolve: `Group ${group} is dissolved.`,
-    }[action];
+  #describe({ action, group, tasks, label }) {
+    const values = { group: String(group), count: tasks };
+    // The label is hidden until a second expert agrees, and empty once its data is erased.
+    if (action !== "settle" || !label) return t(`groups.did.${action}`, values);
+    return t("groups.did.settle-as", { ...values, label: answerText(this.#page.project, label) });
   }
 
-  #row(entry) {
-    const { expert, note, created_at: at, undone_at: undone } = entry;
-    return element(
-      "li",
-      {},
-      `${this.describe(entry)} ${expert}${note ? ` (${note})` : ""}, ${formatDateTime(at)}`,
-      undone === null ? " " : "; undone",
-      undone === null &&
-        element("button", { class: "button small", type: "button", on: { click: () => this.undo(entry) } }, "Undo"),
-    );
+  #entry(action) {
+    const isUndone = action.undone_at !== null;
+    return historyEntry([element("bdi", {}, action.expert), " · ", this.#describe(action)], {
+      at: action.created_at,
+      note: action.note,
+      undone: isUndone && t("review.undone"),
+      action: !isUndone && undoButton(() => this.#undo(action)),
+    });
   }
 }

@@ -1,204 +1,125 @@
-import { LabelField } from "../answers/label-field.js";
-import { answerText } from "../answers/shapes.js";
-import { badge, byId, element } from "../dom.js";
-import { formatPlural } from "../i18n/format.js";
-import { countAnswers, taskSummary } from "./task-summary.js";
+import { byId } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
+import { t } from "../i18n/messages.js";
+import { showProblem } from "../review/task-facts.js";
+import { onPlainClick } from "./links.js";
+import { MemberList } from "./member-list.js";
+import { askForMerge } from "./merge-dialog.js";
+import { SettleForm } from "./settle-form.js";
 
 const PAGE_SIZE = 50;
 
 /** Shows one group's tasks and lets an expert confirm, edit, merge or settle the group. */
 export class GroupEditor {
-  #api;
-  #path;
-  #project;
-  #notice;
+  #page;
   #actions;
-  #onLeave;
-  #label;
+  #navigate;
+  #members;
+  #settleForm;
+  /** The id in the address, or null while the list is shown. */
+  #id = null;
   #group = null;
-  #tasks = [];
   #next = null;
 
-  /** @param {object} parts `api`, `project`, `notice`, `actions` (an `ActionHistory`), `onLeave` */
-  constructor({ api, project, notice, actions, onLeave }) {
-    this.#api = api;
-    this.#path = `/projects/${project.id}/groups`;
-    this.#project = project;
-    this.#notice = notice;
+  /**
+   * @param {ProjectPage} page
+   * @param {{actions: ActionHistory, navigate: (query: object) => Promise<void>}} parts
+   */
+  constructor(page, { actions, navigate }) {
+    this.#page = page;
     this.#actions = actions;
-    this.#onLeave = onLeave;
-    this.#label = new LabelField(project);
-    this.#bindControls();
-  }
-
-  get isOpen() {
-    return this.#group !== null;
+    this.#navigate = navigate;
+    this.#members = new MemberList(page);
+    this.#settleForm = new SettleForm(page, (request) => this.#apply({ action: "settle", ...request }));
+    const handlers = {
+      confirm: () => this.#apply({ action: "confirm" }),
+      remove: () => this.#apply({ action: "remove", tasks: this.#members.selected }),
+      split: () => this.#apply({ action: "split", tasks: this.#members.selected }),
+      dissolve: () => this.#apply({ action: "dissolve" }),
+      merge: () => askForMerge(page, this.#group.id, (groups) => this.#apply({ action: "merge", groups })),
+      "more-members": () => this.#loadMore(),
+      "select-all": () => this.#selectAll(byId("select-all").checked),
+    };
+    for (const [id, handler] of Object.entries(handlers)) {
+      byId(id).addEventListener("click", () => handler().catch((error) => showProblem(error.message)));
+    }
+    byId("back").href = pageURL(page.project, "groups");
+    onPlainClick(byId("back"), async () => (await this.#settleForm.confirmDiscard()) && navigate({}));
   }
 
   async open(id) {
+    this.#id = id;
+    let page;
     try {
-      await this.#fetch(id);
-      await this.#showMergeCandidates();
+      page = await this.#fetch(null);
     } catch (error) {
-      this.#notice.show("bad", error.message);
-      return this.#leave();
+      const back = { label: t("groups.back"), onClick: () => this.#navigate({}).then(() => this.#page.notice.clear()) };
+      byId("group").hidden = true;
+      return this.#page.notice.show("bad", error.message, [back]);
     }
+    if (this.#id === id) this.#show(page);
+  }
+
+  hide() {
+    this.#id = null;
+    byId("group").hidden = true;
+    this.#members.stopPlaying();
+    this.#settleForm.hide();
+  }
+
+  #show({ group, tasks, next }) {
+    const { id, state, basis } = group;
+    this.#group = group;
+    this.#setNext(next);
+    byId("group-title").textContent = t(`groups.heading.${state}`, { group: String(id) });
+    byId("group-facts").textContent = t(`groups.alike.${basis}`, { count: group.tasks });
+    byId("changes").hidden = byId("selection").hidden = state !== "proposed" && state !== "confirmed";
+    byId("confirm").hidden = state !== "proposed";
+    showProblem();
+    this.#members.show(group, tasks);
     byId("group").hidden = false;
+    if (state === "confirmed" && tasks.length > 0) this.#settleForm.show(group, tasks[0]);
+    else this.#settleForm.hide();
     byId("group-title").focus();
   }
 
-  /** Reloads the group, and closes it if it has been dissolved. */
-  async reload() {
-    const { id } = this.#group;
-    await this.open(id);
-    if (this.#group?.state === "dissolved") this.#leave();
+  #setNext(next) {
+    this.#next = next;
+    byId("more-members").parentElement.hidden = next === null;
   }
 
-  #bindControls() {
-    const handlers = {
-      confirm: () => this.#submit({ action: "confirm" }),
-      remove: () => this.#submit({ action: "remove", tasks: this.#selected() }),
-      split: () => this.#submit({ action: "split", tasks: this.#selected() }),
-      dissolve: () => this.#submit({ action: "dissolve" }),
-    };
-    for (const [id, handler] of Object.entries(handlers)) byId(id).addEventListener("click", handler);
-    byId("back").addEventListener("click", () => this.#leave());
-    byId("more-members").addEventListener("click", () => this.#loadMore());
-    byId("members").addEventListener("change", () => this.#updateButtons());
-    byId("merge").addEventListener("submit", (event) => {
-      event.preventDefault();
-      this.#submit({ action: "merge", groups: [Number(byId("others").value)] });
-    });
-    byId("settle").addEventListener("input", () => {
-      byId("problem").hidden = true;
-    });
-    byId("settle").addEventListener("submit", (event) => {
-      event.preventDefault();
-      this.#settle();
-    });
-  }
-
-  #selected() {
-    return [...byId("members").querySelectorAll("input:checked")].map(({ value }) => Number(value));
+  #fetch(after) {
+    const query = new URLSearchParams({ limit: PAGE_SIZE, ...(after && { after }) });
+    return this.#page.api.get(`${this.#page.path}/groups/${encodeURIComponent(this.#id)}?${query}`);
   }
 
   async #loadMore() {
-    try {
-      await this.#fetch(this.#group.id, this.#next);
-    } catch (error) {
-      this.#showError(error.message);
+    const after = this.#next;
+    const { group, tasks, next } = await this.#fetch(after);
+    if (group.id !== this.#group.id || after !== this.#next) return;
+    if (group.revision !== this.#group.revision) {
+      await this.open(this.#id);
+      throw new Error(t("groups.changed"));
     }
+    this.#members.append(tasks);
+    this.#setNext(next);
   }
 
-  #settle() {
-    const label = this.#label.value;
-    if (label.trim() === "") return this.#showError("Choose or write the label of all these tasks first.");
-    return this.#submit({ action: "settle", label, note: byId("note").value.trim() });
+  /** "All" includes the tasks that are not listed yet. */
+  async #selectAll(isSelected) {
+    while (isSelected && this.#next !== null) await this.#loadMore();
+    this.#members.selectAll(isSelected);
   }
 
   /** Sends an action with the revision on display, so that the server rejects it if the group has changed since. */
-  async #submit(draft) {
+  async #apply(request) {
     const { id, revision } = this.#group;
-    let outcome;
-    try {
-      outcome = await this.#api.post(`${this.#path}/${id}/acts`, { revision, ...draft });
-    } catch (error) {
-      return this.#showError(error.message);
+    const { act, group } = await this.#page.api.post(`${this.#page.path}/groups/${id}/acts`, { revision, ...request });
+    if (request.action === "settle") {
+      this.#settleForm.markSaved();
+      this.#settleForm.hide();
     }
-    await this.#actions.announce(outcome.act);
-    if (outcome.group.state === "dissolved" || outcome.group.state === "settled") return this.#leave();
-    return this.reload();
-  }
-
-  /** @param {number | null} after the id of the last task shown, or null for the first page */
-  async #fetch(id, after = null) {
-    const query = new URLSearchParams({ limit: PAGE_SIZE });
-    if (after !== null) query.set("after", after);
-    const page = await this.#api.get(`${this.#path}/${id}?${query}`);
-    if (after !== null && page.group.revision !== this.#group.revision) {
-      await this.#fetch(id);
-      return this.#showError("Somebody else changed the group, so it was reloaded.");
-    }
-    this.#group = page.group;
-    this.#tasks = after === null ? page.tasks : [...this.#tasks, ...page.tasks];
-    this.#next = page.next;
-    this.#show(after === null);
-  }
-
-  /** Renders the group. `isNew` is false after loading more tasks, which keeps the selection and the label. */
-  #show(isNew) {
-    const { id, state, tasks, basis } = this.#group;
-    const isActive = state === "proposed" || state === "confirmed";
-    byId("group-title").replaceChildren(`Group ${id} `, badge(state));
-    const reason = basis === "text" ? "Their texts are similar." : "Their most frequent answers are similar.";
-    byId("group-facts").textContent = `${formatPlural(tasks, "task", "tasks")}. ${reason}`;
-    const selected = isNew ? [] : this.#selected();
-    byId("members").replaceChildren(...this.#tasks.map((task) => this.#member(task)));
-    for (const box of byId("members").querySelectorAll("input")) box.checked = selected.includes(Number(box.value));
-    byId("more-members").hidden = this.#next === null;
-    byId("changes").hidden = !isActive;
-    byId("confirm").hidden = state !== "proposed";
-    byId("settle").hidden = state !== "confirmed";
-    byId("problem").hidden = true;
-    this.#updateButtons();
-    if (!isNew) return;
-    this.#label.show(this.#tasks[0]?.chunk, countAnswers(this.#tasks)[0]?.answer ?? "");
-    byId("note").value = "";
-  }
-
-  #member(task) {
-    const answers = countAnswers([task]).map(
-      ({ answer, votes }) => `${answerText(this.#project, answer, task.chunk)} (${votes})`,
-    );
-    return element(
-      "li",
-      {},
-      element(
-        "label",
-        { class: "member" },
-        element("input", { type: "checkbox", value: task.id }),
-        element("span", { class: "excerpt", dir: "auto" }, taskSummary(task, "text", this.#project)),
-        badge(task.state),
-        element(
-          "span",
-          { class: "answers small muted", dir: "auto" },
-          `Task ${task.id} · ${answers.length === 0 ? "no answers" : answers.join(" · ")}`,
-        ),
-      ),
-      task.chunk.text === null &&
-        element("audio", { controls: true, preload: "none", src: `/api/v1/tasks/${task.id}/audio` }),
-    );
-  }
-
-  /** Lists the groups that can be merged into this one. */
-  async #showMergeCandidates() {
-    const pages = await Promise.all(
-      ["proposed", "confirmed"].map((state) => this.#api.get(`${this.#path}?state=${state}&limit=100`)),
-    );
-    const others = pages.flatMap((page) => page.groups).filter(({ group }) => group.id !== this.#group.id);
-    byId("merge").hidden = others.length === 0 || byId("changes").hidden;
-    byId("others").replaceChildren(
-      ...others.map(({ group, example }) => {
-        const text = taskSummary(example, group.basis, this.#project).slice(0, 60);
-        return element("option", { value: group.id }, `${group.id}: ${text} (${group.tasks})`);
-      }),
-    );
-  }
-
-  /** Removing and splitting need a selection that leaves at least one task in the group. */
-  #updateButtons() {
-    const count = byId("members").querySelectorAll("input:checked").length;
-    for (const id of ["remove", "split"]) byId(id).disabled = count === 0 || count >= this.#group.tasks;
-  }
-
-  #showError(problem) {
-    byId("problem").textContent = problem;
-    byId("problem").hidden = false;
-  }
-
-  #leave() {
-    this.#group = null;
-    byId("group").hidden = true;
-    return this.#onLeave();
+    await (group.state === "dissolved" || group.state === "settled" ? this.#navigate({}) : this.open(this.#id));
+    await this.#actions.announce(act);
   }
 }

@@ -1,113 +1,102 @@
-import { badge, byId, element } from "../dom.js";
-import { formatPlural } from "../i18n/format.js";
+import { byId, element } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
+import { t } from "../i18n/messages.js";
+import { Form } from "../ui/form.js";
+import { saidInOneLine } from "../ui/said.js";
+import { emptyState } from "../ui/status.js";
+import { onPlainClick } from "./links.js";
 import { taskSummary } from "./task-summary.js";
 
 const PAGE_SIZE = 20;
 
 /** The project's groups, and the form that searches for new ones. */
 export class GroupList {
-  #api;
-  #path;
-  #project;
-  #notice;
-  #onOpen;
+  #page;
+  #navigate;
   #state = "";
   #next = null;
+  /** Counts requests, so that a late response does not replace a newer one. */
+  #requests = 0;
 
-  /** @param {object} parts `api`, `project`, `notice`, `onOpen` (receives a group's id) */
-  constructor({ api, project, notice, onOpen }) {
-    this.#api = api;
-    this.#project = project;
-    this.#path = `/projects/${project.id}/groups`;
-    this.#notice = notice;
-    this.#onOpen = onOpen;
+  /**
+   * @param {ProjectPage} page
+   * @param {(query: object) => Promise<void>} navigate
+   */
+  constructor(page, navigate) {
+    this.#page = page;
+    this.#navigate = navigate;
+    // Recordings have no text to compare.
+    if (page.project.answer_shape === "text") byId("basis").value = "answer";
     this.#updateSimilarityField();
-    byId("search").addEventListener("submit", (event) => {
-      event.preventDefault();
-      this.#search();
-    });
+    new Form(byId("search"), { submit: () => this.#search() });
     byId("basis").addEventListener("change", () => this.#updateSimilarityField());
-    byId("more").addEventListener("click", () => this.#load());
+    byId("more").addEventListener("click", () => this.#load(this.#next));
     for (const button of byId("state-filter").children) {
-      button.addEventListener("click", () => this.#filter(button));
+      button.addEventListener("click", () => navigate(button.value ? { state: button.value } : {}));
     }
   }
 
-  /** Shows the first page. */
-  async show() {
-    byId("overview").hidden = false;
-    byId("groups").replaceChildren();
-    this.#next = null;
-    await this.#load();
+  /** @param {string} state "" for all groups */
+  show(state) {
+    this.#state = state;
+    for (const button of byId("state-filter").children) button.setAttribute("aria-pressed", button.value === state);
+    if (byId("overview").hidden) {
+      byId("overview").hidden = false;
+      byId("overview-title").focus();
+    }
+    return this.#load(null);
+  }
+
+  hide() {
+    byId("overview").hidden = true;
   }
 
   /** The similarity threshold only applies to text. Other answers must be equal. */
   #updateSimilarityField() {
-    const isText = byId("basis").value === "text" || this.#project.answer_shape === "text";
-    byId("likeness-field").hidden = !isText;
-  }
-
-  #filter(button) {
-    this.#state = button.dataset.state;
-    for (const other of byId("state-filter").children) {
-      other.setAttribute("aria-pressed", String(other === button));
-    }
-    return this.show();
+    byId("likeness-field").hidden = byId("basis").value !== "text" && this.#page.project.answer_shape !== "text";
   }
 
   async #search() {
-    byId("look").disabled = true;
-    try {
-      const { groups, compared, is_partial: isPartial } = await this.#api.post(this.#path, {
-        basis: byId("basis").value,
-        likeness: Number(byId("likeness").value),
-      });
-      const found = formatPlural(groups.length, "new group", "new groups");
-      const rest = isPartial ? " One search cannot compare all tasks. Settle these groups, then search again." : "";
-      this.#notice.show(
-        groups.length > 0 ? "good" : "warn",
-        `${found} among ${formatPlural(compared, "task", "tasks")} without a label.${rest}`,
-      );
-      await this.show();
-    } catch (error) {
-      this.#notice.show("bad", error.message);
-    } finally {
-      byId("look").disabled = false;
-    }
+    const { api, path, notice } = this.#page;
+    const draft = { basis: byId("basis").value, likeness: Number(byId("likeness").value) };
+    const { groups, compared, is_partial: isPartial } = await api.post(`${path}/groups`, draft);
+    const found = t("groups.found", { count: groups.length, compared });
+    notice.show(isPartial ? "warn" : "good", isPartial ? `${found} ${t("groups.partial")}` : found);
+    await this.#load(null);
   }
 
-  async #load() {
-    const query = new URLSearchParams({ limit: PAGE_SIZE });
-    if (this.#state) query.set("state", this.#state);
-    if (this.#next !== null) query.set("after", this.#next);
+  async #load(after) {
+    const { api, path, notice } = this.#page;
+    const query = new URLSearchParams({ limit: PAGE_SIZE, ...(this.#state && { state: this.#state }), ...(after && { after }) });
+    const request = ++this.#requests;
     let page;
     try {
-      page = await this.#api.get(`${this.#path}?${query}`);
+      page = await api.get(`${path}/groups?${query}`);
     } catch (error) {
-      return this.#notice.show("bad", error.message, [{ label: "Try again", onClick: () => this.show() }]);
+      return notice.showError(error, () => this.#load(after));
     }
+    if (request !== this.#requests) return;
     this.#next = page.next;
+    if (after === null) byId("groups").replaceChildren();
     byId("groups").append(...page.groups.map((summary) => this.#row(summary)));
     byId("more").hidden = page.next === null;
     byId("none").hidden = byId("groups").childElementCount > 0;
+    byId("none").replaceChildren(emptyState(t("groups.none"), t(this.#state ? "groups.none-filtered" : "groups.none-text")));
   }
 
   #row({ group, example, waiting }) {
-    const facts = `${formatPlural(group.tasks, "task", "tasks")}, ${waiting} without a label`;
-    const open = () => {
-      byId("overview").hidden = true;
-      this.#onOpen(group.id);
-    };
-    return element(
-      "li",
-      {},
-      element(
-        "button",
-        { class: "group-row", type: "button", on: { click: open } },
-        element("span", { class: "excerpt", dir: "auto" }, taskSummary(example, group.basis, this.#project)),
-        badge(group.state),
-        element("span", { class: "facts small muted" }, `Group ${group.id} · ${facts}`),
-      ),
+    const { project, notice } = this.#page;
+    const link = element(
+      "a",
+      { class: "group-row", href: pageURL(project, "groups", { group: group.id }) },
+      saidInOneLine(taskSummary(example, group.basis, project)),
+      element("span", { class: "muted number" }, t("groups.size", { count: group.tasks, waiting })),
+      element("span", { class: `state ${group.state}` }, t(`groups.state.${group.state}`)),
     );
+    onPlainClick(link, () => {
+      notice.clear();
+      this.#navigate({ group: group.id });
+    });
+    return element("li", {}, link);
   }
 }

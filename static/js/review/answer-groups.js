@@ -30,7 +30,8 @@ export function answerGroups(project, task, options = {}) {
       said(contents[index], { language: task.language }),
       isSetAside ? element("span", { class: "note muted" }, t("review.set-aside")) : hint?.(index),
     ];
-    const choose = { type: "button", "aria-pressed": String(answer === reference), on: { click: () => onChoose(answer) } };
+    const click = () => onChoose(answer);
+    const choose = { type: "button", "aria-pressed": String(answer === reference), on: { click } };
     return element(
       "li",
       {},

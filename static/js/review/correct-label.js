@@ -1,6 +1,7 @@
 import { answerInput } from "../answers/input.js";
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { bindKey } from "../keys/keys.js";
 import { confirmed } from "../ui/confirm.js";
 import { openDialog } from "../ui/dialog.js";
 import { Form } from "../ui/form.js";
@@ -33,8 +34,8 @@ export function correctLabel(api, project, task, { onUndo } = {}) {
   );
   const dialog = openDialog(t("review.correct.title", { task: String(task.id) }), container, form);
   dialog.classList.add("correct-label");
-  const onSubmit = project.answer_shape === "text" ? () => form.requestSubmit() : undefined;
-  const input = answerInput(project, { api, container, onChange() {}, onSubmit });
+  dialog.addEventListener("close", bindKey("submit", () => form.requestSubmit(), { within: dialog }));
+  const input = answerInput(project, { api, container });
   input.show(task, replaces);
   input.focus();
 

@@ -1,0 +1,85 @@
+import Consensus
+import LabelStore
+import QuorumCore
+
+struct SpotCheckJSON: Codable, Sendable, NamedSchema {
+    static let schemaName = "SpotCheck"
+
+    let task: TaskID
+    let reviewer: String
+    let checkedAt: DateTime
+    /// Where the checked label came from.
+    let origin: LabelOrigin
+    /// Whether the reviewer corrected the label.
+    let isError: Bool
+
+    init(_ check: SpotCheck, names: UserNames) {
+        task = check.task
+        reviewer = names[check.reviewer]
+        checkedAt = check.checkedAt.dateTime
+        origin = check.origin
+        isError = check.correction != nil
+    }
+}
+
+struct LeasedSpotCheckJSON: Codable, Sendable, NamedSchema {
+    static let schemaName = "LeasedSpotCheck"
+
+    let task: TaskJSON
+    let origin: LabelOrigin
+    /// Whether the reviewer answered or decided the task, which only happens if all reviewers did.
+    let isOwnWork: Bool
+
+    init(_ check: LeasedSpotCheck, of project: Project, names: UserNames) throws {
+        task = try TaskJSON(check.detail, policy: project.policy, names: names)
+        origin = check.origin
+        isOwnWork = check.isOwnWork
+    }
+}
+
+struct SpotCheckResultsJSON: Codable, Sendable, NamedSchema {
+    static let schemaName = "SpotCheckResults"
+
+    struct ErrorRate: Codable, Sendable, NamedSchema {
+        static let schemaName = "ErrorRate"
+
+        let checked: Int
+        let errors: Int
+        let rate: Double
+        /// The bounds of the 95% Wilson interval.
+        let low: Double
+        let high: Double
+
+        /// Fails if nothing was checked.
+        init?(_ counts: SpotCheckResults.Counts) {
+            guard let interval = ProportionInterval(successes: Double(counts.errors), trials: counts.checked) else {
+                return nil
+            }
+            checked = counts.checked
+            errors = counts.errors
+            rate = Double(errors) / Double(checked)
+            low = interval.low
+            high = interval.high
+        }
+    }
+
+    /// The fraction of tasks in the sample.
+    let share: Double
+    /// The number of settled tasks in the sample that are not checked yet. Counting stops at 10,000.
+    let waiting: Int
+    /// null until a label is checked.
+    @Nullable var total: ErrorRate?
+    /// By where the checked label came from: `quorum`, `expert` or `prediction`.
+    let byOrigin: [String: ErrorRate]
+    /// The last ten errors, newest first.
+    let recentErrors: [SpotCheckJSON]
+
+    init(_ results: SpotCheckResults, names: UserNames) {
+        share = results.share
+        waiting = results.waiting
+        byOrigin = Dictionary(uniqueKeysWithValues: results.byOrigin.map { ($0.rawValue, $1) })
+            .compactMapValues(ErrorRate.init)
+        recentErrors = results.recentErrors.map { SpotCheckJSON($0, names: names) }
+        total = ErrorRate(results.total)
+    }
+}

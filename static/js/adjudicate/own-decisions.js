@@ -1,0 +1,37 @@
+import { element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { closeButton } from "../review/commands.js";
+import { describeDecision, historyEntry, undoButton } from "../review/history-entry.js";
+import { taskLink } from "../review/task-facts.js";
+import { openDialog } from "../ui/dialog.js";
+import { Notice } from "../ui/notice.js";
+
+/**
+ * Lists the expert's latest decisions in a dialog.
+ *
+ * @param {ProjectPage} page
+ * @param {(decision: object) => Promise<void>} undo
+ */
+export async function openOwnDecisions({ api, project, path }, undo) {
+  const noticeArea = element("div", { class: "notice-area" });
+  const notice = new Notice(noticeArea);
+  const list = element("ol", { class: "decisions" });
+  const dialog = openDialog(t("adjudicate.own-decisions"), noticeArea, list, closeButton());
+  const entry = (decision) => {
+    const isUndone = decision.undone_at !== null;
+    const onUndo = () => undo(decision).then(() => dialog.close(), (error) => notice.showError(error));
+    return historyEntry([taskLink(project, decision.task), " · ", describeDecision(project, decision)], {
+      ...decision,
+      at: decision.created_at,
+      undone: isUndone && t("review.undone"),
+      action: !isUndone && decision.group_act === null && undoButton(onUndo),
+    });
+  };
+  try {
+    const { adjudications } = await api.get(`${path}/adjudications?limit=20`);
+    list.append(...adjudications.map(entry));
+    if (adjudications.length === 0) list.replaceWith(element("p", { class: "muted" }, t("review.history.none")));
+  } catch (error) {
+    notice.showError(error);
+  }
+}

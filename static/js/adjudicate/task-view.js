@@ -1,0 +1,110 @@
+import { answerInput } from "../answers/input.js";
+import { answerText } from "../answers/shapes.js";
+import { byId, element } from "../dom.js";
+import { t, tNodes } from "../i18n/messages.js";
+import { Player } from "../player/player.js";
+import { AnswerPanel } from "../review/answer-panel.js";
+import { releaseFocus } from "../review/commands.js";
+import { describeDecision, historyEntry } from "../review/history-entry.js";
+import { Reasons } from "../review/reasons.js";
+import { playable, showProblem, showTaskFacts } from "../review/task-facts.js";
+import { said } from "../ui/said.js";
+import { WordPicker } from "./word-picker.js";
+
+/** Shows a contested task with its answers, and holds the expert's decision until it is sent. */
+export class TaskView {
+  #api;
+  #project;
+  #isTranscript;
+  #player;
+  #input;
+  #answers;
+  #picker;
+  #reasons;
+  #task = null;
+
+  /** @param {() => void} onReturn called when an answer has gone back to its author */
+  constructor({ api, project }, onReturn) {
+    this.#api = api;
+    this.#project = project;
+    this.#isTranscript = project.answer_shape === "text";
+    this.#player = new Player(api, { tape: byId("tape"), controls: byId("controls") }, { context: true });
+    // A transcript is typed in the bar that stays in view. Other inputs are too tall for it, so it shows their value.
+    const container = byId(this.#isTranscript ? "decided" : "input");
+    this.#input = answerInput(project, { api, container, onChange: () => this.#showDecision() });
+    byId("input").hidden = this.#isTranscript;
+    byId("edit").hidden = !this.#isTranscript;
+    this.#answers = new AnswerPanel(byId("answers"), { api, project, onChoose: (answer) => this.#take(answer), onReturn });
+    this.#picker = new WordPicker(byId("words"), (text) => this.#take(text));
+    this.#reasons = new Reasons(project);
+    byId("reasons").append(this.#reasons.element);
+  }
+
+  /** @returns {{label: string, errors: string[], note: string}} */
+  get draft() {
+    return { label: this.#input.value, ...this.#reasons.value };
+  }
+
+  /** Whether leaving would lose more than the choice of an answer. */
+  get isEdited() {
+    const label = this.#input.value;
+    return !this.#reasons.isEmpty || (label !== "" && !this.#task.annotations.some(({ answer }) => answer === label));
+  }
+
+  /** @param {object[]} upcoming the tasks whose recordings to download next */
+  show(entry, upcoming) {
+    const { task, draft = {}, opinions, history } = entry;
+    this.#task = task;
+    byId("task").hidden = byId("decision").hidden = false;
+    showTaskFacts({ api: this.#api, project: this.#project, player: this.#player }, task);
+    this.#player.prefetch(upcoming.map((each) => playable(this.#api, each)).filter(({ audio }) => audio));
+    this.#showNeighbour("before", entry.label_before);
+    this.#showNeighbour("after", entry.label_after);
+    this.#picker.show(task.words ?? []);
+    const count = this.#picker.contestedCount;
+    byId("question").textContent = count > 0 ? t("adjudicate.question.words", { count }) : t("adjudicate.question.answers");
+    byId("second-opinion").hidden = opinions === 0;
+    byId("history").replaceChildren(...history.toReversed().map((decision) => this.#historyEntry(decision)));
+    this.#reasons.value = draft;
+    this.#take(draft.label ?? "");
+    scrollTo(0, 0);
+  }
+
+  hide() {
+    byId("task").hidden = byId("decision").hidden = true;
+    this.#player.unload();
+  }
+
+  edit() {
+    this.#input.focus();
+  }
+
+  #take(answer) {
+    this.#input.show(this.#task, answer);
+    this.#showDecision();
+    releaseFocus();
+  }
+
+  #showDecision() {
+    const { value } = this.#input;
+    showProblem();
+    this.#answers.show(this.#task, value);
+    this.#picker.follow(value);
+    if (this.#isTranscript) return;
+    const label = value !== "" && said(answerText(this.#project, value, this.#task.chunk));
+    byId("decided").replaceChildren(
+      element("p", { class: "chosen" }, label ? tNodes("adjudicate.chosen", { label }) : t("adjudicate.nothing-chosen")),
+    );
+  }
+
+  #showNeighbour(side, label) {
+    byId(side).hidden = !label || !this.#isTranscript;
+    byId(`label-${side}`).replaceChildren(said(label ?? ""));
+  }
+
+  #historyEntry(decision) {
+    const undone = decision.undone_at !== null && t("review.undone");
+    const sentence = describeDecision(this.#project, decision, { chunk: this.#task.chunk });
+    return historyEntry(sentence, { ...decision, at: decision.created_at, undone });
+  }
+}

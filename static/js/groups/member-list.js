@@ -1,0 +1,97 @@
+import { answerText } from "../answers/shapes.js";
+import { byId, element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { Player } from "../player/player.js";
+import { voteCount } from "../review/answer-groups.js";
+import { markAgainst } from "../review/differences.js";
+import { playable, taskLink } from "../review/task-facts.js";
+import { said } from "../ui/said.js";
+import { taskState } from "../ui/status.js";
+import { countedAnswers, taskSummary } from "./task-summary.js";
+
+/** A group's tasks, each with a checkbox and with its differences from the first one marked. */
+export class MemberList {
+  #api;
+  #project;
+  #player;
+  #group = null;
+  #reference = "";
+
+  constructor({ api, project }) {
+    this.#api = api;
+    this.#project = project;
+    const containers = { tape: byId("tape"), controls: byId("controls") };
+    this.#player = new Player(api, containers, { compact: true, autoplay: true });
+    byId("members").addEventListener("change", () => this.#showSelection());
+  }
+
+  /** The ids of the selected tasks. */
+  get selected() {
+    return [...byId("members").querySelectorAll("input:checked")].map(({ value }) => Number(value));
+  }
+
+  show(group, tasks) {
+    this.#group = group;
+    this.#reference = tasks.length === 0 ? "" : taskSummary(tasks[0], group.basis, this.#project);
+    this.stopPlaying();
+    byId("members").replaceChildren();
+    this.append(tasks);
+  }
+
+  append(tasks) {
+    byId("members").append(...tasks.map((task) => this.#row(task)));
+    this.#showSelection();
+  }
+
+  selectAll(isSelected) {
+    for (const box of byId("members").querySelectorAll("input")) box.checked = isSelected;
+    this.#showSelection();
+  }
+
+  stopPlaying() {
+    this.#player.unload();
+    byId("player").hidden = true;
+  }
+
+  #showSelection() {
+    const count = this.selected.length;
+    const isAll = count === this.#group.tasks;
+    byId("select-all").checked = isAll;
+    byId("select-all").indeterminate = count > 0 && !isAll;
+    byId("selected-count").textContent = count === 0 ? "" : t(isAll ? "groups.all-selected" : "groups.selected", { count });
+    // Removing and splitting must leave at least one task in the group.
+    for (const id of ["remove", "split"]) byId(id).disabled = count === 0 || isAll;
+  }
+
+  #row(task) {
+    const summary = taskSummary(task, this.#group.basis, this.#project);
+    const isEditable = ["proposed", "confirmed"].includes(this.#group.state);
+    const answers = countedAnswers(task).map(({ answer, annotations }) =>
+      element("span", {}, voteCount(annotations.length), " ", said(answerText(this.#project, answer, task.chunk))),
+    );
+    return element(
+      "li",
+      { class: "member" },
+      element(
+        "label",
+        {},
+        element("input", { type: "checkbox", value: task.id, disabled: !isEditable }),
+        said(markAgainst(summary, this.#reference, { isExact: true })),
+      ),
+      element("div", { class: "row facts" }, this.#playButton(task), taskLink(this.#project, task.id), taskState(task.state)),
+      answers.length > 0 && element("p", { class: "row answers muted" }, answers),
+    );
+  }
+
+  #playButton(task) {
+    if (task.chunk.text !== null) return null;
+    const click = ({ currentTarget }) => {
+      const row = currentTarget.closest("li");
+      if (row.ariaCurrent === "true") return this.#player.toggle();
+      for (const other of byId("members").children) other.ariaCurrent = other === row ? "true" : null;
+      byId("player").hidden = false;
+      return this.#player.load(playable(this.#api, task));
+    };
+    return element("button", { class: "button small", type: "button", on: { click } }, t("groups.listen"));
+  }
+}

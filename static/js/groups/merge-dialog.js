@@ -1,0 +1,48 @@
+import { element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { closeButton } from "../review/commands.js";
+import { openDialog } from "../ui/dialog.js";
+import { Form } from "../ui/form.js";
+import { saidInOneLine } from "../ui/said.js";
+import { taskSummary } from "./task-summary.js";
+
+/**
+ * Lets the expert choose other groups to merge into this one.
+ *
+ * @param {ProjectPage} page
+ * @param {(groups: number[]) => Promise<void>} merge
+ */
+export async function askForMerge({ api, project, path }, id, merge) {
+  const pages = await Promise.all(["proposed", "confirmed"].map((state) => api.get(`${path}/groups?state=${state}&limit=100`)));
+  const others = pages.flatMap(({ groups }) => groups).filter(({ group }) => group.id !== id);
+  if (others.length === 0) {
+    openDialog(t("groups.merge"), element("p", {}, t("groups.merge-none")), closeButton());
+    return;
+  }
+  const option = ({ group, example }) =>
+    element(
+      "label",
+      { class: "merge-option" },
+      element("input", { type: "checkbox", value: group.id }),
+      saidInOneLine(taskSummary(example, group.basis, project)),
+      element("span", { class: "muted nowrap" }, t("groups.tasks", { count: group.tasks })),
+    );
+  const form = element(
+    "form",
+    { class: "stack" },
+    element("div", { class: "dense merge-options" }, others.map(option)),
+    element(
+      "div",
+      { class: "row" },
+      element("button", { class: "button primary" }, t("groups.merge-submit")),
+      element("button", { class: "button", type: "button", on: { click: () => dialog.close() } }, t("common.cancel")),
+    ),
+  );
+  new Form(form, {
+    async submit() {
+      await merge([...form.querySelectorAll(":checked")].map(({ value }) => Number(value)));
+      dialog.close();
+    },
+  });
+  const dialog = openDialog(t("groups.merge"), form);
+}

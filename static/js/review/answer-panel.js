@@ -1,0 +1,78 @@
+import { returnAnswer } from "../annotate/return-answer.js";
+import { element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { bindDigits } from "../keys/keys.js";
+import { answerGroups, groupAnswers } from "./answer-groups.js";
+
+const SHOWS_NAMES = "quorum.review.shows-names";
+
+/** The answers to the task that an expert is looking at. Names are hidden until asked for, so that they sway nobody. */
+export class AnswerPanel {
+  #api;
+  #project;
+  #onChoose;
+  #onReturn;
+  #takesDigits;
+  #heading = element("h2");
+  #list = element("div");
+  #showsNames = element("input", { type: "checkbox", checked: localStorage.getItem(SHOWS_NAMES) !== null });
+  #task = null;
+  #reference = "";
+
+  /**
+   * @param {object} options
+   * @param {(answer: string) => void} options.onChoose
+   * @param {() => void} options.onReturn called when an answer has gone back to its author
+   */
+  constructor(container, { api, project, onChoose, onReturn }) {
+    this.#api = api;
+    this.#project = project;
+    this.#onChoose = onChoose;
+    this.#onReturn = onReturn;
+    // The inputs for other shapes show digits on their own choices.
+    this.#takesDigits = project.answer_shape === "text";
+    if (this.#takesDigits) bindDigits(this.#list, (digit) => this.#press(digit));
+    this.#showsNames.addEventListener("change", () => {
+      if (this.#showsNames.checked) localStorage.setItem(SHOWS_NAMES, "");
+      else localStorage.removeItem(SHOWS_NAMES);
+      this.#render();
+    });
+    const toggle = element("label", { class: "check push note" }, this.#showsNames, t("review.show-names"));
+    container.classList.add("answer-panel");
+    container.replaceChildren(element("div", { class: "row" }, this.#heading, toggle), this.#list);
+  }
+
+  /** @param {string} reference the answer against which differences are marked, or "" to compare all with each other */
+  show(task, reference) {
+    this.#task = task;
+    this.#reference = reference;
+    const count = task.annotations.length;
+    this.#heading.textContent = t("review.answer-count", { count, different: groupAnswers(task.annotations).length });
+    this.#render();
+  }
+
+  #press(digit) {
+    const group = groupAnswers(this.#task.annotations)[digit - 1];
+    if (group) this.#onChoose(group.answer);
+    return group !== undefined;
+  }
+
+  #render() {
+    const hint = (index) => this.#takesDigits && index < 9 && element("kbd", { "aria-hidden": "true" }, index + 1);
+    this.#list.replaceChildren(
+      answerGroups(this.#project, this.#task, {
+        showNames: this.#showsNames.checked,
+        actions: (annotation) => this.#returnButton(annotation),
+        reference: this.#reference,
+        onChoose: this.#onChoose,
+        hint,
+      }),
+    );
+  }
+
+  #returnButton(annotation) {
+    const click = async () => (await returnAnswer(this.#api, this.#project, annotation)) && this.#onReturn();
+    const name = t("review.return-to", { name: annotation.annotator });
+    return element("button", { class: "button quiet small", type: "button", title: name, on: { click } }, t("review.return"));
+  }
+}

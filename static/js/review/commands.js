@@ -1,0 +1,30 @@
+import { byId, element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { bindKey, keyHint } from "../keys/keys.js";
+import { openDialog } from "../ui/dialog.js";
+import { showMarkdown } from "../ui/markdown.js";
+
+/** Runs each handler by the key of its action and by the button whose id is that action. */
+export function bindCommands(handlers) {
+  for (const [action, handler] of Object.entries(handlers)) {
+    const button = byId(action);
+    button.append(keyHint(action));
+    button.addEventListener("click", () => handler());
+    bindKey(action, () => handler(), { when: () => button.checkVisibility(), name: button.firstChild.textContent });
+  }
+}
+
+/** Leaves the focus on no control, where Tab plays, Enter submits and digits choose. */
+export function releaseFocus() {
+  document.activeElement?.blur();
+}
+
+export function openGuidelines(project) {
+  const text = element("div", { class: "markdown", dir: "auto" });
+  showMarkdown(text, project.guidelines_html);
+  openDialog(t("review.guidelines"), text, closeButton());
+}
+
+export function closeButton() {
+  return element("form", { class: "row", method: "dialog" }, element("button", { class: "button" }, t("common.close")));
+}

@@ -1,0 +1,87 @@
+import { byId, element } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
+import { formatDateTime, formatRate } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+import { taskLink } from "../review/task-facts.js";
+import { Form } from "../ui/form.js";
+import { table } from "../ui/table.js";
+import { showToast } from "../ui/toast.js";
+import { FormDraft } from "../ui/unsaved.js";
+import { describeErrorRate, originTable } from "./error-rate.js";
+
+/** The server stops counting the waiting checks here. */
+const MAX_WAITING = 10_000;
+
+/** What the spot checks have found, what is left to do, and the size of the sample. */
+export class Overview {
+  #page;
+  #draft = null;
+
+  /** @param {ProjectPage} page */
+  constructor(page) {
+    this.#page = page;
+    byId("share-form").hidden = !page.may("curate");
+    new Form(byId("share-form"), { submit: () => this.#saveShare() });
+  }
+
+  /** @param {{isExhausted?: boolean}} [options] whether the server has just said that none is left for this reviewer */
+  async show({ isExhausted = false } = {}) {
+    try {
+      this.#render(await this.#page.api.get(`${this.#page.path}/spot-checks`), isExhausted);
+    } catch (error) {
+      this.#page.notice.showError(error, () => this.show({ isExhausted }));
+    }
+  }
+
+  async #saveShare() {
+    const share = byId("share").valueAsNumber / 100;
+    const results = await this.#page.api.put(`${this.#page.path}/spot-checks/share`, { share });
+    this.#draft.markSaved();
+    this.#render(results, false);
+    showToast(share === 0 ? t("spot-checks.turned-off") : t("spot-checks.share-saved", { share: formatRate(share) }));
+  }
+
+  #render(results, isExhausted) {
+    const { share, total, by_origin: byOrigin, recent_errors: errors } = results;
+    const [finding, detail] = total ? describeErrorRate(total) : [t("spot-checks.none-yet"), t("spot-checks.purpose")];
+    byId("headline").replaceChildren(finding, " ", element("span", {}, detail));
+    byId("next-step").replaceChildren(...this.#nextStep(results, isExhausted));
+    byId("save-share").classList.toggle("primary", share === 0);
+    if (!this.#draft) {
+      // Rounding removes the noise of binary fractions, such as 7.000000000000001.
+      byId("share").value = Number((share * 100).toPrecision(12));
+      this.#draft = new FormDraft(byId("share-form"), "share");
+    }
+    this.#showSection("origins", t("spot-checks.by-origin"), total && originTable(byOrigin));
+    this.#showSection("errors", t("spot-checks.recent-errors"), errors.length > 0 && this.#errorTable(errors));
+    byId("overview").hidden = false;
+  }
+
+  #nextStep({ share, waiting }, isExhausted) {
+    const text = (key, values) => element("p", {}, t(key, values));
+    if (share === 0) return [text(this.#page.may("curate") ? "spot-checks.off" : "spot-checks.off-ask")];
+    if (waiting === 0) return [text("spot-checks.all-checked")];
+    if (isExhausted) return [text("spot-checks.left-to-others", { count: waiting })];
+    const href = pageURL(this.#page.project, "spot-checks", { check: 1 });
+    return [
+      element("a", { class: "button primary", href }, t("spot-checks.start")),
+      text(waiting < MAX_WAITING ? "spot-checks.waiting" : "spot-checks.waiting-many", { count: waiting }),
+    ];
+  }
+
+  #showSection(id, title, content) {
+    byId(id).hidden = !content;
+    if (content) byId(id).replaceChildren(element("h2", {}, title), content);
+  }
+
+  #errorTable(errors) {
+    const rows = errors.map(({ task, origin, reviewer, checked_at: at }) => [
+      taskLink(this.#page.project, task),
+      t(`spot-checks.origin.${origin}`),
+      element("bdi", {}, reviewer),
+      formatDateTime(at),
+    ]);
+    const headers = ["task", "origin", "reviewer", "date"].map((name) => t(`spot-checks.column.${name}`));
+    return table(t("spot-checks.recent-errors"), headers, rows);
+  }
+}
