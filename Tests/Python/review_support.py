@@ -1,14 +1,14 @@
 """A lead with two reviewers on either database, and projects whose tasks are imported with their answers."""
 
 import json
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from itertools import count
 from pathlib import Path
 
 import pytest
 
-from conftest import set_up_token
+from conftest import empty_postgres, set_up_token
 from export_support import PASSWORD, Client, Server
 
 NUMBERS = count(1)
@@ -74,6 +74,13 @@ def running_team(folder: Path, database: list[str]):
         for name in ("rae", "sam"):
             lead.call("POST", "/api/v1/users", {"name": name, "password": PASSWORD, "role": "member"})
         yield Team(lead, visitor.log_in("rae"), visitor.log_in("sam"), data, database)
+
+
+@pytest.fixture(scope="module", params=["sqlite", "postgres"])
+def team(request, tmp_path_factory):
+    with ExitStack() as stack:
+        database = ["--database", stack.enter_context(empty_postgres())] if request.param == "postgres" else []
+        yield stack.enter_context(running_team(tmp_path_factory.mktemp("team"), database))
 
 
 def refused(status: int, reason: str):

@@ -25,11 +25,12 @@ extension LabelStore {
                     let revealsOtherOpinion = isBlind && entry.expert != expert && entry.action != .moreVotes
                     return !activeDecisions.contains(entry) && !revealsOtherOpinion
                 }
+                let context = try db.context(of: detail.task.id)
                 tasks.append(
                     ContestedTask(
                         detail: detail, history: visibleHistory, opinions: activeDecisions.count,
-                        before: try db.settledNeighbour(of: detail, offset: -1),
-                        after: try db.settledNeighbour(of: detail, offset: 1)))
+                        before: try db.settledRecording(context.before),
+                        after: try db.settledRecording(context.after)))
             }
             return tasks
         }
@@ -71,16 +72,10 @@ extension LabelStore {
 }
 
 extension Connection {
-    /// The task of an adjacent chunk of the same recording, if it is settled.
-    fileprivate func settledNeighbour(of detail: TaskDetail, offset: Int) throws(StoreError) -> TaskDetail? {
-        guard case .audio = detail.chunk.content else { return nil }
-        let row = try first(
-            """
-            SELECT t.id FROM chunk c JOIN task t ON t.chunk = c.id
-            WHERE c.source = $1 AND c.ordinal = $2 AND t.state = 'settled' AND t.gold = 0
-            """, detail.source.id, detail.chunk.ordinal + offset)
-        guard let task = try row?.decode(TaskID.self) else { return nil }
-        return try details("t.id = $1", [task]).first
+    /// The task of an adjacent chunk, if it is a settled recording.
+    fileprivate func settledRecording(_ neighbour: ChunkTask?) throws(StoreError) -> TaskDetail? {
+        guard let neighbour, neighbour.audio != nil else { return nil }
+        return try details("t.id = $1 AND t.state = 'settled' AND t.gold = 0", [neighbour.task]).first
     }
 
     func adjudication(_ id: AdjudicationID) throws(StoreError) -> Adjudication {

@@ -73,9 +73,10 @@ extension Connection {
         let id = try recordDecision(label, request, of: expert, to: task.id, in: project, isCorrection: true, at: at)
         try run(
             """
-            INSERT INTO replaced_label (correction, label, answer_key, support, votes, method, decided_at)
-            VALUES ($1, $2, $3, $4, $5, $6, $7)
-            """, id, replaced.text, replaced.key, replaced.support, replaced.votes, replaced.method, replaced.decidedAt)
+            INSERT INTO replaced_label (correction, task, label, answer_key, support, votes, method, decided_at)
+            VALUES ($1, $2, $3, $4, $5, $6, $7, $8)
+            """, id, task.id, replaced.text, replaced.key, replaced.support, replaced.votes, replaced.method,
+            replaced.decidedAt)
         try run("DELETE FROM consensus WHERE task = $1", task.id)
         // `decide` would also set aside the answers of annotators paused since, which an undo could not reverse.
         var history = TaskHistory()
@@ -96,12 +97,8 @@ extension Connection {
 
     /// The label that an adjudication replaced, or nil unless it is a correction.
     func label(replacedBy id: AdjudicationID) throws(StoreError) -> StoredLabel? {
-        try first(
-            """
-            SELECT o.task, d.label, d.answer_key, d.support, d.votes, d.method, d.decided_at
-            FROM replaced_label d JOIN adjudication o ON o.id = d.correction WHERE d.correction = $1
-            """, id
-        )?.decode(StoredLabel.self)
+        try first("SELECT \(StoredLabel.columns) FROM replaced_label d WHERE d.correction = $1", id)?.decode(
+            StoredLabel.self)
     }
 
     /// Puts back the label that an undone correction had replaced. The caller must then decide the task again.

@@ -44,7 +44,8 @@ extension Connection {
         guard latestCorrection == nil || latestCorrection == id else { throw .correctedSince(task.id) }
         if let replaced = try label(replacedBy: id) {
             try reopenSpotCheck(correctedBy: id)
-            try restore(replaced, in: task.project, at: at)
+            // A task whose cut was moved since is discarded for good.
+            if task.state == .settled { try restore(replaced, in: task.project, at: at) }
         }
         try restoreDecisions(withdrawnBy: id)
         var events = [

@@ -120,11 +120,8 @@ enum PersonalDataQueries {
             "decision", "d.task d.action d.label d.note d.created_at",
             "\(tasks) JOIN adjudication d ON d.task = t.id \(isSpeaker) ORDER BY d.id"),
         Query(
-            "replaced label", "d.task r.label r.method r.decided_at",
-            """
-            \(tasks) JOIN adjudication d ON d.task = t.id JOIN replaced_label r ON r.correction = d.id
-            \(isSpeaker) ORDER BY d.id
-            """),
+            "replaced label", "r.task r.label r.method r.decided_at",
+            "\(tasks) JOIN replaced_label r ON r.task = t.id \(isSpeaker) ORDER BY r.correction"),
         Query(
             "label", "l.task l.label l.method l.decided_at",
             "\(tasks) JOIN consensus l ON l.task = t.id \(isSpeaker) ORDER BY l.task"),

@@ -27,7 +27,7 @@ struct StoredLabel: Sendable {
 }
 
 extension StoredLabel: RowRecord {
-    /// Columns of `consensus d` or `version_example d`.
+    /// Columns of `consensus d`, `replaced_label d` or `version_example d`.
     static let columns: ColumnList = "d.task, d.label, d.answer_key, d.support, d.votes, d.method, d.decided_at"
 
     init(row: inout Row) throws(StoreError) {

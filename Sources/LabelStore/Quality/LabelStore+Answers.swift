@@ -91,8 +91,10 @@ extension LabelStore {
                 FROM account u CROSS JOIN assignment s
                 WHERE s.annotator = u.id AND s.project = $1 AND s.state = 'answered'
                 """,
+                // Undoing a correction brings back an old time, which would not change the maximum.
                 """
-                SELECT COUNT(*), COALESCE(MAX(d.decided_at), 0) FROM task t CROSS JOIN consensus d
+                SELECT COUNT(*), COALESCE(CAST(SUM(d.decided_at % 1000000007) AS \(db.dialect.integer)), 0)
+                FROM task t CROSS JOIN consensus d
                 WHERE t.project = $1 AND d.task = t.id
                 """,
                 """

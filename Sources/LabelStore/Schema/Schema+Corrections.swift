@@ -17,6 +17,7 @@ extension Schema {
             """
             CREATE TABLE replaced_label (
                 correction \(dialect.integer) PRIMARY KEY REFERENCES adjudication (id) ON DELETE CASCADE,
+                task \(dialect.integer) NOT NULL REFERENCES task (id),
                 label TEXT NOT NULL,
                 answer_key TEXT NOT NULL,
                 support \(dialect.integer) NOT NULL,
@@ -25,6 +26,7 @@ extension Schema {
                 decided_at \(dialect.integer) NOT NULL
             )
             """,
+            "CREATE INDEX replaced_label_task ON replaced_label (task)",
         ]
     }
 }

@@ -11,6 +11,7 @@ export const ACTIONS = {
   flag: ["Alt+F"],
   undo: ["Alt+Z"],
   history: ["Alt+ArrowUp"],
+  edit: ["E"],
   discard: ["Alt+X"],
   "ask-more": ["Alt+M"],
 
