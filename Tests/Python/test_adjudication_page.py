@@ -1,74 +1,149 @@
-"""An expert settles contested tasks in a real browser."""
+"""Experts settle contested tasks and spot-check labels in a real browser."""
 
 import pytest
 from playwright.sync_api import expect
 
-from conftest import PATIENCE
-from export_support import PASSWORD
+from browser_support import WIDE, log_in
+from export_support import wait_for
+from review_support import Project
 
-ANSWERS = {"ida": "seven eight, nine", "jon": "seven ate nine", "kim": "Seven nine"}
+LONG = "give me a little more on the {} line and hold her there until the tug is clear of the quay, but not so {}"
+WORDS = [("stern", "quick"), ("Stern", "quick."), ("spring", "quickly"), ("string", "quick"), ("stern", ""),
+         ("bow", "fast"), ("turn", "quietly")]
+ANSWERS = [LONG.format(*words).strip() for words in WORDS]
 
 
-@pytest.fixture
-def contested(site):
-    """A project whose tasks three people answered in three ways."""
-    project = site.create_project("Contested digits", policy="2/3")
+@pytest.fixture(scope="module")
+def speech_project(site):
+    """A recording whose tasks seven people answered in six ways."""
+    project = site.create_project("Contested orders", policy="5/7")
     site.upload_speech(project)
-    for name, answer in ANSWERS.items():
-        site.add_annotator(name)
-        while site.answer(name, project, answer):
-            pass
+    project = Project(site.lead, project["id"], project["name"])
+    project.import_rows("annotations", [
+        {"task": task["id"], "annotator": f"sailor {index}", "label": answer}
+        for task in project.tasks() for index, answer in enumerate(ANSWERS)
+    ])
     return project
 
 
-def test_an_expert_settles_contested_tasks(site, contested, new_page):
-    page = new_page(site.base)
-    page.goto("/login")
-    page.get_by_label("Name").fill("lead")
-    page.get_by_label("Password").fill(PASSWORD)
-    page.get_by_role("button", name="Log in").click()
-    expect(page.get_by_role("link", name="Contested digits")).to_be_visible(timeout=PATIENCE)
-    page.goto(f"/adjudicate/{contested['id']}")
-    tasks = site.lead.call("GET", f"/api/v1/projects/{contested['id']}/tasks?state=contested")["tasks"]
-    expect(page.get_by_text(f"{len(tasks)} contested tasks")).to_be_visible()
+def open_page(site, new_page, address: str):
+    page = new_page(site.base, viewport=WIDE)
+    log_in(page, "lead", address)
+    return page
 
-    # Only the words that differ are marked; what an answer lacks is shown as a gap.
-    marked = page.locator(".answer mark").all_inner_texts()
-    assert marked == ["eight,", "ate", "–"]
 
-    # Word by word: the transcript is there once each contested word is chosen.
-    words = page.get_by_role("group", name="Contested words")
-    expect(words).to_contain_text("1 word to choose.")
-    assert words.get_by_role("button").all_inner_texts() == ["no word1", "ate1", "eight,1"]
-    words.get_by_role("button", name="ate").click()
-    expect(page.get_by_label("Decision")).to_have_value("seven ate nine")
+def test_equal_answers_are_one_names_are_hidden_and_the_decision_is_in_view(site, speech_project, new_page):
+    page = open_page(site, new_page, f"/adjudicate/{speech_project.id}")
+    expect(page.get_by_role("heading", name="7 answers, 6 different")).to_be_visible()
+    rows = page.locator(".answer-groups > li")
+    expect(rows.first.get_by_role("img", name="2 votes")).to_be_visible()
+    expect(rows.first.locator("mark")).to_have_text(["stern", "quick"])
+    for part in (page.locator("#transcript"), page.get_by_role("button", name="Decide")):
+        expect(part).to_be_in_viewport(ratio=1)
+    expect(page.locator("audio[controls]")).to_have_count(0)
+    expect(page.get_by_role("slider")).to_be_visible()
 
-    # By keys: the second answer, as it stands.
+    expect(page.get_by_text("sailor 0")).to_have_count(0)
+    page.get_by_label("Show names").check()
+    page.reload()
+    expect(rows.first).to_contain_text("sailor 0")
+    expect(rows.first.get_by_role("button", name="Send back")).to_have_count(2)
+
+
+def test_an_expert_settles_contested_tasks_by_keyboard(site, speech_project, new_page):
+    ids = [task["id"] for task in speech_project.tasks()]
+    page = open_page(site, new_page, f"/adjudicate/{speech_project.id}")
+    decision = page.locator("#transcript")
+    expect(page.get_by_role("button", name="Pause")).to_be_visible()
+    page.keyboard.press("Tab")
+    expect(page.get_by_role("button", name="Play", exact=True)).to_be_visible()
+    page.keyboard.press("Enter")
+    expect(page.get_by_text("Choose an answer or enter the right one first.")).to_be_visible()
+
+    # The transcript is there once each contested word is chosen, and the answers are then marked against it.
+    words = page.locator("#words")
+    words.get_by_role("button", name="bow").click()
+    words.get_by_role("button", name="quickly").click()
+    expect(decision).to_have_value(LONG.format("bow", "quickly"))
     page.keyboard.press("2")
-    expect(page.get_by_label("Decision")).to_have_value("seven ate nine")
-    page.get_by_label("word misheard").check()
-    page.keyboard.press("Control+Enter")
-    expect(page.get_by_text(f"Task {tasks[0]['id']} is settled: seven ate nine")).to_be_visible()
-    settled = site.lead.call("GET", f"/api/v1/projects/{contested['id']}/tasks?state=settled")["tasks"]
-    assert [(task["id"], task["consensus"]["method"]) for task in settled] == [(tasks[0]["id"], "adjudicated")]
+    expect(decision).to_have_value(ANSWERS[2])
+    expect(page.locator(".answer-groups > li").nth(1).locator("mark")).to_have_count(0)
+    page.get_by_label("Word misheard").check()
+    page.keyboard.press("Enter")
+    expect(page.get_by_text(f"Task {ids[0]} is settled.")).to_be_visible()
+    assert speech_project.label(ids[0]) == (ANSWERS[2], "adjudicated")
 
-    # And back.
-    page.get_by_role("button", name="Undo").first.click()
-    expect(page.get_by_text("is contested again")).to_be_visible()
-    expect(page.get_by_text(f"Task {tasks[0]['id']} ·")).to_be_visible()
+    page.keyboard.press("Alt+z")
+    expect(page.locator("#origin")).to_contain_text(f"Task {ids[0]} ")
+    expect(decision).to_have_value(ANSWERS[2])
+    expect(page.get_by_label("Word misheard")).to_be_checked()
+    page.keyboard.press("e")
+    decision.fill("all stop")
+    page.keyboard.press("Enter")
+    expect(page.get_by_text(f"Task {ids[0]} is settled.")).to_be_visible()
+    assert speech_project.label(ids[0]) == ("all stop", "adjudicated")
 
-    # An answer that is changed is a label of the expert's own.
-    page.get_by_label("Decision").fill("seven, eight, nine")
-    page.get_by_role("button", name="Decide").click()
-    expect(page.get_by_text("is settled: seven, eight, nine")).to_be_visible()
-
-    # More people are asked about the next, the one after it is discarded.
-    page.locator("#answers input").first.focus()
-    page.keyboard.press("m")
-    page.get_by_role("button", name="Ask them").click()
+    page.keyboard.press("Alt+m")
+    expect(page.get_by_text("you will not get it yourself")).to_be_visible()
+    page.keyboard.press("Enter")
     expect(page.get_by_text("is open for more answers")).to_be_visible()
-    page.keyboard.press("x")
-    page.get_by_role("button", name="Discard it").click()
+    page.keyboard.press("Alt+x")
     expect(page.get_by_text("is discarded.")).to_be_visible()
-    states = site.lead.call("GET", f"/api/v1/projects/{contested['id']}/progress")["tasks"]
-    assert (states["settled"], states["open"], states["discarded"]) == (1, 1, 1)
+    assert [task["state"] for task in speech_project.tasks()[:3]] == ["settled", "open", "discarded"]
+
+
+def test_the_next_task_does_not_wait_and_a_decision_that_fails_comes_back(site, new_page):
+    project = Project.create(site.lead)
+    project.import_answers({"first text": "ab", "second text": "ab", "third text": "ab"})
+    first, second, third = (task["id"] for task in project.tasks())
+    page = open_page(site, new_page, f"/adjudicate/{project.id}?task={third}")
+    page.expected.append("ERR_FAILED")
+    expect(page.get_by_text("third text")).to_be_visible()
+    held = []
+    page.route("**/tasks/*/adjudication", lambda route: held.append(route), times=1)
+    page.keyboard.press("3")
+    page.keyboard.press("Enter")
+    expect(page.get_by_text("first text")).to_be_visible()
+    wait_for(lambda: page.evaluate("true") and held, "the decision to be sent")
+    held[0].abort()
+    expect(page.get_by_text(f"task {third} was not saved")).to_be_visible()
+
+    page.keyboard.press("Escape")
+    expect(page.get_by_text("Your decision: c")).to_be_visible()
+    page.keyboard.press("Enter")
+    expect(page.get_by_text("second text")).to_be_visible()
+    page.keyboard.press("1")
+    page.keyboard.press("Enter")
+    page.get_by_role("button", name="Go through them again").click()
+    expect(page.get_by_text("first text")).to_be_visible()
+    page.locator("#answers").get_by_role("button", name="b").click()
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("link", name="Go to the spot checks")).to_be_visible()
+    assert [project.label(task)[0] for task in (first, second, third)] == ["b", "a", "c"]
+
+    page.goto(f"/adjudicate/{project.id}?task={first}")
+    expect(page.get_by_text(f"Task {first} is not waiting for your decision.")).to_be_visible()
+
+
+def test_the_lead_sets_a_share_and_a_reviewer_finds_the_error_rate(site, new_page):
+    project = Project.create(site.lead)
+    project.import_answers({"first text": "aa", "second text": "aa"})
+    page = open_page(site, new_page, f"/projects/{project.id}/spot-checks")
+    page.get_by_label("Share of tasks to check").fill("100")
+    page.keyboard.press("Enter")
+    page.get_by_role("link", name="Check labels").click()
+    expect(page.get_by_role("button", name="The label is right")).to_be_visible()
+    page.keyboard.press("Enter")
+    expect(page.get_by_text("is confirmed.")).to_be_visible()
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("heading", level=1)).to_contain_text("That is 0 of 2.")
+
+    page.keyboard.press("Alt+z")
+    expect(page.get_by_text("is undone.")).to_be_visible()
+    page.keyboard.press("2")
+    page.get_by_role("button", name="Save the correction").click()
+    expect(page.get_by_role("heading", level=1)).to_contain_text("between 9.5% and 90.5%")
+    assert sorted(task["consensus"]["label"] for task in project.tasks()) == ["a", "b"]
+
+    page.goto(f"/projects/{project.id}/quality")
+    expect(page.get_by_text("50.0% of the checked labels were wrong.")).to_be_visible()

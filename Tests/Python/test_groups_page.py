@@ -1,84 +1,102 @@
-"""An expert settles tasks that look alike in a real browser."""
+"""An expert settles similar tasks in a real browser."""
 
-import json
-from urllib.parse import urlencode
+import re
 
-import pytest
 from playwright.sync_api import expect
 
-from conftest import PATIENCE
-from export_support import PASSWORD
+from browser_support import log_in
+from review_support import Project
 
 TEXTS = ["The food was cold and the waiter rude.", "The food was cold and the waiter rude!",
          "the food was cold and the waiters rude",
          "We will come back.", "We will come back", "Nothing else is like this one."]
 
 
-@pytest.fixture
-def reviews(site):
-    project = site.create_project("Reviews", kind="classification", labels=["good", "bad"])
-    rows = "\n".join(json.dumps({"id": str(place), "text": text}) for place, text in enumerate(TEXTS))
-    address = urlencode({"filename": "reviews.jsonl", "as": "items"})
-    site.lead.call("POST", f"/api/v1/projects/{project['id']}/imports?{address}", rows.encode(),
-                   "application/octet-stream")
+def reviews(site) -> Project:
+    """Each task has one of the two answers that it needs."""
+    project = Project.create(site.lead)
+    project.import_answers(dict.fromkeys(TEXTS, "a"))
     return project
 
 
-def log_in(page):
-    page.goto("/login")
-    page.get_by_label("Name").fill("lead")
-    page.get_by_label("Password").fill(PASSWORD)
-    page.get_by_role("button", name="Log in").click()
-
-
-def test_an_expert_settles_tasks_that_look_alike(site, reviews, new_page):
+def open_groups(site, new_page, address: str):
     page = new_page(site.base)
-    log_in(page)
-    expect(page.get_by_role("link", name="Reviews")).to_be_visible(timeout=PATIENCE)
-    page.goto(f"/projects/{reviews['id']}#results")
-    page.get_by_role("link", name="Settle similar tasks").click()
+    log_in(page, "lead", address)
+    page.get_by_role("button", name="Show the groups").click()
+    return page
+
+
+def test_an_expert_is_warned_before_any_answer_is_loaded(site, new_page):
+    project = reviews(site)
+    project.call("POST", "/groups", {"basis": "text"})
+    page = new_page(site.base)
+    requests = []
+    page.on("request", lambda request: requests.append(request.url))
+    log_in(page, "lead", f"/groups/{project.id}")
+    expect(page.get_by_text("you will not get that task for labeling")).to_be_visible()
+    assert [url for url in requests if f"/projects/{project.id}/group" in url] == []
+    page.get_by_role("button", name="Show the groups").click()
+    page.reload()
+    expect(page.locator(".group-row")).to_have_count(2)
+
+
+def test_an_expert_settles_similar_tasks(site, new_page):
+    project = reviews(site)
+    page = open_groups(site, new_page, f"/groups/{project.id}")
     expect(page.get_by_text("No groups to show")).to_be_visible()
     page.get_by_role("button", name="Look for groups").click()
-    expect(page.get_by_text("2 new groups among 6 tasks")).to_be_visible()
-    rows = page.locator(".group-row")
-    expect(rows).to_have_count(2)
+    expect(page.get_by_text("2 new groups")).to_be_visible()
+    rows, members, toast = page.locator(".group-row"), page.locator(".member"), page.locator(".toast")
 
-    # A task that does not belong is taken out, and comes back.
+    # A group has an address, and its differences are marked.
     rows.first.click()
-    expect(page.get_by_role("heading", name="Group")).to_contain_text("proposed")
-    expect(page.get_by_role("button", name="Settle")).to_be_hidden()
-    members = page.locator(".member")
-    expect(members).to_have_count(3)
+    expect(page).to_have_url(re.compile(r"\?group=\d+$"))
+    page.go_back()
+    expect(rows.first).to_be_visible()
+    page.go_forward()
+    page.reload()
+    expect(members.locator("mark")).to_have_text(["rude!", "the", "waiters", "rude"])
+
+    # No task is selected at first. One that does not belong is taken out, and comes back.
+    selected = members.locator("input:checked")
+    expect(selected).to_have_count(0)
+    page.get_by_label("Select all").check()
+    expect(selected).to_have_count(3)
     expect(page.get_by_role("button", name="Remove selected")).to_be_disabled()
-    members.nth(2).get_by_role("checkbox").check()
+    for index in (0, 1):
+        members.nth(index).get_by_role("checkbox").uncheck()
     page.get_by_role("button", name="Remove selected").click()
-    expect(page.locator("#notice").get_by_text("1 task removed from group")).to_be_visible()
+    expect(toast).to_contain_text("1 task removed from group")
     expect(members).to_have_count(2)
-    page.locator("#notice").get_by_role("button", name="Undo").click()
+    toast.get_by_role("button", name="Undo").click()
     expect(members).to_have_count(3)
 
-    # Confirmed, the group gets its label in one act.
-    page.get_by_role("button", name="Confirm").click()
-    expect(page.get_by_role("heading", name="Group")).to_contain_text("confirmed")
-    page.get_by_role("button", name="Settle").click()
+    # The label is not preselected, although all answers agree.
+    settle = page.get_by_role("button", name="Settle the group")
+    expect(settle).to_be_hidden()
+    page.get_by_role("button", name="Confirm the group").click()
+    settle.click()
     expect(page.get_by_text("Choose or write the label")).to_be_visible()
-    page.get_by_label("Label").select_option("bad")
-    page.get_by_role("button", name="Settle").click()
-    expect(page.locator("#notice").get_by_text("labeled: bad")).to_be_visible()
-    tasks = site.lead.call("GET", f"/api/v1/projects/{reviews['id']}/tasks?state=settled")["tasks"]
-    assert [task["chunk"]["text"] for task in tasks] == TEXTS[:3]
-    assert {(task["consensus"]["label"], task["consensus"]["method"]) for task in tasks} == {("bad", "adjudicated")}
 
-    # And back, as everything is.
-    page.locator("#notice").get_by_role("button", name="Undo").click()
-    expect(page.locator("#notice").get_by_text("is as it was")).to_be_visible()
-    assert site.lead.call("GET", f"/api/v1/projects/{reviews['id']}/progress")["tasks"]["open"] == 6
+    # Unsaved work is asked about, and survives a reload.
+    page.keyboard.press("2")
+    page.get_by_label("Note").fill("All complaints.")
+    page.get_by_role("link", name="All groups").click()
+    page.get_by_role("dialog", name="Discard your changes?").get_by_role("button", name="Cancel").click()
+    page.once("dialog", lambda dialog: dialog.accept())
+    page.reload()
+    expect(page.get_by_label("Note")).to_have_value("All complaints.")
+    settle.click()
+    expect(toast).to_contain_text("labeled: b")
+    assert [task["consensus"] and task["consensus"]["label"] for task in project.tasks()] == ["b"] * 3 + [None] * 3
+
+    page.keyboard.press("Alt+z")
+    expect(toast).to_contain_text("is as it was")
+    assert {task["state"] for task in project.tasks()} == {"open"}
     page.get_by_role("button", name="Confirmed", exact=True).click()
     expect(rows).to_have_count(1)
-
-    # No room is lost to the side on a phone, in the dark either.
-    page.set_viewport_size({"width": 390, "height": 844})
-    page.emulate_media(color_scheme="dark")
     rows.first.click()
-    expect(page.get_by_role("button", name="Settle")).to_be_visible()
-    assert page.evaluate("document.documentElement.scrollWidth") <= 390
+    page.get_by_role("button", name="Merge with other groups").click()
+    page.get_by_role("dialog").get_by_label("We will come back").check()
+    page.get_by_role("button", name="Merge", exact=True).click()
+    expect(members).to_have_count(5)

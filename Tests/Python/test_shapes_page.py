@@ -43,9 +43,10 @@ def test_an_expert_decides_a_contested_task(site, new_page, kind):
         assert site.answer(f"{kind}-{index}", project, answer)
     page = new_page(site.base)
     log_in(page, "lead", f"/adjudicate/{project['id']}")
-    page.locator("#answers").get_by_role("radio").first.check()
+    page.locator("#answers").get_by_role("button").first.click()
+    expect(page.locator("#decided")).to_contain_text(DISPLAYED[kind])
     page.get_by_role("button", name="Decide").click()
-    expect(page.locator("#notice")).to_contain_text(f"is settled: {DISPLAYED[kind]}")
+    expect(page.locator(".toast")).to_contain_text("is settled.")
 
 
 def test_an_unknown_kind_with_a_known_shape_can_be_labeled(site, new_page):

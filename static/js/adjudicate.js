@@ -37,7 +37,8 @@ await openProjectPage("adjudicate", async (page) => {
 
 /** Replaces the side navigation with a bar, so that the recording gets the whole width. */
 function showBar(project) {
-  const button = (id, text, hidden = false) => element("button", { class: "button quiet", type: "button", id, hidden }, text);
+  const button = (id, text, hidden = false) =>
+    element("button", { class: "button quiet", type: "button", id, hidden }, text);
   showHeader(
     element("a", { class: "project-name", href: pageURL(project, "progress"), dir: "auto" }, project.name),
     document.querySelector(".subnav"),

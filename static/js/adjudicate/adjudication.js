@@ -27,7 +27,7 @@ export class Adjudication {
     this.#page = page;
     this.#queue = new Queue(page.api, page.path);
     this.#view = new TaskView(page, () => this.#reload());
-    warnBeforeLeaving(() => this.#sending.size + this.#unsaved.size > 0 || (this.#current !== null && this.#view.isEdited));
+    warnBeforeLeaving(() => this.#sending.size + this.#unsaved.size > 0 || (this.#current && this.#view.isEdited));
   }
 
   /** @param {number} first the id of the task to start with, if any */
@@ -156,7 +156,8 @@ export class Adjudication {
   }
 
   #showCount() {
-    byId("remaining").textContent = t("adjudicate.count", { decided: this.#decided.length, left: this.#queue.remaining });
+    const counts = { decided: this.#decided.length, left: this.#queue.remaining };
+    byId("remaining").textContent = t("adjudicate.count", counts);
   }
 
   #emptyState() {
@@ -175,7 +176,8 @@ export class Adjudication {
       const key = this.#page.project.adjudication.experts > 1 ? "second-expert" : "new-tasks";
       return emptyState(t("adjudicate.done.yours"), t(`adjudicate.done.${key}`), again(t("adjudicate.done.again")));
     }
-    const link = element("a", { class: "button", href: pageURL(this.#page.project, "spot-checks") }, t("adjudicate.done.spot-checks"));
+    const href = pageURL(this.#page.project, "spot-checks");
+    const link = element("a", { class: "button", href }, t("adjudicate.done.spot-checks"));
     return emptyState(t("adjudicate.done.none"), t("adjudicate.done.none-text"), link);
   }
 }

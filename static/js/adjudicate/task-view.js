@@ -34,8 +34,9 @@ export class TaskView {
     this.#input = answerInput(project, { api, container, onChange: () => this.#showDecision() });
     byId("input").hidden = this.#isTranscript;
     byId("edit").hidden = !this.#isTranscript;
-    this.#answers = new AnswerPanel(byId("answers"), { api, project, onChoose: (answer) => this.#take(answer), onReturn });
-    this.#picker = new WordPicker(byId("words"), (text) => this.#take(text));
+    const onChoose = (answer) => this.#take(answer);
+    this.#answers = new AnswerPanel(byId("answers"), { api, project, onChoose, onReturn });
+    this.#picker = new WordPicker(byId("words"), onChoose);
     this.#reasons = new Reasons(project);
     byId("reasons").append(this.#reasons.element);
   }
@@ -62,7 +63,7 @@ export class TaskView {
     this.#showNeighbour("after", entry.label_after);
     this.#picker.show(task.words ?? []);
     const count = this.#picker.contestedCount;
-    byId("question").textContent = count > 0 ? t("adjudicate.question.words", { count }) : t("adjudicate.question.answers");
+    byId("question").textContent = t(count > 0 ? "adjudicate.question.words" : "adjudicate.question.answers", { count });
     byId("second-opinion").hidden = opinions === 0;
     byId("history").replaceChildren(...history.toReversed().map((decision) => this.#historyEntry(decision)));
     this.#reasons.value = draft;
@@ -92,9 +93,8 @@ export class TaskView {
     this.#picker.follow(value);
     if (this.#isTranscript) return;
     const label = value !== "" && said(answerText(this.#project, value, this.#task.chunk));
-    byId("decided").replaceChildren(
-      element("p", { class: "chosen" }, label ? tNodes("adjudicate.chosen", { label }) : t("adjudicate.nothing-chosen")),
-    );
+    const sentence = label ? tNodes("adjudicate.chosen", { label }) : t("adjudicate.nothing-chosen");
+    byId("decided").replaceChildren(element("p", { class: "chosen" }, sentence));
   }
 
   #showNeighbour(side, label) {

@@ -64,6 +64,8 @@ export class WordPicker {
   }
 
   #showPicks() {
-    for (const { button, index, text } of this.#buttons) button.setAttribute("aria-pressed", this.#chosen[index] === text);
+    for (const { button, index, text } of this.#buttons) {
+      button.setAttribute("aria-pressed", this.#chosen[index] === text);
+    }
   }
 }

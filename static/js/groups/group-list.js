@@ -67,7 +67,8 @@ export class GroupList {
 
   async #load(after) {
     const { api, path, notice } = this.#page;
-    const query = new URLSearchParams({ limit: PAGE_SIZE, ...(this.#state && { state: this.#state }), ...(after && { after }) });
+    const state = this.#state;
+    const query = new URLSearchParams({ limit: PAGE_SIZE, ...(state && { state }), ...(after && { after }) });
     const request = ++this.#requests;
     let page;
     try {
@@ -81,7 +82,7 @@ export class GroupList {
     byId("groups").append(...page.groups.map((summary) => this.#row(summary)));
     byId("more").hidden = page.next === null;
     byId("none").hidden = byId("groups").childElementCount > 0;
-    byId("none").replaceChildren(emptyState(t("groups.none"), t(this.#state ? "groups.none-filtered" : "groups.none-text")));
+    byId("none").replaceChildren(emptyState(t("groups.none"), t(state ? "groups.none-filtered" : "groups.none-text")));
   }
 
   #row({ group, example, waiting }) {

@@ -58,7 +58,8 @@ export class MemberList {
     const isAll = count === this.#group.tasks;
     byId("select-all").checked = isAll;
     byId("select-all").indeterminate = count > 0 && !isAll;
-    byId("selected-count").textContent = count === 0 ? "" : t(isAll ? "groups.all-selected" : "groups.selected", { count });
+    const text = t(isAll ? "groups.all-selected" : "groups.selected", { count });
+    byId("selected-count").textContent = count === 0 ? "" : text;
     // Removing and splitting must leave at least one task in the group.
     for (const id of ["remove", "split"]) byId(id).disabled = count === 0 || isAll;
   }
@@ -69,6 +70,7 @@ export class MemberList {
     const answers = countedAnswers(task).map(({ answer, annotations }) =>
       element("span", {}, voteCount(annotations.length), " ", said(answerText(this.#project, answer, task.chunk))),
     );
+    const facts = [this.#playButton(task), taskLink(this.#project, task.id), taskState(task.state)];
     return element(
       "li",
       { class: "member" },
@@ -78,7 +80,7 @@ export class MemberList {
         element("input", { type: "checkbox", value: task.id, disabled: !isEditable }),
         said(markAgainst(summary, this.#reference, { isExact: true })),
       ),
-      element("div", { class: "row facts" }, this.#playButton(task), taskLink(this.#project, task.id), taskState(task.state)),
+      element("div", { class: "row facts" }, facts),
       answers.length > 0 && element("p", { class: "row answers muted" }, answers),
     );
   }

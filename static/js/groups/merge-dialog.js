@@ -13,7 +13,8 @@ import { taskSummary } from "./task-summary.js";
  * @param {(groups: number[]) => Promise<void>} merge
  */
 export async function askForMerge({ api, project, path }, id, merge) {
-  const pages = await Promise.all(["proposed", "confirmed"].map((state) => api.get(`${path}/groups?state=${state}&limit=100`)));
+  const load = (state) => api.get(`${path}/groups?state=${state}&limit=100`);
+  const pages = await Promise.all(["proposed", "confirmed"].map(load));
   const others = pages.flatMap(({ groups }) => groups).filter(({ group }) => group.id !== id);
   if (others.length === 0) {
     openDialog(t("groups.merge"), element("p", {}, t("groups.merge-none")), closeButton());

@@ -73,6 +73,7 @@ export class AnswerPanel {
   #returnButton(annotation) {
     const click = async () => (await returnAnswer(this.#api, this.#project, annotation)) && this.#onReturn();
     const name = t("review.return-to", { name: annotation.annotator });
-    return element("button", { class: "button quiet small", type: "button", title: name, on: { click } }, t("review.return"));
+    const properties = { class: "button quiet small", type: "button", title: name, on: { click } };
+    return element("button", properties, t("review.return"));
   }
 }
