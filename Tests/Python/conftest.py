@@ -7,7 +7,6 @@ import shutil
 import subprocess
 import urllib.parse
 import uuid
-from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -148,12 +147,6 @@ def database(request) -> list[str]:
 @pytest.fixture
 def postgres():
     """The URL of an empty PostgreSQL database."""
-    with empty_postgres() as url:
-        yield url
-
-
-@contextmanager
-def empty_postgres():
     with postgres_database() as url:
         yield url
 

@@ -1,15 +1,15 @@
 """A lead with two reviewers on either database, and projects whose tasks are imported with their answers."""
 
 import json
-from contextlib import ExitStack, contextmanager
+from contextlib import nullcontext
 from dataclasses import dataclass
 from itertools import count
 from pathlib import Path
 
 import pytest
 
-from conftest import empty_postgres, set_up_token
-from export_support import PASSWORD, Client, Server
+from conftest import postgres_database, running_site
+from export_support import PASSWORD, Client
 
 NUMBERS = count(1)
 
@@ -65,22 +65,14 @@ class Team:
         return Project.create(self.lead, ["rae", "sam"], **changes)
 
 
-@contextmanager
-def running_team(folder: Path, database: list[str]):
-    data = folder / "data"
-    with Server(data, database) as visitor:
-        account = {"token": set_up_token(data), "name": "lead", "password": PASSWORD}
-        lead = Client(visitor.base, visitor.call("POST", "/api/v1/setup", account)["token"])
-        for name in ("rae", "sam"):
-            lead.call("POST", "/api/v1/users", {"name": name, "password": PASSWORD, "role": "member"})
-        yield Team(lead, visitor.log_in("rae"), visitor.log_in("sam"), data, database)
-
-
 @pytest.fixture(scope="module", params=["sqlite", "postgres"])
 def team(request, tmp_path_factory):
-    with ExitStack() as stack:
-        database = ["--database", stack.enter_context(empty_postgres())] if request.param == "postgres" else []
-        yield stack.enter_context(running_team(tmp_path_factory.mktemp("team"), database))
+    with postgres_database() if request.param == "postgres" else nullcontext() as url:
+        database = ["--database", url] if url else []
+        with running_site(tmp_path_factory.mktemp("team") / "data", database) as site:
+            for name in ("rae", "sam"):
+                site.lead.call("POST", "/api/v1/users", {"name": name, "password": PASSWORD, "role": "member"})
+            yield Team(site.lead, site.visitor.log_in("rae"), site.visitor.log_in("sam"), site.data, database)
 
 
 def refused(status: int, reason: str):

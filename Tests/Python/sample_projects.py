@@ -101,6 +101,7 @@ def _topics(site) -> dict:
     ]
     _import(site, project, predictions, "predictions", model="baseline")
     root = _root(project)
+    site.lead.call("PUT", f"{root}/spot-checks/share", {"share": 0.5})
     site.lead.call("POST", f"{root}/groups", {"basis": "text", "likeness": 0.5})
     site.lead.call("POST", f"{root}/invitations", {"role": "annotator"})
     site.lead.call("POST", f"{root}/versions", {"ratios": RATIOS, "seed": 0})

@@ -174,6 +174,6 @@ def test_erasing_a_source_takes_its_corrections_and_spot_checks(team):
     [check] = project.call("POST", "/spot-checks/leases", {})["checks"]
     finding = {"label": "a", "correction": {"label": "b"}}
     team.lead.call("POST", f"/api/v1/tasks/{check['task']['id']}/spot-check", finding)
-    project.call("DELETE", f"/sources/{check['task']['chunk']['source']}")
+    project.call("POST", "/erasures", {"source": check["task"]["chunk"]["source"], "confirm": True})
     assert project.tasks() == []
     assert project.call("GET", "/spot-checks")["total"] is None

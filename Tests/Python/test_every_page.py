@@ -48,7 +48,9 @@ SCENES = {
     "settle-speech": ("rae", "/adjudicate/{speech}", "canvas"),
     "settle-labels": ("rae", "/adjudicate/{topics}", ".said"),
     "groups": ("rae", "/groups/{topics}", ".said"),
+    "groups-one": ("rae", "/groups/{topics}?group=1", ".member"),
     "spot-checks": ("lead", "/projects/{topics}/spot-checks", "h1"),
+    "spot-checks-checking": ("rae", "/projects/{topics}/spot-checks?check=1", ".said"),
     "flags": ("rae", "/projects/{speech}/flags", "article"),
     "quality": ("lead", "/projects/{topics}/quality", "table"),
     "sources": ("lead", "/projects/{speech}/sources", "table"),
@@ -88,6 +90,8 @@ def test_page_has_no_faults(site, projects, new_page, scene, locale):
         log_in(page, name, address.format(**projects))
     else:
         page.goto(address)
+    if scene.startswith("groups"):
+        page.locator("#accept").click()
     expect(page.locator(marker).locator("visible=true").first).to_be_visible()
     page.wait_for_function("() => pendingRequests === 0 && document.fonts.status === 'loaded'")
 
