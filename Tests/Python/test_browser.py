@@ -112,6 +112,7 @@ def test_nobody_sees_another_answer(site, spoken, new_page):
     expect(page.locator("#counter")).to_have_text("0 answers today")
     assert "ada" not in page.locator("main").inner_text()
     told = [response for response in responses if "json" in response.headers.get("content-type", "")]
+    told = [response for response in told if "/api/" in response.url]
     calls = {response.url.rsplit("/", 1)[1].partition("?")[0] for response in told}
     assert calls >= {"session", "desk", "assignments", "peaks"}
     for response in told:

@@ -79,11 +79,12 @@ function actionsFor({ labeling, returned, contested }) {
 }
 
 function describe({ labeling, tasks, returned, contested }) {
-  const counted = (key, count) => (count < MAX_COUNT ? t(key, { count }) : t(`${key}-at-least`, { min: count }));
+  const counted = (name, count) =>
+    count < MAX_COUNT ? t(`projects.${name}`, { count }) : t(`projects.${name}-at-least`, { min: count });
   const lines = [];
-  if (returned > 0) lines.push(verdict("warn", counted("projects.returned", returned)));
-  if (labeling === "ready") lines.push(tasks === null ? t("projects.tasks-waiting") : counted("projects.tasks", tasks));
-  if (contested > 0) lines.push(verdict("warn", counted("projects.contested", contested)));
+  if (returned > 0) lines.push(verdict("warn", counted("returned", returned)));
+  if (labeling === "ready") lines.push(tasks === null ? t("projects.tasks-waiting") : counted("tasks", tasks));
+  if (contested > 0) lines.push(verdict("warn", counted("contested", contested)));
   if (lines.length === 0 && labeling === "done") lines.push(verdict("pass", t("projects.state.done")));
   else if (labeling && (lines.length === 0 || labeling === "paused")) {
     lines.push(element("span", { class: "muted" }, t(`projects.state.${labeling}`)));
