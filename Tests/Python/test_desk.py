@@ -167,6 +167,16 @@ def test_frozen_and_adjudicated_answers_stay(site):
     assert team.votes() == [["cat", "cat"], ["cat", "dog"]]
 
 
+def test_an_answer_stays_once_a_reviewer_has_confirmed_its_label(site):
+    team = Team(site, ["ada"], tasks=1)
+    served = team.answer("ada", "cat")
+    team.call("lead", "PUT", f"{team.path}/spot-checks/share", {"share": 1})
+    team.call("lead", "POST", f"{team.path}/spot-checks/leases", {"skip": []})
+    team.call("lead", "POST", f"/tasks/{served['task']['id']}/spot-check", {"label": "cat"})
+    with refused(409):
+        team.send("ada", "DELETE", served)
+
+
 def test_who_has_seen_other_answers_cannot_change_their_own(site):
     team = Team(site, ["ada"], tasks=1, policy="3/3")
     served = team.answer("lead", "cat")

@@ -214,3 +214,18 @@ def test_what_was_typed_follows_a_moved_cut(site, new_page):
     page.get_by_role("dialog").locator(".button.primary").click()
     expect(page.locator("#answer-form")).not_to_have_attribute("data-task", old_task)
     expect(page.get_by_label("What do you hear?")).to_have_value("one and")
+
+
+def test_a_lead_sends_an_answer_back_from_the_task_and_sees_its_record(site, new_page):
+    team = Team(site, ["ada"], tasks=1)
+    served = team.answer("ada", "cat")
+    team.send("ada", "PUT", served, "dog")
+    page = new_page(site.base)
+    log_in(page, "lead", f"/projects/{team.id}/tasks?task={served['task']['id']}")
+    expect(page.get_by_text("Replaced by ada with a correction")).to_be_visible()
+    page.get_by_role("button", name="Send back to ada").click()
+    page.get_by_label("What should they change?").fill("It purrs.")
+    page.get_by_role("dialog").get_by_role("button", name="Send back", exact=True).click()
+    expect(page.get_by_text("Sent back to ada by lead")).to_be_visible()
+    expect(page.get_by_text("It purrs.")).to_be_visible()
+    assert team.take("ada")[0]["returned"] == {"answer": "dog", "remark": "It purrs."}

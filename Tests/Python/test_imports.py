@@ -249,12 +249,12 @@ def test_a_model_suggests_and_its_confident_predictions_become_labels(site, new_
     lead.locator("#accept-threshold").fill("0.9")
     lead.locator("#accept-share").fill("0")
     lead.get_by_role("button", name="Accept").click()
-    expect(lead.locator("#accept-notice")).to_contain_text(f"{unserved} tasks have a label now")
+    expect(lead.locator(".toast")).to_contain_text(f"{unserved} tasks have a label now")
     tasks = tasks_of(site, project)
     assert [answer["suggestion"] for task in tasks for answer in task["annotations"]] == ["changed"]
     methods = [task["consensus"]["method"] for task in tasks if task["consensus"]]
     assert methods.count("prediction") == unserved
-    lead.get_by_role("button", name="Undo").click()
+    lead.locator("#acceptances").get_by_role("button", name="Undo").click()
     expect(lead.locator("#acceptances")).to_contain_text("undone")
     assert [task["state"] for task in tasks_of(site, project)].count("open") == 19
 

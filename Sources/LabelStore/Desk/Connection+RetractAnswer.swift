@@ -19,6 +19,7 @@ extension Connection {
                 AND NOT EXISTS (SELECT 1 FROM version_vote v WHERE v.annotation = a.id)
                 AND NOT EXISTS (SELECT 1 FROM adjudication o
                                 WHERE o.task = t.id AND o.undone_at IS NULL AND o.action <> 'more_votes')
+                AND NOT EXISTS (SELECT 1 FROM spot_check k WHERE k.task = t.id AND k.checked_at IS NOT NULL)
                 AND NOT EXISTS (SELECT 1 FROM consensus d WHERE d.task = t.id
                                 AND d.method IN ('\(ConsensusLabel.adjudicated)', '\(ConsensusLabel.predicted)'))
             """, annotation.id, annotation.annotator) != nil

@@ -1,6 +1,7 @@
 // The parts of the side panel. `row` is an item of the task search, and `task` the same task with its answers.
 
 import { returnAnswer } from "../annotate/return-answer.js";
+import { uncountedAnswers } from "../annotate/uncounted-answers.js";
 import { answerText } from "../answers/shapes.js";
 import { element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
@@ -71,7 +72,7 @@ export function answerSections(page, row, task, onChange) {
         t("tasks.answer-count", { count: task.annotations.length }),
         answerGroups(project, task, { showNames: true, actions: sendBack }),
       ),
-    uncountedAnswers(page, task),
+    uncountedAnswers(api, project, task),
     section(t("review.history.title"), labelHistory(api, project, task, { onChange })),
   ];
 }
@@ -100,26 +101,4 @@ export function factsOf({ project, may }, row) {
 function settleLink({ project, may }, { id, state }) {
   const href = pageURL(project, "adjudicate", { task: id });
   return state === "contested" && may("adjudicate") && element("a", { class: "button primary", href }, t("tasks.panel.settle"));
-}
-
-/** The answers that came too late, or that were replaced, withdrawn or returned. Hidden while there are none. */
-function uncountedAnswers({ api, project, notice }, task) {
-  const list = element("ul", { class: "stack tight" });
-  const container = section(t("tasks.panel.uncounted"), list);
-  container.hidden = true;
-  const item = ({ annotator: name, answer, reason, recorded_at: time }) =>
-    element(
-      "li",
-      {},
-      said(answerText(project, answer, task.chunk), { tag: "p" }),
-      element("p", { class: "note muted" }, t(`tasks.uncounted.${reason}`, { name, time: formatDateTime(time) })),
-    );
-  api.get(`/tasks/${task.id}/uncounted-answers`).then(
-    ({ answers }) => {
-      list.append(...answers.map(item));
-      container.hidden = answers.length === 0;
-    },
-    (error) => notice.showError(error),
-  );
-  return container;
 }
