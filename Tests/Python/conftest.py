@@ -59,6 +59,8 @@ class Site:
     lead: Client
     # The server's data folder.
     data: Path | None = None
+    # The options of `quorum serve`, which other commands need to find the same database.
+    options: list[str] = field(default_factory=list)
     people: dict[str, Client] = field(default_factory=dict)
     annotators: list[str] = field(default_factory=list)
 
@@ -135,7 +137,7 @@ def running_site(data: Path, options: list[str] | None = None):
     with Server(data, options) as visitor:
         account = {"token": set_up_token(data), "name": "lead", "password": PASSWORD}
         lead = Client(visitor.base, visitor.call("POST", "/api/v1/setup", account)["token"])
-        yield Site(visitor, lead, data)
+        yield Site(visitor, lead, data, options or [])
 
 
 @pytest.fixture(params=["sqlite", "postgres"])

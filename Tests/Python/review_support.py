@@ -1,14 +1,13 @@
-"""A lead with two reviewers on either database, and projects whose tasks are imported with their answers."""
+"""A lead with two reviewers, and projects whose tasks are imported with their answers."""
 
 import json
-from contextlib import nullcontext
 from dataclasses import dataclass
 from itertools import count
 from pathlib import Path
 
 import pytest
 
-from conftest import postgres_database, running_site
+from conftest import Site
 from export_support import PASSWORD, Client
 
 NUMBERS = count(1)
@@ -61,18 +60,14 @@ class Team:
     data: Path
     database: list[str]
 
+    @classmethod
+    def of(cls, site: Site) -> "Team":
+        for name in ("rae", "sam"):
+            site.lead.call("POST", "/api/v1/users", {"name": name, "password": PASSWORD, "role": "member"})
+        return cls(site.lead, site.visitor.log_in("rae"), site.visitor.log_in("sam"), site.data, site.options)
+
     def project(self, **changes) -> Project:
         return Project.create(self.lead, ["rae", "sam"], **changes)
-
-
-@pytest.fixture(scope="module", params=["sqlite", "postgres"])
-def team(request, tmp_path_factory):
-    with postgres_database() if request.param == "postgres" else nullcontext() as url:
-        database = ["--database", url] if url else []
-        with running_site(tmp_path_factory.mktemp("team") / "data", database) as site:
-            for name in ("rae", "sam"):
-                site.lead.call("POST", "/api/v1/users", {"name": name, "password": PASSWORD, "role": "member"})
-            yield Team(site.lead, site.visitor.log_in("rae"), site.visitor.log_in("sam"), site.data, database)
 
 
 def refused(status: int, reason: str):

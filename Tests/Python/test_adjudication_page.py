@@ -100,7 +100,7 @@ def test_the_next_task_does_not_wait_and_a_decision_that_fails_comes_back(site, 
     page.expected.append("ERR_FAILED")
     expect(page.get_by_text("third text")).to_be_visible()
     held = []
-    page.route("**/tasks/*/adjudication", lambda route: held.append(route), times=1)
+    page.route("**/tasks/*/adjudication", lambda route: held.append(route), times=1)  # noqa: PLW0108
     page.keyboard.press("3")
     page.keyboard.press("Enter")
     expect(page.get_by_text("first text")).to_be_visible()
@@ -147,3 +147,22 @@ def test_the_lead_sets_a_share_and_a_reviewer_finds_the_error_rate(site, new_pag
 
     page.goto(f"/projects/{project.id}/quality")
     expect(page.get_by_text("50.0% of the checked labels were wrong.")).to_be_visible()
+
+
+def test_a_label_is_corrected_and_undone_on_the_tasks_page(site, new_page):
+    project = Project.create(site.lead)
+    project.import_answers({"first text": "aa"})
+    task = project.tasks()[0]["id"]
+    page = open_page(site, new_page, f"/projects/{project.id}/tasks?task={task}")
+    page.get_by_role("button", name="Correct").click()
+    dialog = page.get_by_role("dialog", name=f"Correct the label of task {task}")
+    page.keyboard.press("2")
+    dialog.get_by_label("Note").fill("It is plainly b.")
+    page.keyboard.press("Enter")
+    history = page.get_by_role("list", name="History of the label")
+    entries = ["lead corrected “a” to “b”.", "The quorum settled on “a”."]
+    expect(history.get_by_role("listitem")).to_contain_text(entries)
+    assert project.label(task) == ("b", "adjudicated")
+    history.get_by_role("button", name="Undo").click()
+    expect(history).to_contain_text("Undone by lead")
+    assert project.label(task) == ("a", "quorum")

@@ -6,7 +6,12 @@ import subprocess
 import pytest
 
 from export_support import quorum_binary
-from review_support import Project, refused, team  # noqa: F401
+from review_support import Project, Team, refused
+
+
+@pytest.fixture(scope="module")
+def team(site_on_each_database):
+    return Team.of(site_on_each_database)
 
 
 def correct(client, task: int, replaces: str, label: str, **reasons) -> int:

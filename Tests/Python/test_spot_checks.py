@@ -5,7 +5,12 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from scipy.stats import binomtest
 
-from review_support import Project, refused, team  # noqa: F401
+from review_support import Project, Team, refused
+
+
+@pytest.fixture(scope="module")
+def team(site_on_each_database):
+    return Team.of(site_on_each_database)
 
 
 def lease(project: Project, reviewer, skip=()) -> list[int]:

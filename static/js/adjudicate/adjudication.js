@@ -86,7 +86,6 @@ export class Adjudication {
 
   #send(request) {
     const entry = { ...this.#current, draft: this.#view.draft };
-    this.#unsaved.delete(entry.task.id);
     const sending = this.#post(entry, request)
       .then((outcome) => this.#report(outcome, entry), (error) => this.#putBack(entry, error))
       .finally(() => this.#sending.delete(sending));
@@ -101,7 +100,7 @@ export class Adjudication {
   #report({ adjudication: decision, task_state: state }, { draft }) {
     this.#decided.push({ decision, draft });
     if (state !== "contested") this.#queue.remaining = Math.max(this.#queue.remaining - 1, 0);
-    if (this.#unsaved.size === 0) this.#page.notice.clear();
+    if (this.#unsaved.delete(decision.task) && this.#unsaved.size === 0) this.#page.notice.clear();
     const text = t(`adjudicate.outcome.${state}`, { task: String(decision.task) });
     showToast(text, { undo: () => this.undo(decision) });
     this.#showCount();
@@ -110,7 +109,10 @@ export class Adjudication {
   #putBack(entry, error) {
     const values = { task: String(entry.task.id), reason: error.message };
     // Somebody else was faster, so there is nothing to try again.
-    if (error.status === 409) return this.#page.notice.show("warn", t("adjudicate.refused", values));
+    if (error.status === 409) {
+      this.#unsaved.delete(entry.task.id);
+      return this.#page.notice.show("warn", t("adjudicate.refused", values));
+    }
     this.#unsaved.add(entry.task.id);
     this.#queue.putFirst(entry);
     this.#page.notice.show("bad", t("adjudicate.not-saved", values));
@@ -140,8 +142,9 @@ export class Adjudication {
     if (!this.#current) {
       this.#view.hide();
       try {
-        // A decision that fails is queued again.
-        await Promise.all([this.#queue.fill(), ...this.#sending]);
+        // A decision that fails is queued again, and those that succeed change the count of what remains.
+        await Promise.all(this.#sending);
+        await this.#queue.fill();
       } catch (error) {
         if (this.#queue.upcoming.length === 0) return this.#page.notice.showError(error, () => this.#next());
       }

@@ -37,6 +37,8 @@ export class Queue {
 
   /** Waits until an entry is at hand, or the server has no more. */
   async fill() {
+    // A request that is under way may predate the last decision.
+    await this.#fetching?.catch(() => {});
     let hasMore = true;
     while (this.#entries.length === 0 && hasMore) hasMore = await this.#fetchPage();
   }

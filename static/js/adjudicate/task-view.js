@@ -63,7 +63,7 @@ export class TaskView {
     this.#showNeighbour("after", entry.label_after);
     this.#picker.show(task.words ?? []);
     const count = this.#picker.contestedCount;
-    byId("question").textContent = t(count > 0 ? "adjudicate.question.words" : "adjudicate.question.answers", { count });
+    byId("question").textContent = t(`adjudicate.question.${count > 0 ? "words" : "answers"}`, { count });
     byId("second-opinion").hidden = opinions === 0;
     byId("history").replaceChildren(...history.toReversed().map((decision) => this.#historyEntry(decision)));
     this.#reasons.value = draft;

@@ -2,6 +2,9 @@ import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { voteCount } from "../review/answer-groups.js";
 
+/** With more candidates than this, they stand side by side, so that they do not push the answers out of view. */
+const MAX_STACKED = 6;
+
 /** A partly settled transcript, in which the expert picks a candidate for each contested word. */
 export class WordPicker {
   #container;
@@ -26,6 +29,8 @@ export class WordPicker {
     this.#words = words;
     this.#buttons = [];
     this.#container.hidden = this.contestedCount === 0;
+    const rows = words.filter(({ settled }) => !settled).flatMap(({ candidates }) => candidates).length;
+    this.#container.classList.toggle("inline", rows > MAX_STACKED);
     this.#container.replaceChildren(...words.flatMap((word, index) => [this.#slot(word, index), " "]));
     this.#clear();
   }

@@ -2,7 +2,7 @@ import { answerText } from "../answers/shapes.js";
 import { byId, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { Player } from "../player/player.js";
-import { voteCount } from "../review/answer-groups.js";
+import { answerGroups, voteCount } from "../review/answer-groups.js";
 import { markAgainst } from "../review/differences.js";
 import { playable, taskLink } from "../review/task-facts.js";
 import { said } from "../ui/said.js";
@@ -67,9 +67,6 @@ export class MemberList {
   #row(task) {
     const summary = taskSummary(task, this.#group.basis, this.#project);
     const isEditable = ["proposed", "confirmed"].includes(this.#group.state);
-    const answers = countedAnswers(task).map(({ answer, annotations }) =>
-      element("span", {}, voteCount(annotations.length), " ", said(answerText(this.#project, answer, task.chunk))),
-    );
     const facts = [this.#playButton(task), taskLink(this.#project, task.id), taskState(task.state)];
     return element(
       "li",
@@ -81,8 +78,23 @@ export class MemberList {
         said(markAgainst(summary, this.#reference, { isExact: true })),
       ),
       element("div", { class: "row facts" }, facts),
-      answers.length > 0 && element("p", { class: "row answers muted" }, answers),
+      task.annotations.length > 0 && this.#answers(task),
     );
+  }
+
+  /** Labels fit on a line. Transcripts would bury the tasks, so they are folded. */
+  #answers(task) {
+    const groups = countedAnswers(task);
+    if (this.#project.answer_shape === "text") {
+      const summary = t("review.answer-count", { count: task.annotations.length, different: groups.length });
+      const details = element("details", { class: "answers" }, element("summary", { class: "muted" }, summary));
+      details.addEventListener("toggle", () => details.append(answerGroups(this.#project, task)), { once: true });
+      return details;
+    }
+    const labels = groups.map(({ answer, annotations }) =>
+      element("span", {}, voteCount(annotations.length), " ", said(answerText(this.#project, answer, task.chunk))),
+    );
+    return element("p", { class: "row answers muted" }, labels);
   }
 
   #playButton(task) {

@@ -7,6 +7,7 @@ import { AnswerPanel } from "../review/answer-panel.js";
 import { bindCommands, openGuidelines, releaseFocus } from "../review/commands.js";
 import { Reasons } from "../review/reasons.js";
 import { playable, showProblem, showTaskFacts } from "../review/task-facts.js";
+import { confirmed } from "../ui/confirm.js";
 import { showToast } from "../ui/toast.js";
 import { warnBeforeLeaving } from "../ui/unsaved.js";
 
@@ -134,8 +135,9 @@ export class Checker {
     });
   }
 
-  #skip() {
-    return this.#exclusively(() => {
+  async #skip() {
+    if (this.#isCorrected && !(await confirmed(t("unsaved.title"), [t("unsaved.text")], t("unsaved.discard")))) return;
+    await this.#exclusively(() => {
       this.#skipped.push(this.#task.id);
       return this.next();
     });
