@@ -19,6 +19,10 @@ package func buildApplication(
     let jobs = JobRunner(settings: settings, data: data, media: media, blobs: blobs, store: store, logger: logger)
     let housekeeping = buildHousekeeping(
         settings, store: store, data: data, media: media, blobs: blobs, logger: logger)
+    // Apart from the other maintenance tasks, which a large project would hold up for minutes.
+    let batchedWork = Housekeeping(
+        tasks: [BatchedWork.relabelings(in: store), BatchedWork.copies(in: store)], interval: BatchedWork.interval,
+        logger: logger)
     let feed = ProjectFeed(store: store, timing: settings.feedTiming, logger: logger)
     let webhookSender = WebhookSender(
         store: store, client: WebhookClient(allowsPrivate: settings.allowsPrivateWebhooks), logger: logger)
@@ -32,7 +36,8 @@ package func buildApplication(
         responder: TusMethodOverride(next: router.buildResponder()),
         server: .http1(configuration: .init(idleTimeout: .seconds(75))),
         configuration: ApplicationConfiguration(address: .hostname(settings.host, port: settings.port)),
-        services: settings.workers > 0 ? [jobs, housekeeping, feed, webhookSender] : [housekeeping, feed],
+        services: settings.workers > 0
+            ? [jobs, housekeeping, batchedWork, feed, webhookSender] : [housekeeping, batchedWork, feed],
         onServerRunning: { channel in onRunning(channel.localAddress?.port ?? settings.port) },
         logger: logger)
 }
@@ -52,7 +57,7 @@ func buildHousekeeping(
     if isWorker {
         tasks += [
             ExpiredLinkSweep(store: store),
-            RetentionSweep(store: store), UnfinishedVersionSweep(store: store),
+            RetentionSweep(store: store), UnfinishedVersionSweep(store: store), ProjectPurge(store: store),
             ErasedFileSweep(store: store, media: media, blobs: blobs, data: data), MultipartUploadSweep(media: media),
         ]
     }
@@ -133,6 +138,8 @@ func buildControllers(
         InvitationController(memberships: memberships, accounts: accounts),
         ProjectController(projects: ProjectService(store: store)),
         TranscriptionAidsController(store: store, settledWords: SettledWords(store: store)),
+        LifecycleController(lifecycle: LifecycleService(store: store, onJobQueued: onJobQueued)),
+        LabelController(labels: LabelService(store: store)),
         FeedController(feed: feed, authorizer: Authorizer(store: store), timing: settings.feedTiming),
         SourceController(uploads: uploads),
         TusController(uploads: resumable),

@@ -31,6 +31,7 @@ import Testing
         GET /api/v1/audit/events.jsonl: admin, read
         GET /api/v1/audit/verification: admin, read
         GET /api/v1/audit: admin, read
+        GET /api/v1/deleted-projects: user, read
         GET /api/v1/identities: user
         GET /api/v1/login: anybody
         GET /api/v1/password: user
@@ -51,6 +52,7 @@ import Testing
         GET /api/v1/projects/:project/groups: adjudicate, annotate read
         GET /api/v1/projects/:project/invitations: people, read
         GET /api/v1/projects/:project/jobs: results, read
+        GET /api/v1/projects/:project/labels: results, read
         GET /api/v1/projects/:project/lineage: results, read
         GET /api/v1/projects/:project/member-candidates: people, read
         GET /api/v1/projects/:project/members/:user: people, read
@@ -111,6 +113,8 @@ import Testing
         PATCH /api/v1/projects/:project: curate, manage
         POST /api/v1/assignments/:assignment/annotation: label, annotate
         POST /api/v1/assignments/:assignment/heartbeat: label, annotate
+        POST /api/v1/deleted-projects/:project/purge: user, manage
+        POST /api/v1/deleted-projects/:project/restoration: user, manage
         POST /api/v1/identities: user
         POST /api/v1/invitation/account: anybody
         POST /api/v1/invitation/membership: user
@@ -123,6 +127,8 @@ import Testing
         POST /api/v1/projects/:project/annotations/:annotation/return: adjudicate, annotate
         POST /api/v1/projects/:project/assignments/release: label, annotate
         POST /api/v1/projects/:project/assignments: label, annotate
+        POST /api/v1/projects/:project/copies: admin, manage
+        POST /api/v1/projects/:project/deletion: people, manage
         POST /api/v1/projects/:project/erasures: people, manage
         POST /api/v1/projects/:project/flags/:flag/comments: label, annotate
         POST /api/v1/projects/:project/groups/:group/acts: adjudicate, annotate
@@ -131,6 +137,7 @@ import Testing
         POST /api/v1/projects/:project/import-previews: curate, manage
         POST /api/v1/projects/:project/imports: curate, manage
         POST /api/v1/projects/:project/invitations: people, manage
+        POST /api/v1/projects/:project/label-changes: curate, manage
         POST /api/v1/projects/:project/members/:user/pause: people, manage
         POST /api/v1/projects/:project/members/:user/reset-link: people
         POST /api/v1/projects/:project/members: people, manage
@@ -163,6 +170,7 @@ import Testing
         PUT /api/v1/assignments/:assignment/annotation: label, annotate
         PUT /api/v1/password: user
         PUT /api/v1/projects/:project/allocations/:allocation/end: people, manage
+        PUT /api/v1/projects/:project/archival: curate, manage
         PUT /api/v1/projects/:project/flags/:flag/resolution: adjudicate, annotate
         PUT /api/v1/projects/:project/members/:user/skills: people, manage
         PUT /api/v1/projects/:project/members/:user: people, manage

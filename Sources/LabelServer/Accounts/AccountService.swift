@@ -61,7 +61,7 @@ struct AccountService: Sendable {
         guard projects != nil || mayJoinAllProjects else {
             throw DomainError.invalid("projects", "List the IDs of the projects in which \(name) should be \(role).")
         }
-        let projectIDs = if let projects { projects } else { try await store.projects().map(\.id) }
+        let projectIDs = if let projects { projects } else { try await store.activeProjects() }
         return try await store.createUser(
             name: name, passwordHash: hash(password), role: .member,
             in: Dictionary(projectIDs.map { ($0, projectRole) }) { first, _ in first }, by: admin.id, at: .now)

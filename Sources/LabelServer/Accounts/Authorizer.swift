@@ -10,7 +10,8 @@ struct Authorizer: Sendable {
     let store: LabelStore
 
     /// - Throws: `DomainError` without valid credentials or without permission. `StoreError` (`.notFound`) if the
-    ///   object does not exist or the caller is not a member of its project.
+    ///   object does not exist or the caller is not a member of its project, or (`.conflict`) if the request would
+    ///   change an archived project.
     func authorize(_ request: Request, _ context: BaseRequestContext, for endpoint: Endpoint) async throws -> Principal
     {
         guard let (secret, isCookie) = Self.secret(of: request) else { throw DomainError.loginRequired }
@@ -23,7 +24,22 @@ struct Authorizer: Sendable {
         if case .malformed(let name) = object { throw DomainError.notFound("There is no such \(name).") }
         if isCookie { try Self.checkCSRFHeader(request) }
         try Self.check(authorization, access: endpoint.access, scopes: endpoint.scopes)
+        if !endpoint.isAllowedWhenArchived, try await isArchived(context, authorization, for: endpoint) {
+            throw StoreError.archived
+        }
         return Principal(authorization: authorization, secret: secret)
+    }
+
+    /// Whether the request concerns an archived project.
+    ///
+    /// - Throws: `StoreError` (`.notFound`) if an admin's request names a deleted project.
+    private func isArchived(
+        _ context: BaseRequestContext, _ authorization: Authorization, for endpoint: Endpoint
+    ) async throws -> Bool {
+        // An admin's authorization does not involve a project, even if the path names one.
+        guard endpoint.access == .admin, let project = context.parameters.get("project").flatMap({ ProjectID($0) })
+        else { return authorization.archivedAt != nil }
+        return try await store.archivalTime(of: project) != nil
     }
 
     /// Whether the principal's credentials and role still satisfy a rule. Long-lived responses check this periodically.

@@ -1,17 +1,19 @@
 import QuorumCore
 
-/// The fields of `ProjectJSON`, plus the caller's role and permissions.
+/// The fields of `ProjectJSON`, plus the caller's role and permissions, and whether the project is archived.
 struct MemberProjectJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Project"
 
     private let project: ProjectJSON
     private let role: ProjectRole
     private let permissions: [Permission]
+    private let archivedAt: Nullable<DateTime>
 
-    init(_ project: Project, role: ProjectRole) {
+    init(_ project: Project, role: ProjectRole, archivedAt: Timestamp? = nil) {
         self.project = ProjectJSON(project, for: role)
         self.role = role
         permissions = role.permissions
+        self.archivedAt = Nullable(wrappedValue: archivedAt?.dateTime)
     }
 
     init(from decoder: any Decoder) throws {
@@ -19,6 +21,7 @@ struct MemberProjectJSON: Codable, Sendable, NamedSchema {
         let container = try decoder.container(keyedBy: Key.self)
         role = try container.decode(ProjectRole.self, forKey: .role)
         permissions = try container.decode([Permission].self, forKey: .permissions)
+        archivedAt = try container.decode(Nullable<DateTime>.self, forKey: .archivedAt)
     }
 
     func encode(to encoder: any Encoder) throws {
@@ -26,9 +29,10 @@ struct MemberProjectJSON: Codable, Sendable, NamedSchema {
         var container = encoder.container(keyedBy: Key.self)
         try container.encode(role, forKey: .role)
         try container.encode(permissions, forKey: .permissions)
+        try container.encode(archivedAt, forKey: .archivedAt)
     }
 
     private enum Key: CodingKey {
-        case role, permissions
+        case role, permissions, archivedAt
     }
 }

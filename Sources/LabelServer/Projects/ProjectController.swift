@@ -5,18 +5,26 @@ import QuorumCore
 
 /// Projects and their progress.
 struct ProjectController: Controller {
+    private enum State: String, CaseIterable, Sendable { case active, archived }
+
     let tag = APITag.projects
     let projects: ProjectService
+
+    private let state = QueryParameter.choice("state", of: State.self)
 
     var endpoints: [Endpoint] {
         Endpoint(
             .get, "projects", name: "list_projects",
-            summary: "List your projects",
+            summary: "List your active projects, or the archived ones",
             access: .user(scopes: [.read]),
+            query: [state],
             response: .json([MemberProjectJSON].self, under: "projects")
-        ) { _, context in
-            try await projects.projects(of: context.user, tokenProject: context.principal.tokenProject).map(
-                MemberProjectJSON.init)
+        ) { request, context in
+            let listsArchived = try request[state] == .archived
+            let archivalTimes = try await projects.archivalTimes()
+            return try await projects.projects(of: context.user, tokenProject: context.principal.tokenProject)
+                .filter { project, _ in (archivalTimes[project.id] != nil) == listsArchived }
+                .map { project, role in MemberProjectJSON(project, role: role, archivedAt: archivalTimes[project.id]) }
         }
 
         Endpoint(
@@ -36,7 +44,8 @@ struct ProjectController: Controller {
             response: .jsonWithETag(MemberProjectJSON.self)
         ) { _, context in
             let project = try await projects.project(context.project)
-            return (MemberProjectJSON(project, role: context.role), try project.etag)
+            let archivedAt = context.principal.authorization.archivedAt
+            return (MemberProjectJSON(project, role: context.role, archivedAt: archivedAt), try project.etag)
         }
 
         Endpoint(

@@ -4,8 +4,8 @@ import QuorumCore
 extension ProjectDraft {
     private static let maxNameLength = 100
     private static let maxGuidelinesLength = 100_000
-    private static let maxLabelLength = 100
-    private static let maxLabels = 1000
+    static let maxLabelLength = 100
+    private static let maxLabels = LabelChange.maxLabels
     private static let maxErrorKinds = 50
 
     /// Validates the settings and fills in the defaults.
@@ -14,7 +14,7 @@ extension ProjectDraft {
     func validated() throws -> NewProject {
         let kind = try FieldRules.choice(kind, field: "kind", of: TaskKind.self)
         return NewProject(
-            name: try FieldRules.name(name, field: "name", maxLength: Self.maxNameLength),
+            name: try Self.validName(name),
             kind: kind,
             guidelines: try FieldRules.text(guidelines ?? "", field: "guidelines", maxLength: Self.maxGuidelinesLength),
             labels: try Self.labels(labels ?? [], for: kind),
@@ -24,6 +24,10 @@ extension ProjectDraft {
             dispatch: try Self.dispatch(dispatch),
             adjudication: try Self.adjudication(adjudication, for: kind),
             gold: try Self.gold(gold))
+    }
+
+    static func validName(_ name: String) throws -> String {
+        try FieldRules.name(name, field: "name", maxLength: maxNameLength)
     }
 
     private static func labels(_ input: [String], for kind: TaskKind) throws -> [String] {
@@ -39,6 +43,11 @@ extension ProjectDraft {
                 "A \(kind.rawValue) project needs \(kind.minLabels) to \(maxLabels) labels to choose from; "
                     + "got \(input.count).")
         }
+        return try validLabels(input)
+    }
+
+    /// Validates the names of labels, which must be distinct.
+    static func validLabels(_ input: [String]) throws -> [String] {
         var labels: [String] = []
         for (index, label) in input.enumerated() {
             let label = try FieldRules.name(label, field: "labels.\(index)", maxLength: maxLabelLength)

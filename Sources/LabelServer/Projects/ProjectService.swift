@@ -22,6 +22,8 @@ struct ProjectService: Sendable {
         return projects.compactMap { project in roles[project.id].map { (project, $0) } }
     }
 
+    func archivalTimes() async throws -> [ProjectID: Timestamp] { try await store.archivalTimes() }
+
     func project(_ id: ProjectID) async throws -> Project { try await store.project(id) }
 
     /// - Throws: `DomainError` that names the invalid field.
@@ -39,7 +41,7 @@ struct ProjectService: Sendable {
             return try await store.editProject(
                 from: current, to: updated, detail: auditDetail, by: manager.id, at: .now)
         } catch {
-            guard error.code == .conflict else { throw error }
+            guard error.code == .conflict, error.field != "labels" else { throw error }
             let visibleNames = try await projects(of: manager, tokenProject: tokenProject).map(\.0.name)
             // Do not reveal that the name belongs to a project that the caller cannot see.
             guard visibleNames.contains(updated.name) else {

@@ -23,6 +23,8 @@ package struct Authorization: Sendable {
     package let tokenProject: ProjectID?
     /// nil if the request does not involve a project.
     package let membership: (project: ProjectID, role: ProjectRole)?
+    /// When the requested project was archived, or nil if it is active.
+    package var archivedAt: Timestamp?
 }
 
 extension LabelStore {
@@ -30,8 +32,9 @@ extension LabelStore {
     ///
     /// - Returns: nil if the credential is unknown or expired.
     /// - Throws: `.notFound` if the object does not exist, the user is not a member of its project, or the token is
-    ///   restricted to another project. The three cases are deliberately indistinguishable.
-    /// - Complexity: Two index lookups in one transaction.
+    ///   restricted to another project. The three cases are deliberately indistinguishable. The objects of a deleted
+    ///   project do not exist.
+    /// - Complexity: Three index lookups in one transaction.
     package func authorization(
         of credential: Credential, to object: ProtectedObject?, at: Timestamp
     ) async throws(StoreError) -> Authorization? {
@@ -47,7 +50,13 @@ extension LabelStore {
             guard isTokenAllowed, let role = effectiveRole else {
                 throw object.notFoundError
             }
-            return Authorization(user: user, scopes: scopes, tokenProject: tokenProject, membership: (project, role))
+            guard
+                let state = try db.first(
+                    "SELECT archived_at FROM project WHERE id = $1 AND deleted_at IS NULL", project)
+            else { throw object.notFoundError }
+            return Authorization(
+                user: user, scopes: scopes, tokenProject: tokenProject, membership: (project, role),
+                archivedAt: try state.decode())
         }
     }
 }

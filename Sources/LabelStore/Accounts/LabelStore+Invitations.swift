@@ -106,8 +106,10 @@ extension Connection {
     fileprivate func invitation(tokenHash: String, at: Timestamp) throws(StoreError) -> PendingInvitation {
         guard
             let row = try first(
-                "SELECT \(PendingInvitation.columns) FROM invitation i WHERE i.token_hash = $1 AND i.expires_at > $2",
-                tokenHash, at)
+                """
+                SELECT \(PendingInvitation.columns) FROM invitation i JOIN project p ON p.id = i.project
+                WHERE i.token_hash = $1 AND i.expires_at > $2 AND p.deleted_at IS NULL
+                """, tokenHash, at)
         else {
             throw StoreError(
                 .notFound, "This invitation has been used or revoked, or has expired; ask for a new one.")

@@ -97,6 +97,7 @@ extension Connection {
     func addMember(
         _ user: UserID, to project: ProjectID, as role: ProjectRole, by actor: UserID, at: Timestamp
     ) throws(StoreError) {
+        try requireActive(project)
         try run(
             "INSERT INTO membership (account, project, role, since) VALUES ($1, $2, $3, $4)", user, project,
             role.rawValue, at)

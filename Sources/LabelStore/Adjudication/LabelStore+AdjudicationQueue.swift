@@ -61,12 +61,14 @@ extension LabelStore {
         guard !tasks.isEmpty else { return [] }
         return try await read { (db) throws(StoreError) in
             let placeholders = tasks.indices.map { "$\($0 + 2)" }.joined(separator: ", ")
-            return try db.adjudications(
+            let decisions = try db.adjudications(
                 """
                 d.task IN (\(placeholders))
                 AND EXISTS (SELECT 1 FROM version_adjudication v WHERE v.version = $1 AND v.adjudication = d.id)
                 ORDER BY d.task, d.id
                 """, [version] + tasks)
+            let frozen = try db.frozenAnswers(of: .decisions, rows: decisions.map(\.id.value), in: version)
+            return decisions.map { decision in frozen[decision.id.value].map(decision.withLabel) ?? decision }
         }
     }
 }
@@ -101,6 +103,12 @@ extension Adjudication {
     static let columns: ColumnList = """
         d.id, d.task, d.expert, d.action, d.label, d.votes, d.note, d.created_at, d.undone_at, d.group_act
         """
+
+    fileprivate func withLabel(_ label: String) -> Adjudication {
+        Adjudication(
+            id: id, task: task, expert: expert, action: action, label: label, votes: votes, errors: errors, note: note,
+            createdAt: createdAt, undoneAt: undoneAt, groupAction: groupAction)
+    }
 
     /// Reads `columns` and fetches the error kinds from `db`.
     fileprivate init(row: inout Row, in db: any Connection) throws(StoreError) {

@@ -10,7 +10,13 @@ final class PostgresEngine: Engine {
         forUpdateSkippingLocked: "FOR NO KEY UPDATE SKIP LOCKED",
         lockSchema: "SELECT pg_advisory_xact_lock(8169271038)",
         lockImports: "SELECT pg_advisory_xact_lock(816927103, CAST($1 AS INTEGER))",
-        secureDelete: nil)
+        secureDelete: nil, rowID: "ctid",
+        foreignKeys: """
+            SELECT k.conrelid::regclass::TEXT, c.attname::TEXT, k.confrelid::regclass::TEXT FROM pg_constraint k
+            JOIN pg_attribute c ON c.attrelid = k.conrelid AND c.attnum = k.conkey[1]
+            JOIN pg_attribute p ON p.attrelid = k.confrelid AND p.attnum = k.confkey[1]
+            WHERE k.contype = 'f' AND p.attname = 'id' AND pg_table_is_visible(k.conrelid)
+            """)
 
     private static let maxConnections = 8
     /// The maximum number of attempts for a transaction that fails with a transient error.

@@ -7,7 +7,11 @@ final class SQLiteEngine: Engine {
     static let sqlDialect = Dialect(
         identity: "INTEGER PRIMARY KEY AUTOINCREMENT", integer: "INTEGER", real: "REAL", random: "RANDOM()",
         forUpdate: "", forShare: "", forKeyShare: "", forUpdateSkippingLocked: "", lockSchema: nil, lockImports: nil,
-        secureDelete: "PRAGMA secure_delete = ON")
+        secureDelete: "PRAGMA secure_delete = ON", rowID: "rowid",
+        foreignKeys: """
+            SELECT m.name, k."from", k."table" FROM sqlite_master m JOIN pragma_foreign_key_list(m.name) k
+            WHERE m.type = 'table' AND k."to" = 'id'
+            """)
 
     var dialect: Dialect { Self.sqlDialect }
     /// How long to wait for a writer in another process.

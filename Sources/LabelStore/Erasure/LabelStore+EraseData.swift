@@ -276,7 +276,7 @@ extension Connection {
             """, erasure)
     }
 
-    fileprivate func removeTasks(of erasure: Int64) throws(StoreError) {
+    func removeTasks(of erasure: Int64) throws(StoreError) {
         let versionGroups = try all(ErasureStatements.groups, erasure)
         let taskGroups = try all(ErasureStatements.taskGroups, erasure).decodeAll(TaskGroupID.self)
         for statement in ErasureStatements.all { try run(statement, erasure) }
@@ -289,7 +289,7 @@ extension Connection {
         }
     }
 
-    fileprivate func removeSources(
+    func removeSources(
         of subject: ErasureSubject, in project: ProjectID, erasure: Int64, at: Timestamp
     ) throws(StoreError) {
         for row in try query(

@@ -26,6 +26,7 @@ extension Connection {
         _ items: [ImportedItem], in project: Project, _ seenItems: inout SeenItems
     ) throws(StoreError) -> [ValidatedItem] {
         let existing = try existing(items, in: project.id)
+        let labels = try projectLabels(of: project.id)
         var checked: [ValidatedItem] = []
         checked.reserveCapacity(items.count)
         for item in items {
@@ -55,7 +56,8 @@ extension Connection {
             }
             checked.append(
                 try ValidatedItem(
-                    item, task: stored?.task, isNew: isNew, of: item.content?.text ?? stored?.text, in: project))
+                    item, task: stored?.task, isNew: isNew, of: item.content?.text ?? stored?.text, in: project,
+                    labels: labels))
         }
         return checked
     }
@@ -106,7 +108,7 @@ extension Connection {
 
 extension ValidatedItem {
     fileprivate init(
-        _ item: ImportedItem, task: TaskID?, isNew: Bool, of text: String?, in project: Project
+        _ item: ImportedItem, task: TaskID?, isNew: Bool, of text: String?, in project: Project, labels: ProjectLabels
     ) throws(StoreError) {
         row = item.row
         reference = item.reference
@@ -115,7 +117,8 @@ extension ValidatedItem {
         self.isNew = isNew
         var predictions: [(prediction: NewPrediction, key: String)] = []
         for prediction in item.predictions {
-            let label = try Self.canonical(prediction.label, of: text, in: project, field: "prediction", row: item.row)
+            let label = try Self.canonical(
+                prediction.label, of: text, in: project, labels, field: "prediction", row: item.row)
             predictions.append(
                 (
                     NewPrediction(
@@ -126,25 +129,26 @@ extension ValidatedItem {
         self.predictions = predictions
         var annotations: [Answer] = []
         for annotation in item.annotations {
-            let label = try Self.canonical(annotation.answer, of: text, in: project, field: "label", row: item.row)
+            let label = try Self.canonical(
+                annotation.answer, of: text, in: project, labels, field: "label", row: item.row)
             annotations.append(
                 Answer(annotator: annotation.annotator, answer: label.answer, key: label.key, at: annotation.at))
         }
         self.annotations = annotations
         gold =
             if let answer = item.gold {
-                try Self.canonical(answer, of: text, in: project, field: "label", row: item.row)
+                try Self.canonical(answer, of: text, in: project, labels, field: "label", row: item.row)
             } else {
                 nil
             }
     }
 
     private static func canonical(
-        _ answer: String, of text: String?, in project: Project, field: String, row: Int
+        _ answer: String, of text: String?, in project: Project, _ labels: ProjectLabels, field: String, row: Int
     ) throws(StoreError) -> (answer: String, key: String) {
         let canonical: String
         do {
-            canonical = try project.answers.canonical(answer, of: text)
+            canonical = try labels.canonical(answer, of: text, in: project, allowing: labels.retired.keys)
         } catch {
             throw StoreError(.invalid, error.message, field: field, row: row)
         }

@@ -33,6 +33,7 @@ extension LabelStore {
             // Without the lock, two imports of the same file would both find its rows new.
             if let lock = db.dialect.lockImports { _ = try db.all(lock, project) }
             let project = try db.lockProjectSettings(project)
+            try db.requireActive(project.id)
             var seenItems = SeenItems()
             var validated = try db.validated(items, in: project, &seenItems)
             var counts = ImportCounts()

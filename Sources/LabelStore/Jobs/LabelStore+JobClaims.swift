@@ -129,12 +129,16 @@ extension Connection {
     }
 
     /// Locks and returns the oldest job that is due. Jobs that write the same export run one after the other.
+    /// The jobs of deleted projects wait, and so does chunking in archived ones.
     fileprivate func dueJob(at: Timestamp) throws(StoreError) -> (id: JobID, state: JobState, attempts: Int)? {
         // A due time more than `maxDelay` ahead means that the clock was set back, so that job is due too.
         try first(
             """
             SELECT id, state, attempt FROM job
             WHERE state IN ('queued', 'running') AND (due_at <= $1 OR due_at > $2)
+              AND EXISTS (
+                  SELECT 1 FROM project p WHERE p.id = job.project AND p.deleted_at IS NULL
+                    AND (p.archived_at IS NULL OR job.kind <> 'chunk'))
               AND NOT EXISTS (
                   SELECT 1 FROM job earlier
                   WHERE earlier.version = job.version AND earlier.id < job.id
@@ -143,7 +147,7 @@ extension Connection {
             """, at, at.advanced(by: JobRules.maxDelay))?.decode(JobID.self, JobState.self, Int.self)
     }
 
-    fileprivate func requeue(_ id: JobID, because reason: String?, due: Timestamp) throws(StoreError) {
+    func requeue(_ id: JobID, because reason: String?, due: Timestamp) throws(StoreError) {
         try run(
             """
             UPDATE job SET state = 'queued', due_at = $2, failure = $3, worker = NULL, started_at = NULL, stage = NULL,

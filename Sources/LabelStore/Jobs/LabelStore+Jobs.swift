@@ -102,7 +102,8 @@ extension LabelStore {
             try db.all(
                 """
                 SELECT \(Job.columns) FROM job j
-                WHERE j.state IN ('queued', 'running') AND j.project = COALESCE($1, j.project) ORDER BY j.id
+                WHERE j.state IN ('queued', 'running') AND j.project = COALESCE($1, j.project)
+                AND j.project IN (SELECT id FROM project WHERE deleted_at IS NULL) ORDER BY j.id
                 """, project
             ).decodeAll()
         }
@@ -112,7 +113,10 @@ extension LabelStore {
     package func unfinishedJobCounts() async throws(StoreError) -> (queued: Int, running: Int) {
         try await read { (db) throws(StoreError) in
             let counts: [JobState: Int] = try db.all(
-                "SELECT state, COUNT(*) FROM job WHERE state IN ('queued', 'running') GROUP BY state"
+                """
+                SELECT state, COUNT(*) FROM job WHERE state IN ('queued', 'running')
+                AND project IN (SELECT id FROM project WHERE deleted_at IS NULL) GROUP BY state
+                """
             ).decodeDictionary()
             return (counts[.queued] ?? 0, counts[.running] ?? 0)
         }

@@ -71,7 +71,8 @@ extension Connection {
         do {
             return try project.answers.canonical(answer, of: text)
         } catch {
-            throw StoreError(.invalid, error.message, field: error.field)
+            guard project.kind.hasLabels else { throw StoreError(.invalid, error.message, field: error.field) }
+            return try canonicalAnswer(withFormerLabels: answer, of: text, to: task, in: project)
         }
     }
 

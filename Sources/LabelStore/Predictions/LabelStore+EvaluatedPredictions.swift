@@ -73,13 +73,20 @@ extension LabelStore {
         return try await read { (db) throws(StoreError) in
             let placeholders = tasks.indices.map { "$\($0 + 2)" }.joined(separator: ", ")
             let arguments: [any SQLConvertible] = [version] + tasks
-            return try db.query(
+            let predictions: [Prediction] = try db.query(
                 """
                 SELECT \(Prediction.columns) FROM prediction p WHERE p.task IN (\(placeholders))
                 AND EXISTS (SELECT 1 FROM version_prediction v WHERE v.version = $1 AND v.prediction = p.id)
                 ORDER BY p.task
                 """, arguments
             ).decodeAll()
+            let frozen = try db.frozenAnswers(of: .predictions, rows: predictions.map(\.id.value), in: version)
+            return predictions.map { prediction in
+                guard let label = frozen[prediction.id.value] else { return prediction }
+                return Prediction(
+                    id: prediction.id, task: prediction.task, model: prediction.model, label: label, key: label,
+                    score: prediction.score)
+            }
         }
     }
 }

@@ -45,6 +45,7 @@ extension Connection {
             throw StoreError(
                 .conflict, "A project named \"\(after.name)\" already exists; choose another name.", field: "name")
         }
+        if after.labels != before.labels { try requireNoRelabeling(in: after.id) }
         guard let change = LockedSettingChange.first(from: before, to: after), try hasLabelingData(after.id) else {
             return
         }

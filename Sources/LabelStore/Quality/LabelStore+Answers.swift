@@ -103,6 +103,7 @@ extension LabelStore {
                 """,
                 "SELECT COUNT(*), COALESCE(MAX(id), 0) FROM uncounted_answer WHERE project = $1",
                 "SELECT COUNT(*), COUNT(lifted_at) FROM pause WHERE project = $1",
+                "SELECT COUNT(*), COUNT(finished_at) FROM relabeling WHERE project = $1",
             ] {
                 let (count, aggregate) = try db.one(query, project).decode(Int64.self, Int64.self)
                 aggregates += [count, aggregate]

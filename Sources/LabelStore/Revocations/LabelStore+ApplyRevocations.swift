@@ -80,6 +80,7 @@ extension Connection {
                 "UPDATE membership SET role = $4 WHERE account = $1 AND since = $2 AND project = $3 AND role <> $4",
                 id,
                 createdAt, revocation.project, revocation.role) > 0
+        case .project: return try replayDeletionStep(revocation, at: at)
         case .upload: return try run("DELETE FROM upload WHERE id = $1 AND created_at = $2", id, createdAt) > 0
         case .token: return try run("DELETE FROM api_token WHERE id = $1 AND created_at = $2", id, createdAt) > 0
         case .invitation:
@@ -170,6 +171,7 @@ extension Revocation.Kind {
         case .password: "passwords changed"
         case .member: "members removed"
         case .role: "roles changed"
+        case .project: "projects deleted or restored"
         case .token: "tokens"
         case .invitation: "invitations"
         case .identity: "connections to a provider"

@@ -24,6 +24,8 @@ package struct Revocation: Sendable, Hashable {
         case member
         /// A changed role. The details are the project ID and the new role.
         case role
+        /// A project that was deleted, restored or purged. The detail is the `DeletionStep`.
+        case project
         case token, invitation, identity
         /// A logout. The session is not identified, so replaying it ends all sessions.
         case session

@@ -17,6 +17,8 @@ enum Schema {
         taskSearch,
         corrections,
         spotChecks,
+        lifecycle,
+        labelChanges,
     ]
 
     /// - Throws: `.invalid` if the schema is older or newer than this program's.

@@ -9,6 +9,8 @@ struct FrozenContent {
         let examples: Int
         /// The ID of the project's latest erasure in the snapshot.
         let lastErasure: Int64
+        /// The ID of its latest rename or merge of labels.
+        let lastRelabeling: Int64
     }
 
     /// SHA-256 of the version's settings and its examples in order, with their spans, labels, splits and provenance.
@@ -23,7 +25,8 @@ struct FrozenContent {
     ///
     /// - Throws: `.conflict` when no task is settled.
     init(of request: FreezeRequest, in db: any Connection) throws(StoreError) {
-        let project = try db.project(request.project)
+        try db.requireNoRelabeling(in: request.project)
+        var project = try db.project(request.project)
         let tasks = try SettledTasks(
             of: project, matching: request.filter?.filter, includingGold: request.includesGold, in: db)
         guard tasks.count > 0 || request.filter == nil else {
@@ -33,6 +36,7 @@ struct FrozenContent {
             throw StoreError(
                 .conflict, "No task in the project is settled yet, so there is nothing to freeze; label some first.")
         }
+        project = project.withLabels(project.labels + (try db.retiredLabels(of: project, usedBy: tasks)))
         let (parent, previousSplits) = try db.ancestry(of: request)
         let groups = tasks.groups.map { (name: $0.key, examples: $0.value) }.sorted { $0.name < $1.name }
         let splits = GroupSplit.assign(groups, ratios: request.ratios, seed: request.seed, keeping: previousSplits)
@@ -44,7 +48,7 @@ struct FrozenContent {
         self.digest = digest.hexadecimal
         summary = Summary(
             digest: self.digest, parent: parent, examples: tasks.count,
-            lastErasure: try db.lastErasure(in: project.id))
+            lastErasure: try db.lastErasure(in: project.id), lastRelabeling: try db.lastRelabeling(in: project.id))
         self.tasks = tasks
         self.splits = splits
         settings = try db.settings(of: project)
@@ -82,6 +86,19 @@ extension NetstringDigest {
 }
 
 extension Connection {
+    /// Returns the retired labels that occur in the tasks' labels or votes, by name.
+    fileprivate func retiredLabels(of project: Project, usedBy tasks: SettledTasks) throws(StoreError) -> [String] {
+        let retired = try projectLabels(of: project.id).retired.keys
+        guard !retired.isEmpty else { return [] }
+        var used: Set<String> = []
+        try tasks.read(from: self) { (page, _) throws(StoreError) in
+            for answer in Set(page.flatMap { [$0.label.text] + $0.answers.map(\.text) }) {
+                used.formUnion(project.kind.answerShape.labels(in: answer))
+            }
+        }
+        return used.intersection(retired).sorted()
+    }
+
     /// The parent of a new version, and the splits that its groups must keep.
     ///
     /// A filtered version has only some of the groups, so it must not replace its predecessors. The splits come from the

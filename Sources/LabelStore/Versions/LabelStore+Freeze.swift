@@ -33,7 +33,7 @@ extension LabelStore {
         }
     }
 
-    /// - Returns: nil if data in the project was erased in the meantime.
+    /// - Returns: nil if data in the project was erased or relabeled in the meantime.
     private func freeze(_ request: FreezeRequest) async throws(StoreError) -> DatasetVersion? {
         let id = try await write { (db) throws(StoreError) in try db.beginVersion(request) }
         do throws(StoreError) {
@@ -93,7 +93,7 @@ private enum CopiedVersion: Sendable {
 extension Connection {
     /// Inserts a placeholder version that stays hidden until it is finished.
     fileprivate func beginVersion(_ request: FreezeRequest) throws(StoreError) -> VersionID {
-        _ = try project(request.project)
+        try requireActive(request.project)
         var random = SystemRandomNumberGenerator()
         let name = "unfinished-\(random.next())-\(random.next())"
         return try one(
@@ -115,6 +115,8 @@ extension Connection {
         _ = try first("SELECT id FROM project WHERE id = $1 \(dialect.forUpdate)", request.project)
         _ = try storageRules(of: request.project, locking: true)
         guard try lastErasure(in: request.project) == summary.lastErasure else { return nil }
+        // Relabeling keeps the former answers only for the rows of a version that exist by then.
+        guard try lastRelabeling(in: request.project) == summary.lastRelabeling else { return nil }
         if let existing = try version(of: request.project, digest: summary.digest) { return existing }
         let number = try one(
             "SELECT COUNT(*) FROM version WHERE project = $1 AND unfinished = 0", request.project

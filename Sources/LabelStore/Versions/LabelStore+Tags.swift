@@ -70,7 +70,8 @@ extension LabelStore {
 extension Connection {
     /// Blocks other changes to the project's tags, and returns the version that has this one.
     fileprivate func lockTag(_ tag: String, in project: ProjectID) throws(StoreError) -> DatasetVersion? {
-        _ = try first("SELECT id FROM project WHERE id = $1 \(dialect.forUpdate)", project)
+        try lockProject(project)
+        try requireActive(project)
         return try first(
             """
             SELECT \(DatasetVersion.columns) FROM version_tag g JOIN version v ON v.id = g.version

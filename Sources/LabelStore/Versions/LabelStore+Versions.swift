@@ -83,12 +83,9 @@ extension LabelStore {
         return try await read { (db) throws(StoreError) in
             let placeholders = tasks.indices.map { "$\($0 + 2)" }.joined(separator: ", ")
             let arguments: [any SQLConvertible] = [version] + tasks
-            // EXISTS makes the planner start from these tasks' few answers. A join might scan all of the version's
-            // votes.
             var votes = try db.votes(
                 """
-                annotation a WHERE a.task IN (\(placeholders))
-                AND EXISTS (SELECT 1 FROM version_vote o WHERE o.version = $1 AND o.annotation = a.id)
+                annotation a \(VersionVote.lookup) AND a.task IN (\(placeholders))
                 """, arguments)
             // The rows are nearly sorted. Swift's sort benefits from that, and the database's does not.
             votes.sort { ($0.task, $0.annotation) < ($1.task, $1.annotation) }
@@ -125,8 +122,7 @@ extension Connection {
         for row in try all(
             """
             SELECT \(Annotation.frozenColumns) FROM version_example e JOIN annotation a ON a.task = e.task
-            WHERE EXISTS (SELECT 1 FROM version_vote o WHERE o.version = $1 AND o.annotation = a.id)
-                AND e.version = $1 AND e.ordinal >= $2 AND e.ordinal < $3
+            \(VersionVote.lookup) AND e.version = $1 AND e.ordinal >= $2 AND e.ordinal < $3
             ORDER BY a.id
             """, version, ordinals.lowerBound, ordinals.upperBound)
         {
@@ -136,7 +132,7 @@ extension Connection {
         return annotations
     }
 
-    /// - Parameter source: The query after `FROM`, with `annotation` aliased as `a`.
+    /// - Parameter source: The query after `FROM`, with `annotation a` and `version_vote o`.
     fileprivate func votes(_ source: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [VersionVote] {
         try query("SELECT \(VersionVote.columns) FROM \(source)", arguments).decodeAll()
     }
@@ -161,8 +157,14 @@ extension ExampleRow: RowRecord {
 }
 
 extension VersionVote: RowRecord {
-    /// Columns of `annotation a`.
-    static let columns: ColumnList = "a.id, a.task, a.annotator, a.answer, a.answer_key, a.knew_others"
+    /// Columns of `annotation a` and `version_vote o`.
+    static let columns: ColumnList = "a.id, a.task, a.annotator, \(answerAndKey), a.knew_others"
+    /// The answer and its key as they were frozen. Only answers that consist of labels are ever rewritten, and those are
+    /// their own keys.
+    static let answerAndKey = "COALESCE(o.frozen_answer, a.answer), COALESCE(o.frozen_answer, a.answer_key)"
+    /// SQL that keeps the rows of `annotation a` that are votes of version `$1`. CROSS JOIN makes SQLite start from these
+    /// few answers instead of scanning all of the version's votes.
+    static let lookup = "CROSS JOIN version_vote o WHERE o.version = $1 AND o.annotation = a.id"
 
     init(row: inout Row) throws(StoreError) {
         try self.init(

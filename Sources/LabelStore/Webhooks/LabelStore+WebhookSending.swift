@@ -82,8 +82,9 @@ extension LabelStore {
                     """
                     SELECT d.id FROM webhook_delivery d
                     WHERE d.state = 'pending' AND d.due_at <= $1
-                        AND EXISTS (SELECT 1 FROM webhook w
-                                    WHERE w.id = d.webhook AND w.disabled_at IS NULL AND w.paused_at IS NULL)
+                        AND EXISTS (SELECT 1 FROM webhook w JOIN project p ON p.id = w.project
+                                    WHERE w.id = d.webhook AND w.disabled_at IS NULL AND w.paused_at IS NULL
+                                        AND p.deleted_at IS NULL)
                     ORDER BY d.due_at, d.id LIMIT 1 \(db.dialect.forUpdateSkippingLocked)
                     """, at)
             else { return nil }

@@ -94,7 +94,8 @@ struct ImportCommand: AsyncParsableCommand {
             let settings = ImportSettings(
                 subject, columns: columns.names, model: model, users: try users(), tables: tables.tables)
             try await location.folder.withStore { store in
-                let importer = Importer(into: try await store.project(idOrName: project), of: store, settings)
+                let project = try await store.includingFormerLabels(store.project(idOrName: project))
+                let importer = Importer(into: project, of: store, settings)
                 try await run(importer, name, progressLine)
             }
         } catch {

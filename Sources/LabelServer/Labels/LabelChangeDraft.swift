@@ -1,0 +1,47 @@
+import LabelStore
+
+/// A request to change a project's labels, before validation.
+struct LabelChangeDraft: Decodable, Sendable, ConstrainedSchema {
+    enum Action: String, Decodable, CaseIterable, Sendable {
+        case add, reorder, rename, merge, retire, restore
+    }
+
+    static let constraints: [String: JSONSchema] = ["to": .nonEmptyString]
+
+    let action: Action
+    let labels: [String]
+    /// The new name for `rename`, or the label that remains after `merge`.
+    let to: String?
+    /// Unless this is true, the request only previews the change.
+    let confirm: Bool?
+
+    /// - Throws: `DomainError` that names the invalid field.
+    func validated() throws -> LabelChange {
+        guard (1...LabelChange.maxLabels).contains(labels.count) else {
+            throw DomainError.invalid("labels", "List 1 to \(LabelChange.maxLabels) labels; got \(labels.count).")
+        }
+        let labels = try ProjectDraft.validLabels(labels)
+        guard to == nil || action == .rename || action == .merge else {
+            throw DomainError.invalid("to", "Only \"rename\" and \"merge\" take \"to\"; leave it out.")
+        }
+        switch action {
+        case .add: return .add(labels)
+        case .reorder: return .reorder(labels)
+        case .retire: return .retire(labels)
+        case .restore: return .restore(labels)
+        case .merge: return .merge(labels, into: try target())
+        case .rename:
+            guard labels.count == 1 else {
+                throw DomainError.invalid("labels", "Rename one label at a time, or merge several.")
+            }
+            return .rename(labels[0], to: try target())
+        }
+    }
+
+    private func target() throws -> String {
+        guard let to, !FieldRules.trimmed(to).isEmpty else {
+            throw DomainError.invalid("to", "The new name is missing; enter one.")
+        }
+        return try FieldRules.name(to, field: "to", maxLength: ProjectDraft.maxLabelLength)
+    }
+}

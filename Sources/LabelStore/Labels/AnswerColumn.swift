@@ -1,0 +1,80 @@
+internal import QuorumCore
+
+/// A column that stores answers to tasks, and so must follow when labels are renamed.
+struct AnswerColumn: Hashable {
+    let table: String
+    let name: String
+    /// The table's primary key.
+    var id = "id"
+    /// The column with the answer's key. An answer that consists of labels is its own key.
+    var key: String? = "answer_key"
+    /// Whether versions refer to the table's rows, through `version_TABLE`.
+    var isFrozen = false
+
+    static let answers = AnswerColumn(table: "annotation", name: "answer", isFrozen: true)
+    static let decisions = AnswerColumn(table: "adjudication", name: "label", isFrozen: true)
+    static let predictions = AnswerColumn(table: "prediction", name: "label", isFrozen: true)
+    static let gold = AnswerColumn(table: "gold", name: "answer")
+    static let labels = AnswerColumn(table: "consensus", name: "label", id: "task")
+
+    static let all = [answers, decisions, predictions, gold, labels]
+}
+
+/// The rows of an `AnswerColumn` that have the same answer.
+struct EqualAnswers {
+    var ids: [Int64] = []
+    var tasks: [TaskID] = []
+}
+
+extension Connection {
+    /// Returns the rows of some tasks, grouped by their answer.
+    func rows(of column: AnswerColumn, in range: TaskRange) throws(StoreError) -> [String: EqualAnswers] {
+        var rows: [String: EqualAnswers] = [:]
+        for row in try query("SELECT x.\(column.name), x.\(column.id), x.task \(column.rowsInRange)", range.arguments) {
+            let (answer, id, task) = try row.decode(String.self, Int64.self, TaskID.self)
+            rows[answer, default: EqualAnswers()].ids.append(id)
+            rows[answer, default: EqualAnswers()].tasks.append(task)
+        }
+        return rows
+    }
+
+    /// Returns how often each answer occurs among some tasks.
+    func counts(of column: AnswerColumn, in range: TaskRange) throws(StoreError) -> [String: Int] {
+        try query(
+            "SELECT x.\(column.name), COUNT(*) \(column.rowsInRange) GROUP BY x.\(column.name)", range.arguments
+        ).decodeDictionary()
+    }
+
+    /// Replaces the answer of some rows. Versions that refer to them keep the answer that they were frozen with.
+    func replace(_ old: String, by new: String, in column: AnswerColumn, rows ids: [Int64]) throws(StoreError) {
+        if column.isFrozen {
+            _ = try query(ids, after: [old]) {
+                """
+                UPDATE version_\(column.table) SET frozen_answer = $1
+                WHERE \(column.table) IN \($0) AND frozen_answer IS NULL
+                """
+            }
+        }
+        let assignments = [column.name, column.key].compactMap { $0.map { "\($0) = $1" } }.joined(separator: ", ")
+        _ = try query(ids, after: [new]) { "UPDATE \(column.table) SET \(assignments) WHERE \(column.id) IN \($0)" }
+    }
+
+    /// Returns the answers that some rows had when a version was frozen, for those that were relabeled since.
+    func frozenAnswers(
+        of column: AnswerColumn, rows ids: [Int64], in version: VersionID
+    ) throws(StoreError) -> [Int64: String] {
+        try query(ids, after: [version]) {
+            """
+            SELECT \(column.table), frozen_answer FROM version_\(column.table)
+            WHERE version = $1 AND \(column.table) IN \($0) AND frozen_answer IS NOT NULL
+            """
+        }.decodeDictionary()
+    }
+}
+
+extension AnswerColumn {
+    /// SQL that selects the rows `x` of a `TaskRange`. CROSS JOIN makes SQLite start from the tasks.
+    fileprivate var rowsInRange: String {
+        "FROM task t CROSS JOIN \(table) x WHERE \(TaskRange.condition) AND x.task = t.id AND x.\(name) IS NOT NULL"
+    }
+}
