@@ -1,6 +1,7 @@
 // A project's storage page: usage, quota, upload and retention rules, and the log of erasures (tombstones).
 
 import { byId, element } from "./dom.js";
+import { pageURL } from "./frame/project-nav.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { DueList } from "./storage/due-list.js";
 import { QuotaForm } from "./storage/quota-form.js";
@@ -11,9 +12,7 @@ import { StorageSettings } from "./storage/storage-settings.js";
 import { TombstoneList } from "./storage/tombstone-list.js";
 import { showUsage } from "./storage/usage.js";
 
-const PAGE = { title: "Storage", permission: "results", fallbackPage: "annotate" };
-
-await openProjectPage(PAGE, async ({ session, api, path, notice, may }) => {
+await openProjectPage("storage", async ({ session, api, project, path, notice, may, refreshCounts }) => {
   const due = new DueList(api, path);
   const tombstones = new TombstoneList(api, path, notice);
   const refresh = async () => {
@@ -22,17 +21,19 @@ await openProjectPage(PAGE, async ({ session, api, path, notice, may }) => {
     return storage;
   };
 
-  byId("sources-link").href = `${path}#sources`;
+  byId("sources-link").href = pageURL(project, "sources");
   try {
     const storage = await refresh();
     const settings = new StorageSettings(api, path, refresh);
-    if (session.isAdmin) new QuotaForm(settings);
-    if (may("curate")) new RulesForm(settings);
+    const isActive = !project.archived_at;
+    if (isActive && session.isAdmin) new QuotaForm(settings);
+    if (isActive && may("curate")) new RulesForm(settings);
     else showRules(storage);
     await settings.load();
-    if (may("people")) await new SpeakerForm(api, path, refresh).loadSuggestions();
+    const onErase = () => Promise.all([refresh(), refreshCounts()]);
+    if (may("people")) await new SpeakerForm(api, path, onErase).loadSuggestions();
   } catch (error) {
-    notice.show("bad", error.message, [{ label: "Try again", onClick: () => location.reload() }]);
+    notice.showError(error, () => location.reload());
   }
 });
 

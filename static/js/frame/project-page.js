@@ -1,6 +1,7 @@
 import { byId, element, projectIdFromURL } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { Notice } from "../ui/notice.js";
+import { archivedNotice } from "./archived-notice.js";
 import { accountLinks, setTitle, showHeader } from "./header.js";
 import { mayOpen, pageURL, ProjectNav } from "./project-nav.js";
 import { Refresher } from "./refresher.js";
@@ -41,6 +42,7 @@ export async function openProjectPage(name, build) {
     return location.replace(pageURL(project, mayOpen(project, "progress") ? "progress" : "annotate"));
   }
   const nav = showFrame(session, project, name);
+  if (project.archived_at) byId("notice").before(archivedNotice(api, project));
   // The numbers are only a hint, and the page's own requests report a lost connection.
   const refreshCounts = () => api.get(`${path}/counts`).then((counts) => nav.showCounts(counts), () => {});
   const keepFresh = (...views) => new Refresher(path, [...views, { load: refreshCounts }], notice);

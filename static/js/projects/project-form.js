@@ -1,166 +1,157 @@
-import { KINDS } from "../answers/kinds.js";
-import { byId, element } from "../dom.js";
-import { Form } from "../ui/form.js";
+import { describePolicy, KINDS } from "../answers/kinds.js";
+import { element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { columns, field, lines, numberField } from "../settings/controls.js";
+import { openFormDialog } from "../settings/form-dialog.js";
+import * as fields from "../settings/project-fields.js";
+
+const MIN_LABELS = { label: 2, labels: 1, spans: 1 };
+/** How the server compares answers of each shape by default. */
+const MATCHES = { labels: "label", number: "median", spans: "overlap" };
 
 /** The dialog that creates a project. */
 export class ProjectForm {
   #api;
   #onCreate;
-  #dialog = byId("project-dialog");
-  #inputs = byId("project-form").elements;
-  #form;
+  #inputs;
+  /** The parts of the form that depend on the kind. */
+  #parts;
 
   /** @param {(project: object) => void} onCreate */
   constructor(api, onCreate) {
     this.#api = api;
     this.#onCreate = onCreate;
-    byId("project-kinds").append(...Object.entries(KINDS).map(kindOption));
-    this.#form = new Form(byId("project-form"), {
-      submit: () => this.#create(),
-      check: () => this.#validate(),
-      fields: { policy: "agree", chunking: "shortest", scale: "highest" },
-    });
-    byId("project-form").addEventListener("input", () => this.#update());
-    byId("project-cancel").addEventListener("click", () => this.#dialog.close());
   }
 
-  open() {
-    this.#form.clear();
+  async open() {
+    this.#parts = kindParts();
+    const created = openFormDialog({
+      title: t("new-project.title"),
+      content: content(this.#parts),
+      action: t("new-project.create"),
+      draft: "new-project",
+      fields: { ...fields.INPUT_OF_FIELD, scale: "highest" },
+      check: () => this.#checkAnswers() ?? fields.checkSettings(this.#inputs),
+      submit: () => this.#create(),
+    });
+    const form = this.#parts.labels.closest("form");
+    this.#inputs = form.elements;
+    form.addEventListener("input", () => this.#update());
     this.#update();
-    this.#dialog.showModal();
+    const project = await created;
+    if (project) this.#onCreate(project);
   }
 
   get #kind() {
-    return this.#inputs.kind.value;
-  }
-
-  get #shape() {
-    return KINDS[this.#kind].shape;
+    return KINDS[this.#inputs.kind.value];
   }
 
   get #minLabels() {
-    return KINDS[this.#kind].fixedLabels ? 0 : ({ label: 2, labels: 1, spans: 1 }[this.#shape] ?? 0);
+    return this.#kind.fixedLabels ? 0 : (MIN_LABELS[this.#kind.shape] ?? 0);
   }
 
-  get #hasLabels() {
-    return this.#minLabels > 0;
-  }
-
-  get #isByWord() {
-    return this.#shape === "text" && this.#inputs.match.value === "word";
-  }
-
-  get #labels() {
-    const lines = this.#inputs.labels.value.split("\n").map((line) => line.trim());
-    return lines.filter((line) => line !== "");
+  #number(name) {
+    return Number(this.#inputs[name].value);
   }
 
   #update() {
-    byId("labels-field").hidden = !this.#hasLabels;
-    byId("labels-hint").textContent =
-      this.#shape === "label"
-        ? "At least two. The first ten get the keys 1 to 9 and 0."
-        : "At least one. The first nine get the keys 1 to 9.";
-    byId("scale-field").hidden = this.#shape !== "number";
-    byId("overlap-field").hidden = this.#shape !== "spans";
-    byId("match-field").hidden = this.#shape !== "text";
-    const agree = this.#form.number("agree");
-    const maxAnswers = this.#form.number("max_answers");
-    byId("policy-words").textContent =
-      agree >= 1 && agree <= maxAnswers
-        ? `A task is settled once ${agree} people ${this.#agreement}. ` +
-          `Up to ${maxAnswers} are asked, no more than needed.`
-        : "";
+    const { labels, scale, overlap, match, policy } = this.#parts;
+    const { shape } = this.#kind;
+    labels.hidden = this.#minLabels === 0;
+    scale.hidden = shape !== "number";
+    overlap.hidden = shape !== "spans";
+    match.hidden = shape !== "text";
+    const [agree, max] = [this.#number("agree"), this.#number("max_answers")];
+    const settings = { match: MATCHES[shape] ?? "answer", ...this.#matching, policy: `${agree}/${max}` };
+    policy.textContent = agree >= 1 && agree <= max ? describePolicy(settings) : "";
   }
 
-  get #agreement() {
-    switch (this.#shape) {
-      case "text": return this.#isByWord ? "agree on each word" : "gave the same answer";
-      case "labels": return "agree on each label";
-      case "spans": return "agree on each span";
-      case "number": return this.#form.number("tolerance") > 0 ? "gave ratings close together" : "gave the same rating";
-      default: return "gave the same answer";
+  #checkAnswers() {
+    if (this.#kind.shape === "number" && this.#number("lowest") >= this.#number("highest")) {
+      return ["highest", t("new-project.scale-order")];
     }
-  }
-
-  /** Cross-field validation, which the browser's built-in checks cannot do. */
-  #validate() {
-    const [agree, maxAnswers] = [this.#form.number("agree"), this.#form.number("max_answers")];
-    if (agree > maxAnswers) {
-      return ["agree", `${agree} of ${maxAnswers} can never settle; ask for at most ${maxAnswers} matching votes.`];
-    }
-    if (this.#shape === "number" && this.#form.number("lowest") >= this.#form.number("highest")) {
-      return ["highest", "The highest rating must be above the lowest."];
-    }
-    if (this.#hasLabels) {
-      const labels = this.#labels;
-      if (labels.length < this.#minLabels) {
-        return ["labels", `Write at least ${this.#minLabels === 2 ? "two labels" : "one label"}, one per line.`];
-      }
-      const duplicate = labels.find((label, index) => labels.indexOf(label) !== index);
-      if (duplicate) return ["labels", `The label "${duplicate}" is listed twice; remove one.`];
-    }
-    const [shortest, longest] = [this.#form.number("shortest"), this.#form.number("longest")];
-    if (shortest * 2 > longest) {
-      return ["shortest", `Use at most half the longest chunk (${longest / 2} s), or some recordings cannot be split.`];
+    if (this.#minLabels === 0) return null;
+    const labels = lines(this.#inputs.labels.value);
+    if (labels.length < this.#minLabels) {
+      return ["labels", this.#minLabels === 1 ? t("new-project.one-label") : t("new-project.two-labels")];
     }
     return null;
   }
 
   /** The matching settings for the answer shape. */
   get #matching() {
-    switch (this.#shape) {
-      case "text": return { match: this.#isByWord ? "word" : "answer" };
+    switch (this.#kind.shape) {
+      case "text": return { match: this.#inputs.match.value };
+      case "spans": return { overlap: this.#number("overlap") };
       case "number": {
-        const scale = { lowest: this.#form.number("lowest"), highest: this.#form.number("highest") };
-        return { scale, tolerance: this.#form.number("tolerance") };
+        const scale = { lowest: this.#number("lowest"), highest: this.#number("highest") };
+        return { scale, tolerance: this.#number("tolerance") };
       }
-      case "spans": return { overlap: Number(this.#inputs.overlap.value) };
       default: return {};
     }
   }
 
-  get #gold() {
-    const minAccuracy = this.#form.text("gold_accuracy");
-    return {
-      rate: this.#form.number("gold_rate") / 100,
-      feedback: this.#inputs.gold_feedback.checked,
-      min_accuracy: minAccuracy === "" ? null : Number(minAccuracy) / 100,
-      min_answers: this.#form.number("gold_answers"),
-    };
-  }
-
-  async #create() {
-    const project = await this.#api.post("/projects", {
-      name: this.#form.text("name"),
-      kind: this.#kind,
-      guidelines: this.#inputs.guidelines.value.trim(),
-      labels: this.#hasLabels ? this.#labels : [],
+  #create() {
+    return this.#api.post("/projects", {
+      ...fields.readSettings(this.#inputs),
       ...this.#matching,
-      policy: `${this.#form.number("agree")}/${this.#form.number("max_answers")}`,
-      chunking: {
-        min: this.#form.number("shortest"),
-        max: this.#form.number("longest"),
-        pause: this.#form.number("pause"),
-      },
-      dispatch: {
-        order: this.#inputs.order.value,
-        own_uploads: this.#inputs.own.checked,
-        prefill: this.#inputs.prefill.checked,
-      },
-      gold: this.#gold,
-      adjudication: { experts: this.#inputs.experts.checked ? 2 : 1 },
+      kind: this.#inputs.kind.value,
+      labels: this.#minLabels > 0 ? lines(this.#inputs.labels.value) : [],
     });
-    this.#dialog.close();
-    this.#onCreate(project);
   }
 }
 
-function kindOption([kind, { name, description }], index) {
+function kindParts() {
+  const part = (id, ...children) => element("div", { class: "stack tight", id }, children);
+  const hint = t("new-project.labels-hint");
+  const overlaps = [[0.5, t("new-project.overlap-half")], [1, t("new-project.overlap-exact")]];
+  return {
+    labels: part("labels-field", field("labels", t("new-project.labels"), { tag: "textarea", rows: 4, dir: "auto", hint })),
+    scale: part(
+      "scale-field",
+      columns(
+        numberField("lowest", t("new-project.lowest"), { value: 1 }),
+        numberField("highest", t("new-project.highest"), { value: 5 }),
+        numberField("tolerance", t("new-project.tolerance"), { min: 0, value: 0 }),
+      ),
+    ),
+    overlap: part("overlap-field", field("overlap", t("new-project.overlap"), { options: overlaps })),
+    match: part(
+      "match-field",
+      radio("match", "word", t("new-project.by-word"), t("new-project.by-word-text"), true),
+      radio("match", "answer", t("new-project.whole"), t("new-project.whole-text"), false),
+    ),
+    policy: element("p", { class: "hint", id: "policy-words" }),
+  };
+}
+
+function content({ labels, scale, overlap, match, policy }) {
+  const group = (legend, ...children) =>
+    element("fieldset", { class: "stack tight" }, element("legend", {}, legend), children);
+  const folded = (summary, ...children) =>
+    element("details", {}, element("summary", {}, summary), element("div", { class: "stack" }, children));
+  const kinds = Object.entries(KINDS).map(([kind, { name, description }], index) =>
+    radio("kind", kind, name, description, index === 0),
+  );
+  return [
+    fields.nameField("new-project-name"),
+    group(t("new-project.kind"), kinds),
+    labels,
+    scale,
+    overlap,
+    fields.guidelinesField(3),
+    group(t("settings.quorum"), fields.quorumFields(), match, policy),
+    folded(t("settings.dispatch"), fields.dispatchFields()),
+    folded(t("settings.gold"), element("p", { class: "muted" }, t("settings.gold-text")), fields.goldFields()),
+    folded(t("settings.chunking"), fields.chunkingFields()),
+  ];
+}
+
+function radio(name, value, title, description, checked) {
   return element(
     "label",
-    { class: "choice" },
-    element("input", { type: "radio", name: "kind", value: kind, checked: index === 0 }),
-    element("span", {}, element("strong", {}, name), " ", element("span", { class: "muted" }, description)),
+    { class: "check" },
+    element("input", { type: "radio", name, value, checked }),
+    element("span", {}, element("strong", {}, title), " ", element("span", { class: "muted" }, description)),
   );
 }

@@ -1,147 +1,122 @@
+import { kindOf } from "../answers/kinds.js";
 import { byId } from "../dom.js";
+import { t } from "../i18n/messages.js";
 import { Form } from "../ui/form.js";
 import { Notice } from "../ui/notice.js";
+import { showToast } from "../ui/toast.js";
+import { FormDraft } from "../ui/unsaved.js";
+import { field, lines, section } from "./controls.js";
+import * as fields from "./project-fields.js";
 
-/** The Settings section. Settings can be changed while annotators are working. */
+/** The form for a project's settings, which can be changed while annotators are working. */
 export class SettingsForm {
   #api;
   #path;
   #onChange;
-  #inputs = byId("settings-form").elements;
+  #element = byId("settings-form");
+  #inputs = this.#element.elements;
   #form;
+  #draft = null;
   #notice = new Notice(byId("settings-notice"));
   /** The form's values when it was last loaded or saved. */
   #saved = null;
   #etag = null;
 
-  /** @param {(project: object) => void} onChange receives the updated project */
-  constructor(api, path, onChange) {
+  /**
+   * @param {ProjectPage} page
+   * @param {(project: object) => void} onChange receives the project whenever it is loaded or saved
+   */
+  constructor({ api, path, project }, onChange) {
     this.#api = api;
     this.#path = path;
     this.#onChange = onChange;
-    this.#form = new Form(byId("settings-form"), {
+    byId("settings-fields").append(...sections(project));
+    byId("settings-fields").disabled = byId("settings-save").disabled = Boolean(project.archived_at);
+    this.#form = new Form(this.#element, {
       submit: () => this.#save(),
-      check: () => this.#validate(),
-      fields: {
-        policy: "agree", chunking: "shortest", dispatch: "order", adjudication: "error_kinds", gold: "gold_rate",
-      },
+      check: () => fields.checkSettings(this.#inputs),
+      fields: { ...fields.INPUT_OF_FIELD, adjudication: "error_kinds" },
     });
+    this.#element.addEventListener("input", () => this.#showUnsaved());
   }
 
-  /** Reloads the settings, unless the form has unsaved edits. Returns false: `Refresher` has no work to wait for. */
+  /** Shows the saved settings. The first time, it also restores a draft. */
   async load() {
-    if (this.#saved === null || JSON.stringify(this.#patch()) === "{}") await this.#read();
-    return false;
+    this.#show(await this.#api.getWithETag(this.#path));
   }
 
-  async #read() {
-    const { body, etag } = await this.#api.getWithETag(this.#path);
-    if (etag === this.#etag) return;
-    this.#fill(body, etag);
+  /** Asks whether to discard unsaved changes, if there are any. Returns whether the page may be left. */
+  async confirmDiscard() {
+    const isDiscarded = await this.#draft.confirmDiscard();
+    this.#showUnsaved();
+    return isDiscarded;
   }
 
-  #fill(project, etag) {
+  #show({ body: project, etag }) {
     this.#etag = etag;
     this.#form.clear();
-    const inputs = this.#inputs;
-    const [agree, maxAnswers] = project.policy.split("/");
-    const { chunking, dispatch, adjudication, gold } = project;
-    inputs.name.value = project.name;
-    inputs.guidelines.value = project.guidelines;
-    byId("settings-labels-field").hidden = project.labels.length === 0;
-    inputs.labels.value = project.labels.join("\n");
-    inputs.agree.value = agree;
-    inputs.max_answers.value = maxAnswers;
-    inputs.order.value = dispatch.order;
-    inputs.own.checked = dispatch.own_uploads;
-    inputs.prefill.checked = dispatch.prefill;
-    inputs.experts.checked = adjudication.experts === 2;
-    inputs.error_kinds.value = adjudication.error_kinds.join("\n");
-    inputs.gold_rate.value = percent(gold.rate);
-    inputs.gold_accuracy.value = gold.min_accuracy === null ? "" : percent(gold.min_accuracy);
-    inputs.gold_answers.value = gold.min_answers;
-    inputs.gold_feedback.checked = gold.feedback;
-    inputs.shortest.value = chunking.min;
-    inputs.longest.value = chunking.max;
-    inputs.pause.value = chunking.pause;
+    fields.showSettings(this.#inputs, project);
+    this.#inputs.error_kinds.value = project.adjudication.error_kinds.join("\n");
     this.#saved = this.#settings;
+    if (this.#draft === null) this.#draft = new FormDraft(this.#element, "settings");
+    else this.#draft.markSaved();
+    this.#showUnsaved();
+    this.#onChange(project);
   }
 
-  /** The form's values in the API's format. */
+  #showUnsaved() {
+    byId("settings-unsaved").hidden = !this.#draft?.isChanged;
+  }
+
   get #settings() {
-    const inputs = this.#inputs;
-    const minAccuracy = this.#form.text("gold_accuracy");
-    return {
-      name: this.#form.text("name"),
-      guidelines: inputs.guidelines.value,
-      labels: lines(inputs.labels.value),
-      policy: `${this.#form.number("agree")}/${this.#form.number("max_answers")}`,
-      chunking: {
-        min: this.#form.number("shortest"),
-        max: this.#form.number("longest"),
-        pause: this.#form.number("pause"),
-      },
-      dispatch: { order: inputs.order.value, own_uploads: inputs.own.checked, prefill: inputs.prefill.checked },
-      adjudication: { experts: inputs.experts.checked ? 2 : 1, error_kinds: lines(inputs.error_kinds.value) },
-      gold: {
-        rate: this.#form.number("gold_rate") / 100,
-        feedback: inputs.gold_feedback.checked,
-        min_accuracy: minAccuracy === "" ? null : Number(minAccuracy) / 100,
-        min_answers: this.#form.number("gold_answers"),
-      },
-    };
-  }
-
-  /** The unsaved edits, as a merge patch. */
-  #patch() {
-    return difference(this.#saved, this.#settings);
-  }
-
-  #validate() {
-    const [agree, maxAnswers] = [this.#form.number("agree"), this.#form.number("max_answers")];
-    if (agree > maxAnswers) {
-      return ["agree", `${agree} of ${maxAnswers} can never settle; ask for at most ${maxAnswers} matching votes.`];
-    }
-    return null;
+    const settings = fields.readSettings(this.#inputs);
+    settings.adjudication.error_kinds = lines(this.#inputs.error_kinds.value);
+    return settings;
   }
 
   async #save() {
     this.#notice.clear();
-    const patch = this.#patch();
-    if (Object.keys(patch).length === 0) return this.#notice.show("good", "No changes to save.");
+    const patch = difference(this.#saved, this.#settings);
+    if (Object.keys(patch).length === 0) return showToast(t("settings.unchanged"));
     try {
-      const { body, etag } = await this.#api.patch(this.#path, patch, this.#etag);
-      this.#fill(body, etag);
-      this.#onChange(body);
+      this.#show(await this.#api.patch(this.#path, patch, this.#etag));
+      showToast(t("settings.saved"));
     } catch (error) {
       if (error.status !== 412) throw error;
-      return this.#notice.show("warn", "Somebody else has changed the settings since you opened them.", [
-        { label: "Show theirs", onClick: () => this.#showTheirs() },
+      this.#notice.show("warn", t("settings.conflict"), [
+        { label: t("settings.show-theirs"), onClick: () => this.#resolveConflict(() => this.load()) },
+        { label: t("settings.save-mine"), onClick: () => this.#resolveConflict(() => this.#saveOverTheirs()) },
       ]);
     }
-    this.#notice.show("good", "Saved.");
   }
 
-  async #showTheirs() {
+  /** The patch has only the edited fields, so the other person's changes to the rest are kept. */
+  async #saveOverTheirs() {
+    this.#etag = (await this.#api.getWithETag(this.#path)).etag;
+    this.#element.requestSubmit();
+  }
+
+  async #resolveConflict(resolve) {
     this.#notice.clear();
     try {
-      await this.#read();
+      await resolve();
     } catch (error) {
-      this.#notice.show("bad", error.message);
+      this.#notice.showError(error);
     }
   }
 }
 
-function lines(text) {
-  return text
-    .split("\n")
-    .map((line) => line.trim())
-    .filter((line) => line !== "");
-}
-
-/** Converts a fraction to percent, rounding off floating-point noise. */
-function percent(fraction) {
-  return Number((fraction * 100).toFixed(6));
+function sections(project) {
+  const errorKinds = field("error_kinds", t("settings.error-kinds"), { tag: "textarea", rows: 4, dir: "auto" });
+  const chunking = section(t("settings.chunking"), t("settings.chunking-text"), fields.chunkingFields());
+  chunking.hidden = kindOf(project).medium === "text";
+  return [
+    section(t("settings.about"), t("settings.about-text"), fields.nameField("settings-name"), fields.guidelinesField(8)),
+    section(t("settings.quorum"), t("settings.quorum-text"), fields.quorumFields()),
+    section(t("settings.dispatch"), t("settings.dispatch-text"), fields.dispatchFields(), errorKinds),
+    section(t("settings.gold"), t("settings.gold-text"), fields.goldFields()),
+    chunking,
+  ];
 }
 
 /** The properties of `next` that differ from `saved`, compared recursively. */

@@ -1,7 +1,6 @@
 import { byId, element, renderIfChanged } from "../dom.js";
+import { t } from "../i18n/messages.js";
 import { table } from "../ui/table.js";
-
-const ERASED_CONTENT = { media: "the recording (texts and labels are kept)", draft: "the failed file" };
 
 /** The files that the retention rules will erase next. */
 export class DueList {
@@ -15,10 +14,11 @@ export class DueList {
 
   async load() {
     const { expired } = await this.#api.get(`${this.#path}/storage/retention`);
+    const row = ({ filename, erases }) => [element("bdi", { class: "nowrap" }, filename), t(`storage.erases.${erases}`)];
     renderIfChanged(byId("due"), expired, () =>
       expired.length === 0
-        ? element("p", { class: "muted" }, "Nothing is due to be erased.")
-        : table(["File", "To be erased"], expired.map(({ filename, erases }) => [filename, ERASED_CONTENT[erases]])),
+        ? element("p", { class: "muted" }, t("storage.nothing-due"))
+        : table(t("storage.due"), [t("storage.file"), t("storage.to-be-erased")], expired.map(row)),
     );
   }
 }

@@ -1,5 +1,6 @@
+import { formatList } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
 import { confirmed } from "../ui/confirm.js";
-import { formatPlural } from "../i18n/format.js";
 
 /** Erases a file or a speaker's data, after showing what would be deleted and asking for confirmation. */
 export class Eraser {
@@ -20,25 +21,18 @@ export class Eraser {
   async erase(subject, name) {
     // Without `confirm`, the request is a dry run that only counts.
     const preview = await this.#api.post(this.#path, subject);
-    const warnings = [`This will erase ${describeErasure(preview)}.`, "This cannot be undone."];
-    if (preview.examples > 0) {
-      warnings.push(
-        "Affected versions will show how many examples were erased. Their reports and exports are deleted.",
-      );
-    }
-    if (!(await confirmed(`Erase ${name}?`, warnings, "Erase"))) return null;
-    return `Erased: ${describeErasure(await this.#api.post(this.#path, { ...subject, confirm: true }))}.`;
+    const warnings = [t("erasure.preview", { counts: describeErasure(preview) }), t("erasure.final")];
+    if (preview.examples > 0) warnings.push(t("erasure.versions"));
+    const title = "speaker" in subject ? t("erasure.speaker-title", { name }) : t("erasure.file-title", { name });
+    if (!(await confirmed(title, warnings, t("erasure.erase")))) return null;
+    const erased = await this.#api.post(this.#path, { ...subject, confirm: true });
+    return t("erasure.done", { counts: describeErasure(erased) });
   }
 }
 
-/** Lists the counts of an erasure, such as "2 files, 14 tasks". */
-export function describeErasure({ sources, chunks, answers, predictions, examples }) {
-  const parts = [
-    [sources, "file", "files"],
-    [chunks, "task", "tasks"],
-    [answers, "answer", "answers"],
-    [predictions, "prediction", "predictions"],
-    [examples, "example of frozen versions", "examples of frozen versions"],
-  ].filter(([count]) => count > 0);
-  return parts.map((part) => formatPlural(...part)).join(", ") || "the file";
+/** Lists the counts of an erasure, such as "2 files and 14 tasks". */
+export function describeErasure(erasure) {
+  const parts = ["sources", "chunks", "answers", "predictions", "examples"].filter((part) => erasure[part] > 0);
+  if (parts.length === 0) return t("erasure.count.sources", { count: 1 });
+  return formatList(parts.map((part) => t(`erasure.count.${part}`, { count: erasure[part] })));
 }

@@ -4,13 +4,14 @@ import { Notice } from "../ui/notice.js";
 
 /** Lets an admin set the project's storage quota. */
 export class QuotaForm {
+  element = byId("quota-form");
   #form;
   #notice = new Notice(byId("quota-notice"));
 
   /** @param {StorageSettings} settings */
   constructor(settings) {
     settings.add(this);
-    this.#form = new Form(byId("quota-form"), {
+    this.#form = new Form(this.element, {
       submit: () => settings.save(this, "quota", { bytes: this.#bytes }, this.#notice),
     });
   }
@@ -27,6 +28,6 @@ export class QuotaForm {
     const unit = units.findLast((unit) => quota >= unit) ?? units[quota === null ? 1 : 0];
     byId("quota-unit").value = String(unit);
     byId("quota-amount").value = quota === null ? "" : String(quota / unit);
-    byId("quota-form").hidden = false;
+    byId("quota").hidden = false;
   }
 }

@@ -4,14 +4,15 @@ import { Notice } from "../ui/notice.js";
 
 /** The form for a project's upload and retention rules. */
 export class RulesForm {
-  #inputs = byId("rules-form").elements;
+  element = byId("rules-form");
+  #inputs = this.element.elements;
   #form;
   #notice = new Notice(byId("rules-notice"));
 
   /** @param {StorageSettings} settings */
   constructor(settings) {
     settings.add(this);
-    this.#form = new Form(byId("rules-form"), {
+    this.#form = new Form(this.element, {
       fields: { retention: "media_days" },
       submit: () => settings.save(this, "rules", this.#rules, this.#notice),
     });
@@ -38,6 +39,6 @@ export class RulesForm {
     this.#inputs.media_days.value = retention.media_days ?? "";
     this.#inputs.media_after.value = retention.media_after;
     this.#inputs.draft_days.value = retention.draft_days ?? "";
-    byId("rules-form").hidden = false;
+    this.element.hidden = false;
   }
 }

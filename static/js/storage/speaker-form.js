@@ -16,12 +16,12 @@ export class SpeakerForm {
     this.#api = api;
     this.#path = path;
     this.#eraser = new Eraser(api, path);
-    byId("speaker-form").hidden = false;
+    byId("speaker-section").hidden = false;
     this.#form = new Form(byId("speaker-form"), {
       submit: async () => {
         this.#notice.clear();
         const speaker = this.#form.text("speaker");
-        const outcome = await this.#eraser.erase({ speaker }, `all of ${speaker}`);
+        const outcome = await this.#eraser.erase({ speaker }, speaker);
         if (outcome === null) return;
         this.#form.clear();
         this.#notice.show("good", outcome);

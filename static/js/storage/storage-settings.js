@@ -1,9 +1,14 @@
+import { t } from "../i18n/messages.js";
+import { showToast } from "../ui/toast.js";
+import { FormDraft } from "../ui/unsaved.js";
+
 /** Loads and saves the storage quota and rules. Both forms share one ETag, which detects concurrent edits. */
 export class StorageSettings {
   #api;
   #path;
   #onChange;
   #forms = [];
+  #drafts = new Map();
   #etag = null;
 
   /** @param {() => Promise<void>} onChange called after saving */
@@ -13,7 +18,7 @@ export class StorageSettings {
     this.#onChange = onChange;
   }
 
-  /** @param {{show: (storage: object) => void}} form */
+  /** @param {{element: HTMLFormElement, show: (storage: object) => void}} form */
   add(form) {
     this.#forms.push(form);
   }
@@ -22,29 +27,36 @@ export class StorageSettings {
   async load() {
     const { body, etag } = await this.#api.getWithETag(this.#path);
     this.#etag = etag;
-    for (const form of this.#forms) form.show(body);
+    for (const form of this.#forms) this.#show(form, body);
+  }
+
+  /** The first time, this also restores the form's draft. */
+  #show(form, storage) {
+    form.show(storage);
+    if (this.#drafts.has(form)) this.#drafts.get(form).markSaved();
+    else this.#drafts.set(form, new FormDraft(form.element, form.element.id));
   }
 
   /**
    * Saves one form's settings, keeping unsaved edits in the other form.
    *
    * @param {"quota" | "rules"} part
-   * @param {Notice} notice shows the result
+   * @param {Notice} notice shows a conflict
    */
   async save(form, part, value, notice) {
     notice.clear();
     try {
       const { body, etag } = await this.#api.putWithETag(`${this.#path}/${part}`, value, this.#etag);
       this.#etag = etag;
-      form.show(body);
+      this.#show(form, body);
     } catch (error) {
       if (error.status !== 412) throw error;
-      return notice.show("warn", "Somebody else has changed the quota or rules since you opened them.", [
-        { label: "Show theirs", onClick: () => this.#showTheirs(notice) },
+      return notice.show("warn", t("storage.conflict"), [
+        { label: t("settings.show-theirs"), onClick: () => this.#showTheirs(notice) },
       ]);
     }
     await this.#onChange();
-    notice.show("good", "Saved.");
+    showToast(t("settings.saved"));
   }
 
   async #showTheirs(notice) {

@@ -1,9 +1,8 @@
 import { byId, element, renderIfChanged } from "../dom.js";
 import { formatDateTime } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
 import { table } from "../ui/table.js";
 import { describeErasure } from "./eraser.js";
-
-const KINDS = { source: "A file", speaker: "A person", retention: "Retention rule" };
 
 /** The log of erasures. It does not say whose data was erased. */
 export class TombstoneList {
@@ -38,10 +37,11 @@ export class TombstoneList {
     this.#shown = [...before, ...erasures];
     this.#next = next;
     byId("more-tombstones").hidden = next === null;
+    const headers = [t("storage.time"), t("storage.subject"), t("storage.amount"), t("storage.by")];
     renderIfChanged(byId("tombstones"), this.#shown, (all) =>
       all.length === 0
-        ? element("p", { class: "muted" }, "Nothing has been erased yet.")
-        : table(["Time", "Subject", "Erased", "By"], all.map(row)),
+        ? element("p", { class: "muted" }, t("storage.nothing-erased"))
+        : table(t("storage.erased"), headers, all.map(row)),
     );
   }
 }
@@ -49,8 +49,8 @@ export class TombstoneList {
 function row({ kind, name, at, ...erasure }) {
   return [
     element("span", { class: "nowrap" }, formatDateTime(at)),
-    element("span", { class: "nowrap" }, KINDS[kind]),
+    element("span", { class: "nowrap" }, t(`storage.kind.${kind}`)),
     element("div", { class: "detail" }, describeErasure(erasure)),
-    name ?? "the service",
+    element("bdi", { class: "nowrap" }, name ?? t("storage.by-service")),
   ];
 }

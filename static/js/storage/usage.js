@@ -1,5 +1,6 @@
 import { element } from "../dom.js";
-import { formatBytes, formatPercent, formatPlural } from "../i18n/format.js";
+import { formatBytes } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
 
 /**
  * Shows a project's storage usage against its quota.
@@ -9,40 +10,19 @@ import { formatBytes, formatPercent, formatPlural } from "../i18n/format.js";
  */
 export function showUsage(container, { quota, files, bytes, pending_files: pending, pending_bytes: pendingBytes }) {
   const used = bytes + pendingBytes;
-  container.replaceChildren(
-    element(
-      "p",
-      { class: "big" },
-      quota === null ? formatBytes(used) : `${formatBytes(used)} of ${formatBytes(quota)}`,
-    ),
-    ...(quota === null ? [] : [bar(bytes, pendingBytes, quota)]),
-    element(
-      "p",
-      { class: "muted" },
-      [
-        formatPlural(files, "file", "files"),
-        pending > 0 && `${formatPlural(pending, "more", "more")} being uploaded (${formatBytes(pendingBytes)})`,
-        quota === null ? "no quota is set" : describeRemaining(used, quota),
-      ]
-        .filter(Boolean)
-        .join(" · "),
-    ),
-  );
+  const usage = files === 0 ? t("storage.no-files") : t("storage.usage", { count: files, size: formatBytes(bytes) });
+  const parts = [
+    element("h1", { class: "headline" }, usage, element("span", {}, describeQuota(used, quota))),
+    quota !== null &&
+      element("progress", { value: quota === 0 ? 1 : Math.min(1, used / quota), "aria-label": t("storage.used") }),
+    pending > 0 &&
+      element("p", { class: "muted" }, t("storage.pending", { count: pending, size: formatBytes(pendingBytes) })),
+  ];
+  container.replaceChildren(...parts.filter(Boolean));
 }
 
-function describeRemaining(used, quota) {
-  if (used >= quota) return "the quota is full: no more uploads are accepted";
-  return `${formatBytes(quota - used)} left (${formatPercent(used / quota)} used)`;
-}
-
-/** A bar of stored and pending bytes. Hidden from screen readers, since the text has the same figures. */
-function bar(bytes, pending, quota) {
-  const result = element("div", { class: "parts", "aria-hidden": "true" });
-  // The class names only borrow the colours of those source states.
-  for (const [part, state] of [[bytes, "ready"], [pending, "chunking"]]) {
-    const segment = element("span", { class: state });
-    segment.style.width = `${quota === 0 ? 100 : Math.min(100, (part / quota) * 100)}%`;
-    if (part > 0) result.append(segment);
-  }
-  return result;
+function describeQuota(used, quota) {
+  if (quota === null) return t("storage.no-quota");
+  const total = formatBytes(quota);
+  return used >= quota ? t("storage.full", { total }) : t("storage.left", { left: formatBytes(quota - used), total });
 }

@@ -1,8 +1,14 @@
-import { badge, byId, element, renderIfChanged } from "../dom.js";
-import { formatDateTime, formatPlural } from "../i18n/format.js";
+import { byId, element, renderIfChanged } from "../dom.js";
+import { formatDateTime } from "../i18n/format.js";
+import { t, translateServerMessage } from "../i18n/messages.js";
 import { Notice } from "../ui/notice.js";
+import { verdict } from "../ui/status.js";
 import { table } from "../ui/table.js";
 import { eventName } from "./events.js";
+
+/** A delivery raises no live event, so the log polls while one is under way. */
+const PENDING_INTERVAL_MS = 1_500;
+const VERDICTS = { pending: "skipped", delivered: "pass", failed: "fail" };
 
 /** The paginated log of one webhook's deliveries. */
 export class DeliveryLog {
@@ -15,6 +21,7 @@ export class DeliveryLog {
   /** The pagination cursor; null for the newest page. */
   #before = null;
   #next = null;
+  #timer = 0;
   /** The ids of the deliveries whose payload is expanded. */
   #expanded = new Set();
 
@@ -25,7 +32,7 @@ export class DeliveryLog {
     this.#onChange = onChange;
     byId("close-log").addEventListener("click", () => {
       this.close();
-      byId("webhooks-title").focus();
+      byId("headline").focus();
     });
     byId("newest").addEventListener("click", () => this.#goToPage(null));
     byId("older").addEventListener("click", () => this.#goToPage(this.#next));
@@ -35,7 +42,7 @@ export class DeliveryLog {
     this.#webhook = webhook;
     this.#before = null;
     this.#notice.clear();
-    byId("log-title").textContent = `Messages to ${webhook.url}`;
+    byId("log-title").textContent = t("webhooks.messages-to", { url: webhook.url });
     byId("log").hidden = true;
     await this.#onChange();
     byId("log").hidden = false;
@@ -60,12 +67,16 @@ export class DeliveryLog {
     byId("newest").disabled = this.#before === null;
     byId("older").disabled = next === null;
     byId("log-pages").hidden = this.#before === null && next === null;
+    const headers = ["event", "state", "response", "time", "action"].map((name) => t(`webhooks.column.${name}`));
     renderIfChanged(byId("deliveries"), [webhook.id, deliveries], () =>
       deliveries.length === 0
-        ? element("p", {}, "Nothing was sent yet. Messages appear here when a subscribed event occurs.")
-        : table(["Event", "State", "Response", "Time", ""], deliveries.map((delivery) => this.#row(delivery))),
+        ? element("p", {}, t("webhooks.no-messages"))
+        : table(t("webhooks.messages"), headers, deliveries.map((delivery) => this.#row(delivery))),
     );
-    return deliveries.some((delivery) => delivery.state === "pending");
+    const isPending = deliveries.some((delivery) => delivery.state === "pending");
+    clearTimeout(this.#timer);
+    if (isPending && !document.hidden) this.#timer = setTimeout(() => this.#onChange(), PENDING_INTERVAL_MS);
+    return isPending;
   }
 
   async #goToPage(before) {
@@ -77,35 +88,36 @@ export class DeliveryLog {
   #row(delivery) {
     const { id, event, state, attempts, status, failure } = delivery;
     const isWaiting = state === "pending" && attempts > 0;
-    const when = (text, time) => element("div", { class: "nowrap" }, `${text}${formatDateTime(time)}`);
+    const note = (text) => element("div", { class: "note muted nowrap" }, text);
+    const response = failure ? translateServerMessage(failure) : status && t("webhooks.accepted", { status });
+    const canResend = state !== "pending" || isWaiting;
     return [
       [element("div", { class: "nowrap" }, eventName(event)), this.#content(delivery)],
       [
-        badge(state),
-        attempts > 0 && element("div", { class: "small muted nowrap" }, formatPlural(attempts, "attempt", "attempts")),
+        verdict(VERDICTS[state], t(`webhooks.state.${state}`)),
+        attempts > 0 && note(t("webhooks.attempts", { count: attempts })),
       ],
-      element("div", { class: "detail small" }, failure ?? (status === null ? "–" : `Accepted with status ${status}.`)),
+      element("div", { class: "detail" }, response),
       [
-        when("", delivery.created_at),
-        isWaiting && element("div", { class: "small muted" }, when("next try ", delivery.due_at)),
+        element("div", { class: "nowrap" }, formatDateTime(delivery.created_at)),
+        isWaiting && note(t("webhooks.next-try", { time: formatDateTime(delivery.due_at) })),
       ],
-      state === "pending" && !isWaiting ? "" : this.#resendButton(id, isWaiting ? "Send now" : "Send again"),
+      canResend && this.#resendButton(id, isWaiting ? t("webhooks.send-now") : t("webhooks.send-again")),
     ];
   }
 
-  #resendButton(id, text) {
-    const button = element("button", { class: "button small nowrap", type: "button" }, text);
-    button.setAttribute("aria-label", `${text}: message ${id}`);
-    button.addEventListener("click", () => this.#resend(id));
-    return button;
+  #resendButton(id, action) {
+    const label = t("webhooks.action-on-message", { action, id: String(id) });
+    const on = { click: () => this.#resend(id) };
+    return element("button", { class: "button quiet nowrap", type: "button", "aria-label": label, on }, action);
   }
 
   #content({ id, message, payload }) {
     const toggled = (event) => (event.target.open ? this.#expanded.add(id) : this.#expanded.delete(id));
     return element(
       "details",
-      { class: "small", open: this.#expanded.has(id), on: { toggle: toggled } },
-      element("summary", {}, `Message ${id}`),
+      { open: this.#expanded.has(id), on: { toggle: toggled } },
+      element("summary", {}, t("webhooks.message", { id: String(id) })),
       element(
         "pre",
         { class: "payload", tabindex: 0, dir: "ltr" },
@@ -117,7 +129,7 @@ export class DeliveryLog {
   async #resend(id) {
     try {
       await this.#api.post(`${this.#path}/${this.#webhook.id}/deliveries/${id}/redelivery`);
-      this.#notice.show("good", `Message ${id} is being sent.`);
+      this.#notice.show("good", t("webhooks.resending", { id: String(id) }));
     } catch (error) {
       this.#notice.show("bad", error.message);
     }

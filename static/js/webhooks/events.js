@@ -1,15 +1,9 @@
-/** The events that a webhook can subscribe to, with their display names. */
-export const EVENTS = {
-  "task.settled": "Tasks are settled",
-  "task.contested": "Tasks are contested",
-  "version.frozen": "A version is frozen",
-  "job.done": "A job is done",
-  "job.failed": "A job has failed",
-  "annotator.paused": "An annotator is paused",
-};
+import { hasMessage, t } from "../i18n/messages.js";
 
-const OTHERS = { "webhook.test": "A test" };
+/** The events that a webhook can subscribe to. */
+export const EVENTS = ["task.settled", "task.contested", "version.frozen", "job.done", "job.failed", "annotator.paused"];
 
 export function eventName(event) {
-  return EVENTS[event] ?? OTHERS[event] ?? event;
+  const key = `webhooks.event.${event}`;
+  return hasMessage(key) ? t(key) : event;
 }

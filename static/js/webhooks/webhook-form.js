@@ -1,14 +1,18 @@
 import { byId, element } from "../dom.js";
+import { t } from "../i18n/messages.js";
 import { Form } from "../ui/form.js";
 import { Notice } from "../ui/notice.js";
 import { secretNotice } from "../ui/secret-notice.js";
-import { EVENTS } from "./events.js";
+import { showToast } from "../ui/toast.js";
+import { FormDraft } from "../ui/unsaved.js";
+import { eventName, EVENTS } from "./events.js";
 
 /** Creates or edits a webhook. A new webhook's signing secret is shown once. */
 export class WebhookForm {
   #api;
   #path;
   #form;
+  #draft;
   #onChange;
   #formElement = byId("webhook-form");
   #notice = new Notice(byId("made"));
@@ -21,24 +25,31 @@ export class WebhookForm {
     this.#path = `${path}/webhooks`;
     this.#onChange = onChange;
     byId("webhook-events").append(
-      ...Object.entries(EVENTS).map(([event, name]) =>
+      ...EVENTS.map((event) =>
         element(
           "label",
           { class: "check" },
           element("input", { type: "checkbox", name: "event", value: event }),
-          element("span", {}, name, " ", element("code", { class: "muted" }, event)),
+          element("span", {}, eventName(event), " ", element("code", { class: "muted" }, event)),
         ),
       ),
     );
     this.#form = new Form(this.#formElement, {
-      check: () => (this.#events.length > 0 ? null : ["events", "Choose at least one event."]),
+      check: () => (this.#events.length > 0 ? null : ["events", t("webhooks.no-event")]),
       submit: () => (this.#webhook === null ? this.#add() : this.#save()),
     });
+    this.#draft = new FormDraft(this.#formElement, "webhook");
     this.#formElement.addEventListener("input", () => this.#notice.clear());
-    byId("webhook-cancel").addEventListener("click", () => this.close());
+    byId("webhook-cancel").addEventListener("click", async () => {
+      if (await this.#draft.confirmDiscard()) this.close();
+    });
   }
 
-  edit(webhook) {
+  async edit(webhook) {
+    if (await this.#draft.confirmDiscard()) this.#open(webhook);
+  }
+
+  #open(webhook) {
     this.#notice.clear();
     this.#fill(webhook);
     this.#formElement.scrollIntoView({ block: "nearest" });
@@ -55,12 +66,12 @@ export class WebhookForm {
   #fill(webhook) {
     this.#webhook = webhook;
     this.#form.clear();
-    byId("webhook-form-title").textContent = webhook === null ? "New webhook" : "Change a webhook";
-    byId("webhook-save").textContent = webhook === null ? "Add webhook" : "Save";
+    byId("webhook-form-title").textContent = webhook === null ? t("webhooks.new") : t("webhooks.editing");
+    byId("webhook-save").textContent = webhook === null ? t("webhooks.add") : t("common.save");
     byId("webhook-cancel").hidden = webhook === null;
-    if (webhook === null) return;
-    this.#formElement.elements.url.value = webhook.url;
-    for (const box of this.#boxes) box.checked = webhook.events.includes(box.value);
+    this.#formElement.elements.url.value = webhook?.url ?? "";
+    for (const box of this.#boxes) box.checked = webhook?.events.includes(box.value) ?? false;
+    this.#draft.markSaved();
   }
 
   get #boxes() {
@@ -73,13 +84,8 @@ export class WebhookForm {
 
   async #add() {
     const webhook = await this.#api.post(this.#path, { url: this.#form.text("url"), events: this.#events });
-    this.#form.clear();
-    byId("made").replaceChildren(
-      secretNotice(
-        `Use this secret at ${webhook.url} to verify message signatures. It will not be shown again.`,
-        webhook.secret,
-      ),
-    );
+    this.#fill(null);
+    byId("made").replaceChildren(secretNotice(t("webhooks.secret", { url: webhook.url }), webhook.secret));
     this.#onChange();
   }
 
@@ -90,11 +96,11 @@ export class WebhookForm {
         `${this.#path}/${id}`, { url: this.#form.text("url"), events: this.#events }, etag,
       );
       this.#fill(null);
-      this.#notice.show("good", `Saved. Messages go to ${body.url}, with the same secret.`);
+      showToast(t("webhooks.saved", { url: body.url }));
     } catch (error) {
       if (error.status !== 412) throw error;
-      this.#notice.show("warn", "Somebody else has changed the webhook since you opened it.", [
-        { label: "Show theirs", onClick: () => this.#showTheirs(id) },
+      this.#notice.show("warn", t("webhooks.conflict"), [
+        { label: t("settings.show-theirs"), onClick: () => this.#showTheirs(id) },
       ]);
     }
     this.#onChange();
@@ -102,7 +108,7 @@ export class WebhookForm {
 
   async #showTheirs(id) {
     try {
-      this.edit(await this.#api.get(`${this.#path}/${id}`));
+      this.#open(await this.#api.get(`${this.#path}/${id}`));
     } catch (error) {
       this.#notice.show("bad", error.message);
     }

@@ -1,6 +1,9 @@
-import { confirmed } from "../ui/confirm.js";
-import { badge, byId, element, renderIfChanged } from "../dom.js";
+import { byId, element, renderIfChanged } from "../dom.js";
 import { formatDateTime } from "../i18n/format.js";
+import { t, translateServerMessage } from "../i18n/messages.js";
+import { confirmed } from "../ui/confirm.js";
+import { verdict } from "../ui/status.js";
+import { showToast } from "../ui/toast.js";
 import { eventName } from "./events.js";
 
 /** The project's webhooks, with their controls. */
@@ -28,88 +31,88 @@ export class WebhookList {
   /** Reloads the list. Returns false, which tells `Refresher` that no work is in progress. */
   async load() {
     const { webhooks } = await this.#api.get(this.#path);
-    byId("no-webhooks").hidden = webhooks.length > 0;
+    renderIfChanged(byId("headline"), webhooks, headline);
+    byId("webhooks").hidden = webhooks.length === 0;
     renderIfChanged(byId("webhooks"), webhooks, () => webhooks.map((webhook) => this.#item(webhook)));
     return false;
   }
 
   #item(webhook) {
     const { url, paused: isPaused, disabled_at: disabledAt } = webhook;
+    const button = (action, perform) => {
+      const label = t(`webhooks.do.${action}-at`, { url });
+      const properties = { class: "button quiet", type: "button", "aria-label": label, on: { click: perform } };
+      return element("button", properties, t(`webhooks.do.${action}`));
+    };
     return element(
       "li",
       {},
       element(
         "div",
-        { class: "row apart" },
-        element("span", { class: "address", dir: "ltr" }, url),
-        badge(disabledAt !== null ? "stopped" : isPaused ? "paused" : "active"),
+        { class: "stack tight" },
+        element("p", { class: "row" }, element("span", { class: "address unbroken", dir: "ltr", tabindex: 0 }, url), state(webhook)),
+        element("p", { class: "muted note" }, webhook.events.map(eventName).join(" · ")),
+        element("p", { class: "muted note" }, t("webhooks.added", { time: formatDateTime(webhook.created_at) })),
+        disabledAt !== null && element("p", { class: "error" }, describeStop(webhook)),
       ),
-      element(
-        "p",
-        { class: "small muted" },
-        `Events: ${webhook.events.map(eventName).join(" · ")}. Added ${formatDateTime(webhook.created_at)}.`,
-      ),
-      disabledAt !== null &&
-        element(
-          "p",
-          { class: "small failure" },
-          `Disabled since ${formatDateTime(disabledAt)}. ${webhook.disabled_because}`,
-        ),
       element(
         "div",
         { class: "row" },
-        this.#button("Messages", `Messages to ${url}`, () => this.#log.open(webhook)),
-        !isPaused && this.#button("Send a test", `Send a test to ${url}`, () => this.#test(webhook)),
-        this.#button("Change", `Change ${url}`, () => this.#form.edit(webhook)),
-        isPaused
-          ? this.#button("Resume", `Send to ${url} again`, () => this.#pause(webhook, false))
-          : this.#button("Pause", `Send nothing to ${url} for now`, () => this.#pause(webhook, true)),
-        this.#button("Remove", `Remove ${url}`, () => this.#remove(webhook)),
+        button("messages", () => this.#log.open(webhook)),
+        !isPaused && button("test", () => this.#test(webhook)),
+        button("change", () => this.#form.edit(webhook)),
+        button(isPaused ? "resume" : "pause", () => this.#pause(webhook, !isPaused)),
+        button("remove", () => this.#remove(webhook)),
       ),
-    );
-  }
-
-  #button(text, label, action) {
-    return element(
-      "button",
-      { class: "button small", type: "button", "aria-label": label, on: { click: action } },
-      text,
     );
   }
 
   #pause({ id, url, etag, disabled_at: disabledAt }, paused) {
-    const message = paused
-      ? `${url} is paused and will miss new events. Pending messages are sent when you resume it.`
-      : disabledAt === null
-        ? `${url} will receive new events.`
-        : `${url} will receive new events. You can resend failed ones under Messages.`;
+    const resumed = disabledAt === null ? t("webhooks.resumed", { url }) : t("webhooks.restarted", { url });
+    const message = paused ? t("webhooks.paused", { url }) : resumed;
     return this.#attempt(() => this.#api.patch(`${this.#path}/${id}`, { paused }, etag), message);
   }
 
   async #test(webhook) {
-    await this.#attempt(
-      () => this.#api.post(`${this.#path}/${webhook.id}/test`),
-      `Sending a test to ${webhook.url}. The result appears below.`,
-    );
+    const { id, url } = webhook;
+    await this.#attempt(() => this.#api.post(`${this.#path}/${id}/test`), t("webhooks.testing", { url }));
     await this.#log.open(webhook);
   }
 
-  async #remove(webhook) {
-    const message = [webhook.url, "It will receive no more events. Its message log and its secret are deleted."];
-    if (!(await confirmed("Remove this webhook?", message, "Remove"))) return;
-    this.#log.close(webhook.id);
-    this.#form.close(webhook.id);
-    await this.#attempt(() => this.#api.delete(`${this.#path}/${webhook.id}`), `${webhook.url} is removed.`);
-    byId("webhooks-title").focus();
+  async #remove({ id, url }) {
+    const consequences = [element("bdi", { class: "unbroken" }, url), t("webhooks.remove-text")];
+    if (!(await confirmed(t("webhooks.remove-title"), consequences, t("webhooks.do.remove")))) return;
+    this.#log.close(id);
+    this.#form.close(id);
+    await this.#attempt(() => this.#api.delete(`${this.#path}/${id}`), t("webhooks.removed"));
+    byId("headline").focus();
   }
 
   async #attempt(action, successMessage) {
     try {
       await action();
-      this.#notice.show("good", successMessage);
+      this.#notice.clear();
+      showToast(successMessage);
     } catch (error) {
-      this.#notice.show("bad", error.message);
+      this.#notice.showError(error);
     }
     await this.#onChange();
   }
+}
+
+function headline(webhooks) {
+  if (webhooks.length === 0) return [t("webhooks.none"), element("span", {}, t("webhooks.none-text"))];
+  const active = webhooks.filter((webhook) => !webhook.paused).length;
+  const stopped = webhooks.filter((webhook) => webhook.disabled_at !== null).length;
+  const sentence = active === 0 ? t("webhooks.none-active") : t("webhooks.active", { count: active });
+  return stopped === 0 ? [sentence] : [sentence, element("span", {}, t("webhooks.stopped", { count: stopped }))];
+}
+
+function state({ paused, disabled_at: disabledAt }) {
+  if (disabledAt !== null) return verdict("fail", t("webhooks.state.stopped"));
+  return paused ? verdict("skipped", t("webhooks.state.paused")) : verdict("pass", t("webhooks.state.active"));
+}
+
+function describeStop({ disabled_at: disabledAt, disabled_because: reason }) {
+  return t("webhooks.stopped-since", { time: formatDateTime(disabledAt), reason: translateServerMessage(reason) });
 }

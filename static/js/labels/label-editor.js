@@ -1,0 +1,131 @@
+import { element } from "../dom.js";
+import { formatCount, formatList } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+import { field } from "../settings/controls.js";
+import { openFormDialog } from "../settings/form-dialog.js";
+import { showToast } from "../ui/toast.js";
+
+/** Changes a project's labels. A change that concerns existing answers is previewed first. */
+export class LabelEditor {
+  #api;
+  #path;
+  #onChange;
+  /** The latest request to reorder. Each waits for the one before it, so that the last order wins. */
+  #reordering = Promise.resolve();
+
+  /** @param {() => Promise<void>} onChange reloads the labels */
+  constructor(api, path, onChange) {
+    this.#api = api;
+    this.#path = `${path}/label-changes`;
+    this.#onChange = onChange;
+  }
+
+  async add(labels) {
+    await this.#apply({ action: "add", labels });
+    showToast(t("labels.added", { count: labels.length }));
+  }
+
+  reorder(labels) {
+    this.#reordering = this.#reordering
+      .then(() => this.#api.post(this.#path, { action: "reorder", labels, confirm: true }))
+      .catch((error) => this.#report(error));
+  }
+
+  async restore(name) {
+    try {
+      await this.#apply({ action: "restore", labels: [name] });
+      showToast(t("labels.restored", { name }));
+    } catch (error) {
+      await this.#report(error);
+    }
+  }
+
+  async rename(name) {
+    const title = t("labels.rename-title", { name });
+    const to = await this.#confirm({ action: "rename", labels: [name] }, title, t("labels.new-name"));
+    if (to === null) return;
+    showToast(t("labels.renamed", { name, to }), {
+      undo: () => this.#apply({ action: "rename", labels: [to], to: name }),
+    });
+  }
+
+  /** @returns {Promise<boolean>} whether the labels were merged */
+  async merge(labels) {
+    const title = t("labels.merge-title", { names: formatList(labels) });
+    const to = await this.#confirm({ action: "merge", labels }, title, t("labels.merged-name"));
+    if (to !== null) showToast(t("labels.merged", { to }));
+    return to !== null;
+  }
+
+  /**
+   * @param {string[]} order all current labels, to which Undo returns
+   * @returns {Promise<boolean>} whether the labels were retired
+   */
+  async retire(labels, order) {
+    const names = formatList(labels);
+    if ((await this.#confirm({ action: "retire", labels }, t("labels.retire-title", { names }))) === null) return false;
+    const undo = async () => {
+      await this.#api.post(this.#path, { action: "restore", labels, confirm: true });
+      await this.#apply({ action: "reorder", labels: order });
+    };
+    showToast(t("labels.retired-done", { names }), { undo });
+    return true;
+  }
+
+  async #apply(change) {
+    await this.#reordering;
+    await this.#api.post(this.#path, { ...change, confirm: true });
+    await this.#onChange();
+  }
+
+  #report(error) {
+    showToast(error.message);
+    return this.#onChange();
+  }
+
+  /**
+   * Shows what a change would touch, and applies it if the user agrees.
+   *
+   * @param {string} [nameLabel] asks for the resulting label's name under this caption
+   * @returns {Promise<string | null>} that name, or null if the user cancelled
+   */
+  async #confirm(change, title, nameLabel) {
+    const { action, labels } = change;
+    let preview;
+    try {
+      // The counts do not depend on the name that the user has yet to enter. A new one also counts all merged labels.
+      preview = await this.#api.post(this.#path, nameLabel ? { ...change, to: `${Math.random()}` } : change);
+    } catch (error) {
+      await this.#report(error);
+      return null;
+    }
+    return openFormDialog({
+      title,
+      content: [
+        nameLabel && field("to", nameLabel, { value: labels[0], maxlength: 100, dir: "auto", required: true }),
+        previewList(preview, action),
+        preview.estimated && element("p", { class: "hint" }, t("labels.estimated")),
+        element("p", {}, t(`labels.consequence.${action}`)),
+      ],
+      action: t(`labels.confirm.${action}`),
+      isDestructive: action === "merge",
+      submit: async (inputs) => {
+        const to = inputs.to?.value.trim();
+        await this.#apply({ ...change, to });
+        return to ?? "";
+      },
+    });
+  }
+}
+
+function previewList(preview, action) {
+  const counts = ["answers", "labels", "predictions", "gold", ...(action === "merge" ? ["settling", "overturned"] : [])];
+  return element(
+    "dl",
+    { class: "label-preview" },
+    counts.map((name) => [
+      element("dt", {}, t(`labels.count.${name}`)),
+      element("dd", { class: "number" }, formatCount(preview[name])),
+    ]),
+  );
+}

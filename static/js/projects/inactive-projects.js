@@ -1,0 +1,118 @@
+import { element } from "../dom.js";
+import { mayOpen, pageURL } from "../frame/project-nav.js";
+import { formatDate } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+import { field } from "../settings/controls.js";
+import { openFormDialog } from "../settings/form-dialog.js";
+import { table } from "../ui/table.js";
+import { showToast } from "../ui/toast.js";
+
+/** The archived and the deleted projects, below the list of active ones, with the way back for each. */
+export class InactiveProjects {
+  #api;
+  #container;
+  #onChange;
+
+  /** @param {() => Promise<void>} onChange called when a project has become active again */
+  constructor(api, container, onChange) {
+    this.#api = api;
+    this.#container = container;
+    this.#onChange = onChange;
+  }
+
+  async load() {
+    const [archived, deleted] = await Promise.all(
+      ["/projects?state=archived", "/deleted-projects"].map(async (path) => (await this.#api.get(path)).projects),
+    );
+    // Annotators have nothing to open in an archived project.
+    const readable = archived.filter((project) => mayOpen(project, "progress"));
+    this.#container.replaceChildren(
+      ...list(t("lifecycle.archived-projects"), t("lifecycle.archived-on"), readable.map((one) => this.#archivedRow(one))),
+      ...list(t("lifecycle.deleted-projects"), t("lifecycle.restorable-until"), deleted.map((one) => this.#deletedRow(one))),
+    );
+    this.#container.hidden = readable.length + deleted.length === 0;
+    this.#offerUndo(deleted);
+  }
+
+  /** The settings page names the project that it has just deleted in the address. */
+  #offerUndo(deleted) {
+    const id = new URLSearchParams(location.search).get("deleted");
+    if (id === null) return;
+    history.replaceState(null, "", location.pathname);
+    const project = deleted.find((one) => String(one.id) === id);
+    if (!project) return;
+    const text = t("lifecycle.deleted", { name: project.name, date: formatDate(project.restorable_until) });
+    showToast(text, { undo: () => this.#change(() => this.#restore(project)) });
+  }
+
+  #archivedRow(project) {
+    const unarchive = () => this.#api.put(`/projects/${project.id}/archival`, { archived: false });
+    return [
+      element("a", { href: pageURL(project, "progress") }, element("bdi", {}, project.name)),
+      formatDate(project.archived_at),
+      project.permissions.includes("curate") && this.#button(t("lifecycle.unarchive"), project, unarchive),
+    ];
+  }
+
+  #deletedRow(project) {
+    return [
+      element("bdi", {}, project.name),
+      formatDate(project.restorable_until),
+      [
+        this.#button(t("lifecycle.restore"), project, () => this.#restore(project)),
+        this.#button(t("lifecycle.purge"), project, () => this.#purge(project), "danger"),
+      ],
+    ];
+  }
+
+  #button(action, { name }, perform, tone = "") {
+    const label = t("lifecycle.action-on", { action, name });
+    const on = { click: () => this.#change(perform) };
+    return element("button", { class: `button quiet ${tone}`, type: "button", "aria-label": label, on }, action);
+  }
+
+  async #change(perform) {
+    try {
+      await perform();
+      await Promise.all([this.load(), this.#onChange()]);
+    } catch (error) {
+      showToast(error.message);
+    }
+  }
+
+  async #restore({ id, name }) {
+    const restore = (body) => this.#api.post(`/deleted-projects/${id}/restoration`, body);
+    const restored = await restore({}).catch((error) => {
+      if (error.status !== 409) throw error;
+      return openFormDialog({
+        title: t("lifecycle.restore-title", { name }),
+        content: [
+          element("p", {}, error.message),
+          field("name", t("settings.name"), { value: name, maxlength: 100, dir: "auto", required: true }),
+        ],
+        action: t("lifecycle.restore"),
+        submit: (inputs) => restore({ name: inputs.name.value }),
+      });
+    });
+    if (restored) showToast(t("lifecycle.restored", { name: restored.name }));
+  }
+
+  #purge({ id, name }) {
+    return openFormDialog({
+      title: t("lifecycle.purge-title", { name }),
+      content: [
+        element("p", {}, t("lifecycle.purge-text")),
+        field("name", t("lifecycle.confirm-name"), { autocomplete: "off", dir: "auto", required: true }),
+      ],
+      action: t("lifecycle.purge"),
+      isDestructive: true,
+      submit: (inputs) => this.#api.post(`/deleted-projects/${id}/purge`, { name: inputs.name.value }),
+    });
+  }
+}
+
+function list(title, dateHeader, rows) {
+  if (rows.length === 0) return [];
+  const headers = [t("settings.name"), dateHeader, t("lifecycle.actions")];
+  return [element("section", { class: "stack tight" }, element("h2", {}, title), table(title, headers, rows, [1, 2]))];
+}

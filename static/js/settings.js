@@ -1,0 +1,26 @@
+// A project's general settings, and the actions that copy, archive and delete it.
+
+import { describeKind, describePolicy } from "./answers/kinds.js";
+import { byId, element } from "./dom.js";
+import { setTitle } from "./frame/header.js";
+import { openProjectPage } from "./frame/project-page.js";
+import { t } from "./i18n/messages.js";
+import { lifecycleSections } from "./settings/lifecycle.js";
+import { SettingsForm } from "./settings/settings-form.js";
+
+await openProjectPage("settings", async (page) => {
+  const form = new SettingsForm(page, (project) => showProject(Object.assign(page.project, project)));
+  try {
+    await form.load();
+  } catch (error) {
+    byId("main").classList.add("waiting");
+    return page.notice.showError(error, () => location.reload());
+  }
+  byId("lifecycle").append(...lifecycleSections(page, () => form.confirmDiscard()));
+});
+
+function showProject(project) {
+  byId("headline").replaceChildren(describeKind(project), element("span", {}, describePolicy(project)));
+  byId("project-name").replaceChildren(element("bdi", {}, project.name));
+  setTitle(t("page.settings"), project.name);
+}

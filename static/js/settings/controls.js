@@ -1,0 +1,56 @@
+// Builds the fields of forms in the markup that `Form` expects.
+
+import { element } from "../dom.js";
+
+let fieldCount = 0;
+
+/**
+ * A labeled input.
+ *
+ * @param {string} name
+ * @param {string} label
+ * @param {{tag?: string, hint?: string, options?: [string, string][]}} [properties] all others are attributes; `options`
+ *   are the values and texts of a `select`
+ */
+export function field(name, label, { tag = "input", hint, options, ...attributes } = {}) {
+  fieldCount += 1;
+  const id = attributes.id ?? `field-${fieldCount}`;
+  const choices = (options ?? []).map(([value, text]) => element("option", { value }, text));
+  return element(
+    "div",
+    { class: "field" },
+    element("label", { for: id }, label),
+    element(options ? "select" : tag, { class: "input", id, name, ...attributes }, choices),
+    hint !== undefined && element("p", { class: "hint" }, hint),
+  );
+}
+
+export function numberField(name, label, properties) {
+  return field(name, label, { type: "number", required: true, ...properties });
+}
+
+export function checkbox(name, label, checked = false) {
+  return element("label", { class: "check" }, element("input", { type: "checkbox", name, checked }), label);
+}
+
+export function columns(...fields) {
+  return element("div", { class: "columns" }, fields);
+}
+
+/** One topic of a page of settings. */
+export function section(title, explanation, ...content) {
+  return element(
+    "section",
+    { class: "setting" },
+    element("header", {}, element("h2", {}, title), element("p", { class: "muted" }, explanation)),
+    element("div", { class: "stack" }, content),
+  );
+}
+
+/** The lines of a text that are not blank. */
+export function lines(text) {
+  return text
+    .split("\n")
+    .map((line) => line.trim())
+    .filter((line) => line !== "");
+}

@@ -1,0 +1,87 @@
+// The sections that copy, archive and delete a project.
+
+import { element } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
+import { t } from "../i18n/messages.js";
+import { checkbox, field, section } from "./controls.js";
+import { openFormDialog } from "./form-dialog.js";
+
+/**
+ * @param {ProjectPage} page its `project` must be kept up to date
+ * @param {() => Promise<boolean>} mayLeave asks about unsaved changes, since each action leaves the page
+ */
+export function lifecycleSections(page, mayLeave) {
+  const row = (text, action, className = "button") => {
+    const click = async () => {
+      if (await mayLeave()) await action(page).catch((error) => showError(page, error));
+    };
+    return element("div", { class: "row" }, element("button", { class: className, type: "button", on: { click } }, text));
+  };
+  const onlyFor = (text) => element("p", { class: "muted" }, text);
+  return [
+    section(
+      t("lifecycle.copy"),
+      t("lifecycle.copy-text"),
+      page.session.isAdmin ? row(t("lifecycle.copy-button"), copyProject) : onlyFor(t("lifecycle.copy-admins")),
+    ),
+    section(
+      t("lifecycle.archive"),
+      t("lifecycle.archive-text"),
+      row(page.project.archived_at ? t("lifecycle.unarchive") : t("lifecycle.archive-button"), toggleArchived),
+    ),
+    section(
+      t("lifecycle.delete"),
+      t("lifecycle.delete-text"),
+      page.project.role === "owner"
+        ? row(t("lifecycle.delete-button"), deleteProject, "button danger")
+        : onlyFor(t("lifecycle.delete-owners")),
+    ),
+  ];
+}
+
+function showError({ notice }, error) {
+  notice.showError(error);
+  scrollTo(0, 0);
+}
+
+async function copyProject({ api, path, project }) {
+  const value = t("lifecycle.copy-name", { name: project.name }).replaceAll(/[\u2068\u2069]/g, "");
+  const copy = await openFormDialog({
+    title: t("lifecycle.copy-title", { name: project.name }),
+    content: [
+      field("name", t("lifecycle.name-of-copy"), { value, maxlength: 100, dir: "auto", required: true }),
+      element(
+        "div",
+        { class: "stack tight" },
+        checkbox("members", t("lifecycle.copy-members")),
+        checkbox("data", t("lifecycle.copy-data")),
+      ),
+      element("p", { class: "hint" }, t("lifecycle.copy-hint")),
+    ],
+    action: t("lifecycle.copy-button"),
+    submit: ({ name, members, data }) =>
+      api.post(`${path}/copies`, { name: name.value, members: members.checked, data: data.checked }),
+  });
+  if (copy) location.assign(pageURL(copy, "sources"));
+}
+
+async function toggleArchived({ api, path, project }) {
+  await api.put(`${path}/archival`, { archived: !project.archived_at });
+  // The notice at the top of the page says what happened, and offers the way back.
+  history.scrollRestoration = "manual";
+  location.reload();
+}
+
+async function deleteProject({ api, path, project }) {
+  const deleted = await openFormDialog({
+    title: t("lifecycle.delete-title", { name: project.name }),
+    content: [
+      element("p", {}, t("lifecycle.delete-text")),
+      field("name", t("lifecycle.confirm-name"), { autocomplete: "off", dir: "auto", required: true }),
+    ],
+    action: t("lifecycle.delete-button"),
+    isDestructive: true,
+    submit: ({ name }) => api.post(`${path}/deletion`, { name: name.value }),
+  });
+  if (deleted) location.assign(`/?deleted=${deleted.id}`);
+}

@@ -1,0 +1,110 @@
+// The settings that the form for a new project and the settings page have in common, with their defaults.
+
+import { element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { checkbox, columns, field, numberField } from "./controls.js";
+
+const ORDERS = ["sequential", "random", "entropy", "margin"];
+
+/** The input that shows the server's errors about each setting. */
+export const INPUT_OF_FIELD = { policy: "agree", chunking: "shortest", dispatch: "order", gold: "gold_rate" };
+
+export function nameField(id) {
+  return field("name", t("settings.name"), { id, maxlength: 100, dir: "auto", autocomplete: "off", required: true });
+}
+
+export function guidelinesField(rows) {
+  const hint = t("settings.guidelines-hint");
+  return field("guidelines", t("settings.guidelines"), { tag: "textarea", rows, dir: "auto", hint });
+}
+
+export function quorumFields() {
+  return columns(
+    numberField("agree", t("settings.agree"), { min: 1, max: 101, value: 4 }),
+    numberField("max_answers", t("settings.max-answers"), { min: 1, max: 101, value: 7 }),
+  );
+}
+
+export function dispatchFields() {
+  const options = ORDERS.map((order) => [order, t(`settings.order.${order}`)]);
+  return [
+    field("order", t("settings.order"), { options, hint: t("settings.order-hint") }),
+    element(
+      "div",
+      { class: "stack tight" },
+      checkbox("own", t("settings.own-uploads"), true),
+      checkbox("prefill", t("settings.prefill")),
+      checkbox("experts", t("settings.two-experts")),
+    ),
+  ];
+}
+
+export function goldFields() {
+  const percentage = { min: 0, max: 100, step: "any" };
+  const hint = t("settings.gold-accuracy-hint");
+  return [
+    numberField("gold_rate", t("settings.gold-rate"), { ...percentage, value: 0 }),
+    columns(
+      numberField("gold_accuracy", t("settings.gold-accuracy"), { ...percentage, required: false, hint }),
+      numberField("gold_answers", t("settings.gold-answers"), { min: 1, value: 10 }),
+    ),
+    checkbox("gold_feedback", t("settings.gold-feedback")),
+  ];
+}
+
+export function chunkingFields() {
+  return columns(
+    numberField("shortest", t("settings.shortest"), { min: 0, step: "any", value: 2 }),
+    numberField("longest", t("settings.longest"), { min: 0, max: 3600, step: "any", value: 30 }),
+    numberField("pause", t("settings.pause"), { min: 0.02, max: 10, step: "any", value: 0.3 }),
+  );
+}
+
+/** The values of these fields in the API's format. */
+export function readSettings(inputs) {
+  const number = (name) => Number(inputs[name].value);
+  return {
+    name: inputs.name.value.trim(),
+    guidelines: inputs.guidelines.value,
+    policy: `${number("agree")}/${number("max_answers")}`,
+    chunking: { min: number("shortest"), max: number("longest"), pause: number("pause") },
+    dispatch: { order: inputs.order.value, own_uploads: inputs.own.checked, prefill: inputs.prefill.checked },
+    adjudication: { experts: inputs.experts.checked ? 2 : 1 },
+    gold: {
+      rate: number("gold_rate") / 100,
+      feedback: inputs.gold_feedback.checked,
+      min_accuracy: inputs.gold_accuracy.value === "" ? null : number("gold_accuracy") / 100,
+      min_answers: number("gold_answers"),
+    },
+  };
+}
+
+export function showSettings(inputs, { name, guidelines, policy, chunking, dispatch, adjudication, gold }) {
+  inputs.name.value = name;
+  inputs.guidelines.value = guidelines;
+  [inputs.agree.value, inputs.max_answers.value] = policy.split("/");
+  inputs.order.value = dispatch.order;
+  inputs.own.checked = dispatch.own_uploads;
+  inputs.prefill.checked = dispatch.prefill;
+  inputs.experts.checked = adjudication.experts === 2;
+  inputs.gold_rate.value = percent(gold.rate);
+  inputs.gold_accuracy.value = gold.min_accuracy === null ? "" : percent(gold.min_accuracy);
+  inputs.gold_answers.value = gold.min_answers;
+  inputs.gold_feedback.checked = gold.feedback;
+  inputs.shortest.value = chunking.min;
+  inputs.longest.value = chunking.max;
+  inputs.pause.value = chunking.pause;
+}
+
+/** Cross-field validation. Returns an input's name and a message, or null. */
+export function checkSettings(inputs) {
+  const [agree, max] = [Number(inputs.agree.value), Number(inputs.max_answers.value)];
+  if (agree > max) return ["agree", t("settings.never-settles", { agree, max })];
+  const half = Number(inputs.longest.value) / 2;
+  return Number(inputs.shortest.value) > half ? ["shortest", t("settings.chunks-too-close", { half })] : null;
+}
+
+/** Converts a fraction to percent, rounding off floating-point noise. */
+function percent(fraction) {
+  return Number((fraction * 100).toFixed(6));
+}
