@@ -57,7 +57,8 @@ class Project:
         ])
 
     def tasks(self) -> dict[str, dict]:
-        return {task["item"]: task for task in self.call("GET", "/tasks")["tasks"]}
+        tasks = self.call("GET", "/tasks")["tasks"]
+        return {task["chunk"]["text"].removeprefix("Text of "): task for task in tasks}
 
     def outcomes(self) -> dict[str, str]:
         """Each item's label, or its state if it has none."""

@@ -39,7 +39,7 @@ def test_an_archived_project_refuses_every_write_but_exports_and_erasures(site):
 
     allowed = set()
     for path, operations in site.visitor.call("GET", "/openapi.json")["paths"].items():
-        for method, operation in operations.items():
+        for method in operations:
             if not path.startswith("/api/v1/projects/{project}") or method in ("get", "head", "options"):
                 continue
             try:
@@ -47,11 +47,12 @@ def test_an_archived_project_refuses_every_write_but_exports_and_erasures(site):
             except AssertionError as error:
                 if ": 409 " in str(error) and "is archived" in str(error):
                     continue
-            allowed.add(operation["operationId"])
+            allowed.add(f"{method} {path.removeprefix('/api/v1/projects/{project}/')}")
     assert allowed == {
-        "set_archived", "copy_project", "delete_project", "erase_data", "delete_source", "delete_upload",
-        "remove_member", "update_member", "revoke_invitation", "delete_webhook", "measure_version", "export_version",
-        "cancel_job"}
+        "put archival", "post copies", "post deletion", "post erasures", "delete sources/{source}",
+        "delete uploads/{upload}", "delete members/{user}", "put members/{user}", "delete invitations/{invitation}",
+        "delete webhooks/{webhook}", "post versions/{version}/report", "post versions/{version}/exports",
+        "delete jobs/{job}"}
     with refusal(409, "is archived"):
         site.lead.call("POST", f"/api/v1/assignments/{lease}/annotation", {"answer": "glad"})
     done = quorum("version", "tag", "--data", site.data, "--project", "Shelved", "--version", "v1", "best")

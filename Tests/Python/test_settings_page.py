@@ -21,9 +21,8 @@ def project(site):
 
 def settings(site, project, new_page):
     page = new_page(site.base)
-    log_in(page, "lead", f"/projects/{project['id']}")
-    page.get_by_role("link", name="Settings", exact=True).click()
-    expect(page.get_by_label("Matching votes that settle")).not_to_have_value("")
+    log_in(page, "lead", f"/projects/{project['id']}/settings")
+    expect(page.locator("#settings-name")).not_to_have_value("")
     return page
 
 
@@ -31,20 +30,21 @@ def test_a_looser_quorum_settles_what_agrees(site, project, new_page):
     page = settings(site, project, new_page)
     page.locator("#settings-name").fill("Feelings")
     page.get_by_label("Matching votes that settle").fill("2")
-    page.get_by_label("Labels, one per line").fill("glad\nsad\nneither")
     page.get_by_label("Prefill answers with a model's prediction").check()
     page.get_by_role("button", name="Save settings").click()
     expect(page.get_by_text("Saved.")).to_be_visible()
-    expect(page.get_by_role("heading", level=1, name="Feelings")).to_be_visible()
+    expect(page.locator("#project-name")).to_have_text("Feelings")
+    expect(page.get_by_role("heading", level=1)).to_contain_text("when 2 of at most 3 answers match")
     now = site.lead.call("GET", f"/api/v1/projects/{project['id']}")
-    assert (now["name"], now["policy"], now["labels"]) == ("Feelings", "2/3", ["glad", "sad", "neither"])
+    assert (now["name"], now["policy"], now["labels"]) == ("Feelings", "2/3", ["glad", "sad"])
     assert now["dispatch"]["prefill"] and now["guidelines"] == project["guidelines"]
     tasks = site.lead.call("GET", f"/api/v1/projects/{project['id']}/tasks?state=settled")["tasks"]
     assert len(tasks) == 1 and tasks[0]["consensus"]["label"] == "glad"
-    page.get_by_label("Labels, one per line").fill("sad\nglad")
+    site.create_project("Taken")
+    page.expected.append("409")
+    page.locator("#settings-name").fill("Taken")
     page.get_by_role("button", name="Save settings").click()
-    expect(page.locator("#settings-labels-error")).to_contain_text("existing answers use them")
-    page.expected.append("422")
+    expect(page.locator("#settings-name-error")).to_contain_text("already exists")
 
 
 def test_two_who_change_at_once_do_not_overwrite_each_other(site, project, new_page):
@@ -62,3 +62,36 @@ def test_two_who_change_at_once_do_not_overwrite_each_other(site, project, new_p
     expect(second.get_by_text("Saved.")).to_be_visible()
     now = site.lead.call("GET", f"/api/v1/projects/{project['id']}")
     assert now["guidelines"] == "Say how it feels." and now["policy"].endswith("/5")
+
+    first.expected.append("412")
+    first.get_by_label("Maximum answers").fill("6")
+    first.get_by_role("button", name="Save settings").click()
+    first.get_by_role("button", name="Apply my changes on top").click()
+    expect(first.get_by_label("Guidelines")).to_have_value("Say how it feels.")
+    assert site.lead.call("GET", f"/api/v1/projects/{project['id']}")["policy"].endswith("/6")
+
+
+def test_unsaved_settings_are_asked_about_and_survive_a_reload(site, project, new_page):
+    page = settings(site, project, new_page)
+    page.get_by_label("Guidelines").click()
+    page.get_by_label("Guidelines").fill("Half a thought")
+    questions = []
+    page.on("dialog", lambda dialog: (questions.append(dialog.type), dialog.accept()))
+    page.reload()
+    expect(page.get_by_label("Guidelines")).to_have_value("Half a thought")
+    assert questions == ["beforeunload"]
+    page.get_by_role("button", name="Archive project").click()
+    expect(page.get_by_role("dialog", name="Discard your changes?")).to_be_visible()
+
+
+def test_the_form_for_a_new_project_asks_before_it_closes(site, new_page):
+    page = new_page(site.base)
+    log_in(page, "lead", "/")
+    page.get_by_role("button", name="New project").click()
+    page.get_by_label("Name", exact=True).fill("Unfinished")
+    page.keyboard.press("Escape")
+    page.get_by_role("dialog", name="Discard your changes?").get_by_role("button", name="Cancel").click()
+    expect(page.get_by_label("Name", exact=True)).to_have_value("Unfinished")
+    page.get_by_role("dialog", name="New project").get_by_role("button", name="Cancel").click()
+    page.get_by_role("button", name="Discard changes").click()
+    expect(page.get_by_role("dialog")).to_have_count(0)

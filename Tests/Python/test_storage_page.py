@@ -43,15 +43,15 @@ def open_storage(page, project) -> None:
 def test_quota_and_rules_are_set_and_told_to_uploaders(site, project, new_page):
     page = new_page(site.base)
     open_storage(page, project)
-    expect(page.locator("#use")).to_contain_text("3 files · no quota is set")
+    expect(page.locator("#use")).to_contain_text(re.compile("3 files take up .*No quota is set"))
     page.get_by_label("Quota", exact=True).fill("2.5")
     page.get_by_label("Unit").select_option(label="MB")
     page.get_by_role("button", name="Save quota").click()
-    expect(page.locator("#quota-notice").get_by_role("status")).to_contain_text("Saved.")
+    expect(page.locator(".toast")).to_contain_text("Saved.")
     expect(page.locator("#use")).to_contain_text("of 2.5 MB")
 
     page.expected.append("422")
-    types = page.get_by_label("Types")
+    types = page.get_by_label("Types", exact=True)
     types.fill("w/v")
     page.get_by_role("button", name="Save rules").click()
     expect(page.locator("#rules-types-error")).to_contain_text("must be a file extension")
@@ -66,7 +66,7 @@ def test_quota_and_rules_are_set_and_told_to_uploaders(site, project, new_page):
         2_500_000, ["wav", "flac"], False, True)
     assert now["retention"] == {"media_days": 30, "media_after": "frozen", "draft_days": None}
 
-    page.goto(f"/projects/{project['id']}#sources")
+    page.goto(f"/projects/{project['id']}/sources")
     expect(page.locator("#demands li")).to_contain_text(
         ["Accepted file types: wav, flac.", "Each file must state its licence.",
          "There is room for 2.5 MB more."])
@@ -89,13 +89,13 @@ def test_two_who_change_rules_at_once_do_not_overwrite_each_other(site, project,
     for page in (first, second):
         open_storage(page, project)
         expect(page.locator("#use")).to_contain_text("3 files")
-    first.get_by_label("Types").fill("txt")
+    first.get_by_label("Types", exact=True).fill("txt")
     first.get_by_role("button", name="Save rules").click()
-    expect(first.locator("#rules-notice").get_by_role("status")).to_contain_text("Saved.")
+    expect(first.locator(".toast")).to_contain_text("Saved.")
     # What is saved here is known here: the other form of the page goes on.
     first.get_by_label("Quota", exact=True).fill("3")
     first.get_by_role("button", name="Save quota").click()
-    expect(first.locator("#quota-notice").get_by_role("status")).to_contain_text("Saved.")
+    expect(first.locator("#use")).to_contain_text("of 3.0 GB")
 
     second.expected.append("412")
     second.get_by_label("Each file must state its licence").check()
@@ -103,11 +103,11 @@ def test_two_who_change_rules_at_once_do_not_overwrite_each_other(site, project,
     expect(second.locator("#rules-notice").get_by_role("alert")).to_contain_text("Somebody else has changed")
     assert storage(site, project)["needs_licence"] is False
     second.get_by_role("button", name="Show theirs").click()
-    expect(second.get_by_label("Types")).to_have_value("txt")
+    expect(second.get_by_label("Types", exact=True)).to_have_value("txt")
     expect(second.get_by_label("Quota", exact=True)).to_have_value("3")
     second.get_by_label("Each file must state its licence").check()
     second.get_by_role("button", name="Save rules").click()
-    expect(second.locator("#rules-notice").get_by_role("status")).to_contain_text("Saved.")
+    expect(second.locator(".toast")).to_contain_text("Saved.")
     now = storage(site, project)
     assert (now["types"], now["needs_licence"], now["quota"]) == (["txt"], True, 3_000_000_000)
 
@@ -148,6 +148,6 @@ def test_all_of_a_person_is_erased(site, project, new_page):
     expect(dialog).to_contain_text("2 files")
     dialog.get_by_role("button", name="Erase").click()
     expect(page.locator("#speaker-notice").get_by_role("status")).to_contain_text("Erased: 2 files")
-    expect(page.locator("#use")).to_contain_text("1 file ·")
+    expect(page.locator("#use")).to_contain_text("1 file takes up")
     expect(page.locator("#tombstones tbody tr")).to_have_text(re.compile("A person2 files.*lead$"))
     assert filenames(site, project) == ["2.txt"]

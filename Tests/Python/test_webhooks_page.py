@@ -30,10 +30,9 @@ def receiver():
 
 def open_webhooks(site, project, new_page):
     page = new_page(site.base)
-    log_in(page, "lead", f"/projects/{project['id']}")
-    page.get_by_role("link", name="Settings", exact=True).click()
+    log_in(page, "lead", f"/projects/{project['id']}/settings")
     page.get_by_role("link", name="Webhooks").click()
-    expect(page.get_by_role("heading", level=1, name="Webhooks")).to_be_visible()
+    expect(page.get_by_role("heading", level=1, name=re.compile("program|webhook"))).to_be_visible()
     return page
 
 
@@ -61,7 +60,7 @@ def freeze(site, project) -> None:
 def test_a_webhook_is_added_watched_and_removed(site, receiver, new_page):
     project = labeled(site, "Watched")
     page = open_webhooks(site, project, new_page)
-    expect(page.get_by_text("None yet. Add the address")).to_be_visible()
+    expect(page.get_by_text("No other program is told")).to_be_visible()
     secret = add(page, receiver.url)
     expect(page.get_by_role("button", name="Copy")).to_be_visible()
     messages = page.get_by_role("button", name=f"Messages to {receiver.url}")
@@ -75,7 +74,7 @@ def test_a_webhook_is_added_watched_and_removed(site, receiver, new_page):
     Webhook(secret).verify(body, headers)
     messages.click()
     row = page.locator("#deliveries tbody tr")
-    expect(row).to_contain_text("delivered")
+    expect(row).to_contain_text("Delivered")
     expect(row).to_contain_text("Accepted with status 204.")
     row.get_by_text(re.compile("Message \\d+")).click()
     expect(row.locator("pre")).to_contain_text('"type": "version.frozen"')
@@ -93,7 +92,7 @@ def test_a_webhook_is_added_watched_and_removed(site, receiver, new_page):
     expect(messages).to_be_visible()
     remove.click()
     page.get_by_role("dialog").get_by_role("button", name="Remove").click()
-    expect(page.get_by_text("None yet. Add the address")).to_be_visible()
+    expect(page.get_by_text("No other program is told")).to_be_visible()
     expect(page.locator("#log")).to_be_hidden()
     assert site.lead.call("GET", f"/api/v1/projects/{project['id']}/webhooks") == {"webhooks": []}
 
@@ -108,9 +107,9 @@ def test_an_address_that_is_gone_says_so_and_is_resumed(site, receiver, new_page
     wait_for(lambda: site.lead.call("GET", root)["webhooks"][0]["disabled_at"], "the webhook to be stopped")
     page.reload()
     expect(page.get_by_text("The address answered that it is gone (410).")).to_be_visible()
-    expect(page.locator(".badge.stopped")).to_be_visible()
-    page.get_by_role("button", name=f"Send to {receiver.url} again").click()
-    expect(page.locator(".badge.active")).to_be_visible()
+    expect(page.locator("#webhooks .verdict")).to_have_text("Stopped")
+    page.get_by_role("button", name=f"Resume {receiver.url}").click()
+    expect(page.locator("#webhooks .verdict")).to_have_text("Active")
 
 
 def test_an_address_is_tried_changed_and_paused(site, receiver, new_page):
@@ -120,7 +119,7 @@ def test_an_address_is_tried_changed_and_paused(site, receiver, new_page):
     page.get_by_role("button", name=f"Send a test to {receiver.url}").click()
     (_, headers, body), *_ = receiver.wait(1)
     assert Webhook(secret).verify(body, headers)["type"] == "webhook.test"
-    expect(page.locator("#deliveries tbody tr")).to_contain_text("delivered")
+    expect(page.locator("#deliveries tbody tr")).to_contain_text("Delivered")
     expect(page.locator("#deliveries tbody tr")).to_contain_text("A test")
 
     # Two managers change it: the second sees what the first saved before theirs counts.
@@ -133,7 +132,7 @@ def test_an_address_is_tried_changed_and_paused(site, receiver, new_page):
     moved = receiver.url.replace("/hook", "/moved")
     page.get_by_role("textbox", name="Address").fill(moved)
     page.get_by_role("button", name="Save").click()
-    expect(page.locator("#made").get_by_role("status")).to_contain_text("Saved.")
+    expect(page.locator(".toast")).to_contain_text("Saved.")
     expect(page.get_by_role("heading", name="New webhook")).to_be_visible()
     other.expected.append("412")
     other.get_by_label("A job has failed").check()
@@ -143,11 +142,11 @@ def test_an_address_is_tried_changed_and_paused(site, receiver, new_page):
     other.get_by_role("button", name="Cancel").click()
     expect(other.get_by_role("textbox", name="Address")).to_have_value("")
 
-    page.get_by_role("button", name=f"Send nothing to {moved} for now").click()
-    expect(page.locator(".badge.paused")).to_be_visible()
+    page.get_by_role("button", name=f"Pause {moved}").click()
+    expect(page.locator("#webhooks .verdict")).to_have_text("Paused")
     expect(page.get_by_role("button", name=f"Send a test to {moved}")).to_have_count(0)
-    page.get_by_role("button", name=f"Send to {moved} again").click()
-    expect(page.locator(".badge.active")).to_be_visible()
+    page.get_by_role("button", name=f"Resume {moved}").click()
+    expect(page.locator("#webhooks .verdict")).to_have_text("Active")
     freeze(site, project)
     assert receiver.wait(2)[-1][0] == "/moved"
 

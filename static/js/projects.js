@@ -3,12 +3,14 @@ import { byId } from "./dom.js";
 import { setTitle } from "./frame/header.js";
 import { t } from "./i18n/messages.js";
 import { Notice } from "./ui/notice.js";
+import { InactiveProjects } from "./projects/inactive-projects.js";
 import { ProjectForm } from "./projects/project-form.js";
 import { ProjectList } from "./projects/project-list.js";
 import { Session } from "./frame/session.js";
 
 const session = await Session.open();
 const list = new ProjectList(session);
+const inactive = new InactiveProjects(session.api, byId("inactive"), () => list.load());
 const notice = new Notice(byId("notice"));
 setTitle(t("projects.title"));
 await load();
@@ -24,7 +26,7 @@ if (session.isAdmin) {
 
 async function load() {
   try {
-    await list.load();
+    await Promise.all([list.load(), inactive.load()]);
     notice.clear();
   } catch (error) {
     notice.showError(error, load);

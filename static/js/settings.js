@@ -20,7 +20,7 @@ await openProjectPage("settings", async (page) => {
 });
 
 function showProject(project) {
-  byId("headline").replaceChildren(describeKind(project), element("span", {}, describePolicy(project)));
+  byId("headline").replaceChildren(describePolicy(project), element("span", {}, describeKind(project)));
   byId("project-name").replaceChildren(element("bdi", {}, project.name));
   setTitle(t("page.settings"), project.name);
 }

@@ -8,16 +8,20 @@ struct AnswerColumn: Hashable {
     var id = "id"
     /// The column with the answer's key. An answer that consists of labels is its own key.
     var key: String? = "answer_key"
-    /// Whether versions refer to the table's rows, through `version_TABLE`.
-    var isFrozen = false
+    /// The table through which versions refer to the rows. Its column for them is named after `table`.
+    var versionTable: String?
 
-    static let answers = AnswerColumn(table: "annotation", name: "answer", isFrozen: true)
-    static let decisions = AnswerColumn(table: "adjudication", name: "label", isFrozen: true)
-    static let predictions = AnswerColumn(table: "prediction", name: "label", isFrozen: true)
+    static let answers = AnswerColumn(table: "annotation", name: "answer", versionTable: "version_vote")
+    static let decisions = AnswerColumn(table: "adjudication", name: "label", versionTable: "version_adjudication")
+    static let predictions = AnswerColumn(table: "prediction", name: "label", versionTable: "version_prediction")
     static let gold = AnswerColumn(table: "gold", name: "answer")
     static let labels = AnswerColumn(table: "consensus", name: "label", id: "task")
 
-    static let all = [answers, decisions, predictions, gold, labels]
+    static let all = [
+        answers, decisions, predictions, gold, labels,
+        AnswerColumn(table: "uncounted_answer", name: "answer", key: nil),
+        AnswerColumn(table: "answer_return", name: "answer", key: nil),
+    ]
 }
 
 /// The rows of an `AnswerColumn` that have the same answer.
@@ -47,10 +51,10 @@ extension Connection {
 
     /// Replaces the answer of some rows. Versions that refer to them keep the answer that they were frozen with.
     func replace(_ old: String, by new: String, in column: AnswerColumn, rows ids: [Int64]) throws(StoreError) {
-        if column.isFrozen {
+        if let versionTable = column.versionTable {
             _ = try query(ids, after: [old]) {
                 """
-                UPDATE version_\(column.table) SET frozen_answer = $1
+                UPDATE \(versionTable) SET frozen_answer = $1
                 WHERE \(column.table) IN \($0) AND frozen_answer IS NULL
                 """
             }
@@ -63,9 +67,10 @@ extension Connection {
     func frozenAnswers(
         of column: AnswerColumn, rows ids: [Int64], in version: VersionID
     ) throws(StoreError) -> [Int64: String] {
-        try query(ids, after: [version]) {
+        guard let versionTable = column.versionTable else { return [:] }
+        return try query(ids, after: [version]) {
             """
-            SELECT \(column.table), frozen_answer FROM version_\(column.table)
+            SELECT \(column.table), frozen_answer FROM \(versionTable)
             WHERE version = $1 AND \(column.table) IN \($0) AND frozen_answer IS NOT NULL
             """
         }.decodeDictionary()

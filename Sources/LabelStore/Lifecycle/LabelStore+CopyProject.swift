@@ -4,6 +4,12 @@ package import QuorumCore
 /// The number of tasks that are copied per transaction.
 private let batchSize = 2000
 
+/// The tables that hold a project's other settings, with their columns besides `project`.
+private let settingTables: [(table: String, columns: ColumnList)] = [
+    ("storage_rule", StorageRules.columns),
+    ("transcription_aid", "tags, speaker_tags, glossary, suggests_settled_words"),
+]
+
 /// What a copy of a project gets besides its settings, guidelines and labels.
 package struct CopyOptions: OptionSet, Sendable {
     package static let members = CopyOptions(rawValue: 1)
@@ -33,11 +39,7 @@ extension LabelStore {
             _ = try db.storageRules(of: id, locking: true)
             try db.archivalTime(of: id)
             let copy = try db.insert(NewProject(original, named: name), by: admin, at: at)
-            try db.run(
-                """
-                INSERT INTO storage_rule (project, \(StorageRules.columns))
-                SELECT CAST($2 AS BIGINT), \(StorageRules.columns) FROM storage_rule WHERE project = $1
-                """, id, copy)
+            for (table, columns) in settingTables { try db.copyRows(of: table, columns, from: id, to: copy) }
             if options.contains(.members) { try db.copyMembers(of: id, to: copy, by: admin, at: at) }
             if options.contains(.data) { try db.copySources(of: id, to: copy, at: at) }
             try db.audit("project.copied", "project \(copy)", detail: "from project \(id)", by: admin, at: at)
@@ -83,6 +85,16 @@ extension LabelStore {
 }
 
 extension Connection {
+    fileprivate func copyRows(
+        of table: String, _ columns: ColumnList, from original: ProjectID, to copy: ProjectID
+    ) throws(StoreError) {
+        try run(
+            """
+            INSERT INTO \(table) (project, \(columns))
+            SELECT CAST($2 AS BIGINT), \(columns) FROM \(table) WHERE project = $1
+            """, original, copy)
+    }
+
     fileprivate func copyMembers(
         of original: ProjectID, to copy: ProjectID, by admin: UserID, at: Timestamp
     ) throws(StoreError) {
@@ -93,6 +105,7 @@ extension Connection {
             let (user, role) = try row.decode(UserID.self, ProjectRole.self)
             try addMember(user, to: copy, as: role, by: admin, at: at)
         }
+        try copyRows(of: "member_skill", "account, skill", from: original, to: copy)
     }
 
     /// Copies the sources, except those that failed and recordings that retention has erased.
