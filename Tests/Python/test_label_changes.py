@@ -58,7 +58,8 @@ def test_a_merge_is_previewed_decides_anew_and_leaves_versions_alone(tmp_path, d
         assert project.call("GET", "/versions/v1")["digest"] == first["digest"] != project.freeze()["digest"]
         lineage = [content for name, content in export.items() if "lineage" in name]
         assert lineage and all(b"kitten" in content for content in lineage)
-        assert not any(b"kitten" in content for content in exported(site, database, project, "v2", tmp_path / "v2").values())
+        second = exported(site, database, project, "v2", tmp_path / "v2")
+        assert not any(b"kitten" in content for content in second.values())
 
 
 def test_a_large_project_is_relabeled_in_the_background(tmp_path, database):

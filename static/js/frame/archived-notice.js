@@ -12,7 +12,8 @@ export function archivedNotice(api, project) {
       (error) => showToast(error.message),
     );
   const area = element("div", { class: "notice-area", id: "archived" });
-  const actions = project.permissions.includes("curate") ? [{ label: t("lifecycle.unarchive"), onClick: unarchive }] : [];
+  const mayUnarchive = project.permissions.includes("curate");
+  const actions = mayUnarchive ? [{ label: t("lifecycle.unarchive"), onClick: unarchive }] : [];
   new Notice(area).show("warn", t("lifecycle.archived", { date: formatDate(project.archived_at) }), actions);
   return area;
 }

@@ -119,7 +119,8 @@ export class LabelEditor {
 }
 
 function previewList(preview, action) {
-  const counts = ["answers", "labels", "predictions", "gold", ...(action === "merge" ? ["settling", "overturned"] : [])];
+  const counts = ["answers", "labels", "predictions", "gold"];
+  if (action === "merge") counts.push("settling", "overturned");
   return element(
     "dl",
     { class: "label-preview" },

@@ -18,7 +18,9 @@ export class LabelTable {
     this.#editor = editor;
     byId("label-search").addEventListener("input", () => this.#render());
     byId("merge").addEventListener("click", () => this.#changeSelected((labels) => editor.merge(labels)));
-    byId("retire").addEventListener("click", () => this.#changeSelected((labels) => editor.retire(labels, this.#order)));
+    byId("retire").addEventListener("click", () =>
+      this.#changeSelected((labels) => editor.retire(labels, this.#order)),
+    );
   }
 
   /** @param {object} usage the response of `GET /projects/:project/labels` */
@@ -92,7 +94,8 @@ export class LabelTable {
       formerNames.length > 0 &&
       element("span", { class: "muted note" }, t("labels.formerly", { names: formatList(formerNames) }));
     const href = pageURL(this.#project, "tasks", { label: name });
-    const link = element("a", { href, "aria-label": t("labels.show-tasks", { count: tasks, name }) }, formatCount(tasks));
+    const description = t("labels.show-tasks", { count: tasks, name });
+    const link = element("a", { href, "aria-label": description }, formatCount(tasks));
     const actions = retired
       ? this.#button(t("labels.restore"), t("labels.restore-one", { name }), () => this.#editor.restore(name))
       : this.#actions(name, order);
@@ -142,7 +145,7 @@ export class LabelTable {
 
   /** @param {(() => void) | false} click false disables the button */
   #button(text, label, click) {
-    const properties = { type: "button", "aria-label": label, disabled: this.#isLocked || !click, on: click && { click } };
-    return element("button", { class: "button quiet", ...properties }, text);
+    const properties = { type: "button", "aria-label": label, disabled: this.#isLocked || !click };
+    return element("button", { class: "button quiet", ...properties, on: click && { click } }, text);
   }
 }

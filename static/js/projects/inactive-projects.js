@@ -26,9 +26,11 @@ export class InactiveProjects {
     );
     // Annotators have nothing to open in an archived project.
     const readable = archived.filter((project) => mayOpen(project, "progress"));
+    const archivedRows = readable.map((project) => this.#archivedRow(project));
+    const deletedRows = deleted.map((project) => this.#deletedRow(project));
     this.#container.replaceChildren(
-      ...list(t("lifecycle.archived-projects"), t("lifecycle.archived-on"), readable.map((one) => this.#archivedRow(one))),
-      ...list(t("lifecycle.deleted-projects"), t("lifecycle.restorable-until"), deleted.map((one) => this.#deletedRow(one))),
+      ...list(t("lifecycle.archived-projects"), t("lifecycle.archived-on"), archivedRows),
+      ...list(t("lifecycle.deleted-projects"), t("lifecycle.restorable-until"), deletedRows),
     );
     this.#container.hidden = readable.length + deleted.length === 0;
     this.#offerUndo(deleted);

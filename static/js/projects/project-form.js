@@ -29,7 +29,7 @@ export class ProjectForm {
       title: t("new-project.title"),
       content: content(this.#parts),
       action: t("new-project.create"),
-      draft: "new-project",
+      draftName: "new-project",
       fields: { ...fields.INPUT_OF_FIELD, scale: "highest" },
       check: () => this.#checkAnswers() ?? fields.checkSettings(this.#inputs),
       submit: () => this.#create(),
@@ -103,10 +103,10 @@ export class ProjectForm {
 
 function kindParts() {
   const part = (id, ...children) => element("div", { class: "stack tight", id }, children);
-  const hint = t("new-project.labels-hint");
+  const labelList = { tag: "textarea", rows: 4, dir: "auto", hint: t("new-project.labels-hint") };
   const overlaps = [[0.5, t("new-project.overlap-half")], [1, t("new-project.overlap-exact")]];
   return {
-    labels: part("labels-field", field("labels", t("new-project.labels"), { tag: "textarea", rows: 4, dir: "auto", hint })),
+    labels: part("labels-field", field("labels", t("new-project.labels"), labelList)),
     scale: part(
       "scale-field",
       columns(

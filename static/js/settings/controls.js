@@ -9,8 +9,8 @@ let fieldCount = 0;
  *
  * @param {string} name
  * @param {string} label
- * @param {{tag?: string, hint?: string, options?: [string, string][]}} [properties] all others are attributes; `options`
- *   are the values and texts of a `select`
+ * @param {{tag?: string, hint?: string, options?: [string, string][]}} [properties] all others are attributes;
+ *   `options` are the values and texts of a `select`
  */
 export function field(name, label, { tag = "input", hint, options, ...attributes } = {}) {
   fieldCount += 1;

@@ -12,12 +12,12 @@ import { FormDraft } from "../ui/unsaved.js";
  * @param {(Node | false)[]} options.content
  * @param {string} options.action the text of the submit button
  * @param {boolean} [options.isDestructive]
- * @param {string} [options.draft] keeps what was entered under this name, and asks before it is discarded
+ * @param {string} [options.draftName] keeps what was entered under this name, and asks before it is discarded
  * @param {(inputs: HTMLFormControlsCollection) => Promise<T>} options.submit
  * @returns {Promise<T | null>} the result of `submit`, or null if the user cancelled
  * @template T
  */
-export function openFormDialog({ title, content, action, isDestructive = false, draft: draftName, submit, ...options }) {
+export function openFormDialog({ title, content, action, isDestructive, draftName, submit, ...options }) {
   const cancel = element("button", { class: "button", type: "button" }, t("common.cancel"));
   const confirm = element("button", { class: isDestructive ? "button danger" : "button primary" }, action);
   const buttons = element("div", { class: "row" }, confirm, cancel);

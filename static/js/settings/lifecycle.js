@@ -15,7 +15,8 @@ export function lifecycleSections(page, mayLeave) {
     const click = async () => {
       if (await mayLeave()) await action(page).catch((error) => showError(page, error));
     };
-    return element("div", { class: "row" }, element("button", { class: className, type: "button", on: { click } }, text));
+    const button = element("button", { class: className, type: "button", on: { click } }, text);
+    return element("div", { class: "row" }, button);
   };
   const onlyFor = (text) => element("p", { class: "muted" }, text);
   return [

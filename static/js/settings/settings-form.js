@@ -107,11 +107,12 @@ export class SettingsForm {
 }
 
 function sections(project) {
+  const name = fields.nameField("settings-name");
   const errorKinds = field("error_kinds", t("settings.error-kinds"), { tag: "textarea", rows: 4, dir: "auto" });
   const chunking = section(t("settings.chunking"), t("settings.chunking-text"), fields.chunkingFields());
   chunking.hidden = kindOf(project).medium === "text";
   return [
-    section(t("settings.about"), t("settings.about-text"), fields.nameField("settings-name"), fields.guidelinesField(8)),
+    section(t("settings.about"), t("settings.about-text"), name, fields.guidelinesField(8)),
     section(t("settings.quorum"), t("settings.quorum-text"), fields.quorumFields()),
     section(t("settings.dispatch"), t("settings.dispatch-text"), fields.dispatchFields(), errorKinds),
     section(t("settings.gold"), t("settings.gold-text"), fields.goldFields()),

@@ -14,7 +14,10 @@ export class DueList {
 
   async load() {
     const { expired } = await this.#api.get(`${this.#path}/storage/retention`);
-    const row = ({ filename, erases }) => [element("bdi", { class: "nowrap" }, filename), t(`storage.erases.${erases}`)];
+    const row = ({ filename, erases }) => [
+      element("bdi", { class: "nowrap" }, filename),
+      t(`storage.erases.${erases}`),
+    ];
     renderIfChanged(byId("due"), expired, () =>
       expired.length === 0
         ? element("p", { class: "muted" }, t("storage.nothing-due"))

@@ -1,7 +1,9 @@
 import { hasMessage, t } from "../i18n/messages.js";
 
 /** The events that a webhook can subscribe to. */
-export const EVENTS = ["task.settled", "task.contested", "version.frozen", "job.done", "job.failed", "annotator.paused"];
+export const EVENTS = [
+  "task.settled", "task.contested", "version.frozen", "job.done", "job.failed", "annotator.paused",
+];
 
 export function eventName(event) {
   const key = `webhooks.event.${event}`;

@@ -44,13 +44,14 @@ export class WebhookList {
       const properties = { class: "button quiet", type: "button", "aria-label": label, on: { click: perform } };
       return element("button", properties, t(`webhooks.do.${action}`));
     };
+    const address = element("span", { class: "address unbroken", dir: "ltr", tabindex: 0 }, url);
     return element(
       "li",
       {},
       element(
         "div",
         { class: "stack tight" },
-        element("p", { class: "row" }, element("span", { class: "address unbroken", dir: "ltr", tabindex: 0 }, url), state(webhook)),
+        element("p", { class: "row" }, address, state(webhook)),
         element("p", { class: "muted note" }, webhook.events.map(eventName).join(" · ")),
         element("p", { class: "muted note" }, t("webhooks.added", { time: formatDateTime(webhook.created_at) })),
         disabledAt !== null && element("p", { class: "error" }, describeStop(webhook)),
