@@ -97,6 +97,15 @@ def test_a_settled_task_stays_settled_under_a_stricter_quorum(site):
     assert project.outcomes() == {"one": "cat"}
 
 
+def test_undoing_a_correction_gives_the_earlier_label_its_present_name(site):
+    project = Project.create(site, "Corrected", ANIMALS)
+    project.add_answers(one=["kitten", "kitten"])
+    correction = site.lead.call("POST", f"/api/v1/tasks/{project.tasks()['one']['id']}/corrections", {"label": "dog"})
+    project.change_labels("rename", ["kitten"], to="young cat")
+    site.lead.call("DELETE", f"/api/v1/adjudications/{correction['adjudication']['id']}")
+    assert project.outcomes() == {"one": "young cat"}
+
+
 def test_answers_on_their_way_and_imports_may_use_former_labels(site, tmp_path):
     project = Project.create(site, "On its way", ANIMALS, policy="1/1")
     project.add("items", [{"id": item} for item in ("a", "b", "c")])
@@ -166,6 +175,9 @@ def test_labels_are_merged_on_the_page_after_a_preview(labels_page):
     page.get_by_role("button", name="Merge selected").click()
     dialog = page.get_by_role("dialog")
     expect(dialog.locator("dd")).to_have_text(["7", "4", "1", "1", "2", "0"])
+    dialog.get_by_label("Name of the merged label").fill("dog")
+    dialog.get_by_role("button", name="Merge labels").click()
+    expect(dialog.get_by_role("alert")).to_contain_text("is another label")
     dialog.get_by_label("Name of the merged label").fill("<b>feline")
     dialog.get_by_role("button", name="Merge labels").click()
     expect(page.get_by_role("rowheader").first).to_have_text("<b>feline formerly cat and kitten")

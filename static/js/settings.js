@@ -1,6 +1,6 @@
 // A project's general settings, and the actions that copy, archive and delete it.
 
-import { describeKind, describePolicy } from "./answers/kinds.js";
+import { describePolicy, kindOf } from "./answers/kinds.js";
 import { byId, element } from "./dom.js";
 import { setTitle } from "./frame/header.js";
 import { openProjectPage } from "./frame/project-page.js";
@@ -20,7 +20,7 @@ await openProjectPage("settings", async (page) => {
 });
 
 function showProject(project) {
-  byId("headline").replaceChildren(describePolicy(project), element("span", {}, describeKind(project)));
+  byId("headline").replaceChildren(describePolicy(project), element("span", {}, kindOf(project).name));
   byId("project-name").replaceChildren(element("bdi", {}, project.name));
   setTitle(t("page.settings"), project.name);
 }

@@ -19,6 +19,7 @@ struct AnswerColumn: Hashable {
 
     static let all = [
         answers, decisions, predictions, gold, labels,
+        AnswerColumn(table: "replaced_label", name: "label", id: "correction"),
         AnswerColumn(table: "uncounted_answer", name: "answer", key: nil),
         AnswerColumn(table: "answer_return", name: "answer", key: nil),
     ]

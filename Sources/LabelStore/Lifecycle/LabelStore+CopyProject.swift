@@ -40,6 +40,11 @@ extension LabelStore {
             try db.archivalTime(of: id)
             let copy = try db.insert(NewProject(original, named: name), by: admin, at: at)
             for (table, columns) in settingTables { try db.copyRows(of: table, columns, from: id, to: copy) }
+            try db.run(
+                """
+                INSERT INTO spot_check_sample (project, share, seed, drawn_through)
+                SELECT CAST($2 AS BIGINT), share, \(db.dialect.random), 0 FROM spot_check_sample WHERE project = $1
+                """, id, copy)
             if options.contains(.members) { try db.copyMembers(of: id, to: copy, by: admin, at: at) }
             if options.contains(.data) { try db.copySources(of: id, to: copy, at: at) }
             try db.audit("project.copied", "project \(copy)", detail: "from project \(id)", by: admin, at: at)
@@ -132,6 +137,12 @@ extension Connection {
             SELECT s.id, o.id FROM source s JOIN source o ON o.project = $1 AND o.sha256 = s.sha256
             WHERE s.project = $2 AND s.state = 'ready'
             """, original, copy)
+        try run(
+            """
+            INSERT INTO source_column (source, name)
+            SELECT s.id, n.name FROM source s JOIN source_copy k ON k.source = s.id
+            JOIN source_column n ON n.source = k.original WHERE s.project = $1
+            """, copy)
     }
 
     /// Copies the chunks that follow the ordinal `last`, and gives each a new task.

@@ -5,6 +5,9 @@ import { field } from "../settings/controls.js";
 import { openFormDialog } from "../settings/form-dialog.js";
 import { showToast } from "../ui/toast.js";
 
+/** Stands in for the name that the user has yet to enter. The preview is the same for every new name. */
+const PENDING_NAME = "\uFFFC";
+
 /** Changes a project's labels. A change that concerns existing answers is previewed first. */
 export class LabelEditor {
   #api;
@@ -49,10 +52,16 @@ export class LabelEditor {
     });
   }
 
-  /** @returns {Promise<boolean>} whether the labels were merged */
-  async merge(labels) {
+  /**
+   * @param {string[]} allLabels the project's current and retired labels
+   * @returns {Promise<boolean>} whether the labels were merged
+   */
+  async merge(labels, allLabels) {
+    // The server would merge that label too, which the preview did not count.
+    const checkName = (name) =>
+      allLabels.includes(name) && !labels.includes(name) ? t("labels.merge-other", { name }) : null;
     const title = t("labels.merge-title", { names: formatList(labels) });
-    const to = await this.#confirm({ action: "merge", labels }, title, t("labels.merged-name"));
+    const to = await this.#confirm({ action: "merge", labels }, title, t("labels.merged-name"), checkName);
     if (to !== null) showToast(t("labels.merged", { to }));
     return to !== null;
   }
@@ -87,14 +96,14 @@ export class LabelEditor {
    * Shows what a change would touch, and applies it if the user agrees.
    *
    * @param {string} [nameLabel] asks for the resulting label's name under this caption
+   * @param {(name: string) => string | null} [checkName] returns what is wrong with the name
    * @returns {Promise<string | null>} that name, or null if the user cancelled
    */
-  async #confirm(change, title, nameLabel) {
+  async #confirm(change, title, nameLabel, checkName = () => null) {
     const { action, labels } = change;
     let preview;
     try {
-      // The counts do not depend on the name that the user has yet to enter. A new one also counts all merged labels.
-      preview = await this.#api.post(this.#path, nameLabel ? { ...change, to: `${Math.random()}` } : change);
+      preview = await this.#api.post(this.#path, nameLabel ? { ...change, to: PENDING_NAME } : change);
     } catch (error) {
       await this.#report(error);
       return null;
@@ -110,7 +119,9 @@ export class LabelEditor {
       action: t(`labels.confirm.${action}`),
       isDestructive: action === "merge",
       submit: async (inputs) => {
-        const to = inputs.to?.value.trim();
+        const to = inputs.to?.value.trim().normalize();
+        const problem = checkName(to);
+        if (problem) throw Object.assign(new Error(problem), { field: "to" });
         await this.#apply({ ...change, to });
         return to ?? "";
       },

@@ -17,7 +17,9 @@ export class LabelTable {
     this.#project = project;
     this.#editor = editor;
     byId("label-search").addEventListener("input", () => this.#render());
-    byId("merge").addEventListener("click", () => this.#changeSelected((labels) => editor.merge(labels)));
+    byId("merge").addEventListener("click", () =>
+      this.#changeSelected((labels) => editor.merge(labels, this.#labels.map((label) => label.name))),
+    );
     byId("retire").addEventListener("click", () =>
       this.#changeSelected((labels) => editor.retire(labels, this.#order)),
     );

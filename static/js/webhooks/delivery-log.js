@@ -42,7 +42,7 @@ export class DeliveryLog {
     this.#webhook = webhook;
     this.#before = null;
     this.#notice.clear();
-    byId("log-title").textContent = t("webhooks.messages-to", { url: webhook.url });
+    byId("log-address").textContent = webhook.url;
     byId("log").hidden = true;
     await this.#onChange();
     byId("log").hidden = false;
