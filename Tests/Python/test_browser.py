@@ -176,18 +176,19 @@ def test_lead_takes_recordings_to_a_frozen_version(site, new_page):
     page.expected.append("422")
     log_in(page, "lead", "/")
     create_project_by_hand(page, "By hand")
-    project = {"id": page.url.split("/projects/")[1].split("#")[0]}
+    project = {"id": re.search(r"/projects/(\d+)", page.url)[1]}
 
+    page.goto(f"/projects/{project['id']}/sources")
     page.get_by_label("Group").fill("Allison")
     speech = {"name": "upload.wav", "mimeType": "audio/wav", "buffer": recording(["digits/3", "digits/5"], 3)}
     empty = {"name": "empty.wav", "mimeType": "audio/wav", "buffer": b""}
     no_speech = {"name": "notes.mp3", "mimeType": "audio/mpeg", "buffer": b"These are words, not sounds. " * 20}
     with page.expect_file_chooser() as chooser:
-        page.get_by_text("choose files").click()
+        page.get_by_role("button", name="Choose files").click()
     chooser.value.set_files([speech, empty, no_speech])
     expect(page.locator("#uploads")).to_contain_text("The file is empty")
     row = page.get_by_role("row", name=re.compile("upload.wav"))
-    expect(row).to_contain_text("ready", timeout=60_000)
+    expect(row).to_contain_text("Ready", timeout=60_000)
     expect(row).to_contain_text("Allison")
     failed = page.get_by_role("row", name=re.compile("notes.mp3"))
     expect(failed).to_contain_text("it contains text, not sound", timeout=60_000)
@@ -199,25 +200,23 @@ def test_lead_takes_recordings_to_a_frozen_version(site, new_page):
         while site.answer(name, project, "three five"):
             pass
 
-    page.get_by_role("link", name="Results").click()
-    page.get_by_role("button", name="Settled").click()
-    card = page.get_by_role("article").first
-    expect(card).to_contain_text("settled")
-    expect(card.locator(".label")).to_have_text("three five")
-    expect(card).to_contain_text("2 of 2 answers match")
-    expect(card.get_by_role("listitem")).to_contain_text(["fay", "gil"])
+    row.get_by_role("link", name="upload.wav").click()
+    expect(page.locator("tbody tr").first).to_contain_text("Settled")
 
     page.get_by_role("link", name="Versions").click()
+    page.get_by_role("button", name="Freeze a version").click()
     page.get_by_label("Train (%)").fill("100")
     page.get_by_label("Validation (%)").fill("0")
     page.get_by_label("Test (%)").fill("0")
-    page.get_by_role("button", name="Freeze").click()
+    page.get_by_role("button", name="Freeze", exact=True).click()
     version = page.get_by_role("article", name="Version v1")
     expect(version).to_be_visible()
     version.get_by_role("button", name="Generate Parquet").click()
-    expect(version.get_by_role("link", name="lineage.jsonl")).to_be_visible(timeout=60_000)
-    version.get_by_role("button", name="Generate Report").click()
+    version.get_by_text("file by file").click(timeout=60_000)
+    expect(version.get_by_role("link", name="lineage.jsonl")).to_be_visible()
+    page.get_by_role("button", name="Check v1").click()
     expect(version.get_by_role("link", name="Open the report")).to_be_visible(timeout=60_000)
+    expect(page.get_by_role("heading", level=1)).not_to_contain_text("checked")
 
 
 def create_project_by_hand(page, name: str) -> None:

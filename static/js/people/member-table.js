@@ -85,7 +85,7 @@ export class MemberTable {
       await this.#changeRole(member, choice.value);
       focusLabelled(this.#container, choice.ariaLabel);
     });
-    save.classList.replace("quiet", "primary");
+    save.className = "button primary small";
     save.hidden = true;
     choice.addEventListener("change", () => (save.hidden = choice.value === member.role));
     return [choice, save];

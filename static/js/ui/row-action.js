@@ -10,7 +10,7 @@ import { showToast } from "./toast.js";
  * @param {() => Promise<unknown> | void} action
  */
 export function rowAction(text, label, action) {
-  const button = element("button", { class: "button quiet small", type: "button", "aria-label": label }, text);
+  const button = element("button", { class: "button quiet small action", type: "button", "aria-label": label }, text);
   // Not `disabled`, which would keep a dialog from returning the focus to the button.
   button.addEventListener("click", async () => {
     if (button.ariaDisabled) return;

@@ -12,7 +12,7 @@ export function checkVerdict(name) {
 
 /** The verdict of an export's gate. It never shows a pass if the version has a flaw that the gate did not cover. */
 export function gateVerdict(gate, versionVerdict) {
-  if (!gate) return checkVerdict("unmeasured");
+  if (!gate || gate.verdict === "not checked") return checkVerdict("unmeasured");
   if (gate.verdict === "fail") return verdict("fail", t(gate.reason ? "gate.accepted" : "gate.stopped"));
   if (gate.verdict === "pass" && versionVerdict === "fail") return verdict("warn", t("gate.version-flawed"));
   return gate.verdict === "pass" ? verdict("pass", t("gate.passed")) : checkVerdict(gate.verdict);
