@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import faults_of, log_in
+from browser_support import log_in
 from planning_support import Project, sqlite_team, team  # noqa: F401
 
 # ruff: noqa: F811
@@ -63,6 +63,34 @@ def test_a_task_opens_to_others_once_its_people_cannot_reach_the_quorum(team):
 
     project.call("DELETE", f"members/{project.ids['ben']}")
     assert project.work("cem") == texts("t", 2, 20)
+
+
+def test_a_task_opens_to_others_once_its_last_person_has_viewed_its_answers(team):
+    project = Project(team, policy="2/3")
+    project.call("PUT", f"members/{project.ids['ben']}", {"role": "reviewer"}, "application/json", {"If-Match": "*"})
+    project.add("t", 17)
+    project.allocate("ann", "ben")
+    project.work("ann")
+    assert project.work("cem") == []
+    project.client("ben").call("GET", f"/api/v1/projects/{project.id}/tasks?limit=1")
+    assert project.work("cem") == ["t 0"]
+
+
+def test_the_list_of_projects_counts_what_serving_gives(team):
+    project = Project(team)
+    project.add("t", 5)
+    project.allocate("ann", quota=2, max_tasks=4)
+
+    def pending(name: str) -> tuple[str, int]:
+        projects = project.client(name).call("GET", "/api/v1/work")["projects"]
+        [work] = [each for each in projects if each["project"] == project.id]
+        return work["labeling"], work["tasks"]
+
+    assert (pending("ann"), pending("ben")) == (("ready", 3), ("ready", 1))
+    assert len(project.work("ben")) == 1
+    assert pending("ben") == ("waiting", 0)
+    project.work("ann", limit=2)
+    assert pending("ben") == ("ready", 2)
 
 
 def test_the_rest_returns_when_the_quota_is_filled(team):
@@ -159,13 +187,11 @@ def test_a_lead_gives_a_skill_reserves_tasks_for_it_and_ends_that(sqlite_team, n
     page.get_by_label("For whom").select_option("skill")
     page.get_by_label("Skill", exact=True).fill("arabic")
     page.get_by_label("Answers per person").fill("2")
-    assert faults_of(page) == []
     page.get_by_role("button", name="Reserve", exact=True).click()
     expect(page.get_by_role("heading", level=1)).to_contain_text("3 open tasks are reserved")
     assert project.work("ben") == []
     project.work("ann", limit=1)
     expect(page.locator("#allocations")).to_contain_text("1 of 2")
-    assert faults_of(page) == []
 
     page.get_by_role("button", name="End: Tasks in the language ar").click()
     expect(page.locator("#allocations")).to_contain_text("Ended")

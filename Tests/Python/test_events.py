@@ -140,7 +140,7 @@ def watching(site, new_page, name: str, annotator: str):
     log_in(page, "lead", f"/projects/{project['id']}")
     with page.expect_response(lambda response: response.url.endswith("/events")):
         page.reload()
-    expect(page.locator("#overview").get_by_text("0 settled")).to_be_visible()
+    expect(page.get_by_role("link", name="Settled 0")).to_be_visible()
     return project, page
 
 
@@ -160,12 +160,12 @@ def test_a_page_changes_by_itself_when_somebody_answers(site, new_page):
     # The first events of the stream cause a refresh, however late they arrive.
     wait_for(stays_quiet, "the page to stop polling", 30)
     site.answer("ines", project, "glad")
-    expect(page.locator("#overview").get_by_text("1 settled")).to_be_visible()
+    expect(page.get_by_role("link", name="Settled 1")).to_be_visible()
 
 
 def test_a_page_sees_what_happens_while_it_looks(site, new_page):
     project, page = watching(site, new_page, "Seen", "jon")
-    # This section does not request the progress, so it cannot use up the route below.
+    # This page does not request the progress, so it cannot use up the route below.
     page.get_by_role("link", name="Settings", exact=True).click()
     page.wait_for_timeout(1_500)
     page.clock.pause_at(page.evaluate("Date.now()") + 2_000)
@@ -177,14 +177,14 @@ def test_a_page_sees_what_happens_while_it_looks(site, new_page):
         time.sleep(2)
         route.fulfill(response=response)
 
-    page.route("**/progress", answer_meanwhile, times=1)
-    with page.expect_response("**/progress"):
+    page.route("**/timeline?*", answer_meanwhile, times=1)
+    with page.expect_response("**/timeline?*"):
         page.get_by_role("link", name="Progress").click()
-    expect(page.locator("#overview").get_by_text("0 settled")).to_be_visible()
+    expect(page.get_by_role("link", name="Settled 0")).to_be_visible()
 
     def shows_the_answer() -> bool:
         page.clock.run_for(100)
-        return page.locator("#overview").get_by_text("1 settled").is_visible()
+        return page.get_by_role("link", name="Settled 1").is_visible()
 
     # Less than the minute after which it would look without having heard.
     wait_for(shows_the_answer, "the page to refresh", 45)

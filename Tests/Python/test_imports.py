@@ -255,7 +255,7 @@ def test_a_model_suggests_and_its_confident_predictions_become_labels(site, new_
     methods = [task["consensus"]["method"] for task in tasks if task["consensus"]]
     assert methods.count("prediction") == unserved
     lead.locator("#acceptances").get_by_role("button", name="Undo").click()
-    expect(lead.locator("#acceptances")).to_contain_text("undone")
+    expect(lead.locator("#acceptances")).to_contain_text("Undone")
     assert [task["state"] for task in tasks_of(site, project)].count("open") == 19
 
 

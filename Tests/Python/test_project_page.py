@@ -1,37 +1,98 @@
-"""The project page's section links and job list, in a real browser."""
+"""The progress page in a real browser: what it says, the next step, and where it leads."""
+
+import re
 
 import pytest
 from playwright.sync_api import expect
 
 from browser_support import log_in
+from planning_support import DAY, NAMES, Project, sqlite_team  # noqa: F401
+
+# ruff: noqa: F811
 
 
-@pytest.fixture(scope="module")
-def path(site):
-    return f"/projects/{site.create_project('Digits')['id']}"
-
-
-def test_an_unknown_fragment_opens_the_first_section(site, path, new_page):
-    page = new_page(site.base)
+@pytest.fixture
+def page(sqlite_team, new_page):
+    page = new_page(sqlite_team.base)
     log_in(page, "lead", "/account")
+    return page
+
+
+def expect_step(page, project: Project, title: str, address: str) -> None:
+    page.goto(f"/projects/{project.id}")
+    step = page.locator("#next-step")
+    expect(step.get_by_role("heading")).to_have_text(title)
+    expect(step.get_by_role("link")).to_have_attribute("href", address.format(project.id))
+
+
+def test_the_former_sections_lead_to_their_pages(sqlite_team, page):
+    path = f"/projects/{Project(sqlite_team).id}"
+    page.route(re.compile(rf"{path}/[a-z]+$"), lambda route: route.fulfill(content_type="text/html", body="")
+               if route.request.is_navigation_request() else route.fallback())
+    same = {name: name for name in ("sources", "quality", "versions", "people", "settings")}
+    for fragment, name in (same | {"results": "tasks"}).items():
+        page.goto(f"{path}#{fragment}", wait_until="commit")
+        page.wait_for_url(f"**{path}/{name}")
     page.goto(f"{path}#unknown")
-    expect(page.locator("#figures > *").first).to_be_visible()
-
-    # The skip link's fragment is not a section either, but it keeps the current one.
-    page.get_by_role("link", name="Sources", exact=True).click()
-    expect(page.locator("#sources")).to_be_visible()
-    page.get_by_role("link", name="Skip to the content").press("Enter")
-    page.wait_for_url("**/*#main")
-    expect(page.locator("#sources")).to_be_visible()
+    expect(page.get_by_role("heading", level=1)).to_have_text("This project has no tasks yet.")
 
 
-def test_a_failed_cancel_is_reported_and_can_be_retried(site, path, new_page):
+def test_a_project_says_its_next_step_from_empty_to_settled(sqlite_team, page):
+    project = Project(sqlite_team, policy="2/2")
+    expect_step(page, project, "Add something to label", "/projects/{}/sources")
+    project.add("t", 2)
+    expect_step(page, project, "2 open tasks wait for answers", "/annotate/{}")
+    project.work("ann")
+    project.work("ben", lambda text: "bad" if text == "t 0" else "good")
+    expect_step(page, project, "1 contested task waits for an expert", "/adjudicate/{}")
+
+    settled = Project(sqlite_team)
+    settled.add("t", 2)
+    settled.work("ann")
+    expect_step(page, settled, "Freeze a version", "/projects/{}/versions")
+    expect(page.get_by_role("heading", level=1)).to_have_text("All 2 tasks are settled.")
+    settled.call("POST", "versions", {})
+    expect_step(page, settled, "Check and export v1", "/projects/{}/versions")
+
+
+def test_a_project_that_lacks_people_says_so(sqlite_team, page):
+    project = Project(sqlite_team, policy="4/7")
+    project.add("t", 1)
+    for name in NAMES:
+        project.work(name, "bad" if name == "ann" else "good")
+    expect_step(page, project, "1 task needs another person", "/projects/{}/people")
+    project.call("DELETE", f"members/{project.ids['ann']}")
+    expect_step(page, project, "The quorum needs one more person", "/projects/{}/people")
+    for name in NAMES[1:]:
+        project.call("DELETE", f"members/{project.ids[name]}")
+    expect_step(page, project, "The tasks need people", "/projects/{}/people")
+
+
+def test_the_forecast_is_shown_and_who_needs_a_look_leads_to_their_answers(sqlite_team, page):
+    project = Project(sqlite_team, policy="2/3")
+    project.add("t", 48)
+    for name, answer in ("dora", "bad"), ("ann", "good"), ("ben", "good"):
+        project.work(name, answer, limit=24)
+    sqlite_team.sql(f"UPDATE consensus SET decided_at = decided_at - task % 4 * {DAY} WHERE task IN {project.tasks_sql}")
+    page.goto(f"/projects/{project.id}")
+    expect(page.get_by_role("heading", level=1)).to_contain_text(
+        "24 of 48 tasks are settled. At this week’s pace the rest takes until")
+    expect(page.get_by_role("img", name="rising to 24 of 48 today")).to_be_visible()
+    expect(page.locator("#timeline")).to_contain_text("6 a day this week")
+    expect(page.locator("#concerns")).to_contain_text("Agrees with the quorum in 0% of 24 recent answers (others: 100%)")
+    expect(page.get_by_role("link", name="See the answers: dora")).to_have_attribute(
+        "href", f"/projects/{project.id}/tasks?annotator={project.ids['dora']}")
+    expect(page.locator("#disagreements li")).to_have_text("bad or good24")
+
+
+def test_a_failed_cancel_is_reported_and_can_be_retried(sqlite_team, new_page):
+    site = sqlite_team
     page = new_page(site.base)
     page.expected.append("500")
     jobs = [{"id": 1, "kind": "chunk", "source": 1, "state": "running"}]
     page.route(lambda url: "/jobs?state=running" in url, lambda route: route.fulfill(json={"jobs": jobs}))
     page.route("**/jobs/1", lambda route: route.fulfill(status=500, json={"detail": "The database is down."}))
-    log_in(page, "lead", path)
+    log_in(page, "lead", f"/projects/{Project(site).id}/sources")
     cancel = page.get_by_role("button", name="Cancel: Chunking source 1")
     cancel.click()
     expect(page.locator("#notice")).to_contain_text("The database is down.")

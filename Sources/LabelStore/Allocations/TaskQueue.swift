@@ -14,15 +14,17 @@ struct TaskQueue {
     /// The value of `task.allocation`.
     let allocation: Int64
     let access: Access
-    /// Identifies the circumstances in which the annotator's cursor over the started tasks is valid. 0 means always.
-    ///
-    /// A cursor over leftovers passes tasks that wait for others, so it is void once those people change. It also lapses
-    /// every hour, because a task gets no new turn when the last of them rules themselves out by viewing its answers.
-    let cursorScope: Int64
+    /// Identifies the circumstances in which the annotator's cursor over the started tasks is valid: 0 for always, and nil
+    /// to use no cursor. A cursor over leftovers passes tasks that wait for others, so it is void once they change.
+    let cursorScope: Int64?
     /// The number of tasks that the annotator's quota still allows.
     var room = Int.max
 
     var isLeftovers: Bool { if case .leftovers = access { true } else { false } }
+
+    /// For leftovers, the same queue from its beginning. A task gets no new turn if the last of its people rules themselves
+    /// out without a lease, as by viewing its answers. Cursors miss such a task, but it ends up at the front of the queue.
+    var rewound: TaskQueue? { isLeftovers ? TaskQueue(allocation: allocation, access: access, cursorScope: nil) : nil }
 
     /// Whether the annotator may take the fresh tasks that exclude the account `barred`. Such a task is left over only
     /// if it is reserved for nobody but its uploader.
@@ -52,8 +54,7 @@ extension Connection {
             } else if people.isEmpty {
                 shared.append(TaskQueue(allocation: id, access: .all, cursorScope: 0))
             } else {
-                let hour = at.milliseconds / 3_600_000
-                let scope = people.reduce(hour) { $0 &* 1_000_003 &+ $1.value } | Int64.min
+                let scope = people.reduce(Int64(0)) { $0 &* 1_000_003 &+ $1.value } | Int64.min
                 shared.append(TaskQueue(allocation: id, access: .leftovers(of: people), cursorScope: scope))
             }
         }
@@ -99,19 +100,21 @@ extension Connection {
 
     /// Returns the turn up to which the queue has no started task for the annotator.
     func cursor(of annotator: UserID, over queue: TaskQueue, in project: ProjectID) throws(StoreError) -> Int64 {
+        guard let scope = queue.cursorScope else { return 0 }
         let row =
             try queue.allocation == 0
             ? first("SELECT turn FROM dispatch_progress WHERE project = $1 AND annotator = $2", project, annotator)
             : first(
                 """
                 SELECT turn FROM allocation_cursor WHERE allocation = $1 AND account = $2 AND (scope = 0 OR scope = $3)
-                """, queue.allocation, annotator, queue.cursorScope)
+                """, queue.allocation, annotator, scope)
         return try row?.decode(Int64.self) ?? 0
     }
 
     func moveCursor(
         of annotator: UserID, over queue: TaskQueue, in project: ProjectID, to turn: Int64
     ) throws(StoreError) {
+        guard let scope = queue.cursorScope else { return }
         if queue.allocation == 0 {
             try run(
                 """
@@ -123,7 +126,7 @@ extension Connection {
                 """
                 INSERT INTO allocation_cursor (allocation, account, scope, turn) VALUES ($1, $2, $3, $4)
                 ON CONFLICT (allocation, account) DO UPDATE SET scope = excluded.scope, turn = excluded.turn
-                """, queue.allocation, annotator, queue.cursorScope, turn)
+                """, queue.allocation, annotator, scope, turn)
         }
     }
 }

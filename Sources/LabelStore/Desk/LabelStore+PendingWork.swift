@@ -37,7 +37,7 @@ extension LabelStore {
             }
             let annotator = try db.annotator(user, in: project)
             let tasks = try annotator.isPaused ? 0 : db.answerableCount(for: annotator, at: at)
-            let labeling: PendingWork.Labeling = try tasks > 0 ? .ready : db.reasonForNoTasks(for: annotator)
+            let labeling: PendingWork.Labeling = try tasks > 0 ? .ready : db.reasonForNoTasks(for: annotator, at: at)
             let contested = """
                 FROM task t WHERE t.project = $1 AND t.state = 'contested' AND t.discarded = 0
                 AND NOT EXISTS (SELECT 1 FROM adjudication o WHERE o.task = t.id AND o.expert = $2
@@ -78,9 +78,15 @@ extension Connection {
         return min(count, PendingWork.maxCount)
     }
 
-    fileprivate func reasonForNoTasks(for annotator: LockedAnnotator) throws(StoreError) -> PendingWork.Labeling {
+    fileprivate func reasonForNoTasks(for annotator: LockedAnnotator, at: Timestamp) throws(StoreError)
+        -> PendingWork.Labeling
+    {
         if annotator.isPaused { return .paused }
         if try first("SELECT 1 \(Self.heldByColleagues) LIMIT 1", annotator.project, annotator.id) != nil {
+            return .waiting
+        }
+        // What is allocated to colleagues may still return to the pool.
+        if try queues(for: annotator.id, in: annotator.project, at: at).shared.contains(where: \.isLeftovers) {
             return .waiting
         }
         return try first("SELECT 1 FROM task WHERE project = $1 LIMIT 1", annotator.project) == nil ? .empty : .done

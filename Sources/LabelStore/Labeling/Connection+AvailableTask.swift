@@ -44,15 +44,27 @@ extension Connection {
                     max - count
                 ).count
             }
-            var turn = try cursor(of: annotator.id, over: queue, in: annotator.project)
-            while count < max {
-                let page = try startedTasks(in: queue, after: turn, for: annotator.id, in: annotator.project)
-                (count, turn) = (count + page.candidates.count, page.last)
-                guard page.isFull else { break }
+            count += try startedTaskCount(in: queue, for: annotator, limit: max - count)
+            if count == 0, let rewound = queue.rewound {
+                count = try startedTaskCount(in: rewound, for: annotator, limit: max)
             }
             total += min(count, max)
         }
         return total
+    }
+
+    /// Stops counting at the page that reaches `limit`. Among leftovers, which are mostly not to be had, it gives up early.
+    private func startedTaskCount(
+        in queue: TaskQueue, for annotator: LockedAnnotator, limit: Int
+    ) throws(StoreError) -> Int {
+        var (count, turn) = (0, try cursor(of: annotator.id, over: queue, in: annotator.project))
+        for _ in 0..<(queue.isLeftovers ? maxPages : .max) {
+            guard count < limit else { break }
+            let page = try startedTasks(in: queue, after: turn, for: annotator.id, in: annotator.project)
+            (count, turn) = (count + page.candidates.count, page.last)
+            guard page.isFull else { break }
+        }
+        return count
     }
 
     private func availableTask(
@@ -64,6 +76,9 @@ extension Connection {
         if let task = try freshTask(in: queues, for: annotator, lock) { return task }
         for queue in queues {
             if let task = try startedTask(in: queue, for: annotator, pages: .max, lock) { return task }
+        }
+        for queue in queues.compactMap(\.rewound) {
+            if let task = try startedTask(in: queue, for: annotator, pages: maxPages, lock) { return task }
         }
         return nil
     }

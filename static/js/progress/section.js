@@ -4,7 +4,13 @@ import { byId, element, renderIfChanged } from "../dom.js";
 export function showSection(id, value, render) {
   const section = byId(id);
   section.hidden = value === null;
-  if (value !== null) renderIfChanged(section, value, () => render(value).filter(Boolean));
+  if (value === null) return;
+  // A live update must not fold up or scroll back the table that somebody is reading.
+  const isOpen = section.querySelector("details")?.open;
+  const { scrollLeft, scrollTop } = section.querySelector(".table-frame") ?? {};
+  renderIfChanged(section, value, () => render(value).filter(Boolean));
+  if (isOpen) section.querySelector("details").open = true;
+  if (scrollLeft || scrollTop) section.querySelector(".table-frame").scrollTo(scrollLeft, scrollTop);
 }
 
 /** A section's heading, with a link or a button at the end of its line. */
