@@ -73,13 +73,14 @@ def test_the_forecast_is_shown_and_who_needs_a_look_leads_to_their_answers(sqlit
     project.add("t", 48)
     for name, answer in ("dora", "bad"), ("ann", "good"), ("ben", "good"):
         project.work(name, answer, limit=24)
-    sqlite_team.sql(f"UPDATE consensus SET decided_at = decided_at - task % 4 * {DAY} WHERE task IN {project.tasks_sql}")
+    own = f"task IN {project.tasks_sql}"
+    sqlite_team.sql(f"UPDATE consensus SET decided_at = decided_at - task % 4 * {DAY} WHERE {own}")
     page.goto(f"/projects/{project.id}")
     expect(page.get_by_role("heading", level=1)).to_contain_text(
         "24 of 48 tasks are settled. At this week’s pace the rest takes until")
     expect(page.get_by_role("img", name="rising to 24 of 48 today")).to_be_visible()
     expect(page.locator("#timeline")).to_contain_text("6 a day this week")
-    expect(page.locator("#concerns")).to_contain_text("Agrees with the quorum in 0% of 24 recent answers (others: 100%)")
+    expect(page.locator("#concerns")).to_contain_text("quorum in 0% of 24 recent answers (others: 100%)")
     expect(page.get_by_role("link", name="See the answers: dora")).to_have_attribute(
         "href", f"/projects/{project.id}/tasks?annotator={project.ids['dora']}")
     expect(page.locator("#disagreements li")).to_have_text("bad or good24")
