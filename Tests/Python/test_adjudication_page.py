@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from browser_support import WIDE, log_in
-from export_support import wait_for
+from export_support import PASSWORD, wait_for
 from review_support import Project
 
 LONG = "give me a little more on the {} line and hold her there until the tug is clear of the quay, but not so {}"
@@ -166,3 +166,21 @@ def test_a_label_is_corrected_and_undone_on_the_tasks_page(site, new_page):
     history.get_by_role("button", name="Undo").click()
     expect(history).to_contain_text("Undone by lead")
     assert project.label(task) == ("a", "quorum")
+
+
+def test_a_second_expert_learns_that_there_is_a_decision_but_not_which(site, new_page):
+    site.lead.call("POST", "/api/v1/users", {"name": "rae", "password": PASSWORD, "role": "member"})
+    project = Project.create(site.lead, ["rae"], adjudication={"experts": 2})
+    project.import_answers({"first text": "ab"})
+    draft = {"action": "decide", "label": "c", "note": "Neither."}
+    site.visitor.log_in("rae").call("POST", f"/api/v1/tasks/{project.tasks()[0]['id']}/adjudication", draft)
+    page = open_page(site, new_page, f"/adjudicate/{project.id}")
+    expect(page.get_by_text("Another expert has decided already.")).to_be_visible()
+    expect(page.get_by_text("Neither.")).to_have_count(0)
+    page.keyboard.press("1")
+    page.keyboard.press("Enter")
+    expect(page.get_by_text("Ask another reviewer to open this page.")).to_be_visible()
+
+    page.get_by_role("button", name="Your decisions").click()
+    page.get_by_role("dialog").get_by_role("button", name="Undo").click()
+    expect(page.get_by_text("first text")).to_be_visible()

@@ -2,12 +2,14 @@ import { answerInput } from "../answers/input.js";
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { bindKey } from "../keys/keys.js";
+import { Player } from "../player/player.js";
 import { confirmed } from "../ui/confirm.js";
 import { openDialog } from "../ui/dialog.js";
 import { Form } from "../ui/form.js";
 import { showToast } from "../ui/toast.js";
 import { warnBeforeLeaving } from "../ui/unsaved.js";
 import { Reasons } from "./reasons.js";
+import { playable } from "./task-facts.js";
 
 /**
  * Lets an expert correct a settled task's label in a dialog.
@@ -35,6 +37,7 @@ export function correctLabel(api, project, task, { onUndo } = {}) {
   const dialog = openDialog(t("review.correct.title", { task: String(task.id) }), container, form);
   dialog.classList.add("correct-label");
   dialog.addEventListener("close", bindKey("submit", () => form.requestSubmit(), { within: dialog }));
+  if (task.chunk.text === null) addPlayer(api, task, dialog, container);
   const input = answerInput(project, { api, container });
   input.show(task, replaces);
   input.focus();
@@ -62,4 +65,14 @@ export function correctLabel(api, project, task, { onUndo } = {}) {
     },
   });
   return new Promise((resolve) => dialog.addEventListener("close", () => resolve(dialog.returnValue === "corrected")));
+}
+
+/** The page's own player cannot be reached behind a modal dialog. */
+function addPlayer(api, task, dialog, before) {
+  const [tape, controls] = [element("div"), element("div")];
+  before.before(element("div", {}, tape, controls));
+  const player = new Player(api, { tape, controls }, { compact: true, keys: false });
+  player.load(playable(api, task));
+  dialog.addEventListener("close", bindKey("play", () => player.toggle(), { within: dialog }));
+  dialog.addEventListener("close", () => player.unload());
 }
