@@ -23,7 +23,7 @@ def test_the_new_project_form_shows_the_fields_of_the_shape(site, new_page, kind
     page = new_page(site.base)
     log_in(page, "lead", "/")
     page.get_by_role("button", name="New project").click()
-    page.locator("#project-name").fill(f"New {kind}")
+    page.locator("#new-project-name").fill(f"New {kind}")
     page.get_by_role("radio", name=NAMES[kind]).check()
     expect(page.locator("#labels-field")).to_be_visible(visible=bool(labels))
     expect(page.locator("#scale-field")).to_be_visible(visible=kind == "rating")
@@ -31,7 +31,9 @@ def test_the_new_project_form_shows_the_fields_of_the_shape(site, new_page, kind
     if labels:
         page.get_by_label("Labels, one per line").fill("\n".join(labels))
     page.get_by_role("button", name="Create project").click()
-    expect(page.locator("#project-facts")).to_contain_text(NAMES[kind])
+    expect(page.locator("#project-name")).to_have_text(f"New {kind}")
+    page.get_by_role("link", name="Settings").first.click()
+    expect(page.locator("#headline")).to_contain_text(NAMES[kind])
 
 
 @pytest.mark.parametrize("kind", KINDS)

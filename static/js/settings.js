@@ -1,6 +1,7 @@
 // A project's general settings, and the actions that copy, archive and delete it.
 
 import { describePolicy, kindOf } from "./answers/kinds.js";
+import { transcriptionAidsForm } from "./answers/transcription-aids-form.js";
 import { byId, element } from "./dom.js";
 import { setTitle } from "./frame/header.js";
 import { openProjectPage } from "./frame/project-page.js";
@@ -16,7 +17,10 @@ await openProjectPage("settings", async (page) => {
     byId("main").classList.add("waiting");
     return page.notice.showError(error, () => location.reload());
   }
-  byId("lifecycle").append(...lifecycleSections(page, () => form.confirmDiscard()));
+  byId("lifecycle").append(
+    transcriptionAidsForm(page.api, page.project),
+    ...lifecycleSections(page, () => form.confirmDiscard()),
+  );
 });
 
 function showProject(project) {

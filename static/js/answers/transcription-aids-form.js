@@ -1,5 +1,6 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { checkbox, columns, field, lines, section } from "../settings/controls.js";
 import { Form } from "../ui/form.js";
 import { Notice } from "../ui/notice.js";
 import { showToast } from "../ui/toast.js";
@@ -11,22 +12,17 @@ const STALE = 412;
 /** A section in which a lead edits the tags, speaker tags and glossary. It is hidden unless answers are transcripts. */
 export function transcriptionAidsForm(api, project) {
   const content = element("div");
-  const section = element(
-    "section",
-    { class: "stack readable", id: "transcription-aids", "aria-labelledby": "aids-title" },
-    element("h2", { id: "aids-title" }, t("aids.title")),
-    element("p", { class: "muted" }, t("aids.introduction")),
-    content,
-  );
+  const topic = section(t("aids.title"), t("aids.introduction"), content);
+  topic.id = "transcription-aids";
   const path = `/projects/${project.id}/transcription-aids`;
   const load = () =>
     api.getWithETag(path).then(
       (saved) => showForm(content, { api, path, saved }),
       (error) => new Notice(content).showError(error, load),
     );
-  section.hidden = project.answer_shape !== "text";
-  if (!section.hidden) load();
-  return section;
+  topic.hidden = project.answer_shape !== "text";
+  if (!topic.hidden) load();
+  return topic;
 }
 
 /** @param {{saved: {body: object, etag: string}}} options `saved`: the aids that the form starts from */
@@ -34,14 +30,9 @@ function showForm(container, { api, path, saved }) {
   const form = element(
     "form",
     { class: "stack", novalidate: true },
-    element("div", { class: "columns" }, LISTS.map(listField)),
-    element(
-      "label",
-      { class: "check" },
-      element("input", { type: "checkbox", name: "suggests_settled_words", "aria-describedby": "aids-words-hint" }),
-      element("span", {}, t("aids.settled-words")),
-    ),
-    element("p", { class: "hint", id: "aids-words-hint" }, t("aids.settled-words-hint")),
+    columns(LISTS.map(listField)),
+    checkbox("suggests_settled_words", t("aids.settled-words")),
+    element("p", { class: "hint" }, t("aids.settled-words-hint")),
     element("div", { class: "row" }, element("button", { class: "button" }, t("aids.save"))),
   );
   container.replaceChildren(form);
@@ -67,14 +58,8 @@ function showForm(container, { api, path, saved }) {
 
 function listField(name) {
   const key = name.replace("_", "-");
-  const id = `aids-${key}`;
-  return element(
-    "div",
-    { class: "field" },
-    element("label", { for: id }, t(`aids.label.${key}`)),
-    element("textarea", { class: "input said", id, name, rows: 6, dir: "auto", spellcheck: "false" }),
-    element("p", { class: "hint" }, t(`aids.hint.${key}`)),
-  );
+  const hint = t(`aids.hint.${key}`);
+  return field(name, t(`aids.label.${key}`), { tag: "textarea", rows: 6, dir: "auto", spellcheck: "false", hint });
 }
 
 function fill({ elements }, aids) {
@@ -83,9 +68,8 @@ function fill({ elements }, aids) {
 }
 
 function read({ elements }) {
-  const lines = (name) => elements[name].value.split("\n").map((line) => line.trim()).filter(Boolean);
   return {
-    ...Object.fromEntries(LISTS.map((name) => [name, lines(name)])),
+    ...Object.fromEntries(LISTS.map((name) => [name, lines(elements[name].value)])),
     suggests_settled_words: elements.suggests_settled_words.checked,
   };
 }
