@@ -14,10 +14,11 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+from playwright.sync_api import Browser, Request, sync_playwright
+
 import pages_data
 from common import report, require_binary
 from labeling import PORT, Server
-from playwright.sync_api import Browser, Request, sync_playwright
 
 BASE = f"http://127.0.0.1:{PORT}"
 ACCOUNT = {"name": "lead", "password": "correct horse battery staple"}

@@ -202,6 +202,12 @@ def test_lead_takes_recordings_to_a_frozen_version(site, new_page):
 
     row.get_by_role("link", name="upload.wav").click()
     expect(page.locator("tbody tr").first).to_contain_text("Settled")
+    page.get_by_role("button", name="Settled").click()
+    task = page.locator("#panel")
+    expect(task).to_contain_text("Settled")
+    expect(task.locator(".task-label")).to_have_text("three five")
+    expect(task).to_contain_text("2 of 2 answers match")
+    expect(task.locator(".authors").get_by_role("listitem")).to_contain_text(["fay", "gil"])
 
     page.get_by_role("link", name="Versions").click()
     page.get_by_role("button", name="Freeze a version").click()

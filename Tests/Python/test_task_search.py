@@ -28,7 +28,8 @@ def service(request, tmp_path_factory):
         name = "quorum_" + uuid.uuid4().hex
         psql = ["psql", server, "--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1"]
         subprocess.run([*psql, f"--command=CREATE DATABASE {name}"], check=True)
-        request.addfinalizer(lambda: subprocess.run([*psql, f"--command=DROP DATABASE {name} WITH (FORCE)"], check=True))
+        drop = [*psql, f"--command=DROP DATABASE {name} WITH (FORCE)"]
+        request.addfinalizer(lambda: subprocess.run(drop, check=True))
         options = ["--database", server.replace("///postgres?", f"///{name}?")]
     with Server(data, options) as visitor:
         account = {"token": set_up_token(data), "name": "lead", "password": PASSWORD}

@@ -74,6 +74,16 @@ def test_a_lead_is_told_what_opening_answers_costs_before_they_look(site, new_pa
     expect(page.locator("td.cell-label").nth(4)).to_have_text("ham")
 
 
+def test_a_label_is_corrected_from_the_side_panel(site, new_page):
+    tasks = create_messages(site.lead, "corrected")
+    page = open_tasks(site, new_page, tasks.id)
+    page.get_by_role("button", name="Correct the label").click()
+    page.get_by_role("dialog").get_by_text("secret").click()
+    page.get_by_role("dialog").locator("button.primary").click()
+    expect(page.locator("td.cell-label").first).to_have_text("secret")
+    expect(page.locator("#panel")).to_contain_text("An expert decided. 0 of 2 answers match.")
+
+
 def test_the_matches_are_downloaded_frozen_and_found_again(site, messages, new_page):
     page = open_tasks(site, new_page, messages.id, "?label=ham")
     expect(page.locator("#range")).to_have_text("2 tasks")

@@ -14,11 +14,14 @@ struct TaskRowJSON: Codable, Sendable, NamedSchema {
     let id: TaskID
     @Nullable var item: String?
     let state: TaskState
+    /// Whether the task was discarded because a cut of its chunk was moved.
+    let replaced: Bool
     let chunk: TaskJSON.Chunk
     @Nullable var group: String?
     /// The number of answers that count.
     let answers: Int
     let maxAnswers: Int
+    /// Those who answered, by the age of their accounts.
     let annotators: [String]
     @Nullable var answeredAt: DateTime?
     /// The number of flags that are not resolved.
@@ -35,11 +38,12 @@ struct TaskRowJSON: Codable, Sendable, NamedSchema {
         id = detail.task.id
         item = listed.found.item
         state = detail.task.state
+        replaced = detail.isReplaced
         chunk = TaskJSON.Chunk(detail.chunk, of: detail.source)
         group = listed.found.group
         answers = counted.count
         maxAnswers = detail.task.maxAnswers
-        annotators = detail.annotations.map { names[$0.annotator] }
+        annotators = detail.annotations.map(\.annotator).sorted().map { names[$0] }
         answeredAt = detail.annotations.map(\.submittedAt).max()?.dateTime
         flags = listed.found.openFlags
         hidden = !listed.showsAnswers && !detail.annotations.isEmpty

@@ -4,7 +4,7 @@ internal import QuorumCore
 package struct TaskOrder: Sendable, Hashable {
     package enum Key: String, Sendable, CaseIterable {
         case id, text, label, state, source, group, agreement
-        /// The first by name of those who answered.
+        /// The name of the person with the oldest account among those who answered.
         case annotator
         /// The time of the last answer.
         case answered

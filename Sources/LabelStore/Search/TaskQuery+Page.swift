@@ -37,8 +37,8 @@ extension TaskQuery {
         switch order.key {
         case .id: return nil
         case .text:
-            join(.chunk, .consensus)
-            return (dialect.sortable("COALESCE(c.text, d.label)"), true)
+            join(.chunk)
+            return (dialect.sortable("COALESCE(c.text, (SELECT d.label FROM consensus d WHERE d.task = t.id))"), true)
         case .label:
             join(.consensus)
             let isNumber = project.kind.answerShape == .number
@@ -56,9 +56,8 @@ extension TaskQuery {
             join(.consensus)
             return (Self.agreement, false)
         case .annotator:
-            let first =
-                "SELECT MIN(u.name_key) FROM annotation a JOIN account u ON u.id = a.annotator WHERE a.task = t.id"
-            return ("(\(first))", true)
+            join(.annotator)
+            return ("u.name_key", true)
         case .answered: return ("t.answered_at", false)
         case .column: return (value(ofColumn: order.column), true)
         }

@@ -5,7 +5,11 @@ internal import QuorumCore
 /// The statement reads `task t` first, so that a search in ID order stops as soon as its page is full. It joins
 /// `chunk c`, `source s` and `consensus d` only if they are needed, because each costs a lookup per task.
 struct TaskQuery {
-    enum Table { case chunk, source, consensus }
+    enum Table {
+        case chunk, source, consensus
+        /// `account u`: the oldest account among those that answered, which one index lookup finds.
+        case annotator
+    }
 
     let project: Project
     let dialect: Dialect
@@ -63,6 +67,9 @@ struct TaskQuery {
         if tables.contains(.consensus) {
             // The unary plus keeps SQLite from starting with this table.
             from += " LEFT JOIN consensus d ON d.task = \(dialect.isSQLite ? "+" : "")t.id"
+        }
+        if tables.contains(.annotator) {
+            from += " LEFT JOIN account u ON u.id = (SELECT MIN(a.annotator) FROM annotation a WHERE a.task = t.id)"
         }
         return "FROM \(from) WHERE \((links + conditions).joined(separator: " AND "))"
     }

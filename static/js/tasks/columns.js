@@ -34,9 +34,10 @@ const OPTIONAL = [
 
 /** The columns that follow the task's number and recording. */
 export function fixedColumns(project, { hasText }) {
+  const labelTitle = project.answer_shape === "text" && t("tasks.column.transcript");
   return [
     hasText && { id: "text", cell: (row) => row.chunk.text !== null && excerpt(row.chunk.text || (row.chunk.a ?? "")) },
-    { id: "label", title: project.answer_shape === "text" && t("tasks.column.transcript"), cell: (row) => label(project, row) },
+    { id: "label", title: labelTitle, cell: (row) => label(project, row) },
     { id: "state", cell: state },
     { id: "agreement", cell: (row) => votes(project, row) },
   ].filter(Boolean).map(complete);

@@ -9,10 +9,10 @@ const UNVOTED = new Set(["gold", "prediction", "adjudicated"]);
  *
  * @param {object} task an item of `GET /projects/:project/tasks`
  */
-export function explanation(project, { state, consensus, annotations, words }) {
+export function explanation(project, { state, consensus, annotations, words }, isReplaced) {
   const needed = Number.parseInt(project.policy, 10);
   const counted = annotations.filter((annotation) => !annotation.set_aside);
-  if (state === "discarded") return t("tasks.why.discarded");
+  if (state === "discarded") return t(isReplaced ? "tasks.why.replaced" : "tasks.why.discarded");
   if (consensus) {
     const values = { support: consensus.support, votes: consensus.votes, needed };
     if (UNVOTED.has(consensus.method)) return t(`tasks.why.${consensus.method}`, values);

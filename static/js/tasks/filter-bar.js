@@ -62,7 +62,8 @@ export class FilterBar {
     clearTimeout(this.#typingTimer);
     const run = () => {
       const q = this.#search.value.trim();
-      if (q !== this.#address.get("q")) this.#address.change({ q }, { replace: q !== "" && this.#address.get("q") !== "" });
+      const previous = this.#address.get("q");
+      if (q !== previous) this.#address.change({ q }, { replace: q !== "" && previous !== "" });
     };
     if (delay !== null) this.#typingTimer = setTimeout(run, delay);
   }
@@ -82,7 +83,8 @@ export class FilterBar {
     const link = byId("settle");
     link.hidden = !count || !this.#page.may("adjudicate");
     link.href = pageURL(this.#page.project, "adjudicate");
-    link.textContent = this.#address.query({ state: "" }) === "" ? t("tasks.settle-count", { count }) : t("tasks.settle-all");
+    const isComplete = this.#address.query({ state: "" }) === "";
+    link.textContent = isComplete ? t("tasks.settle-count", { count }) : t("tasks.settle-all");
   }
 
   #labels() {
@@ -107,7 +109,8 @@ export class FilterBar {
   #pick(name, options) {
     const value = this.#address.get(name);
     // An address may name something that is not offered, such as a label that was renamed.
-    if (value !== "" && !options.some(({ id }) => String(id) === value)) options = [...options, { id: value, name: value }];
+    const isOffered = value === "" || options.some(({ id }) => String(id) === value);
+    if (!isOffered) options = [...options, { id: value, name: value }];
     if (options.length === 0) return [];
     const change = (event) => this.#address.change({ [name]: event.target.value });
     return element(
@@ -130,7 +133,9 @@ export class FilterBar {
         removal: { [name]: "" },
       }));
     const { flagged } = this.#address.filter;
-    if (flagged !== undefined) chips.push({ text: t(flagged ? "tasks.flagged" : "tasks.not-flagged"), removal: { flagged: "" } });
+    if (flagged !== undefined) {
+      chips.push({ text: t(flagged ? "tasks.flagged" : "tasks.not-flagged"), removal: { flagged: "" } });
+    }
     const conditions = this.#address.columnConditions;
     for (const condition of conditions) {
       const others = conditions.filter((other) => other !== condition);
@@ -149,10 +154,7 @@ export class FilterBar {
       this.#address.change(removal);
       this.#search.focus();
     };
-    return element(
-      "button",
-      { class: "button small chip", type: "button", "aria-label": t("tasks.chip.remove", { text }), on: { click: remove } },
-      text,
-    );
+    const chip = { class: "button small chip", type: "button", "aria-label": t("tasks.chip.remove", { text }) };
+    return element("button", { ...chip, on: { click: remove } }, text);
   }
 }

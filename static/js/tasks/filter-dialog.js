@@ -8,14 +8,19 @@ const MAX_CONDITIONS = 10;
 
 /** Lets the user set the conditions that have no picker. */
 export function openFilterDialog(address, choices) {
-  const input = (name, properties) =>
-    field(t(`tasks.filter.${name.replace("_", "-")}`), element("input", { name, value: address.get(name), ...properties }));
+  const input = (name, properties) => {
+    const control = element("input", { name, value: address.get(name), ...properties });
+    return field(t(`tasks.filter.${name.replace("_", "-")}`), control);
+  };
   const pair = (...fields) => element("div", { class: "columns" }, fields);
   const percent = { type: "number", min: 0, max: 100 };
   const date = { type: "date", max: "9999-12-31" };
   const flags = [["", t("tasks.filter.either")], ["true", t("tasks.flagged")], ["false", t("tasks.not-flagged")]];
   const content = [
-    pair(input("group", { dir: "auto", maxlength: 1000 }), field(t("tasks.filter.flags"), select("flagged", flags, address.get("flagged")))),
+    pair(
+      input("group", { dir: "auto", maxlength: 1000 }),
+      field(t("tasks.filter.flags"), select("flagged", flags, address.get("flagged"))),
+    ),
     pair(input("min_agreement", percent), input("max_agreement", percent)),
     element("p", { class: "hint" }, t("tasks.filter.agreement-hint")),
     pair(input("since", date), input("until", date)),
@@ -26,7 +31,9 @@ export function openFilterDialog(address, choices) {
     submitLabel: t("tasks.filter.submit"),
     submit(data) {
       const [names, comparisons, values] = ["name", "comparison", "value"].map((name) => data.getAll(name));
-      const columns = values.flatMap((value, index) => (value ? { name: names[index], [comparisons[index]]: value } : []));
+      const columns = values.flatMap((value, index) =>
+        value === "" ? [] : { name: names[index], [comparisons[index]]: value },
+      );
       address.change({
         ...Object.fromEntries(SIMPLE_FIELDS.map((name) => [name, data.get(name).trim()])),
         columns: columns.length > 0 ? JSON.stringify(columns) : "",

@@ -1,6 +1,7 @@
 import { element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
+import { checkShares } from "../versions/freeze-dialog.js";
 import { field, openFormDialog } from "./dialog-form.js";
 
 const DEFAULT_RATIOS = { train: 0.8, validation: 0.1, test: 0.1 };
@@ -15,11 +16,11 @@ export async function openFreezeDialog({ api, path, project, notice, refreshCoun
   }
   // Groups keep their splits only if the ratios and the seed stay the same.
   const latest = versions.findLast((version) => !version.filter) ?? versions.at(-1);
-  const { state, ...filter } = address.filter;
+  const filter = { ...address.filter, state: undefined };
   const share = (split) => Number(((latest?.ratios ?? DEFAULT_RATIOS)[split] * 100).toFixed(6));
   const number = { type: "number", min: 0, max: 100, step: "any", required: true };
   const inputs = Object.keys(DEFAULT_RATIOS).map((name) => element("input", { name, value: share(name), ...number }));
-  const seed = { name: "seed", value: latest?.seed ?? 0, type: "number", min: 0, max: Number.MAX_SAFE_INTEGER, required: true };
+  const seed = { ...number, name: "seed", value: latest?.seed ?? 0, max: Number.MAX_SAFE_INTEGER, step: 1 };
   const content = [
     element("p", {}, counts ? t("tasks.freeze.count", { count: counts.settled ?? 0 }) : t("tasks.freeze.explanation")),
     element(
@@ -30,10 +31,9 @@ export async function openFreezeDialog({ api, path, project, notice, refreshCoun
     ),
     element("p", { class: "hint" }, t("tasks.freeze.hint")),
   ];
-  const total = () => inputs.reduce((sum, input) => sum + input.valueAsNumber, 0);
   openFormDialog(t("tasks.freeze.title"), content, {
     submitLabel: t("tasks.freeze.open"),
-    check: () => (Math.abs(total() - 100) > 1e-4 ? ["train", t("tasks.freeze.sum", { total: total() })] : null),
+    check: () => checkShares(inputs.map((input) => input.valueAsNumber)),
     async submit(data) {
       const ratios = Object.fromEntries(inputs.map((input) => [input.name, input.valueAsNumber / 100]));
       const version = await api.post(`${path}/versions`, { ratios, seed: Number(data.get("seed")), filter });

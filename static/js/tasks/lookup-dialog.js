@@ -87,7 +87,8 @@ function report(project, { matches, more, compared, unreadable }) {
   const splits = new Set(matches.flatMap(({ versions }) => versions.map(({ split }) => t(`tasks.split.${split}`))));
   const count = matches.length;
   const headline = count === 0 ? t("tasks.lookup.no") : t(more ? "tasks.lookup.many" : "tasks.lookup.yes", { count });
-  const where = splits.size > 0 ? t("tasks.lookup.splits", { splits: formatList([...splits]) }) : t("tasks.lookup.no-version");
+  const where =
+    splits.size > 0 ? t("tasks.lookup.splits", { splits: formatList([...splits]) }) : t("tasks.lookup.no-version");
   return [
     element("h3", {}, headline),
     element("p", {}, count > 0 ? where : t("tasks.lookup.compared", { count: compared })),
@@ -98,7 +99,9 @@ function report(project, { matches, more, compared, unreadable }) {
 
 function matchItem(project, { task, similarity, containment, versions }) {
   const href = pageURL(project, "tasks", { task: task.id });
-  const places = versions.map(({ version, split }) => t("tasks.lookup.place", { version, split: t(`tasks.split.${split}`) }));
+  const places = versions.map(({ version, split }) =>
+    t("tasks.lookup.place", { version, split: t(`tasks.split.${split}`) }),
+  );
   return element(
     "li",
     {},
@@ -117,5 +120,6 @@ function matchItem(project, { task, similarity, containment, versions }) {
 function likeness(similarity, containment) {
   if (containment === null) return t("tasks.lookup.sounds-alike", { share: formatPercent(similarity) });
   if (similarity === 1) return t("tasks.lookup.same");
-  return containment === 1 ? t("tasks.lookup.contains") : t("tasks.lookup.contains-part", { share: formatPercent(containment) });
+  if (containment === 1) return t("tasks.lookup.contains");
+  return t("tasks.lookup.contains-part", { share: formatPercent(containment) });
 }

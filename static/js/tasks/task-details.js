@@ -45,32 +45,30 @@ export function hiddenAnswers(page, row, onOpen) {
 /** The label, why the task stands so, what can be done, the answers and the history. */
 export function answerSections(page, row, task, onChange) {
   const { api, project, may } = page;
-  const action = (text, name, run) =>
-    element(
-      "button",
-      { class: "button small", type: "button", "aria-label": name, on: { click: async () => (await run()) && onChange() } },
-      text,
-    );
-  const sendBack = (annotation) =>
-    may("adjudicate") &&
-    action(t("tasks.panel.return"), t("tasks.panel.return-to", { name: annotation.annotator }), () =>
-      returnAnswer(api, project, annotation),
-    );
-  const mayCorrect = may("adjudicate") && task.consensus !== null && task.consensus.method !== "gold";
+  const action = (text, properties, run) =>
+    element("button", { type: "button", ...properties, on: { click: async () => (await run()) && onChange() } }, text);
+  const sendBack = (annotation) => {
+    const name = t("tasks.panel.return-to", { name: annotation.annotator });
+    const properties = { class: "button small quiet", "aria-label": name };
+    return action(t("tasks.panel.return"), properties, () => returnAnswer(api, project, annotation));
+  };
+  const { consensus, chunk, words } = task;
+  const mayCorrect = may("adjudicate") && consensus !== null && consensus.method !== "gold";
   const correct = () => correctLabel(api, project, task, { onUndo: onChange });
-  const label = task.consensus ? [answerText(project, task.consensus.label, task.chunk)] : contestedWords(task.words ?? []);
+  const correctButton = mayCorrect && action(t("tasks.panel.correct"), { class: "button" }, correct);
+  const label = consensus ? [answerText(project, consensus.label, chunk)] : contestedWords(words ?? []);
   return [
     element(
       "div",
       { class: "stack" },
       label.length > 0 && element("div", { class: "task-label" }, said(label, { tag: "p" })),
-      element("p", {}, votes(project, row), " ", explanation(project, task)),
-      element("div", { class: "row" }, settleLink(page, task), mayCorrect && action(t("tasks.panel.correct"), t("tasks.panel.correct"), correct)),
+      element("p", {}, votes(project, row), " ", explanation(project, task, row.replaced)),
+      element("div", { class: "row" }, settleLink(page, task), correctButton),
     ),
     task.annotations.length > 0 &&
       section(
         t("tasks.answer-count", { count: task.annotations.length }),
-        answerGroups(project, task, { showNames: true, actions: sendBack }),
+        answerGroups(project, task, { showNames: true, actions: may("adjudicate") ? sendBack : undefined }),
       ),
     uncountedAnswers(api, project, task),
     section(t("review.history.title"), labelHistory(api, project, task, { onChange })),
@@ -81,24 +79,29 @@ export function answerSections(page, row, task, onChange) {
 export function factsOf({ project, may }, row) {
   const { chunk } = row;
   const link = (query, text) => element("a", { href: pageURL(project, "tasks", query) }, text);
-  const flags = formatCount(row.flags);
+  const flagCount = formatCount(row.flags);
+  const flags = may("adjudicate") ? element("a", { href: pageURL(project, "flags") }, flagCount) : flagCount;
+  const times = chunk.start !== null && { start: formatSeconds(chunk.start), end: formatSeconds(chunk.end) };
+  const asText = (value) => (typeof value === "string" ? value : JSON.stringify(value));
   const facts = [
     [t("tasks.column.source"), link({ source: chunk.source }, chunk.filename)],
     [t("tasks.panel.chunk"), formatCount(chunk.ordinal + 1)],
-    [t("tasks.panel.time"), chunk.start !== null && t("tasks.panel.span", { start: formatSeconds(chunk.start), end: formatSeconds(chunk.end) })],
+    [t("tasks.panel.time"), times && t("tasks.panel.span", times)],
     [t("tasks.panel.cut"), chunk.cut === "forced" && t("tasks.panel.forced")],
     [t("tasks.column.group"), row.group && link({ group: row.group }, row.group)],
     [t("tasks.column.item"), row.item],
     [t("tasks.column.annotator"), formatList(row.annotators)],
     [t("tasks.column.answered"), row.answered_at && formatDateTime(row.answered_at)],
-    [t("tasks.filter.flags"), row.flags > 0 && (may("adjudicate") ? element("a", { href: pageURL(project, "flags") }, flags) : flags)],
-    ...Object.entries(chunk.metadata ?? {}).map(([name, value]) => [name, typeof value === "string" ? value : JSON.stringify(value)]),
+    [t("tasks.filter.flags"), row.flags > 0 && flags],
+    ...Object.entries(chunk.metadata ?? {}).map(([name, value]) => [name, asText(value)]),
   ];
-  const entry = ([name, value]) => [element("dt", {}, element("bdi", {}, name)), element("dd", {}, element("bdi", {}, value))];
-  return section(t("tasks.panel.about"), element("dl", { class: "task-facts" }, facts.filter(([, value]) => value).map(entry)));
+  const part = (tag, content) => element(tag, {}, element("bdi", {}, content));
+  const entries = facts.filter(([, value]) => value).map(([name, value]) => [part("dt", name), part("dd", value)]);
+  return section(t("tasks.panel.about"), element("dl", { class: "task-facts" }, entries));
 }
 
 function settleLink({ project, may }, { id, state }) {
   const href = pageURL(project, "adjudicate", { task: id });
-  return state === "contested" && may("adjudicate") && element("a", { class: "button primary", href }, t("tasks.panel.settle"));
+  if (state !== "contested" || !may("adjudicate")) return null;
+  return element("a", { class: "button primary", href }, t("tasks.panel.settle"));
 }

@@ -20,13 +20,14 @@ export class TaskPanel extends EventTarget {
   /** The task to play as soon as it is shown. */
   #taskToPlay = null;
 
-  /** @param {{onChange: () => void}} options `onChange` is called after the task was changed or its answers were opened */
+  /** @param {{onChange: () => void}} options `onChange` follows a change to the task, or opening its answers */
   constructor(page, address, { onChange }) {
     super();
     this.#page = page;
     this.#address = address;
     this.#onChange = onChange;
-    this.#player = new Player(page.api, { tape: byId("tape"), controls: byId("controls") }, { compact: true, keys: false });
+    const containers = { tape: byId("tape"), controls: byId("controls") };
+    this.#player = new Player(page.api, containers, { compact: true, keys: false });
     this.#room.addEventListener("change", () => this.show(this.#row).catch((error) => page.notice.showError(error)));
     byId("close-panel").addEventListener("click", () => this.close());
   }

@@ -90,10 +90,11 @@ export class TaskTable {
     const isDescending = this.#address.get("order") === "desc";
     const isSorted = isSortedBy(this.#address, column);
     const sort = () => this.#address.change({ ...order, order: isSorted && !isDescending ? "desc" : "" });
+    const button = { type: "button", "aria-label": title, on: { click: sort } };
     return element(
       "th",
       { scope: "col", class: classOf(column), "aria-sort": isSorted && (isDescending ? "descending" : "ascending") },
-      order ? element("button", { type: "button", "aria-label": title, on: { click: sort } }, element("bdi", {}, title)) : title,
+      order ? element("button", button, element("bdi", {}, title)) : title,
     );
   }
 

@@ -58,17 +58,18 @@ export class TasksView {
   async #update({ reloads = false } = {}) {
     if (this.#countsQuery !== this.#shown.counts) this.counts = null;
     this.#filters.show(this.counts);
-    if (reloads || this.#rowsQuery !== this.#shown.rows) await this.#loadRows();
+    if (reloads || this.#rowsQuery !== this.#shown.rows) await this.#loadRows(reloads);
     this.#show();
     // Counting reads every task, so it follows the rows.
     await Promise.all([this.#showPanel(), (reloads || this.counts === null) && this.#loadCounts()]);
   }
 
   /** Runs one search at a time, so that fast typing does not queue up searches that nobody will see. */
-  async #loadRows() {
+  async #loadRows(reloads) {
     while (this.#searchInProgress) await this.#searchInProgress;
     const query = this.#rowsQuery;
     const isNew = query !== this.#shown.rows;
+    if (!isNew && !reloads) return;
     byId("scroll").ariaBusy = String(isNew);
     const search = this.#page.api.get(`${this.#page.path}/task-search?${query}`);
     this.#searchInProgress = search.catch(() => {}).then(() => (this.#searchInProgress = null));

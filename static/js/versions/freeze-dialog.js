@@ -20,11 +20,13 @@ export function freezeDialog({ api, path }, listedNames, reload) {
     await reload();
   }
 
-  return new FormDialog(byId("freeze-dialog"), { submit, check: checkShares, fields: { ratios: "train" } });
+  const check = () => checkShares(SPLITS.map((split) => byId(split).valueAsNumber));
+  return new FormDialog(byId("freeze-dialog"), { submit, check, fields: { ratios: "train" } });
 }
 
-function checkShares() {
-  const total = SPLITS.reduce((sum, split) => sum + byId(split).valueAsNumber, 0);
+/** Checks the percentages of train, validation and test, for `Form`. */
+export function checkShares(shares) {
+  const total = shares.reduce((sum, share) => sum + share, 0);
   if (Math.abs(total - 100) > 1e-6) return ["train", t("freeze.wrong-total", { total })];
-  return byId("train").valueAsNumber > 0 ? null : ["train", t("freeze.no-train")];
+  return shares[0] > 0 ? null : ["train", t("freeze.no-train")];
 }
