@@ -100,7 +100,8 @@ def test_a_settled_task_stays_settled_under_a_stricter_quorum(site):
 def test_undoing_a_correction_gives_the_earlier_label_its_present_name(site):
     project = Project.create(site, "Corrected", ANIMALS)
     project.add_answers(one=["kitten", "kitten"])
-    correction = site.lead.call("POST", f"/api/v1/tasks/{project.tasks()['one']['id']}/corrections", {"label": "dog"})
+    draft = {"replaces": "kitten", "label": "dog"}
+    correction = site.lead.call("POST", f"/api/v1/tasks/{project.tasks()['one']['id']}/corrections", draft)
     project.change_labels("rename", ["kitten"], to="young cat")
     site.lead.call("DELETE", f"/api/v1/adjudications/{correction['adjudication']['id']}")
     assert project.outcomes() == {"one": "young cat"}
