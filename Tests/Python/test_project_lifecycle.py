@@ -56,7 +56,7 @@ def test_an_archived_project_refuses_every_write_but_exports_and_erasures(site):
     with refusal(409, "is archived"):
         site.lead.call("POST", f"/api/v1/assignments/{lease}/annotation", {"answer": "glad"})
     done = quorum(
-        "version", "tag", "--data", site.data, "--project", "Shelved", "--version", "v1", "--by", "lead", "best")
+        "version", "tag", "--data", site.data, "--project", "Shelved", "--by", "lead", "v1", "best")
     assert "is archived" in done.stderr
     assert project.call("POST", "/erasures", {"speaker": "Eve", "confirm": True})["chunks"] == 1
     project.call("POST", "/versions/v1/report")
@@ -105,6 +105,28 @@ def test_a_deleted_project_is_gone_for_everybody_and_comes_back_whole(site):
         site.lead.call("POST", restoration, {})
     site.lead.call("POST", restoration, {"name": "Saved"})
     assert by_token.tasks() == tasks and manager.call("GET")["name"] == "Saved"
+
+
+def test_jobs_and_webhooks_wait_while_a_project_is_deleted(tmp_path):
+    data = tmp_path / "data"
+    with Receiver() as receiver:
+        with running_site(data, ["--workers", "0", "--private-webhooks"]) as site:
+            waiting, active = (Project.create(site, name, MOODS) for name in ("Waiting", "Active"))
+            for project in (waiting, active):
+                project.call("POST", "/sources?filename=a.txt", b"It was as it was.", "text/plain")
+                hook = project.call("POST", "/webhooks", {"url": receiver.url, "events": ["version.frozen"]})
+                project.call("POST", f"/webhooks/{hook['id']}/test")
+            waiting.call("POST", "/deletion", {"name": "Waiting"})
+
+        # Both queues are served oldest first, so the deleted project's turn has passed once the other is done.
+        with Server(data, ["--private-webhooks"]) as visitor, closing(sqlite3.connect(data / "quorum.sqlite")) as db:
+            waiting.client = active.client = Client(visitor.base, site.lead.token)
+            wait_for(active.tasks, "the active project's task")
+            assert [json.loads(body)["project"] for *_, body in receiver.wait(1)] == [active.id]
+            assert db.execute("SELECT state, attempt FROM job ORDER BY id").fetchall() == [("queued", 0), ("done", 1)]
+            waiting.client.call("POST", f"/api/v1/deleted-projects/{waiting.id}/restoration", {})
+            wait_for(waiting.tasks, "the restored project's task")
+            assert json.loads(receiver.wait(2)[-1][-1])["project"] == waiting.id
 
 
 def test_a_purge_erases_rows_and_files_but_not_those_of_a_copy(tmp_path, database):
@@ -213,7 +235,7 @@ def test_a_project_is_copied_archived_deleted_and_restored_on_its_pages(site, ne
     expect(page.get_by_label("Guidelines")).to_be_disabled()
     page.goto("/")
     page.get_by_role("button", name="Unarchive: By hand").click()
-    expect(page.get_by_role("heading", name="Archived projects")).to_be_hidden()
+    expect(page.locator("#projects")).to_contain_text(re.compile(r"By hand(?! \(copy)"))
 
     def delete() -> None:
         page.goto(f"/projects/{project.id}/settings")

@@ -129,7 +129,7 @@ def test_a_file_is_erased_by_keyboard_once_it_is_agreed_to(site, project, new_pa
     page.keyboard.press("Shift+Tab")
     expect(dialog.get_by_role("button", name="Erase")).to_be_focused()
     page.keyboard.press("Enter")
-    expect(page.locator("#source-notice").get_by_role("status")).to_contain_text("Erased: 1 file")
+    expect(page.locator(".toast")).to_contain_text("Erased: 1 file")
     expect(erase).to_have_count(0)
     assert sorted(filenames(site, project)) == ["0.txt", "1.txt"]
 
