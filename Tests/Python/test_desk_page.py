@@ -226,6 +226,7 @@ def test_a_lead_sends_an_answer_back_from_the_task_and_sees_its_record(site, new
     page.get_by_role("button", name="Send back to ada").click()
     page.get_by_label("What should they change?").fill("It purrs.")
     page.get_by_role("dialog").get_by_role("button", name="Send back", exact=True).click()
+    page.get_by_role("button", name="Show earlier answers").click()
     expect(page.get_by_text("Sent back to ada by lead")).to_be_visible()
     expect(page.get_by_text("It purrs.")).to_be_visible()
     assert team.take("ada")[0]["returned"] == {"answer": "dog", "remark": "It purrs."}

@@ -5,11 +5,12 @@ import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
 
 /**
- * An element that loads a task's late, corrected, withdrawn and returned answers. It stays hidden if there are none.
+ * An element that loads a task's late, corrected, withdrawn and returned answers.
  *
  * @param {object} task an item of `GET /projects/:project/tasks`
+ * @param {{showsEmpty?: boolean}} [options] without `showsEmpty`, the element stays hidden if there are none
  */
-export function uncountedAnswers(api, project, task) {
+export function uncountedAnswers(api, project, task, { showsEmpty = false } = {}) {
   const container = element("div", { class: "stack tight", hidden: true });
   const show = (...content) => {
     container.replaceChildren(element("h3", {}, t("record.title")), ...content);
@@ -27,8 +28,25 @@ export function uncountedAnswers(api, project, task) {
     (record) => {
       const entries = entriesOf(record);
       if (entries.length > 0) show(element("ol", { class: "stack" }, entries.map(row)));
+      else if (showsEmpty) show(element("p", { class: "muted" }, t("record.none")));
     },
     (error) => show(element("p", { class: "error" }, error.message)),
+  );
+  return container;
+}
+
+/** Like `uncountedAnswers`, behind a button and a warning, because who sees them can no longer answer the task. */
+export function uncountedAnswersOnRequest(api, project, task) {
+  const show = () => {
+    container.replaceChildren(uncountedAnswers(api, project, task, { showsEmpty: true }));
+    container.focus();
+  };
+  const button = element("button", { class: "button small", type: "button", on: { click: show } }, t("record.show"));
+  const container = element(
+    "div",
+    { class: "stack tight", tabindex: -1 },
+    element("p", {}, button),
+    project.permissions.includes("label") && element("p", { class: "note muted" }, t("record.warning")),
   );
   return container;
 }

@@ -1,3 +1,4 @@
+import { uncountedAnswersOnRequest } from "../annotate/uncounted-answers.js";
 import { byId, element, renderIfChanged } from "../dom.js";
 import { formatSeconds } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
@@ -99,6 +100,7 @@ export class TaskPanel extends EventTarget {
         task && answerSections(this.#page, row, task, this.#onChange),
         row.hidden && hiddenAnswers(this.#page, row, () => this.#reveal(row)),
         !task && !row.hidden && !isLoading && element("p", {}, t("tasks.why.unanswered")),
+        !task && !row.hidden && !isLoading && uncountedAnswersOnRequest(this.#page.api, this.#page.project, row),
         !isLoading && factsOf(this.#page, row),
       ].flat(Infinity).filter(Boolean),
     );
