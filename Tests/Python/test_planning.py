@@ -59,6 +59,29 @@ def test_accepted_predictions_count_as_settled_but_not_as_pace_and_can_be_undone
     assert project.call("GET", "timeline")["days"] == []
 
 
+def test_the_counts_follow_corrected_and_withdrawn_answers(team):
+    project = Project(team)
+    project.add("t", 3)
+    project.allocate("ann")
+    project.work("ann", limit=1)
+    ann = project.client("ann")
+    served = ann.call("POST", f"/api/v1/projects/{project.id}/assignments")
+    answer = f"/api/v1/assignments/{served['assignment']['id']}/annotation"
+
+    def counts() -> set[int]:
+        timeline = project.call("GET", "timeline")
+        [person] = project.call("GET", "activity")["people"]
+        [allocation] = project.call("GET", "allocations")["allocations"]
+        settled = sum(day["settled"] for day in timeline["days"])
+        return {settled, timeline["pace"], person["answers"], sum(person["by_day"]), allocation["people"][0]["answers"]}
+
+    ann.call("POST", answer, {"answer": "good"})
+    ann.call("PUT", answer, {"answer": "bad"})
+    assert counts() == {2}
+    ann.call("DELETE", answer)
+    assert counts() == {1}
+
+
 def test_tasks_that_everybody_has_answered_are_stuck(team):
     project = Project(team, policy="4/7")
     project.add("t", 2)

@@ -57,6 +57,8 @@ extension Connection {
             UncountedAnswer(
                 annotator: annotation.annotator, answer: annotation.answer, reason: reason,
                 submittedAt: annotation.submittedAt, recordedAt: at), to: task)
+        // The label goes first, because its tally depends on the answers behind it (see `Schema.tallies`).
+        if !task.isGold { try run("DELETE FROM consensus WHERE task = $1", task.id) }
         try run("DELETE FROM gold_answer WHERE annotation = $1", annotation.id)
         try run("DELETE FROM annotation WHERE id = $1", annotation.id)
         try run(
@@ -66,7 +68,6 @@ extension Connection {
             AuditEntry(
                 "annotation.\(reason.rawValue)", "annotation \(annotation.id)", detail: "task \(task.id)", by: actor))
         guard !task.isGold else { return }
-        try run("DELETE FROM consensus WHERE task = $1", task.id)
         try run("UPDATE task SET state = 'open', answers = answers - 1, leases = leases + 1 WHERE id = $1", task.id)
         try decide([task], in: project, by: actor, events: &events, at: at)
     }
