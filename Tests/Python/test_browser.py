@@ -52,7 +52,7 @@ def test_first_admin_is_made_through_the_link(tmp_path, new_page):
         expect(page.locator(".error")).to_be_visible()
         page.get_by_label("Password").fill(PASSWORD)
         page.get_by_role("button", name="Create the account").click()
-        expect(page.get_by_role("heading", name="Projects")).to_be_visible()
+        expect(page.get_by_role("heading", name="Projects", exact=True)).to_be_visible()
         expect(page.get_by_text("first (admin)")).to_be_visible()
 
 
@@ -178,7 +178,6 @@ def test_lead_takes_recordings_to_a_frozen_version(site, new_page):
     create_project_by_hand(page, "By hand")
     project = {"id": re.search(r"/projects/(\d+)", page.url)[1]}
 
-    page.goto(f"/projects/{project['id']}/sources")
     page.get_by_label("Group").fill("Allison")
     speech = {"name": "upload.wav", "mimeType": "audio/wav", "buffer": recording(["digits/3", "digits/5"], 3)}
     empty = {"name": "empty.wav", "mimeType": "audio/wav", "buffer": b""}
@@ -235,4 +234,4 @@ def create_project_by_hand(page, name: str) -> None:
     expect(page.get_by_text("can never settle")).to_be_visible()
     page.get_by_label("Matching votes that settle").fill("2")
     page.get_by_role("button", name="Create project").click()
-    page.wait_for_url("**/projects/*")
+    page.wait_for_url("**/projects/*/sources")
