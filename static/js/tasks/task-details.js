@@ -8,7 +8,6 @@ import { pageURL } from "../frame/project-nav.js";
 import { formatCount, formatDateTime, formatList, formatSeconds } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { answerGroups } from "../review/answer-groups.js";
-import { correctLabel } from "../review/correct-label.js";
 import { labelHistory } from "../review/label-history.js";
 import { said } from "../ui/said.js";
 import { votes } from "./columns.js";
@@ -54,7 +53,11 @@ export function answerSections(page, row, task, onChange) {
   };
   const { consensus, chunk, words } = task;
   const mayCorrect = may("adjudicate") && consensus !== null && consensus.method !== "gold";
-  const correct = () => correctLabel(api, project, task, { onUndo: onChange });
+  const correct = async () => {
+    // The answer inputs are many modules, which the list should not wait for.
+    const { correctLabel } = await import("../review/correct-label.js");
+    return correctLabel(api, project, task, { onUndo: onChange });
+  };
   const correctButton = mayCorrect && action(t("tasks.panel.correct"), { class: "button" }, correct);
   const label = consensus ? [answerText(project, consensus.label, chunk)] : contestedWords(words ?? []);
   return [

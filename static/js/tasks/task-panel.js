@@ -2,7 +2,6 @@ import { uncountedAnswersOnRequest } from "../annotate/uncounted-answers.js";
 import { byId, element, renderIfChanged } from "../dom.js";
 import { formatSeconds } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { Player } from "../player/player.js";
 import { taskState } from "../ui/status.js";
 import { answerSections, contentOf, factsOf, hiddenAnswers } from "./task-details.js";
 
@@ -12,7 +11,8 @@ export class TaskPanel extends EventTarget {
   #address;
   #onChange;
   #panel = byId("panel");
-  #player;
+  /** Resolves to the player, which is loaded with the first recording. */
+  #player = null;
   #room = matchMedia("(min-width: 80rem)");
   #row = null;
   /** Settles when the recording of `#row` has loaded. */
@@ -27,8 +27,6 @@ export class TaskPanel extends EventTarget {
     this.#page = page;
     this.#address = address;
     this.#onChange = onChange;
-    const containers = { tape: byId("tape"), controls: byId("controls") };
-    this.#player = new Player(page.api, containers, { compact: true, keys: false });
     this.#room.addEventListener("change", () => this.show(this.#row).catch((error) => page.notice.showError(error)));
     byId("close-panel").addEventListener("click", () => this.close());
   }
@@ -54,7 +52,7 @@ export class TaskPanel extends EventTarget {
     if (task !== this.#loadedTask) return void (this.#taskToPlay = task);
     this.#taskToPlay = null;
     await this.#loading;
-    if (task === this.#loadedTask) await this.#player.toggle();
+    if (task === this.#loadedTask) await (await this.#player).toggle();
   }
 
   /** @param {object | null} row an item of the task search */
@@ -86,9 +84,10 @@ export class TaskPanel extends EventTarget {
     byId("panel-player").hidden = row === null;
     if ((row?.id ?? null) === this.#loadedTask) return;
     this.#loadedTask = row?.id ?? null;
-    if (row === null) return this.#player.unload();
+    if (row === null) return void this.#player.then((player) => player.unload());
+    this.#player ??= createPlayer(this.#page.api);
     const [audio, peaks] = ["audio", "peaks"].map((file) => this.#page.api.url(`/tasks/${row.id}/${file}`));
-    this.#loading = this.#player.load({ id: row.id, audio, peaks, chunk: row.chunk });
+    this.#loading = this.#player.then((player) => player.load({ id: row.id, audio, peaks, chunk: row.chunk }));
     if (this.#taskToPlay === row.id) this.play();
   }
 
@@ -115,6 +114,11 @@ export class TaskPanel extends EventTarget {
     }
     this.#onChange();
   }
+}
+
+async function createPlayer(api) {
+  const { Player } = await import("../player/player.js");
+  return new Player(api, { tape: byId("tape"), controls: byId("controls") }, { compact: true, keys: false });
 }
 
 function heading({ id, state, chunk }) {
