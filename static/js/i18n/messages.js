@@ -80,7 +80,7 @@ async function load(tag) {
   return (await fetch(`/static/locales/${tag}.json`)).json();
 }
 
-/** Fills in `data-t="key"` as an element's text, and `data-t-placeholder="key"` and the like as its attributes. */
+/** Fills in the message that `data-t` names as an element's text, and `data-t-title` and the like as attributes. */
 function translatePage() {
   const roots = [document, ...[...document.querySelectorAll("template")].map((each) => each.content)];
   const select = (selector) => roots.flatMap((root) => [...root.querySelectorAll(selector)]);
