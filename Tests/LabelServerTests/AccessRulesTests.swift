@@ -70,8 +70,8 @@ import Testing
         GET /api/v1/projects/:project/task-search/download: results, read
         GET /api/v1/projects/:project/task-search: results, read
         GET /api/v1/projects/:project/tasks: results, read
-        GET /api/v1/projects/:project/transcription-aids: see, annotate read
         GET /api/v1/projects/:project/timeline: results, read
+        GET /api/v1/projects/:project/transcription-aids: see, annotate read
         GET /api/v1/projects/:project/uploads/:upload: curate, manage
         GET /api/v1/projects/:project/version-jobs: results, read
         GET /api/v1/projects/:project/versions/:version/archives/:format: results, read
@@ -138,12 +138,11 @@ import Testing
         POST /api/v1/projects/:project/imports: curate, manage
         POST /api/v1/projects/:project/invitations: people, manage
         POST /api/v1/projects/:project/label-changes: curate, manage
+        POST /api/v1/projects/:project/lookups/recording: results, read
+        POST /api/v1/projects/:project/lookups/text: results, read
         POST /api/v1/projects/:project/members/:user/pause: people, manage
         POST /api/v1/projects/:project/members/:user/reset-link: people
         POST /api/v1/projects/:project/members: people, manage
-        POST /api/v1/projects/:project/lookups/recording: results, read
-        POST /api/v1/projects/:project/lookups/text: results, read
-        POST /api/v1/projects/:project/members: admin, manage
         POST /api/v1/projects/:project/sources: curate, manage
         POST /api/v1/projects/:project/spot-checks/leases: adjudicate, annotate
         POST /api/v1/projects/:project/uploads: curate, manage
@@ -160,8 +159,8 @@ import Testing
         POST /api/v1/session: anybody
         POST /api/v1/setup: anybody
         POST /api/v1/tasks/:task/adjudication: adjudicate, annotate
-        POST /api/v1/tasks/:task/cut: label, annotate
         POST /api/v1/tasks/:task/corrections: adjudicate, annotate
+        POST /api/v1/tasks/:task/cut: label, annotate
         POST /api/v1/tasks/:task/flags: label, annotate
         POST /api/v1/tasks/:task/spot-check: adjudicate, annotate
         POST /api/v1/tokens: user
