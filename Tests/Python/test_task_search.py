@@ -140,6 +140,14 @@ def test_a_label_is_found_among_several_and_ratings_sort_as_numbers(service):
     assert ratings.items(sort="label") == "cba"
 
 
+def test_huge_numbers_and_column_names_are_imported(service):
+    tasks = create(service.lead, "extremes")
+    content = f"id,text,code,{os.urandom(4000).hex()}\na,Dear all,[12e456789],1\n".encode()
+    service.lead.call("POST", f"{tasks.root}/imports?filename=rows.csv", content, "application/octet-stream")
+    assert tasks.get("/choices")["columns"] == ["code"]
+    assert tasks.items(**column("code", equals="[12e456789]")) == "a"
+
+
 def test_bad_filters_are_explained(tasks):
     for query, message in [
         ({"since": "yesterday"}, "must be a date or time"),

@@ -23,7 +23,8 @@ extension Schema {
             """,
             """
             INSERT INTO source_column (source, name)
-            SELECT DISTINCT c.source, m.key FROM chunk c, \(dialect.metadataMembers) m WHERE c.metadata IS NOT NULL
+            SELECT DISTINCT c.source, m.key FROM chunk c, \(dialect.metadataMembers) m
+            WHERE c.metadata IS NOT NULL AND \(dialect.isListedColumn)
             """,
             "ALTER TABLE version ADD COLUMN task_filter TEXT",
         ]

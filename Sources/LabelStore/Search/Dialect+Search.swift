@@ -2,11 +2,15 @@
 extension Dialect {
     var isSQLite: Bool { hasSingleWriter }
 
-    /// The imported columns of `chunk c` as JSON. PostgreSQL cannot parse an escaped NUL character.
-    var metadata: String { isSQLite ? "c.metadata" : #"CAST(REPLACE(c.metadata, '\u0000', '\ufffd') AS JSONB)"# }
+    /// The imported columns of `chunk c` as JSON. PostgreSQL cannot parse an escaped NUL character, and its `JSONB`
+    /// would refuse the whole row for one number that is out of range.
+    var metadata: String { isSQLite ? "c.metadata" : #"CAST(REPLACE(c.metadata, '\u0000', '\ufffd') AS JSON)"# }
 
     /// A table with a `key` and a `value` for each imported column of `chunk c`.
-    var metadataMembers: String { "\(isSQLite ? "json_each" : "jsonb_each")(\(metadata))" }
+    var metadataMembers: String { "json_each(\(metadata))" }
+
+    /// The condition that the name of a member `m` of `metadataMembers` fits into PostgreSQL's indexes.
+    var isListedColumn: String { "LENGTH(m.key) <= 500" }
 
     /// A sort value for a text: its beginning, without regard to the case of ASCII letters.
     func sortable(_ text: String) -> String {

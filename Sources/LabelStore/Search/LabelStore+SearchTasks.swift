@@ -79,7 +79,7 @@ extension Connection {
             """
             INSERT INTO source_column (source, name)
             SELECT DISTINCT c.source, m.key FROM chunk c, \(dialect.metadataMembers) m
-            WHERE c.source = $1 AND c.ordinal BETWEEN $2 AND $3 AND c.metadata IS NOT NULL
+            WHERE c.source = $1 AND c.ordinal BETWEEN $2 AND $3 AND c.metadata IS NOT NULL AND \(dialect.isListedColumn)
             ON CONFLICT DO NOTHING
             """, source, rows.lowerBound, rows.upperBound)
     }

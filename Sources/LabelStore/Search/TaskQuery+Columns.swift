@@ -3,7 +3,9 @@ extension TaskQuery {
     /// The value of an imported column, or null. On PostgreSQL, its type is `JSONB`.
     mutating func value(ofColumn name: String) -> String {
         join(.chunk)
-        guard dialect.isSQLite else { return "NULLIF(\(dialect.metadata) -> CAST(\(bind(name)) AS TEXT), 'null')" }
+        guard dialect.isSQLite else {
+            return "NULLIF(CAST(\(dialect.metadata) -> CAST(\(bind(name)) AS TEXT) AS JSONB), 'null')"
+        }
         // SQLite's JSON paths have no escapes.
         guard name.jsonLiteral.utf8.count == name.utf8.count + 2 else {
             return "(SELECT m.value FROM \(dialect.metadataMembers) m WHERE m.key = \(bind(name)))"
