@@ -35,6 +35,7 @@ struct LookupCommand: ParsableCommand {
         @OptionGroup var limits: Limits
 
         func run() async throws {
+            _ = ResourceLimits.forbidNetwork()
             try await limits.run { try DecodedRecording(at: input).write(to: output) }
         }
     }
