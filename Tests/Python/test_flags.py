@@ -1,11 +1,13 @@
 """Annotators flag tasks and ask questions, experts reply, and nobody learns another annotator's vote."""
 
+import subprocess
+
 import pytest
 from playwright.sync_api import expect
 
 from browser_support import log_in
 from conftest import Site, set_up_token
-from export_support import PASSWORD, Client, Server
+from export_support import PASSWORD, Client, Server, quorum_binary
 
 TEXTS = b"Is this one so?\n\nIs this one so too?\n"
 MARKUP = "<img src=x> fifteen or fifty?"
@@ -47,6 +49,10 @@ def test_a_conversation_is_private_unless_an_expert_shares_a_reply(tmp_path, dat
         assert site.lead.call("GET", f"{root}/counts")["flags"] == 0
         assert ada.call("POST", comments, {"text": "One more thing"})["resolved_at"] is None
         assert site.lead.call("GET", f"{root}/counts")["flags"] == 1
+
+        command = [quorum_binary(), "person", "--user", "ada", "--data", tmp_path / "data", *database]
+        personal_data = subprocess.run(command, capture_output=True, text=True, check=True).stdout
+        assert "One more thing" in personal_data and "Only for Ada" not in personal_data
 
         (source,) = site.lead.call("GET", f"{root}/sources")["sources"]
         site.lead.call("POST", f"{root}/erasures", {"source": source["id"], "confirm": True})

@@ -50,6 +50,8 @@ enum PersonalDataQueries {
         Query(
             "remark", "r.task r.annotator r.reviewer r.remark r.created_at",
             "FROM answer_return r WHERE r.annotator = $1 OR r.reviewer = $1 ORDER BY r.id"),
+        Query("flag", "f.task f.id f.reason f.created_at", "FROM flag f WHERE f.author = $1 ORDER BY f.id"),
+        Query("comment", "m.flag m.text m.created_at", "FROM flag_comment m WHERE m.author = $1 ORDER BY m.id"),
         Query(
             "reading of answers", "r.task", "FROM answer_reader r WHERE r.account = $1 ORDER BY r.task"),
         Query(
@@ -111,6 +113,9 @@ enum PersonalDataQueries {
         Query(
             "remark", "r.task r.answer r.remark r.created_at",
             "\(tasks) JOIN answer_return r ON r.task = t.id \(isSpeaker) ORDER BY r.id"),
+        Query(
+            "comment", "f.task f.reason m.text m.created_at",
+            "\(tasks) JOIN flag f ON f.task = t.id JOIN flag_comment m ON m.flag = f.id \(isSpeaker) ORDER BY m.id"),
         Query(
             "prediction", "p.task p.model p.label",
             "\(tasks) JOIN prediction p ON p.task = t.id \(isSpeaker) ORDER BY p.id"),
