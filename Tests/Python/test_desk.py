@@ -229,6 +229,32 @@ def test_the_author_of_a_frozen_answer_only_gets_the_remark(site):
     assert (team.desk("ada")["remarks"], team.work("ada")["returned"]) == ([], 0)
 
 
+def test_the_author_of_an_outvoted_answer_only_gets_the_remark(site):
+    team = Team(site, ["ada", "ben", "cem"], tasks=1, policy="2/3")
+    for name, answer in (("ada", "cat"), ("ben", "dog"), ("cem", "dog")):
+        team.answer(name, answer)
+    assert not team.send_back(team.tasks()[0]["annotations"][0], "It barks.")["reopened"]
+    assert (team.votes(), len(team.desk("ada")["remarks"])) == ([["cat", "dog", "dog"]], 1)
+
+
+def test_who_returns_an_answer_has_seen_it(site):
+    team = Team(site, ["ada"], tasks=1, policy="2/2")
+    [served] = team.take("ada")
+    team.send_back(team.send("ada", "POST", served, "cat")["annotation"], "It barks.")
+    assert team.take("lead") == []
+
+
+def test_a_returned_task_goes_to_others_once_its_author_has_left(site):
+    team = Team(site, ["ada", "ben"], tasks=1)
+    served = team.answer("ada", "cat")
+    team.send_back(team.tasks()[0]["annotations"][0], "It barks.")
+    assert team.take("ben") == []
+    members = team.call("lead", "GET", f"{team.path}/members")["members"]
+    [ada] = [each["id"] for each in members if each["name"] == "ada"]
+    team.call("lead", "DELETE", f"{team.path}/members/{ada}")
+    assert task_ids(team.take("ben")) == [served["task"]["id"]]
+
+
 def test_erasing_a_source_erases_uncounted_answers_and_remarks(site):
     team = Team(site, ["ada"], tasks=1)
     team.answer("ada", "cat")

@@ -4,7 +4,6 @@ import QuorumCore
 /// An annotator's own work: what is left to do, their recent answers, and answers that experts return to them.
 struct DeskService: Sendable {
     private static let maxRemarkLength = 2_000
-    private static let millisecondsPerDay: Int64 = 86_400_000
 
     let store: LabelStore
 
@@ -21,7 +20,7 @@ struct DeskService: Sendable {
     /// - Parameter utcOffset: The annotator's time zone in minutes east of UTC, which determines when their day began.
     func history(of context: MemberContext, utcOffset: Int, limit: Int) async throws -> DeskHistory {
         let now = Timestamp.now
-        let sinceMidnight = (now.milliseconds + Int64(utcOffset) * 60_000) % Self.millisecondsPerDay
+        let sinceMidnight = (now.milliseconds + Int64(utcOffset) * 60_000) % LocalDays.millisecondsPerDay
         return try await store.deskHistory(
             of: context.user.id, in: context.project,
             countingSince: Timestamp(milliseconds: now.milliseconds - sinceMidnight), limit: limit, at: now)
@@ -32,7 +31,13 @@ struct DeskService: Sendable {
         guard !remark.isEmpty else {
             throw DomainError.invalid("remark", "The remark is empty; tell the author what to change.")
         }
-        return try await store.returnAnswer(id, in: context.project, remark: remark, by: context.user.id, at: .now)
+        let reviewer = context.user.id
+        let returned = try await store.returnAnswer(id, in: context.project, remark: remark, by: reviewer, at: .now)
+        // The response quotes the answer.
+        if returned.annotator != reviewer {
+            try await store.recordViewing(of: [returned.task], in: context.project, by: reviewer, at: .now)
+        }
+        return returned
     }
 
     func closeReturn(_ id: AnswerReturn.ID, by context: MemberContext) async throws {

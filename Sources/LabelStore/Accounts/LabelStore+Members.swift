@@ -70,6 +70,7 @@ extension LabelStore {
                 "UPDATE membership SET role = $3 WHERE account = $1 AND project = $2", user, project, role.rawValue)
             try db.recordRevocations(
                 [Revocation(.role, user, createdAt: member.since, details: ["\(project)", role.rawValue])], at: at)
+            if !role.may(.label) { try db.endReservations(of: user, in: project, at: at) }
             try db.audit("member.changed", "project \(project)", detail: "user \(user) \(role)", by: actor, at: at)
             if !role.may(.people) { try db.revokeInvitations(by: user, to: project, actor: actor, at: at) }
         }
@@ -86,6 +87,7 @@ extension LabelStore {
                 "DELETE FROM membership WHERE account = $1 AND project = $2 RETURNING since", user, project
             ).decode(Timestamp.self)
             try db.recordRevocations([Revocation(.member, user, createdAt: since, details: ["\(project)"])], at: at)
+            try db.endReservations(of: user, in: project, at: at)
             try db.audit("member.removed", "project \(project)", detail: "user \(user)", by: actor, at: at)
             try db.revokeInvitations(by: user, to: project, actor: actor, at: at)
         }

@@ -42,7 +42,8 @@ extension LabelStore {
     /// Sends an answer back to its author with a remark.
     ///
     /// The answer stops counting, the task is decided again, and its slot is reserved for the author. If the answer
-    /// must stay (see `isRetractable`), the author only gets the remark.
+    /// must stay (see `isRetractable`) or the other answers decide the task by themselves, the author only gets the
+    /// remark.
     ///
     /// - Throws: `.notFound` if the project has no such answer, or `.conflict` if its author has left the project.
     package func returnAnswer(
@@ -62,12 +63,14 @@ extension LabelStore {
             }
             let locked = try db.lockAssignment(assignment, of: author)
             guard let annotation = try db.annotation(of: assignment), annotation.id == id else { throw missing }
+            let settings = try db.project(project)
             // A graded answer stays as it is, because the remark may give the gold answer away.
-            let reopens = try db.isRetractable(annotation) && !isPaused && !locked.task.isGold
+            var reopens = try db.isRetractable(annotation) && !isPaused && !locked.task.isGold
+            if reopens { reopens = try db.isOpen(locked.task, without: annotation, in: settings) }
             var events: [AuditEntry] = []
             if reopens {
                 try db.retract(
-                    annotation, of: locked, as: .returned, in: db.project(project), by: reviewer,
+                    annotation, of: locked, as: .returned, in: settings, by: reviewer,
                     until: at.advanced(by: AnswerReturn.reservation), events: &events, at: at)
             } else {
                 if locked.task.isGold { try db.recordViewing(ofGold: annotation) }
@@ -111,6 +114,15 @@ extension LabelStore {
 }
 
 extension Connection {
+    /// Lets the tasks that came back to somebody who can no longer answer go to others now, instead of in days.
+    func endReservations(of annotator: UserID, in project: ProjectID, at: Timestamp) throws(StoreError) {
+        try run(
+            """
+            UPDATE assignment SET expires_at = $3
+            WHERE project = $1 AND annotator = $2 AND state = 'live' AND place IS NULL
+            """, project, annotator, at)
+    }
+
     fileprivate func mayLabel(_ user: UserID, in project: ProjectID) throws(StoreError) -> Bool {
         if try role(of: user, in: project)?.may(.label) == true { return true }
         return try first("SELECT 1 FROM account WHERE id = $1 AND role = 'admin'", user) != nil

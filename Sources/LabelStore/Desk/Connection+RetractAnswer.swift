@@ -1,3 +1,4 @@
+internal import Consensus
 internal import QuorumCore
 
 /// How long an author can change an answer even though the quorum has settled its task.
@@ -42,6 +43,17 @@ extension Connection {
             ORDER BY s.expires_at DESC LIMIT 1
             """, project.id, annotation.annotator, annotation.submittedAt)
         return try previous?.decode(TaskState.self) != .settled
+    }
+
+    /// Whether the task would need another answer without this one. If not, its author could not answer again.
+    func isOpen(_ task: LockedTask, without annotation: Annotation, in project: Project) throws(StoreError) -> Bool {
+        var history = TaskHistory()
+        history.answers = try all(
+            "SELECT answer, answer_key FROM annotation WHERE task = $1 AND id <> $2 AND pause IS NULL ORDER BY id",
+            task.id, annotation.id
+        ).decodeAll { (row) throws(StoreError) in try (answer: row.next(), key: row.next()) }
+        let policy = try project.policy(allowing: max(task.maxAnswers, project.policy.max))
+        return TaskVerdict(history, policy: policy, experts: project.adjudication.experts).state == .open
     }
 
     /// Moves an answer to the task's record, leases the task to its author again and decides it without the answer.
