@@ -145,6 +145,18 @@ def test_gold_keeps_its_cuts_and_looks_like_the_work_of_others(site, people):
         move_end(site.lead, tasks[0], 1600)
 
 
+def test_replaced_tasks_are_not_counted_or_listed_as_discarded(site):
+    project, tasks = recorded(site, "Counts")
+    move_end(site.lead, tasks[0], 1600)
+    path = f"/api/v1/projects/{project['id']}"
+    expected = {"settled": 0, "contested": 0, "open": len(tasks), "discarded": 0}
+    assert site.lead.call("GET", f"{path}/timeline")["tasks"] == expected
+    assert site.lead.call("GET", f"{path}/task-search/counts")["counts"] == expected
+    assert len(site.lead.call("GET", f"{path}/task-search")["tasks"]) == len(tasks)
+    [old] = site.lead.call("GET", f"{path}/task-search?q=%23{tasks[0]['id']}")["tasks"]
+    assert old["replaced"]
+
+
 def test_undoing_a_decision_does_not_revive_a_replaced_task(site, people):
     project, tasks = recorded(site, "Undo", policy="2/2")
     for client, answer in zip(people, ("one", "two"), strict=True):

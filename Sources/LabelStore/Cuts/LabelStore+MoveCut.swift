@@ -73,6 +73,15 @@ extension StoreError {
     }
 }
 
+extension LabelingTask {
+    /// SQL that selects the tasks of project `$1` whose chunks were replaced. It reads only the discarded tasks.
+    static let replaced = """
+        SELECT x.id FROM task x CROSS JOIN chunk y
+        WHERE x.project = $1 AND x.state = 'contested' AND x.discarded = 1 AND y.id = x.chunk
+            AND y.replaced_at IS NOT NULL
+        """
+}
+
 extension Connection {
     /// Returns the tasks whose chunks were replaced. Nothing reopens or settles them.
     func replacedTasks(among tasks: [TaskID]) throws(StoreError) -> [TaskID] {

@@ -29,7 +29,7 @@ extension LabelStore {
 }
 
 extension Connection {
-    /// Counts a project's tasks by state, without gold tasks. States with a count of zero are omitted.
+    /// Counts a project's tasks by state, without gold and replaced ones. States with a count of zero are omitted.
     func taskCounts(in project: ProjectID) throws(StoreError) -> [TaskState: Int] {
         // Filtering on `gold` would read every row. Counting index ranges and subtracting the gold tasks does not.
         var counts: [TaskState: Int] = [:]
@@ -42,6 +42,8 @@ extension Connection {
         for row in try all("SELECT \(LabelingTask.state) FROM task t WHERE t.project = $1 AND t.gold = 1", project) {
             counts[try row.decode(TaskState.self), default: 0] -= 1
         }
+        counts[.discarded, default: 0] -= try one("SELECT COUNT(*) FROM (\(LabelingTask.replaced)) r", project)
+            .decode(Int.self)
         return counts.filter { $0.value > 0 }
     }
 }

@@ -22,7 +22,7 @@ extension LabelStore {
         for reader: UserID
     ) async throws(StoreError) -> TaskPage {
         try await read { (db) throws(StoreError) in
-            let matches = try TaskQuery(filter, in: project, db: db)
+            let matches = try TaskQuery(listing: filter, in: project, db: db)
                 .page(in: order, after: cursor, limit: limit + 1, db: db)
             return TaskPage(
                 tasks: try db.foundTasks(matches.prefix(limit).map(\.task), in: project.id, for: reader),
@@ -40,7 +40,7 @@ extension LabelStore {
             var counts: [TaskState: Int] = [:]
             for state in TaskState.allCases {
                 filter.state = state
-                let query = try TaskQuery(filter, in: project, db: db)
+                let query = try TaskQuery(listing: filter, in: project, db: db)
                 counts[state] = try db.queryOnce("SELECT COUNT(*) \(query.clauses)", query.arguments).first?.decode(
                     Int.self)
             }

@@ -48,6 +48,13 @@ struct TaskQuery {
         for column in filter.columns { requireColumn(column) }
     }
 
+    /// The tasks that people see in lists and counts. One that a moved cut has replaced is only found by its number.
+    init(listing filter: TaskFilter, in project: Project, db: any Connection) throws(StoreError) {
+        try self.init(filter, in: project, db: db)
+        guard filter.state == nil || filter.state == .discarded, filter.text?.hasPrefix("#") != true else { return }
+        require("t.id NOT IN (\(LabelingTask.replaced))")
+    }
+
     static let group = "COALESCE(c.group_name, s.group_name)"
     /// In hundredths of a percent. Null for a label that nobody voted on.
     static let agreement = "d.support * 10000 / NULLIF(d.votes, 0)"
