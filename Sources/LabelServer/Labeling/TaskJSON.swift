@@ -82,7 +82,7 @@ struct TaskJSON: Codable, Sendable, NamedSchema {
     @Nullable var consensus: Consensus?
     /// An explanation of the task's state.
     let reason: String
-    /// The votes at each word position. null unless the task is decided word by word.
+    /// The votes at each word position, up to the answer that decided the task. null unless it is decided word by word.
     @Nullable var words: [TaskExplanation.Word]?
     let annotations: [Annotation]
 
