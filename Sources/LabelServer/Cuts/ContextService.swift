@@ -12,14 +12,11 @@ struct ContextService: Sendable {
     func context(
         of task: TaskID, for member: MemberContext
     ) async throws -> (current: ChunkTask, before: ChunkTask?, after: ChunkTask?) {
-        let seesResults = member.role.may(.results)
-        if !seesResults, try await !store.wasAssigned(task, to: member.user.id) {
-            throw DomainError.forbidden("This task was not assigned to you; take one from the project's page.")
-        }
+        try await store.requireAccess(to: task, for: member.user, as: member.role)
         let context = try await store.context(of: task)
         guard Self.hasNeighbours(context) else { return (context.current, nil, nil) }
         // An expert may have discarded a chunk for its private details.
-        let isVisible = { (neighbour: ChunkTask) in seesResults || !neighbour.isDiscarded }
+        let isVisible = { (neighbour: ChunkTask) in member.role.may(.results) || !neighbour.isDiscarded }
         return (
             context.current, context.before.flatMap { isVisible($0) ? $0 : nil },
             context.after.flatMap { isVisible($0) ? $0 : nil }

@@ -10,7 +10,7 @@ struct FlagService: Sendable {
     func flag(
         _ task: TaskID, as reason: TaskFlag.Reason, note: String?, by member: MemberContext
     ) async throws -> TaskFlag {
-        try await requireAccess(to: task, by: member)
+        try await store.requireAccess(to: task, for: member.user, as: member.role)
         let note = try FieldRules.trimmed(FieldRules.text(note ?? "", field: "note", maxLength: Self.maxCommentLength))
         if note.isEmpty, reason == .question || reason == .other {
             throw DomainError.invalid("note", "The note is empty; say what the matter is.")
@@ -47,16 +47,9 @@ struct FlagService: Sendable {
     }
 
     func sharedComments(on task: TaskID, for member: MemberContext) async throws -> [TaskFlag.Comment] {
-        try await requireAccess(to: task, by: member)
+        try await store.requireAccess(to: task, for: member.user, as: member.role)
         return try await store.sharedComments(on: task)
     }
 
     func userNames() async throws -> UserNames { try await store.userNames() }
-
-    private func requireAccess(to task: TaskID, by member: MemberContext) async throws {
-        if member.role.may(.results) { return }
-        guard try await store.wasAssigned(task, to: member.user.id) else {
-            throw DomainError.forbidden("This task was not assigned to you; take one from the project's page.")
-        }
-    }
 }

@@ -68,10 +68,7 @@ struct LabelingService: Sendable {
 
     /// A task's audio, for users who were assigned the task or may see results.
     func recording(of task: TaskID, for user: User, as role: ProjectRole) async throws -> AudioSpan {
-        let isAllowed = if role.may(.results) { true } else { try await store.wasAssigned(task, to: user.id) }
-        guard isAllowed else {
-            throw DomainError.forbidden("This task was not assigned to you; take one from the project's page.")
-        }
+        try await store.requireAccess(to: task, for: user, as: role)
         guard case .audio(let span) = try await store.task(task).chunk.content else {
             throw DomainError.notFound("This is a text task; it has no recording.")
         }

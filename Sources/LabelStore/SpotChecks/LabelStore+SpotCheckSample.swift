@@ -70,7 +70,7 @@ extension Connection {
     fileprivate func drawNextWindow(in project: ProjectID) throws(StoreError) {
         // Tasks are created under a shared lock on the project. Waiting for it ensures that no task with a lower ID
         // commits after the window has passed it.
-        _ = try first("SELECT 1 FROM project WHERE id = $1 \(dialect.forUpdate)", project)
+        try lockProject(project)
         guard let sample = try sample(of: project, dialect.forUpdate),
             let start = try firstTask(in: project, after: sample.drawnThrough)
         else { return }
