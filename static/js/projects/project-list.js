@@ -55,7 +55,7 @@ export class ProjectList {
         element("h2", { id: `project-${project.id}` }, element("a", { href: home }, element("bdi", {}, project.name))),
         element("p", { class: "muted note" }, details.filter(Boolean).join(" · ")),
       ),
-      element("div", { class: "project-work" }, describe(work)),
+      element("div", {}, describe(work)),
       element("div", { class: "row" }, actions),
     );
   }

@@ -1,5 +1,5 @@
 /** The parameters that filter tasks. All but the two dates go to the server as they are. */
-export const FILTERS = [
+const FILTERS = [
   "q", "state", "label", "source", "annotator", "group", "min_agreement", "max_agreement", "since", "until", "flagged",
   "columns",
 ];
