@@ -45,6 +45,15 @@ export function byId(id) {
   return result;
 }
 
+const idCounts = new Map();
+
+/** The name itself the first time, and with a number after that, for parts that a page can have several of. */
+export function uniqueID(name) {
+  const count = (idCounts.get(name) ?? 0) + 1;
+  idCounts.set(name, count);
+  return count === 1 ? name : `${name}-${count}`;
+}
+
 const renderedValues = new WeakMap();
 
 /**

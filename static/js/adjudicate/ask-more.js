@@ -1,7 +1,7 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { openDialog } from "../ui/dialog.js";
-import { Form } from "../ui/form.js";
+import { field } from "../ui/field.js";
+import { openFormDialog } from "../ui/form-dialog.js";
 
 /**
  * Asks how many more people should answer a task.
@@ -11,31 +11,14 @@ import { Form } from "../ui/form.js";
  * @template T
  */
 export function askForMoreAnswers(send) {
-  const votes = element("input", { class: "input", id: "votes", name: "votes", type: "number", min: 1, max: 100 });
-  const form = element(
-    "form",
-    { class: "stack", novalidate: true },
-    element(
-      "div",
-      { class: "field" },
-      element("label", { for: votes.id }, t("adjudicate.ask.votes")),
-      votes,
-      element("p", { class: "hint" }, t("adjudicate.ask.hint")),
-    ),
-    element(
-      "div",
-      { class: "row" },
-      element("button", { class: "button primary" }, t("adjudicate.ask.submit")),
-      element("button", { class: "button", type: "button", on: { click: () => dialog.close() } }, t("common.cancel")),
-    ),
-  );
-  let outcome = null;
-  new Form(form, {
-    async submit() {
-      outcome = await send(votes.valueAsNumber || undefined);
-      dialog.close();
-    },
+  const votes = element("input", { id: "votes", name: "votes", type: "number", min: 1, max: 100 });
+  return openFormDialog({
+    title: t("adjudicate.ask-more"),
+    content: [
+      element("p", {}, t("adjudicate.ask.not-you")),
+      field(t("adjudicate.ask.votes"), votes, element("p", { class: "hint" }, t("adjudicate.ask.hint"))),
+    ],
+    action: t("adjudicate.ask.submit"),
+    submit: () => send(votes.valueAsNumber || undefined),
   });
-  const dialog = openDialog(t("adjudicate.ask-more"), element("p", {}, t("adjudicate.ask.not-you")), form);
-  return new Promise((resolve) => dialog.addEventListener("close", () => resolve(outcome)));
 }

@@ -1,8 +1,9 @@
+import { uniqueID } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { ChosenLabels } from "./chosen-labels.js";
 import { labelChoices } from "./kinds.js";
 import { LabelList } from "./label-list.js";
-import { option, question, uniqueName } from "./option.js";
+import { option, question } from "./option.js";
 import { RadioGroup } from "./radio-group.js";
 
 /** The input for a single label. */
@@ -14,7 +15,7 @@ export class ChoiceAnswer {
   #chosen;
 
   constructor(project, { root, onChange, onSubmit }) {
-    const name = uniqueName();
+    const name = uniqueID("answer-choice");
     const changed = () => {
       this.#showChosen();
       onChange();

@@ -1,13 +1,5 @@
 import { element } from "../dom.js";
 
-let groupCount = 0;
-
-/** A name for a group of radio buttons that no other input on the page has. */
-export function uniqueName() {
-  groupCount += 1;
-  return `answer-${groupCount}`;
-}
-
 /** The badge with the digits that choose something, or null if it has none. */
 export function digitBadge(code) {
   return code ? element("kbd", { "aria-hidden": "true", dir: "ltr" }, code) : null;

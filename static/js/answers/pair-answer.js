@@ -1,8 +1,8 @@
-import { element } from "../dom.js";
+import { element, uniqueID } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
 import { PAIR_LABELS, swapSides } from "./kinds.js";
-import { option, question, uniqueName } from "./option.js";
+import { option, question } from "./option.js";
 import { RadioGroup } from "./radio-group.js";
 
 /**
@@ -19,7 +19,7 @@ export class PairAnswer {
   #isSwapped = false;
 
   constructor(project, options) {
-    const name = uniqueName();
+    const name = uniqueID("answer-choice");
     const choices = Object.entries(PAIR_LABELS).map(([value, text], index) =>
       option({ type: "radio", name, value, text, code: String(index + 1) }),
     );

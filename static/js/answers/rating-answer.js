@@ -1,7 +1,7 @@
-import { element } from "../dom.js";
+import { element, uniqueID } from "../dom.js";
 import { formatCount } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { option, question, uniqueName } from "./option.js";
+import { option, question } from "./option.js";
 import { RadioGroup } from "./radio-group.js";
 
 /** The input for a rating on the project's scale. A digit chooses that number, and 0 is 10 on a scale without 0. */
@@ -12,7 +12,7 @@ export class RatingAnswer {
   #radios;
 
   constructor({ scale: { lowest, highest } }, options) {
-    const name = uniqueName();
+    const name = uniqueID("answer-choice");
     this.#points = Array.from({ length: highest - lowest + 1 }, (_, index) => lowest + index);
     const choices = this.#points.map((point) => {
       const code = point === 10 && lowest > 0 ? "0" : null;

@@ -1,10 +1,9 @@
-import { element } from "../dom.js";
+import { element, uniqueID } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { addToShortcuts } from "../keys/keys.js";
 import { preferenceSwitch } from "../keys/preference-switch.js";
 import { fixedKeyList } from "../keys/shortcuts-dialog.js";
 import { languageTag } from "../ui/said.js";
-import { uniqueName } from "./option.js";
 import { snippetEditor } from "./snippets.js";
 import { TagBar } from "./tag-bar.js";
 import { insertWords } from "./text-editing.js";
@@ -22,7 +21,7 @@ export class TranscriptAnswer {
   #suggestions;
 
   constructor(project, { api, root, onChange }) {
-    this.#field.id = document.getElementById("transcript") ? uniqueName() : "transcript";
+    this.#field.id = document.getElementById("transcript") ? uniqueID("other-transcript") : "transcript";
     this.#field.addEventListener("input", onChange);
     this.#tags = new TagBar(root, (text) => insertWords(this.#field, text));
     this.#suggestions = new WordSuggestions(this.#field);

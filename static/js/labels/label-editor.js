@@ -2,7 +2,7 @@ import { element } from "../dom.js";
 import { formatCount, formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { field } from "../settings/controls.js";
-import { openFormDialog } from "../settings/form-dialog.js";
+import { openFormDialog } from "../ui/form-dialog.js";
 import { showToast } from "../ui/toast.js";
 
 /** Stands in for the name that the user has yet to enter. The preview is the same for every new name. */
@@ -118,8 +118,8 @@ export class LabelEditor {
       ],
       action: t(`labels.confirm.${action}`),
       isDestructive: action === "merge",
-      submit: async (inputs) => {
-        const to = inputs.to?.value.trim().normalize();
+      submit: async ({ elements }) => {
+        const to = elements.to?.value.trim().normalize();
         const problem = checkName(to);
         if (problem) throw Object.assign(new Error(problem), { field: "to" });
         await this.#apply({ ...change, to });

@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { element, uniqueID } from "../dom.js";
 import { formatCount, formatSeconds, formatUnit } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { keyHint } from "../keys/keys.js";
@@ -6,7 +6,6 @@ import { onPreferencesChange } from "../keys/preferences.js";
 import { Notice } from "../ui/notice.js";
 import { icon } from "./icons.js";
 import { changeSetting, settings } from "./settings.js";
-import { uniqueID } from "./unique-id.js";
 
 export const SPEEDS = [0.5, 0.6, 0.7, 0.8, 0.9, 1, 1.1, 1.25, 1.5, 1.75, 2];
 const STEPS_BACK = [0, 0.5, 1, 1.5, 2, 3];

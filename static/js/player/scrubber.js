@@ -1,5 +1,4 @@
-import { element } from "../dom.js";
-import { uniqueID } from "./unique-id.js";
+import { element, uniqueID } from "../dom.js";
 import { Waveform } from "./waveform.js";
 
 const MIN_VIEW_SECONDS = 0.1;

@@ -1,5 +1,4 @@
-import { element } from "../dom.js";
-import { uniqueID } from "./unique-id.js";
+import { element, uniqueID } from "../dom.js";
 
 /** The sound that started last. Starting another pauses it, so that a page never plays two at once. */
 let latest = null;

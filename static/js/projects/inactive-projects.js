@@ -3,7 +3,7 @@ import { mayOpen, pageURL } from "../frame/project-nav.js";
 import { formatDate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { field } from "../settings/controls.js";
-import { openFormDialog } from "../settings/form-dialog.js";
+import { openFormDialog } from "../ui/form-dialog.js";
 import { table } from "../ui/table.js";
 import { showToast } from "../ui/toast.js";
 
@@ -93,7 +93,7 @@ export class InactiveProjects {
           field("name", t("settings.name"), { value: name, maxlength: 100, dir: "auto", required: true }),
         ],
         action: t("lifecycle.restore"),
-        submit: (inputs) => restore({ name: inputs.name.value }),
+        submit: ({ elements }) => restore({ name: elements.name.value }),
       });
     });
     if (restored) showToast(t("lifecycle.restored", { name: restored.name }));
@@ -108,7 +108,7 @@ export class InactiveProjects {
       ],
       action: t("lifecycle.purge"),
       isDestructive: true,
-      submit: (inputs) => this.#api.post(`/deleted-projects/${id}/purge`, { name: inputs.name.value }),
+      submit: ({ elements }) => this.#api.post(`/deleted-projects/${id}/purge`, { name: elements.name.value }),
     });
   }
 }

@@ -2,8 +2,8 @@ import { describePolicy, KINDS } from "../answers/kinds.js";
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { columns, field, lines, numberField } from "../settings/controls.js";
-import { openFormDialog } from "../settings/form-dialog.js";
 import * as fields from "../settings/project-fields.js";
+import { openFormDialog } from "../ui/form-dialog.js";
 
 const MIN_LABELS = { label: 2, labels: 1, spans: 1 };
 /** How the server compares answers of each shape by default. */

@@ -1,8 +1,7 @@
 // Builds the fields of forms in the markup that `Form` expects.
 
 import { element } from "../dom.js";
-
-let fieldCount = 0;
+import { field as labeled } from "../ui/field.js";
 
 /**
  * A labeled input.
@@ -13,16 +12,9 @@ let fieldCount = 0;
  *   `options` are the values and texts of a `select`
  */
 export function field(name, label, { tag = "input", hint, options, ...attributes } = {}) {
-  fieldCount += 1;
-  const id = attributes.id ?? `field-${fieldCount}`;
   const choices = (options ?? []).map(([value, text]) => element("option", { value }, text));
-  return element(
-    "div",
-    { class: "field" },
-    element("label", { for: id }, label),
-    element(options ? "select" : tag, { class: "input", id, name, ...attributes }, choices),
-    hint !== undefined && element("p", { class: "hint" }, hint),
-  );
+  const control = element(options ? "select" : tag, { class: "input", name, ...attributes }, choices);
+  return labeled(label, control, hint !== undefined && element("p", { class: "hint" }, hint));
 }
 
 export function numberField(name, label, properties) {

@@ -3,8 +3,8 @@
 import { element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
+import { openFormDialog } from "../ui/form-dialog.js";
 import { checkbox, field, section } from "./controls.js";
-import { openFormDialog } from "./form-dialog.js";
 
 /**
  * @param {ProjectPage} page its `project` must be kept up to date
@@ -60,7 +60,7 @@ async function copyProject({ api, path, project }) {
       element("p", { class: "hint" }, t("lifecycle.copy-hint")),
     ],
     action: t("lifecycle.copy-button"),
-    submit: ({ name, members, data }) =>
+    submit: ({ elements: { name, members, data } }) =>
       api.post(`${path}/copies`, { name: name.value, members: members.checked, data: data.checked }),
   });
   if (copy) location.assign(pageURL(copy, "sources"));
@@ -82,7 +82,7 @@ async function deleteProject({ api, path, project }) {
     ],
     action: t("lifecycle.delete-button"),
     isDestructive: true,
-    submit: ({ name }) => api.post(`${path}/deletion`, { name: name.value }),
+    submit: ({ elements }) => api.post(`${path}/deletion`, { name: elements.name.value }),
   });
   if (deleted) location.assign(`/?deleted=${deleted.id}`);
 }

@@ -1,6 +1,7 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { field, openFormDialog, select } from "./dialog-form.js";
+import { field, select } from "../ui/field.js";
+import { openFormDialog } from "../ui/form-dialog.js";
 import { matchCount } from "./filter-bar.js";
 
 /** Downloads the matching tasks. Somebody who may label is told first what the answers in the file cost them. */
@@ -20,9 +21,12 @@ export function openDownloadDialog({ api, path, may }, address, counts) {
       element("p", { class: "notice" }, t("tasks.download.warning")),
     ],
   ];
-  openFormDialog(count === null ? t("tasks.download.title") : t("tasks.download.title-count", { count }), content, {
-    submitLabel: t("tasks.download.open"),
-    submit(data) {
+  openFormDialog({
+    title: count === null ? t("tasks.download.title") : t("tasks.download.title-count", { count }),
+    content,
+    action: t("tasks.download.open"),
+    submit(form) {
+      const data = new FormData(form);
       const href = api.url(`${path}/task-search/download?${address.query(Object.fromEntries(data))}`);
       element("a", { href, download: true }).click();
     },

@@ -1,6 +1,7 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { field, openFormDialog, select } from "./dialog-form.js";
+import { field, select } from "../ui/field.js";
+import { openFormDialog } from "../ui/form-dialog.js";
 
 export const COMPARISONS = ["equals", "contains", "min", "max"];
 const SIMPLE_FIELDS = ["group", "flagged", "min_agreement", "max_agreement", "since", "until"];
@@ -27,9 +28,12 @@ export function openFilterDialog(address, choices) {
     element("p", { class: "hint" }, t("tasks.filter.date-hint")),
     choices.columns.length > 0 && columnConditions(choices.columns, address.columnConditions),
   ];
-  openFormDialog(t("tasks.filter.open"), content, {
-    submitLabel: t("tasks.filter.submit"),
-    submit(data) {
+  openFormDialog({
+    title: t("tasks.filter.open"),
+    content,
+    action: t("tasks.filter.submit"),
+    submit(form) {
+      const data = new FormData(form);
       const [names, comparisons, values] = ["name", "comparison", "value"].map((name) => data.getAll(name));
       const columns = values.flatMap((value, index) =>
         value === "" ? [] : { name: names[index], [comparisons[index]]: value },

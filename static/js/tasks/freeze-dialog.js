@@ -1,8 +1,9 @@
 import { element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
+import { field } from "../ui/field.js";
+import { openFormDialog } from "../ui/form-dialog.js";
 import { checkShares } from "../versions/freeze-dialog.js";
-import { field, openFormDialog } from "./dialog-form.js";
 
 const DEFAULT_RATIOS = { train: 0.8, validation: 0.1, test: 0.1 };
 
@@ -31,10 +32,13 @@ export async function openFreezeDialog({ api, path, project, notice, refreshCoun
     ),
     element("p", { class: "hint" }, t("tasks.freeze.hint")),
   ];
-  openFormDialog(t("tasks.freeze.title"), content, {
-    submitLabel: t("tasks.freeze.open"),
+  openFormDialog({
+    title: t("tasks.freeze.title"),
+    content,
+    action: t("tasks.freeze.open"),
     check: () => checkShares(inputs.map((input) => input.valueAsNumber)),
-    async submit(data) {
+    async submit(form) {
+      const data = new FormData(form);
       const ratios = Object.fromEntries(inputs.map((input) => [input.name, input.valueAsNumber / 100]));
       const version = await api.post(`${path}/versions`, { ratios, seed: Number(data.get("seed")), filter });
       const isNew = !versions.some(({ id }) => id === version.id);

@@ -4,11 +4,11 @@ import { pageURL } from "../frame/project-nav.js";
 import { formatList, formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { openDialog } from "../ui/dialog.js";
+import { field } from "../ui/field.js";
 import { Notice } from "../ui/notice.js";
 import { saidInOneLine } from "../ui/said.js";
 import { taskState } from "../ui/status.js";
 import { label } from "./columns.js";
-import { field } from "./dialog-form.js";
 
 const MAX_TEXT_LENGTH = 20_000;
 const MAX_MEGABYTES = 100;

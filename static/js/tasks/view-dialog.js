@@ -1,7 +1,8 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { field, select } from "../ui/field.js";
+import { openFormDialog } from "../ui/form-dialog.js";
 import { fixedColumns, isSortedBy, optionalColumns } from "./columns.js";
-import { field, openFormDialog, select } from "./dialog-form.js";
 
 /** Lets the user choose the optional columns, and sort by any column, also one that is not shown. */
 export function openViewDialog(project, address, choices) {
@@ -32,9 +33,12 @@ export function openViewDialog(project, address, choices) {
       element("div", { class: "columns column-choices" }, optional.map(checkbox)),
     ),
   ];
-  openFormDialog(t("tasks.view.open"), content, {
-    submitLabel: t("tasks.view.submit"),
-    submit(data) {
+  openFormDialog({
+    title: t("tasks.view.open"),
+    content,
+    action: t("tasks.view.submit"),
+    submit(form) {
+      const data = new FormData(form);
       const { order } = sortable.find(({ id }) => id === data.get("sort"));
       address.change({ ...order, order: data.get("order"), show: data.getAll("show") });
     },

@@ -1,11 +1,8 @@
-import { element } from "../dom.js";
-
-let dialogCount = 0;
+import { element, uniqueID } from "../dom.js";
 
 /** Opens a modal dialog with a heading. It removes itself from the page when it closes. */
 export function openDialog(title, ...content) {
-  dialogCount += 1;
-  const id = `dialog-title-${dialogCount}`;
+  const id = uniqueID("dialog-title");
   const dialog = element(
     "dialog",
     { "aria-labelledby": id, on: { close: () => dialog.remove() } },

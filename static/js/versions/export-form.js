@@ -1,5 +1,6 @@
 import { element } from "../dom.js";
 import { t, translateServerMessage } from "../i18n/messages.js";
+import { field, select } from "../ui/field.js";
 import { Form } from "../ui/form.js";
 import { FormDraft } from "../ui/unsaved.js";
 
@@ -10,8 +11,6 @@ const GATES = [
   ["warn", t("gate.on-warning")],
   ["none", t("gate.never")],
 ];
-
-let fieldCount = 0;
 
 /** Chooses the format and options of an export. */
 export class ExportForm {
@@ -127,16 +126,6 @@ function columnCheckbox({ name, summary }) {
   );
 }
 
-function field(label, control, hint) {
-  control.id = `export-field-${++fieldCount}`;
-  return element("div", { class: "field" }, element("label", { for: control.id }, label), control, hint);
-}
-
 function input(name, attributes) {
   return element("input", { class: "input", name, ...attributes });
-}
-
-function select(name, options) {
-  const items = options.map(([value, text]) => element("option", { value }, text));
-  return element("select", { class: "input", name }, items);
 }

@@ -1,0 +1,14 @@
+import { element, uniqueID } from "../dom.js";
+
+/** A control with its label, in the markup that `Form` expects. `below` is usually a hint. */
+export function field(label, control, below = null) {
+  control.id ||= uniqueID("form-field");
+  control.classList.add("input");
+  return element("div", { class: "field" }, element("label", { for: control.id }, label), control, below);
+}
+
+/** @param {[string, string][]} options values and their texts */
+export function select(name, options, chosen) {
+  const option = ([value, text]) => element("option", { value, selected: value === chosen }, text);
+  return element("select", { name }, options.map(option));
+}
