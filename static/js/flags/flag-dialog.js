@@ -1,7 +1,9 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { digitOf } from "../keys/key-names.js";
 import { openDialog } from "../ui/dialog.js";
 import { Form } from "../ui/form.js";
+import { askBeforeClosing } from "../ui/unsaved.js";
 
 const REASONS = {
   audio: ["cut", "overlap", "language", "private", "question", "other"],
@@ -28,7 +30,7 @@ export function askForFlag(api, task) {
       "div",
       { class: "row" },
       submitButton,
-      element("button", { class: "button", type: "button", on: { click: () => dialog.close() } }, t("common.cancel")),
+      element("button", { class: "button", type: "button", on: { click: () => cancel() } }, t("common.cancel")),
     ),
   );
   form.addEventListener("change", () => {
@@ -37,7 +39,8 @@ export function askForFlag(api, task) {
     submitButton.textContent = value === "question" ? t("flags.ask") : t("flags.submit");
   });
   form.addEventListener("keydown", (event) => {
-    const choice = event.target !== note && /^[1-9]$/.test(event.key) && form.elements.reason[event.key - 1];
+    const digit = event.target === note ? null : digitOf(event);
+    const choice = digit !== null && form.elements.reason[Number(digit) - 1];
     if (!choice) return;
     event.preventDefault();
     choice.click();
@@ -53,6 +56,7 @@ export function askForFlag(api, task) {
   });
   const dialog = openDialog(t("flags.title"), form);
   dialog.classList.add("flag-dialog");
+  const cancel = askBeforeClosing(dialog, () => note.value.trim() !== "");
   return new Promise((resolve) => dialog.addEventListener("close", () => resolve(flag)));
 }
 

@@ -3,11 +3,10 @@ import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { bindKey } from "../keys/keys.js";
 import { Player } from "../player/player.js";
-import { confirmed } from "../ui/confirm.js";
 import { openDialog } from "../ui/dialog.js";
 import { Form } from "../ui/form.js";
 import { showToast } from "../ui/toast.js";
-import { warnBeforeLeaving } from "../ui/unsaved.js";
+import { askBeforeClosing } from "../ui/unsaved.js";
 import { Reasons } from "./reasons.js";
 import { playable } from "./task-facts.js";
 
@@ -31,7 +30,7 @@ export function correctLabel(api, project, task, { onUndo } = {}) {
       "div",
       { class: "row" },
       element("button", { class: "button primary" }, t("review.correct.submit")),
-      element("button", { class: "button", type: "button", on: { click: cancel } }, t("common.cancel")),
+      element("button", { class: "button", type: "button", on: { click: () => cancel() } }, t("common.cancel")),
     ),
   );
   const dialog = openDialog(t("review.correct.title", { task: String(task.id) }), container, form);
@@ -41,18 +40,7 @@ export function correctLabel(api, project, task, { onUndo } = {}) {
   const input = answerInput(project, { api, container });
   input.show(task, replaces);
   input.focus();
-
-  const hasUnsavedWork = () => dialog.open && (input.value !== replaces || !reasons.isEmpty);
-  async function cancel() {
-    if (!hasUnsavedWork() || (await confirmed(t("unsaved.title"), [t("unsaved.text")], t("unsaved.discard")))) {
-      dialog.close();
-    }
-  }
-  warnBeforeLeaving(hasUnsavedWork);
-  dialog.addEventListener("cancel", (event) => {
-    event.preventDefault();
-    cancel();
-  });
+  const cancel = askBeforeClosing(dialog, () => input.value !== replaces || !reasons.isEmpty);
 
   new Form(form, {
     check: () => (input.value === "" ? ["label", input.missingMessage] : null),

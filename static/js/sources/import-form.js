@@ -1,10 +1,9 @@
 import { byId } from "../dom.js";
 import { formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { confirmed } from "../ui/confirm.js";
 import { Form } from "../ui/form.js";
 import { Notice } from "../ui/notice.js";
-import { warnBeforeLeaving } from "../ui/unsaved.js";
+import { confirmedDiscard, warnBeforeLeaving } from "../ui/unsaved.js";
 import { ColumnRoles } from "./column-roles.js";
 
 /** The counts of an import's result that also have a `…_present` count. */
@@ -65,7 +64,7 @@ export class ImportForm {
   }
 
   async #cancel() {
-    if (this.#isEdited && !(await confirmed(t("unsaved.title"), [t("unsaved.text")], t("unsaved.discard")))) return;
+    if (this.#isEdited && !(await confirmedDiscard())) return;
     this.#discard(this.#table);
     this.#setTable(null);
   }

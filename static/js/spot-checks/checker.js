@@ -7,9 +7,8 @@ import { AnswerPanel } from "../review/answer-panel.js";
 import { bindCommands, openGuidelines, releaseFocus } from "../review/commands.js";
 import { Reasons } from "../review/reasons.js";
 import { playable, showProblem, showTaskFacts } from "../review/task-facts.js";
-import { confirmed } from "../ui/confirm.js";
 import { showToast } from "../ui/toast.js";
-import { warnBeforeLeaving } from "../ui/unsaved.js";
+import { confirmedDiscard, warnBeforeLeaving } from "../ui/unsaved.js";
 
 /** Shows a reviewer one sampled label after another. Submitting it unchanged confirms it. */
 export class Checker {
@@ -136,7 +135,7 @@ export class Checker {
   }
 
   async #skip() {
-    if (this.#isCorrected && !(await confirmed(t("unsaved.title"), [t("unsaved.text")], t("unsaved.discard")))) return;
+    if (this.#isCorrected && !(await confirmedDiscard())) return;
     await this.#exclusively(() => {
       this.#skipped.push(this.#task.id);
       return this.next();

@@ -11,6 +11,28 @@ export function warnBeforeLeaving(hasUnsavedWork) {
   });
 }
 
+/** Asks whether to discard unsaved changes. */
+export function confirmedDiscard() {
+  return confirmed(t("unsaved.title"), [t("unsaved.text")], t("unsaved.discard"));
+}
+
+/**
+ * Asks before a dialog or the page is closed while `hasUnsavedWork` returns true. It is for work that `FormDraft`
+ * cannot keep. Returns the listener for the dialog's Cancel button.
+ */
+export function askBeforeClosing(dialog, hasUnsavedWork) {
+  const cancel = async () => {
+    if (!hasUnsavedWork() || (await confirmedDiscard())) dialog.close();
+  };
+  warnBeforeLeaving(() => dialog.open && hasUnsavedWork());
+  dialog.addEventListener("cancel", (event) => {
+    if (!hasUnsavedWork()) return;
+    event.preventDefault();
+    cancel();
+  });
+  return cancel;
+}
+
 /**
  * Protects what was entered in a form. It keeps a draft in this tab, which survives a reload or an expired session, and
  * asks before the page or the form's dialog is closed. Passwords and files are never stored.
@@ -52,7 +74,7 @@ export class FormDraft {
   /** Asks whether to discard the changes, if there are any, and does so. Returns whether the form may close. */
   async confirmDiscard() {
     if (!this.isChanged) return true;
-    if (!(await confirmed(t("unsaved.title"), [t("unsaved.text")], t("unsaved.discard")))) return false;
+    if (!(await confirmedDiscard())) return false;
     this.#fill(this.#saved);
     this.markSaved();
     return true;
