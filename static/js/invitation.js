@@ -4,6 +4,7 @@ import { ProviderButton } from "./account/provider.js";
 import { API } from "./api.js";
 import { byId } from "./dom.js";
 import { languagePicker, setTitle, showHeader } from "./frame/header.js";
+import { clearLeftovers } from "./frame/leftovers.js";
 import { formatDateTime } from "./i18n/format.js";
 import { t } from "./i18n/messages.js";
 import { roleName } from "./people/roles.js";
@@ -37,6 +38,7 @@ const provider = new ProviderButton(byId("provider"), api, {
 byId("login-link").href = `/login?next=${encodeURIComponent("/invitation")}#${token}`;
 byId("join").addEventListener("click", join);
 byId("other").addEventListener("click", async () => {
+  clearLeftovers();
   await api.delete("/session").catch(() => {});
   location.reload();
 });

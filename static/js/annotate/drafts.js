@@ -34,8 +34,3 @@ export class Drafts {
     return `${PREFIX}${this.#user}.${task}`;
   }
 }
-
-/** Deletes all users' drafts in this browser. */
-export function clearDrafts() {
-  for (const key of Object.keys(localStorage)) if (key.startsWith(PREFIX)) localStorage.removeItem(key);
-}

@@ -1,9 +1,9 @@
-import { clearDrafts } from "../annotate/drafts.js";
 import { confirmLogOut } from "../annotate/log-out.js";
 import { API } from "../api.js";
 import { byId } from "../dom.js";
 import { Notice } from "../ui/notice.js";
 import { accountLinks, showHeader } from "./header.js";
+import { claimTab, clearLeftovers } from "./leftovers.js";
 
 /** The current user, for pages that require a login. */
 export class Session {
@@ -26,6 +26,7 @@ export class Session {
   static async open() {
     const api = new API({ onLoggedOut: goToLogin });
     const { user } = await fetchSession(api);
+    claimTab(user);
     const session = new Session(api, user);
     showHeader(accountLinks(session));
     return session;
@@ -33,7 +34,7 @@ export class Session {
 
   async logOut() {
     if (!(await confirmLogOut(this.user))) return;
-    clearDrafts();
+    clearLeftovers();
     await this.beforeLogOut();
     try {
       await this.api.delete("/session");
