@@ -37,7 +37,11 @@ export function flagEntry(flag, { api, path, project }, onToggle) {
         { class: "row" },
         button(isOpen ? t("flags.resolve") : t("flags.reopen"), onToggle),
         isOpen && task.audio !== null && flag.reason === "cut" && button(t("flags.move-cut"), moveCut),
-        element("a", { href: pageURL(project, "tasks", { task: task.id }) }, t("flags.open-task", { task: task.id })),
+        element(
+          "a",
+          { href: pageURL(project, "tasks", { task: task.id }) },
+          t("flags.open-task", { task: String(task.id) }),
+        ),
       ),
     ),
     conversation(flag, { api, path, mayShare: true }),

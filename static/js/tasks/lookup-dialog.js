@@ -108,7 +108,7 @@ function matchItem(project, { task, similarity, containment, versions }) {
     element(
       "div",
       { class: "row" },
-      element("a", { href }, t("tasks.task", { task: task.id })),
+      element("a", { href }, t("tasks.task", { task: String(task.id) })),
       taskState(task.state),
       element("span", { class: "push muted" }, likeness(similarity, containment)),
     ),

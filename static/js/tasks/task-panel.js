@@ -125,7 +125,7 @@ function heading({ id, state, chunk }) {
   const { filename: name, start } = chunk;
   const place = start === null ? name : t("tasks.panel.place", { name, time: formatSeconds(start) });
   return [
-    element("h2", { id: "panel-title" }, t("tasks.task", { task: id })),
+    element("h2", { id: "panel-title" }, t("tasks.task", { task: String(id) })),
     taskState(state),
     element("bdi", { class: "name push note muted", title: place }, place),
   ];

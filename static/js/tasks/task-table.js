@@ -1,5 +1,5 @@
 import { byId, element, renderIfChanged } from "../dom.js";
-import { formatCount, formatUnit } from "../i18n/format.js";
+import { formatUnit } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { icon } from "../player/icons.js";
 import { fixedColumns, isSortedBy, optionalColumns } from "./columns.js";
@@ -99,12 +99,12 @@ export class TaskTable {
   }
 
   #link({ id }) {
-    return element("a", { href: `?task=${id}`, "aria-label": t("tasks.task", { task: id }) }, formatCount(id));
+    return element("a", { href: `?task=${id}`, "aria-label": t("tasks.task", { task: String(id) }) }, String(id));
   }
 
   #clip({ id, chunk }) {
     if (chunk.duration === null) return null;
-    const play = { class: "button quiet icon", type: "button", "aria-label": t("tasks.play", { task: id }) };
+    const play = { class: "button quiet icon", type: "button", "aria-label": t("tasks.play", { task: String(id) }) };
     return element(
       "span",
       { class: "clip" },
