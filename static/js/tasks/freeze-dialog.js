@@ -27,8 +27,8 @@ export async function openFreezeDialog({ api, path, project, notice, refreshCoun
     element(
       "div",
       { class: "columns ratios" },
-      inputs.map((input) => field(t(`tasks.freeze.${input.name}`), input)),
-      field(t("tasks.freeze.seed"), element("input", seed)),
+      inputs.map((input) => field(t(`freeze.${input.name}`), input)),
+      field(t("freeze.seed"), element("input", seed)),
     ),
     element("p", { class: "hint" }, t("tasks.freeze.hint")),
   ];

@@ -84,7 +84,7 @@ export function openLookupDialog({ api, path, project }, address, droppedFile) {
 }
 
 function report(project, { matches, more, compared, unreadable }) {
-  const splits = new Set(matches.flatMap(({ versions }) => versions.map(({ split }) => t(`tasks.split.${split}`))));
+  const splits = new Set(matches.flatMap(({ versions }) => versions.map(({ split }) => t(`split.${split}`))));
   const count = matches.length;
   const headline = count === 0 ? t("tasks.lookup.no") : t(more ? "tasks.lookup.many" : "tasks.lookup.yes", { count });
   const where =
@@ -100,7 +100,7 @@ function report(project, { matches, more, compared, unreadable }) {
 function matchItem(project, { task, similarity, containment, versions }) {
   const href = pageURL(project, "tasks", { task: task.id });
   const places = versions.map(({ version, split }) =>
-    t("tasks.lookup.place", { version, split: t(`tasks.split.${split}`) }),
+    t("tasks.lookup.place", { version, split: t(`split.${split}`) }),
   );
   return element(
     "li",
