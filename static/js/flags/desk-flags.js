@@ -3,6 +3,7 @@ import { t } from "../i18n/messages.js";
 import { openDialog } from "../ui/dialog.js";
 import { said } from "../ui/said.js";
 import { showToast } from "../ui/toast.js";
+import { askBeforeClosing } from "../ui/unsaved.js";
 import { commentList, conversation } from "./conversation.js";
 import { askForFlag } from "./flag-dialog.js";
 
@@ -92,12 +93,14 @@ export class DeskFlags {
   #openConversation(flag) {
     localStorage.setItem(this.#readKey, JSON.stringify({ ...this.#read, [flag.id]: flag.comments.at(-1).id }));
     const { audio, chunk } = flag.task;
+    const close = element("button", { class: "button quiet", type: "button" }, t("common.close"));
     const dialog = openDialog(
       t(`flags.reason.${flag.reason}`),
       audio ? element("audio", { controls: true, src: audio, preload: "none" }) : said(chunk.text, { tag: "p" }),
       conversation(flag, { api: this.#api, path: this.#path }),
-      element("form", { method: "dialog" }, element("button", { class: "button quiet" }, t("common.close"))),
+      element("div", {}, close),
     );
+    close.addEventListener("click", askBeforeClosing(dialog, () => dialog.querySelector(".reply .input").value !== ""));
     dialog.addEventListener("close", () => this.#loadOwn());
   }
 }
