@@ -1,12 +1,13 @@
 // A project's labels: how often each is used, and adding, reordering, renaming, merging and retiring them.
 
-import { byId, element } from "./dom.js";
+import { byId } from "./dom.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { t } from "./i18n/messages.js";
 import { LabelEditor } from "./labels/label-editor.js";
 import { LabelTable } from "./labels/label-table.js";
 import { lines } from "./settings/controls.js";
 import { Form } from "./ui/form.js";
+import { showHeadline } from "./ui/headline.js";
 import { Notice } from "./ui/notice.js";
 import { FormDraft } from "./ui/unsaved.js";
 
@@ -23,7 +24,7 @@ await openProjectPage("labels", async ({ api, path, project, notice, refreshCoun
     try {
       const usage = await api.get(`${path}/labels`);
       notice.clear();
-      showHeadline(usage);
+      showUsage(usage);
       table.show(usage);
       refreshCounts();
       if (!usage.applying) return applying.clear();
@@ -46,11 +47,11 @@ await openProjectPage("labels", async ({ api, path, project, notice, refreshCoun
   await load();
 });
 
-function showHeadline({ labels, estimated }) {
+function showUsage({ labels, estimated }) {
   const current = labels.filter((label) => !label.retired);
   const unused = current.filter((label) => label.answers + label.tasks === 0).length;
   const detail = unused === 0 ? t("labels.all-used") : t("labels.unused", { count: unused });
-  byId("headline").replaceChildren(t("labels.headline", { count: current.length }));
   // A sample cannot show that a label is unused.
-  if (!estimated || unused === 0) byId("headline").append(element("span", {}, detail));
+  const isCertain = !estimated || unused === 0;
+  showHeadline(byId("headline"), t("labels.headline", { count: current.length }), isCertain ? detail : null);
 }
