@@ -12,7 +12,7 @@ extension HTML {
         let cellAttributes = zip(columns, alignments).map { name, alignment -> HTML in
             quoted.contains(name) ? #" class="quoted" dir="auto""# : alignment
         }
-        let header: [HTML] = zip(alignments, columns).map { "<th\($0)>\($1)</th>" }
+        let header: [HTML] = zip(alignments, columns).map { $1.isEmpty ? "<td></td>" : "<th\($0)>\($1)</th>" }
         let body = rows.prefix(maxTableRows).map { row -> HTML in
             let cells: [HTML] = zip(cellAttributes, row).map { "<td\($0)>\($1)</td>" }
             return "<tr>\(cells)</tr>"
@@ -22,7 +22,7 @@ extension HTML {
         let note: HTML = omitted > 0 ? #"<p class="soft">and \#(Wording.count(omitted)) more rows</p>"# : ""
         return """
             \(heading)
-            <div class="scroll"><table><thead><tr>\(header)</tr></thead>
+            <div class="scroll" tabindex="0"><table><thead><tr>\(header)</tr></thead>
             <tbody>\(body)</tbody></table></div>\(note)
             """
     }
@@ -41,7 +41,7 @@ extension HTML {
         }
         return """
             <figure class="wide"><h3>\(chart.title)</h3>
-            <div class="scroll"><table class="heat"><thead><tr><td></td>\(header)</tr></thead>
+            <div class="scroll" tabindex="0"><table class="heat"><thead><tr><td></td>\(header)</tr></thead>
             <tbody>\(body)</tbody></table></div></figure>
             """
     }

@@ -39,8 +39,18 @@ extension Report {
             <header class="top">\(source)
             <h1><span class="verdict \(verdict.rawValue)">\(conclusion)</span> \
             <span class="more">\(headline).</span></h1>
+            \(nextStep)
             </header>
             """
+    }
+
+    /// The advice for the most severe finding that has any.
+    private var nextStep: HTML? {
+        for check in checksBySeverity where check.verdict > .pass {
+            guard let advice = check.advice else { continue }
+            return ##"<p class="next">Start with <a href="#\##(check.id)">\##(check.title)</a>. \##(advice)</p>"##
+        }
+        return nil
     }
 
     private var conclusion: String {
