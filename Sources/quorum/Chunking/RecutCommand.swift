@@ -24,7 +24,10 @@ struct RecutCommand: ParsableCommand {
         guard first > 0, second > 0, splicer.length - first == second else {
             throw ValidationError("The chunks have \(splicer.length) samples, not \(first) and \(second).")
         }
-        let levels = try zip([first, second], RecutOutput.stems).map { try splicer.write($0, to: "\(out)/\($1)") }
+        let levels = try zip([first, second], RecutOutput.stems).map { count, stem in
+            let (peak, rms) = try splicer.write(count, to: "\(out)/\(stem)")
+            return RecutOutput.Levels(peakDBFS: peak, rmsDBFS: rms)
+        }
         FileHandle.standardOutput.write(try JSONEncoder().encode(levels))
     }
 }

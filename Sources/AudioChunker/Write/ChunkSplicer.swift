@@ -1,23 +1,21 @@
 import CSndfile
 import Foundation
-import LabelServer
 
 /// Reads adjacent chunks as one stream, and writes spans of it as new chunks with the same samples.
-final class ChunkSplicer {
+package final class ChunkSplicer {
     struct Failure: Error, CustomStringConvertible {
         let description: String
     }
 
-    /// The approximate number of waveform pixels per second, as in the chunker's files.
-    private static let peakResolution = 100
+    private static let blockLength = 16_384
     private static let silenceDBFS = -120.0
 
     /// The number of samples in all chunks.
-    let length: Int
+    package let length: Int
     private let format: SF_INFO
     private var unread: ArraySlice<SoundHandle>
 
-    init(_ paths: [String]) throws {
+    package init(_ paths: [String]) throws {
         let files = try paths.map { try SoundHandle($0, mode: SFM_READ) }
         guard let format = files.first?.info,
             files.allSatisfy({
@@ -30,33 +28,27 @@ final class ChunkSplicer {
     }
 
     /// Writes the next samples to `STEM.flac`, and their waveform to `STEM.peaks.json`.
-    func write(_ count: Int, to stem: String) throws -> RecutOutput.Levels {
-        let file = try SoundHandle(stem + ".flac", mode: SFM_WRITE, info: format)
-        let samplesPerPixel = max(1, Int(format.samplerate) / Self.peakResolution)
-        var (peaks, peak, energy) = ([Int](), 0, 0.0)
-        for start in stride(from: 0, to: count, by: samplesPerPixel) {
-            let samples = try read(min(samplesPerPixel, count - start))
+    package func write(_ count: Int, to stem: String) throws -> (peakDBFS: Double, rmsDBFS: Double) {
+        let files = ChunkFiles(stem: stem, format: .flac)
+        let file = try SoundHandle(files.sound, mode: SFM_WRITE, info: format)
+        var waveform = WaveformPeaks(sampleRate: Int(format.samplerate))
+        var (peakSquare, energy) = (0.0, 0.0)
+        for start in stride(from: 0, to: count, by: Self.blockLength) {
+            let samples = try read(min(Self.blockLength, count - start))
             try file.write(samples)
-            // Like the chunker, measure the upper 16 bits.
-            var (low, high) = (Int.max, Int.min)
-            for sample in samples {
-                let value = Int(sample >> 16)
-                (low, high) = (min(low, value), max(high, value))
-                energy += Double(value * value)
+            // Like `ChunkEncoder`, measure the upper 16 bits.
+            let upperBits = samples.map { Int16($0 >> 16) }
+            upperBits.withUnsafeBufferPointer { waveform.add($0) }
+            for sample in upperBits {
+                let square = Double(sample) * Double(sample)
+                energy += square
+                peakSquare = max(peakSquare, square)
             }
-            peaks += [low / 256, high / 256]
-            peak = max(peak, high, -low)
         }
         try file.close()
-        let waveform =
-            [
-                "version": 2, "channels": 1, "sample_rate": Int(format.samplerate),
-                "samples_per_pixel": samplesPerPixel,
-                "bits": 8, "length": peaks.count / 2, "data": peaks,
-            ] as [String: Any]
-        try JSONSerialization.data(withJSONObject: waveform).write(to: URL(fileURLWithPath: stem + ".peaks.json"))
-        return RecutOutput.Levels(
-            peakDBFS: Self.decibels(Double(peak * peak)), rmsDBFS: Self.decibels(energy / Double(count)))
+        waveform.finish()
+        try [waveform].writeJSON(to: files.peaks)
+        return (Self.decibels(peakSquare), Self.decibels(energy / Double(count)))
     }
 
     private func read(_ count: Int) throws -> [Int32] {
