@@ -53,13 +53,14 @@ CREATE TABLE adjudication (
     undone_by INTEGER REFERENCES account (id),
     group_act INTEGER REFERENCES group_act (id),
     taken_back_by INTEGER REFERENCES adjudication (id),
+    is_correction INTEGER NOT NULL DEFAULT 0 CHECK (is_correction = 0 OR (is_correction = 1 AND action = 'decide')),
     CHECK ((action = 'decide') = (label IS NOT NULL)),
     CHECK ((action = 'decide') = (answer_key IS NOT NULL)),
     CHECK ((action = 'more_votes') = (votes IS NOT NULL)),
     CHECK ((undone_at IS NULL) = (undone_by IS NULL))
 );
 CREATE INDEX adjudication_group_act ON adjudication (group_act) WHERE group_act IS NOT NULL;
-CREATE UNIQUE INDEX adjudication_opinion ON adjudication (task, expert) WHERE undone_at IS NULL AND action <> 'more_votes';
+CREATE UNIQUE INDEX adjudication_opinion ON adjudication (task, expert) WHERE undone_at IS NULL AND action <> 'more_votes' AND is_correction = 0;
 CREATE INDEX adjudication_taken_back_by ON adjudication (taken_back_by) WHERE taken_back_by IS NOT NULL;
 CREATE INDEX adjudication_task ON adjudication (task, id);
 
@@ -68,6 +69,53 @@ CREATE TABLE adjudication_error (
     name TEXT NOT NULL,
     PRIMARY KEY (adjudication, name)
 );
+
+CREATE TABLE allocation (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    project INTEGER NOT NULL REFERENCES project (id) ON DELETE CASCADE,
+    basis TEXT NOT NULL CHECK (basis IN ('any', 'source', 'language', 'group', 'column')),
+    column_name TEXT,
+    value TEXT,
+    max_tasks INTEGER CHECK (max_tasks > 0),
+    skill TEXT,
+    quota INTEGER CHECK (quota > 0),
+    due_at INTEGER,
+    permanent INTEGER NOT NULL CHECK (permanent IN (0, 1)),
+    reserved INTEGER NOT NULL DEFAULT 0,
+    created_at INTEGER NOT NULL,
+    ended_at INTEGER,
+    CHECK ((basis = 'any') = (value IS NULL)),
+    CHECK ((basis = 'column') = (column_name IS NOT NULL)),
+    CHECK (permanent = 0 OR (skill IS NOT NULL AND COALESCE(max_tasks, quota, due_at) IS NULL))
+);
+CREATE INDEX allocation_project ON allocation (project, id);
+
+CREATE TABLE allocation_cursor (
+    allocation INTEGER NOT NULL REFERENCES allocation (id) ON DELETE CASCADE,
+    account INTEGER NOT NULL REFERENCES account (id),
+    scope INTEGER NOT NULL,
+    turn INTEGER NOT NULL,
+    PRIMARY KEY (allocation, account)
+);
+
+CREATE TABLE allocation_person (
+    allocation INTEGER NOT NULL REFERENCES allocation (id) ON DELETE CASCADE,
+    account INTEGER NOT NULL REFERENCES account (id),
+    PRIMARY KEY (allocation, account)
+);
+
+CREATE TABLE allocation_tally (
+    allocation INTEGER NOT NULL REFERENCES allocation (id) ON DELETE CASCADE,
+    account INTEGER NOT NULL REFERENCES account (id),
+    answers INTEGER NOT NULL,
+    PRIMARY KEY (allocation, account)
+);
+CREATE TRIGGER allocation_tally_delete AFTER DELETE ON annotation BEGIN INSERT INTO allocation_tally (allocation, account, answers) SELECT t.allocation, OLD.annotator, -(1) FROM task t WHERE t.id = OLD.task AND t.allocation <> 0 AND t.gold = 0 AND OLD.submitted_at >= (SELECT l.created_at FROM allocation l WHERE l.id = t.allocation) ON CONFLICT (allocation, account) DO UPDATE SET answers = allocation_tally.answers + excluded.answers; END;
+CREATE TRIGGER allocation_tally_insert AFTER INSERT ON annotation BEGIN INSERT INTO allocation_tally (allocation, account, answers) SELECT t.allocation, NEW.annotator, +(1) FROM task t WHERE t.id = NEW.task AND t.allocation <> 0 AND t.gold = 0 AND NEW.submitted_at >= (SELECT l.created_at FROM allocation l WHERE l.id = t.allocation) ON CONFLICT (allocation, account) DO UPDATE SET answers = allocation_tally.answers + excluded.answers; END;
+CREATE TRIGGER allocation_tally_update AFTER UPDATE OF task, annotator, submitted_at ON annotation BEGIN INSERT INTO allocation_tally (allocation, account, answers) SELECT t.allocation, OLD.annotator, -(1) FROM task t WHERE t.id = OLD.task AND t.allocation <> 0 AND t.gold = 0 AND OLD.submitted_at >= (SELECT l.created_at FROM allocation l WHERE l.id = t.allocation) ON CONFLICT (allocation, account) DO UPDATE SET answers = allocation_tally.answers + excluded.answers; INSERT INTO allocation_tally (allocation, account, answers) SELECT t.allocation, NEW.annotator, +(1) FROM task t WHERE t.id = NEW.task AND t.allocation <> 0 AND t.gold = 0 AND NEW.submitted_at >= (SELECT l.created_at FROM allocation l WHERE l.id = t.allocation) ON CONFLICT (allocation, account) DO UPDATE SET answers = allocation_tally.answers + excluded.answers; END;
+CREATE TRIGGER answer_tally_delete AFTER DELETE ON annotation BEGIN INSERT INTO answer_tally (project, annotator, period, answers) SELECT t.project, OLD.annotator, OLD.submitted_at / 900000, -(1) FROM task t WHERE t.id = OLD.task AND 1 = 1 ON CONFLICT (project, annotator, period) DO UPDATE SET answers = answer_tally.answers + excluded.answers; END;
+CREATE TRIGGER answer_tally_insert AFTER INSERT ON annotation BEGIN INSERT INTO answer_tally (project, annotator, period, answers) SELECT t.project, NEW.annotator, NEW.submitted_at / 900000, +(1) FROM task t WHERE t.id = NEW.task AND 1 = 1 ON CONFLICT (project, annotator, period) DO UPDATE SET answers = answer_tally.answers + excluded.answers; END;
+CREATE TRIGGER answer_tally_update AFTER UPDATE OF task, annotator, submitted_at ON annotation BEGIN INSERT INTO answer_tally (project, annotator, period, answers) SELECT t.project, OLD.annotator, OLD.submitted_at / 900000, -(1) FROM task t WHERE t.id = OLD.task AND 1 = 1 ON CONFLICT (project, annotator, period) DO UPDATE SET answers = answer_tally.answers + excluded.answers; INSERT INTO answer_tally (project, annotator, period, answers) SELECT t.project, NEW.annotator, NEW.submitted_at / 900000, +(1) FROM task t WHERE t.id = NEW.task AND 1 = 1 ON CONFLICT (project, annotator, period) DO UPDATE SET answers = answer_tally.answers + excluded.answers; END;
 
 CREATE TABLE annotation (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
@@ -92,6 +140,30 @@ CREATE TABLE answer_reader (
 );
 CREATE INDEX answer_reader_task ON answer_reader (task);
 
+CREATE TABLE answer_return (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    project INTEGER NOT NULL REFERENCES project (id),
+    task INTEGER NOT NULL REFERENCES task (id),
+    annotator INTEGER NOT NULL REFERENCES account (id),
+    reviewer INTEGER NOT NULL REFERENCES account (id),
+    answer TEXT NOT NULL,
+    remark TEXT NOT NULL,
+    reopened INTEGER NOT NULL CHECK (reopened IN (0, 1)),
+    created_at INTEGER NOT NULL,
+    closed_at INTEGER
+);
+CREATE UNIQUE INDEX answer_return_open ON answer_return (project, annotator, task) WHERE closed_at IS NULL;
+CREATE INDEX answer_return_task ON answer_return (task, id);
+
+CREATE TABLE answer_tally (
+    project INTEGER NOT NULL REFERENCES project (id) ON DELETE CASCADE,
+    annotator INTEGER NOT NULL REFERENCES account (id),
+    period INTEGER NOT NULL,
+    answers INTEGER NOT NULL,
+    PRIMARY KEY (project, annotator, period)
+);
+CREATE INDEX answer_tally_answers ON answer_tally (project, annotator, period, answers);
+
 CREATE TABLE api_token (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     token_hash TEXT NOT NULL UNIQUE,
@@ -112,14 +184,18 @@ CREATE TABLE assignment (
     state TEXT NOT NULL CHECK (state IN ('live', 'answered', 'skipped', 'expired')),
     created_at INTEGER NOT NULL,
     expires_at INTEGER NOT NULL,
-    place INTEGER NOT NULL DEFAULT 0 CHECK (place IN (0, 1)),
     prediction INTEGER REFERENCES prediction (id),
+    swapped INTEGER NOT NULL DEFAULT 0 CHECK (swapped IN (0, 1)),
+    place INTEGER CHECK (place >= 0 AND place < 10),
+    released INTEGER NOT NULL DEFAULT 0 CHECK (released IN (0, 1)),
     UNIQUE (task, annotator)
 );
 CREATE INDEX assignment_annotator ON assignment (annotator, project, state);
+CREATE INDEX assignment_answered ON assignment (project, annotator, expires_at) WHERE state = 'answered';
 CREATE INDEX assignment_expiry ON assignment (project, expires_at) WHERE state = 'live';
 CREATE UNIQUE INDEX assignment_live ON assignment (project, annotator, place) WHERE state = 'live';
 CREATE INDEX assignment_prediction ON assignment (prediction) WHERE prediction IS NOT NULL;
+CREATE INDEX assignment_released ON assignment (project, annotator, created_at) WHERE released = 1;
 
 CREATE TABLE audit_event (
     sequence INTEGER PRIMARY KEY,
@@ -158,10 +234,16 @@ CREATE TABLE chunk (
     group_name TEXT,
     erasure INTEGER REFERENCES erasure (id),
     metadata TEXT,
+    original_ordinal INTEGER CHECK (original_ordinal < ordinal),
+    replaced_at INTEGER,
     UNIQUE (source, ordinal),
     CHECK ((text IS NULL) <> (media_key IS NULL))
 );
 CREATE INDEX chunk_erasure ON chunk (erasure) WHERE erasure IS NOT NULL;
+CREATE INDEX chunk_replacement ON chunk (source, original_ordinal) WHERE original_ordinal IS NOT NULL;
+CREATE TRIGGER label_tally_delete AFTER DELETE ON consensus BEGIN INSERT INTO label_tally (project, period, writer, labels, bulk) SELECT t.project, OLD.decided_at / 900000, 0, -(1), -(CASE WHEN OLD.method = 'prediction' OR (OLD.method <> 'adjudicated' AND NOT EXISTS (SELECT 1 FROM annotation a WHERE a.task = OLD.task AND a.knew_others = 0)) THEN 1 ELSE 0 END) FROM task t WHERE t.id = OLD.task AND OLD.method <> 'gold' ON CONFLICT (project, period, writer) DO UPDATE SET labels = label_tally.labels + excluded.labels, bulk = label_tally.bulk + excluded.bulk; END;
+CREATE TRIGGER label_tally_insert AFTER INSERT ON consensus BEGIN INSERT INTO label_tally (project, period, writer, labels, bulk) SELECT t.project, NEW.decided_at / 900000, 0, +(1), +(CASE WHEN NEW.method = 'prediction' OR (NEW.method <> 'adjudicated' AND NOT EXISTS (SELECT 1 FROM annotation a WHERE a.task = NEW.task AND a.knew_others = 0)) THEN 1 ELSE 0 END) FROM task t WHERE t.id = NEW.task AND NEW.method <> 'gold' ON CONFLICT (project, period, writer) DO UPDATE SET labels = label_tally.labels + excluded.labels, bulk = label_tally.bulk + excluded.bulk; END;
+CREATE TRIGGER label_tally_update AFTER UPDATE OF task, method, decided_at ON consensus BEGIN INSERT INTO label_tally (project, period, writer, labels, bulk) SELECT t.project, OLD.decided_at / 900000, 0, -(1), -(CASE WHEN OLD.method = 'prediction' OR (OLD.method <> 'adjudicated' AND NOT EXISTS (SELECT 1 FROM annotation a WHERE a.task = OLD.task AND a.knew_others = 0)) THEN 1 ELSE 0 END) FROM task t WHERE t.id = OLD.task AND OLD.method <> 'gold' ON CONFLICT (project, period, writer) DO UPDATE SET labels = label_tally.labels + excluded.labels, bulk = label_tally.bulk + excluded.bulk; INSERT INTO label_tally (project, period, writer, labels, bulk) SELECT t.project, NEW.decided_at / 900000, 0, +(1), +(CASE WHEN NEW.method = 'prediction' OR (NEW.method <> 'adjudicated' AND NOT EXISTS (SELECT 1 FROM annotation a WHERE a.task = NEW.task AND a.knew_others = 0)) THEN 1 ELSE 0 END) FROM task t WHERE t.id = NEW.task AND NEW.method <> 'gold' ON CONFLICT (project, period, writer) DO UPDATE SET labels = label_tally.labels + excluded.labels, bulk = label_tally.bulk + excluded.bulk; END;
 
 CREATE TABLE consensus (
     task INTEGER PRIMARY KEY REFERENCES task (id),
@@ -207,6 +289,38 @@ CREATE TABLE erasure_file (
     PRIMARY KEY (kind, name, erasure)
 );
 CREATE INDEX erasure_file_erasure ON erasure_file (erasure);
+
+CREATE TABLE flag (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    project INTEGER NOT NULL REFERENCES project (id),
+    task INTEGER NOT NULL REFERENCES task (id),
+    author INTEGER NOT NULL REFERENCES account (id),
+    reason TEXT NOT NULL CHECK (reason IN ('cut', 'overlap', 'language', 'private', 'question', 'other')),
+    created_at INTEGER NOT NULL,
+    resolved_at INTEGER,
+    UNIQUE (task, author, reason)
+);
+CREATE INDEX flag_author ON flag (author, project, id);
+CREATE INDEX flag_open ON flag (project, id) WHERE resolved_at IS NULL;
+CREATE INDEX flag_project ON flag (project, id);
+
+CREATE TABLE flag_comment (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    flag INTEGER NOT NULL REFERENCES flag (id),
+    author INTEGER NOT NULL REFERENCES account (id),
+    text TEXT NOT NULL,
+    shared INTEGER NOT NULL CHECK (shared IN (0, 1)),
+    created_at INTEGER NOT NULL
+);
+CREATE INDEX flag_comment_flag ON flag_comment (flag, id);
+
+CREATE TABLE former_label (
+    project INTEGER NOT NULL REFERENCES project (id),
+    label TEXT NOT NULL,
+    successor TEXT CHECK (successor <> label),
+    since INTEGER NOT NULL,
+    PRIMARY KEY (project, label)
+);
 
 CREATE TABLE gold (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
@@ -297,7 +411,8 @@ CREATE TABLE invitation (
     role TEXT NOT NULL CHECK (role IN ('viewer', 'annotator', 'reviewer', 'manager', 'owner')),
     created_by INTEGER NOT NULL REFERENCES account (id),
     created_at INTEGER NOT NULL,
-    expires_at INTEGER NOT NULL
+    expires_at INTEGER NOT NULL,
+    invitee TEXT
 );
 CREATE INDEX invitation_project ON invitation (project, id);
 
@@ -331,6 +446,15 @@ CREATE INDEX job_source ON job (source) WHERE source IS NOT NULL;
 CREATE INDEX job_version ON job (version, id) WHERE version IS NOT NULL;
 CREATE INDEX job_waiting ON job (id) WHERE state IN ('queued', 'running');
 
+CREATE TABLE label_tally (
+    project INTEGER NOT NULL REFERENCES project (id) ON DELETE CASCADE,
+    period INTEGER NOT NULL,
+    writer INTEGER NOT NULL,
+    labels INTEGER NOT NULL,
+    bulk INTEGER NOT NULL,
+    PRIMARY KEY (project, period, writer)
+);
+
 CREATE TABLE login_failure (
     key TEXT PRIMARY KEY,
     count INTEGER NOT NULL,
@@ -352,6 +476,14 @@ CREATE TABLE media_mark (
     next_turn TEXT,
     swept_at INTEGER,
     taken_at INTEGER
+);
+
+CREATE TABLE member_skill (
+    project INTEGER NOT NULL,
+    account INTEGER NOT NULL,
+    skill TEXT NOT NULL,
+    PRIMARY KEY (project, account, skill),
+    FOREIGN KEY (account, project) REFERENCES membership (account, project) ON DELETE CASCADE
 );
 
 CREATE TABLE membership (
@@ -391,6 +523,13 @@ CREATE TABLE prediction (
 );
 CREATE INDEX prediction_task ON prediction (task, id);
 
+CREATE TABLE preference (
+    account INTEGER NOT NULL REFERENCES account (id),
+    name TEXT NOT NULL,
+    value TEXT NOT NULL,
+    PRIMARY KEY (account, name)
+);
+
 CREATE TABLE project (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     name TEXT NOT NULL UNIQUE,
@@ -418,6 +557,10 @@ CREATE TABLE project (
     gold_accuracy REAL CHECK (gold_accuracy >= 0 AND gold_accuracy <= 1),
     gold_answers INTEGER NOT NULL DEFAULT 10 CHECK (gold_answers >= 1),
     gold_secret INTEGER NOT NULL DEFAULT 0,
+    archived_at INTEGER,
+    deleted_at INTEGER,
+    deleted_name TEXT CHECK ((deleted_name IS NULL) = (deleted_at IS NULL)),
+    purge_stage TEXT CHECK (purge_stage IS NULL OR (purge_stage IN ('begun', 'done') AND deleted_at IS NOT NULL)),
     CHECK (agree >= 1 AND agree <= max_answers)
 );
 
@@ -435,6 +578,38 @@ CREATE TABLE project_label (
     label TEXT NOT NULL,
     PRIMARY KEY (project, ordinal),
     UNIQUE (project, label)
+);
+
+CREATE TABLE relabeling (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    project INTEGER NOT NULL REFERENCES project (id),
+    manager INTEGER NOT NULL REFERENCES account (id),
+    merges INTEGER NOT NULL CHECK (merges IN (0, 1)),
+    last_chunk INTEGER NOT NULL DEFAULT 0,
+    finished_at INTEGER
+);
+CREATE INDEX relabeling_project ON relabeling (project, id);
+CREATE UNIQUE INDEX relabeling_unfinished ON relabeling (project) WHERE finished_at IS NULL;
+
+CREATE TABLE replaced_label (
+    correction INTEGER PRIMARY KEY REFERENCES adjudication (id) ON DELETE CASCADE,
+    task INTEGER NOT NULL REFERENCES task (id),
+    label TEXT NOT NULL,
+    answer_key TEXT NOT NULL,
+    support INTEGER NOT NULL,
+    votes INTEGER NOT NULL,
+    method TEXT NOT NULL,
+    decided_at INTEGER NOT NULL
+);
+CREATE INDEX replaced_label_task ON replaced_label (task);
+
+CREATE TABLE reset_link (
+    account INTEGER PRIMARY KEY REFERENCES account (id),
+    token_hash TEXT NOT NULL UNIQUE,
+    created_by INTEGER NOT NULL REFERENCES account (id),
+    created_at INTEGER NOT NULL,
+    expires_at INTEGER NOT NULL,
+    CHECK (created_by <> account)
 );
 
 CREATE TABLE revocation (
@@ -479,6 +654,44 @@ CREATE TABLE source (
 );
 CREATE INDEX source_content ON source (sha256);
 
+CREATE TABLE source_column (
+    source INTEGER NOT NULL REFERENCES source (id) ON DELETE CASCADE,
+    name TEXT NOT NULL,
+    PRIMARY KEY (source, name)
+);
+
+CREATE TABLE source_copy (
+    source INTEGER PRIMARY KEY REFERENCES source (id) ON DELETE CASCADE,
+    original INTEGER NOT NULL REFERENCES source (id) ON DELETE CASCADE,
+    last_ordinal INTEGER NOT NULL DEFAULT -1
+);
+CREATE INDEX source_copy_original ON source_copy (original);
+
+CREATE TABLE spot_check (
+    task INTEGER PRIMARY KEY REFERENCES task (id) ON DELETE CASCADE,
+    project INTEGER NOT NULL REFERENCES project (id),
+    draw INTEGER NOT NULL,
+    reviewer INTEGER REFERENCES account (id),
+    leased_until INTEGER NOT NULL DEFAULT 0,
+    checked_at INTEGER,
+    method TEXT,
+    correction INTEGER REFERENCES adjudication (id) ON DELETE CASCADE,
+    CHECK ((checked_at IS NULL) = (method IS NULL)),
+    CHECK (checked_at IS NULL OR reviewer IS NOT NULL),
+    CHECK (correction IS NULL OR checked_at IS NOT NULL)
+);
+CREATE INDEX spot_check_correction ON spot_check (correction) WHERE correction IS NOT NULL;
+CREATE INDEX spot_check_done ON spot_check (project, checked_at) WHERE checked_at IS NOT NULL;
+CREATE INDEX spot_check_leased ON spot_check (project, reviewer) WHERE checked_at IS NULL AND reviewer IS NOT NULL;
+CREATE INDEX spot_check_waiting ON spot_check (project, draw, task) WHERE checked_at IS NULL;
+
+CREATE TABLE spot_check_sample (
+    project INTEGER PRIMARY KEY REFERENCES project (id) ON DELETE CASCADE,
+    share REAL NOT NULL CHECK (share >= 0 AND share <= 1),
+    seed INTEGER NOT NULL,
+    drawn_through INTEGER NOT NULL
+);
+
 CREATE TABLE storage_rule (
     project INTEGER PRIMARY KEY REFERENCES project (id),
     quota INTEGER CHECK (quota >= 0),
@@ -505,15 +718,19 @@ CREATE TABLE task (
     discarded INTEGER NOT NULL DEFAULT 0 CHECK (discarded = 0 OR (discarded = 1 AND state = 'contested')),
     item TEXT,
     gold INTEGER NOT NULL DEFAULT 0 CHECK (gold IN (0, 1)),
+    allocation INTEGER NOT NULL DEFAULT 0,
+    answered_at INTEGER,
     UNIQUE (project, chunk),
     CHECK (answers + leases <= max_answers),
     CHECK (state <> 'settled' OR leases = 0)
 );
-CREATE INDEX task_begun ON task (project, turn) WHERE turn IS NOT NULL AND state = 'open' AND leases < wanted;
+CREATE INDEX task_allocated ON task (allocation, gold, state, discarded) WHERE allocation <> 0;
+CREATE INDEX task_begun ON task (project, allocation, turn) WHERE turn IS NOT NULL AND state = 'open' AND leases < wanted;
 CREATE INDEX task_chunk ON task (chunk);
-CREATE INDEX task_fresh ON task (project, barred, position, id) WHERE turn IS NULL AND state = 'open';
+CREATE INDEX task_fresh ON task (project, allocation, barred, position, id) WHERE turn IS NULL AND state = 'open';
 CREATE INDEX task_gold ON task (project, id) WHERE gold = 1;
 CREATE UNIQUE INDEX task_item ON task (project, item) WHERE item IS NOT NULL;
+CREATE INDEX task_search ON task (project, id, chunk) WHERE chunk <> 0;
 CREATE INDEX task_state ON task (project, state, discarded, id);
 
 CREATE TABLE task_group (
@@ -531,6 +748,27 @@ CREATE TABLE task_group_member (
     task_group INTEGER NOT NULL REFERENCES task_group (id)
 );
 CREATE INDEX task_group_member_group ON task_group_member (task_group, task);
+
+CREATE TABLE transcription_aid (
+    project INTEGER PRIMARY KEY REFERENCES project (id) ON DELETE CASCADE,
+    tags TEXT NOT NULL DEFAULT '',
+    speaker_tags TEXT NOT NULL DEFAULT '',
+    glossary TEXT NOT NULL DEFAULT '',
+    suggests_settled_words INTEGER NOT NULL DEFAULT 1 CHECK (suggests_settled_words IN (0, 1))
+);
+
+CREATE TABLE uncounted_answer (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    project INTEGER NOT NULL REFERENCES project (id),
+    task INTEGER NOT NULL REFERENCES task (id),
+    annotator INTEGER NOT NULL REFERENCES account (id),
+    answer TEXT NOT NULL,
+    reason TEXT NOT NULL CHECK (reason IN ('late', 'corrected', 'withdrawn', 'returned')),
+    submitted_at INTEGER NOT NULL,
+    recorded_at INTEGER NOT NULL
+);
+CREATE INDEX uncounted_answer_author ON uncounted_answer (project, annotator, reason, id);
+CREATE INDEX uncounted_answer_task ON uncounted_answer (task, id);
 
 CREATE TABLE upload (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
@@ -567,6 +805,7 @@ CREATE TABLE version (
     examples INTEGER NOT NULL CHECK (examples > 0),
     created_at INTEGER NOT NULL,
     unfinished INTEGER NOT NULL DEFAULT 0 CHECK (unfinished IN (0, 1)),
+    task_filter TEXT,
     UNIQUE (project, name),
     UNIQUE (project, digest)
 );
@@ -574,6 +813,7 @@ CREATE TABLE version (
 CREATE TABLE version_adjudication (
     version INTEGER NOT NULL REFERENCES version (id),
     adjudication INTEGER NOT NULL REFERENCES adjudication (id),
+    frozen_answer TEXT,
     PRIMARY KEY (version, adjudication)
 );
 CREATE INDEX version_adjudication_act ON version_adjudication (adjudication);
@@ -636,6 +876,7 @@ CREATE TABLE version_label (
 CREATE TABLE version_prediction (
     version INTEGER NOT NULL REFERENCES version (id),
     prediction INTEGER NOT NULL REFERENCES prediction (id),
+    frozen_answer TEXT,
     PRIMARY KEY (version, prediction)
 );
 CREATE INDEX version_prediction_prediction ON version_prediction (prediction);
@@ -685,6 +926,7 @@ CREATE TABLE version_tag (
 CREATE TABLE version_vote (
     version INTEGER NOT NULL REFERENCES version (id),
     annotation INTEGER NOT NULL REFERENCES annotation (id),
+    frozen_answer TEXT,
     PRIMARY KEY (version, annotation)
 );
 CREATE INDEX version_vote_annotation ON version_vote (annotation);

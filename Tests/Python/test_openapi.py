@@ -18,6 +18,8 @@ CHECKS = [
     "response_schema_conformance", "negative_data_rejection", "missing_required_header", "ignored_auth",
     "unsupported_method",
 ]
+# An event stream never ends, and an archived project would refuse every later write before validating it.
+EXCLUDED_PATHS = "/(events|archival)$"
 
 
 @pytest.fixture(scope="module")
@@ -44,7 +46,7 @@ def test_schemathesis_finds_nothing(service, tmp_path):
         "--header", f"Authorization: Bearer {token}", "--checks", ",".join(CHECKS),
         "--phases", "examples,coverage,fuzzing",
         "--max-examples", "4", "--seed", "20261", "--workers", "1", "--request-timeout", "30", "--no-color",
-        "--generation-database", "none", "--exclude-path-regex", "/events$",
+        "--generation-database", "none", "--exclude-path-regex", EXCLUDED_PATHS,
     ]
     environment = os.environ | {"SCHEMATHESIS_HOOKS": "schemathesis_hooks", "PYTHONPATH": str(HERE)}
     done = subprocess.run(

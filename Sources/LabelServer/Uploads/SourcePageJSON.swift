@@ -1,9 +1,7 @@
 import LabelStore
 import QuorumCore
 
-struct SourcePageJSON: Codable, Sendable, NamedSchema {
-    static let schemaName = "SourcePage"
-
+struct SourcePageJSON: Codable, Sendable {
     let sources: [SourceJSON]
     /// The `before` cursor of the next page, or null on the last page.
     @Nullable var next: SourceID?
