@@ -104,10 +104,10 @@ class Operation:
 
     @property
     def paging(self) -> Paging | None:
-        """A call is paginated if it takes `after` or `before`. Its items are the response's only list of objects."""
+        """A call is paginated if it takes `limit` and a cursor. Its items are the response's only list of objects."""
         query = {parameter.name: parameter.schema for parameter in self.parameters_in("query")}
         cursor = next((name for name in ("after", "before") if name in query), None)
-        if cursor is None or self.response is None:
+        if cursor is None or "limit" not in query or self.response is None:
             return None
         [(field, item_schema)] = [
             (name, schema["items"])

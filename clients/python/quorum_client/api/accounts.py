@@ -4,7 +4,7 @@
 from typing import Literal, TypedDict, cast
 
 from ..transport import Headers, Resource
-from .schemas import Session, Token, User
+from .schemas import Preferences, ResetLink, Session, Token, User
 
 
 class ListIdentitiesResponseIdentitiesItem(TypedDict):
@@ -58,6 +58,15 @@ class GetPasswordStatusResponse(TypedDict):
 class ChangePasswordRequest(TypedDict):
     current_password: str
     password: str
+
+
+class PreviewResetLinkRequest(TypedDict):
+    token: str
+
+
+class ResetPasswordRequest(TypedDict):
+    password: str
+    token: str
 
 
 class CreateSessionRequest(TypedDict):
@@ -169,6 +178,51 @@ class AccountsAPI(Resource):
         """
         return self._transport.request("PUT", "/api/v1/password", body).headers
 
+    def get_preferences(self) -> Preferences:
+        """Get your keys, snippets and other settings for the pages.
+
+        `GET /api/v1/preferences`
+        Any logged-in user. API tokens are not accepted.
+        """
+        response = self._transport.request("GET", "/api/v1/preferences")
+        return cast(Preferences, response.body)
+
+    def change_preferences(self, body: Preferences) -> Preferences:
+        """Set some of your preferences, or remove them with null.
+
+        `POST /api/v1/preferences`
+        Any logged-in user. API tokens are not accepted.
+        """
+        response = self._transport.request("POST", "/api/v1/preferences", body)
+        return cast(Preferences, response.body)
+
+    def create_member_reset_link(self, project: int, user: int) -> ResetLink:
+        """Create a link that resets a member's password.
+
+        `POST /api/v1/projects/{project}/members/{user}/reset-link`
+        Project members with one of these roles: manager, owner. API tokens are not accepted.
+        """
+        response = self._transport.request("POST", f"/api/v1/projects/{project}/members/{user}/reset-link")
+        return cast(ResetLink, response.body)
+
+    def preview_reset_link(self, body: PreviewResetLinkRequest) -> ResetLink:
+        """Look up whose password a link resets.
+
+        `POST /api/v1/reset-link`
+        No authentication is required.
+        """
+        response = self._transport.request("POST", "/api/v1/reset-link", body)
+        return cast(ResetLink, response.body)
+
+    def reset_password(self, body: ResetPasswordRequest) -> Session:
+        """Choose a new password with a reset link, and log in.
+
+        `POST /api/v1/reset-link/password`
+        No authentication is required.
+        """
+        response = self._transport.request("POST", "/api/v1/reset-link/password", body)
+        return cast(Session, response.body)
+
     def get_session(self) -> Session:
         """Get the current user.
 
@@ -256,3 +310,12 @@ class AccountsAPI(Resource):
         """
         response = self._transport.request("POST", "/api/v1/users", body)
         return cast(User, response.body)
+
+    def create_user_reset_link(self, user: int) -> ResetLink:
+        """Create a link that resets a user's password.
+
+        `POST /api/v1/users/{user}/reset-link`
+        Admins only. API tokens are not accepted.
+        """
+        response = self._transport.request("POST", f"/api/v1/users/{user}/reset-link")
+        return cast(ResetLink, response.body)

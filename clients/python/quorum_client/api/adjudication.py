@@ -8,13 +8,19 @@ from ..transport import Resource
 from .schemas import (
     Adjudication,
     AdjudicationAction,
+    LabelHistory,
+    LeasedSpotCheck,
     Outcome,
+    SpotCheck,
+    SpotCheckResults,
     Task,
 )
 
 
 class ListContestedTasksResponseTasksItem(TypedDict):
     history: list[Adjudication]
+    label_after: str | None
+    label_before: str | None
     opinions: int
     task: Task
 
@@ -29,6 +35,18 @@ class ListContestedTasksResponse(TypedDict):
 
 class ListAdjudicationsResponse(TypedDict):
     adjudications: list[Adjudication]
+
+
+class LeaseSpotChecksRequest(TypedDict, total=False):
+    skip: list[int] | None
+
+
+class LeaseSpotChecksResponse(TypedDict):
+    checks: list[LeasedSpotCheck]
+
+
+class SetSpotCheckShareRequest(TypedDict):
+    share: float
 
 
 class AdjudicateTaskRequestLabelItem(TypedDict):
@@ -49,9 +67,60 @@ class AdjudicateTaskRequest(_AdjudicateTaskRequestRequired, total=False):
     votes: int | None
 
 
+class CorrectLabelRequestLabelItem(TypedDict):
+    end: int
+    label: str
+    start: int
+
+
+class CorrectLabelRequestReplacesItem(TypedDict):
+    end: int
+    label: str
+    start: int
+
+
+class _CorrectLabelRequestRequired(TypedDict):
+    label: str | int | list[str] | list[CorrectLabelRequestLabelItem]
+    replaces: str | int | list[str] | list[CorrectLabelRequestReplacesItem]
+
+
+class CorrectLabelRequest(_CorrectLabelRequestRequired, total=False):
+    errors: list[str] | None
+    note: str | None
+
+
+class RecordSpotCheckRequestLabelItem(TypedDict):
+    end: int
+    label: str
+    start: int
+
+
+class RecordSpotCheckRequestCorrectionLabelItem(TypedDict):
+    end: int
+    label: str
+    start: int
+
+
+class _RecordSpotCheckRequestCorrectionRequired(TypedDict):
+    label: str | int | list[str] | list[RecordSpotCheckRequestCorrectionLabelItem]
+
+
+class RecordSpotCheckRequestCorrection(_RecordSpotCheckRequestCorrectionRequired, total=False):
+    errors: list[str] | None
+    note: str | None
+
+
+class _RecordSpotCheckRequestRequired(TypedDict):
+    label: str | int | list[str] | list[RecordSpotCheckRequestLabelItem]
+
+
+class RecordSpotCheckRequest(_RecordSpotCheckRequestRequired, total=False):
+    correction: RecordSpotCheckRequestCorrection | None
+
+
 class AdjudicationAPI(Resource):
     def undo_adjudication(self, adjudication: int) -> Outcome:
-        """Undo a decision.
+        """Undo a decision or a correction.
 
         `DELETE /api/v1/adjudications/{adjudication}`
         Project members with one of these roles: reviewer, manager, owner. API tokens need the scope annotate.
@@ -81,6 +150,34 @@ class AdjudicationAPI(Resource):
         response = self._transport.request("GET", f"/api/v1/projects/{project}/adjudications", query={"limit": limit})
         return cast(ListAdjudicationsResponse, response.body)
 
+    def get_spot_check_results(self, project: int) -> SpotCheckResults:
+        """Get the error rate that spot checks found.
+
+        `GET /api/v1/projects/{project}/spot-checks`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read or
+        annotate.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/spot-checks")
+        return cast(SpotCheckResults, response.body)
+
+    def lease_spot_checks(self, project: int, body: LeaseSpotChecksRequest) -> LeaseSpotChecksResponse:
+        """Reserve your next two spot checks.
+
+        `POST /api/v1/projects/{project}/spot-checks/leases`
+        Project members with one of these roles: reviewer, manager, owner. API tokens need the scope annotate.
+        """
+        response = self._transport.request("POST", f"/api/v1/projects/{project}/spot-checks/leases", body)
+        return cast(LeaseSpotChecksResponse, response.body)
+
+    def set_spot_check_share(self, project: int, body: SetSpotCheckShareRequest) -> SpotCheckResults:
+        """Set the share of tasks to spot-check.
+
+        `PUT /api/v1/projects/{project}/spot-checks/share`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        response = self._transport.request("PUT", f"/api/v1/projects/{project}/spot-checks/share", body)
+        return cast(SpotCheckResults, response.body)
+
     def adjudicate_task(self, task: int, body: AdjudicateTaskRequest) -> Outcome:
         """Decide or discard a contested task, or request more answers.
 
@@ -89,6 +186,42 @@ class AdjudicationAPI(Resource):
         """
         response = self._transport.request("POST", f"/api/v1/tasks/{task}/adjudication", body)
         return cast(Outcome, response.body)
+
+    def correct_label(self, task: int, body: CorrectLabelRequest) -> Outcome:
+        """Correct a settled task's label.
+
+        `POST /api/v1/tasks/{task}/corrections`
+        Project members with one of these roles: reviewer, manager, owner. API tokens need the scope annotate.
+        """
+        response = self._transport.request("POST", f"/api/v1/tasks/{task}/corrections", body)
+        return cast(Outcome, response.body)
+
+    def get_label_history(self, task: int) -> LabelHistory:
+        """Get a task's label with all decisions and corrections.
+
+        `GET /api/v1/tasks/{task}/decisions`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/tasks/{task}/decisions")
+        return cast(LabelHistory, response.body)
+
+    def record_spot_check(self, task: int, body: RecordSpotCheckRequest) -> SpotCheck:
+        """Confirm or correct a label that is reserved for you.
+
+        `POST /api/v1/tasks/{task}/spot-check`
+        Project members with one of these roles: reviewer, manager, owner. API tokens need the scope annotate.
+        """
+        response = self._transport.request("POST", f"/api/v1/tasks/{task}/spot-check", body)
+        return cast(SpotCheck, response.body)
+
+    def undo_spot_check(self, task: int) -> SpotCheckResults:
+        """Undo a spot check and its correction.
+
+        `DELETE /api/v1/tasks/{task}/spot-check`
+        Project members with one of these roles: reviewer, manager, owner. API tokens need the scope annotate.
+        """
+        response = self._transport.request("DELETE", f"/api/v1/tasks/{task}/spot-check")
+        return cast(SpotCheckResults, response.body)
 
     def iter_contested_tasks(self, project: int) -> Iterator[ListContestedTasksResponseTasksItem]:
         """Yield all tasks of `list_contested_tasks`, fetching pages as needed."""

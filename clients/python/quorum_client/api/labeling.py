@@ -2,15 +2,24 @@
 """The Labeling API: methods, with their request and response types."""
 
 from collections.abc import Iterator
-from typing import Any, TypedDict, cast
+from typing import Any, BinaryIO, Literal, TypedDict, cast
 
 from ..transport import Headers, Resource
 from .schemas import (
+    AnswerReturn,
     Assignment,
+    Desk,
+    Flag,
+    FlagComment,
+    FlagReason,
+    Lookup,
+    PendingWork,
     Served,
     Submission,
     Task,
+    TaskRow,
     TaskState,
+    UncountedAnswer,
 )
 
 
@@ -25,16 +34,147 @@ class _SubmitAnswerRequestRequired(TypedDict):
 
 
 class SubmitAnswerRequest(_SubmitAnswerRequestRequired, total=False):
+    swapped: bool | None
     take: int | None
+
+
+class CorrectAnswerRequestAnswerItem(TypedDict):
+    end: int
+    label: str
+    start: int
+
+
+class _CorrectAnswerRequestRequired(TypedDict):
+    answer: str | int | list[str] | list[CorrectAnswerRequestAnswerItem]
+
+
+class CorrectAnswerRequest(_CorrectAnswerRequestRequired, total=False):
+    swapped: bool | None
+
+
+class CorrectAnswerResponseAnnotation(TypedDict):
+    id: int
+
+
+class CorrectAnswerResponse(TypedDict):
+    annotation: CorrectAnswerResponseAnnotation
 
 
 class RenewLeaseResponse(TypedDict):
     assignment: Assignment
 
 
+class ReturnAnswerRequest(TypedDict):
+    remark: str
+
+
+class ReleaseTasksRequest(TypedDict):
+    keep: list[int]
+
+
+class ListFlagsResponse(TypedDict):
+    flags: list[Flag]
+    next: int | None
+
+
+class _CommentOnFlagRequestRequired(TypedDict):
+    text: str
+
+
+class CommentOnFlagRequest(_CommentOnFlagRequestRequired, total=False):
+    shared: bool | None
+
+
+class LookUpTextRequest(TypedDict):
+    text: str
+
+
+class SearchTasksResponse(TypedDict):
+    next: str | None
+    tasks: list[TaskRow]
+
+
+class ListTaskFilterChoicesResponseAnnotatorsItem(TypedDict):
+    id: int
+    name: str
+
+
+class ListTaskFilterChoicesResponseSourcesItem(TypedDict):
+    id: int
+    name: str
+
+
+class ListTaskFilterChoicesResponse(TypedDict):
+    annotators: list[ListTaskFilterChoicesResponseAnnotatorsItem]
+    columns: list[str]
+    sources: list[ListTaskFilterChoicesResponseSourcesItem]
+
+
+class CountTasksResponse(TypedDict):
+    counts: dict[str, int]
+
+
 class ListTasksResponse(TypedDict):
     next: int | None
     tasks: list[Task]
+
+
+class GetTaskContextResponseAfter(TypedDict, total=False):
+    audio: str | None
+    duration: float | None
+    end_sample: int | None
+    peaks: str | None
+    sample_rate: int | None
+    start_sample: int | None
+    text: str | None
+
+
+class GetTaskContextResponseBefore(TypedDict, total=False):
+    audio: str | None
+    duration: float | None
+    end_sample: int | None
+    peaks: str | None
+    sample_rate: int | None
+    start_sample: int | None
+    text: str | None
+
+
+class GetTaskContextResponse(TypedDict):
+    after: GetTaskContextResponseAfter | None
+    before: GetTaskContextResponseBefore | None
+
+
+class MoveCutRequest(TypedDict):
+    edge: Literal["start", "end"]
+    sample: int
+
+
+class MoveCutResponse(TypedDict):
+    flag: int | None
+    moved: bool
+    new_tasks: list[int]
+    old_tasks: list[int]
+
+
+class _FlagTaskRequestRequired(TypedDict):
+    reason: FlagReason
+
+
+class FlagTaskRequest(_FlagTaskRequestRequired, total=False):
+    note: str | None
+
+
+class ListTaskNotesResponse(TypedDict):
+    notes: list[FlagComment]
+
+
+class ListUncountedAnswersResponse(TypedDict):
+    answers: list[UncountedAnswer]
+    returns: list[AnswerReturn]
+
+
+class ListPendingWorkResponse(TypedDict):
+    projects: list[PendingWork]
 
 
 class LabelingAPI(Resource):
@@ -57,6 +197,25 @@ class LabelingAPI(Resource):
         response = self._transport.request("POST", f"/api/v1/assignments/{assignment}/annotation", body)
         return cast(Submission, response.body)
 
+    def correct_answer(self, assignment: int, body: CorrectAnswerRequest) -> CorrectAnswerResponse:
+        """Correct your answer.
+
+        `PUT /api/v1/assignments/{assignment}/annotation`
+        Project members with one of these roles: annotator, reviewer, manager, owner. API tokens need the scope
+        annotate.
+        """
+        response = self._transport.request("PUT", f"/api/v1/assignments/{assignment}/annotation", body)
+        return cast(CorrectAnswerResponse, response.body)
+
+    def withdraw_answer(self, assignment: int) -> Headers:
+        """Withdraw your answer and lease its task again.
+
+        `DELETE /api/v1/assignments/{assignment}/annotation`
+        Project members with one of these roles: annotator, reviewer, manager, owner. API tokens need the scope
+        annotate.
+        """
+        return self._transport.request("DELETE", f"/api/v1/assignments/{assignment}/annotation").headers
+
     def renew_lease(self, assignment: int) -> RenewLeaseResponse:
         """Renew the lease on a task.
 
@@ -67,6 +226,15 @@ class LabelingAPI(Resource):
         response = self._transport.request("POST", f"/api/v1/assignments/{assignment}/heartbeat")
         return cast(RenewLeaseResponse, response.body)
 
+    def return_answer(self, project: int, annotation: int, body: ReturnAnswerRequest) -> AnswerReturn:
+        """Send an answer back to its author with a remark.
+
+        `POST /api/v1/projects/{project}/annotations/{annotation}/return`
+        Project members with one of these roles: reviewer, manager, owner. API tokens need the scope annotate.
+        """
+        response = self._transport.request("POST", f"/api/v1/projects/{project}/annotations/{annotation}/return", body)
+        return cast(AnswerReturn, response.body)
+
     def take_task(self, project: int, *, take: int | None = None) -> Served | None:
         """Lease the next task to answer.
 
@@ -76,6 +244,326 @@ class LabelingAPI(Resource):
         """
         response = self._transport.request("POST", f"/api/v1/projects/{project}/assignments", query={"take": take})
         return cast(Served | None, response.body)
+
+    def release_tasks(self, project: int, body: ReleaseTasksRequest) -> Headers:
+        """End your leases without skipping their tasks.
+
+        `POST /api/v1/projects/{project}/assignments/release`
+        Project members with one of these roles: annotator, reviewer, manager, owner. API tokens need the scope
+        annotate.
+        """
+        return self._transport.request("POST", f"/api/v1/projects/{project}/assignments/release", body).headers
+
+    def get_desk(self, project: int, *, utc_offset: int | None = None, limit: int | None = None) -> Desk:
+        """List your recent answers and the remarks on them.
+
+        `GET /api/v1/projects/{project}/desk`
+        Project members with one of these roles: annotator, reviewer, manager, owner. API tokens need the scope read or
+        annotate.
+        """
+        response = self._transport.request(
+            "GET", f"/api/v1/projects/{project}/desk", query={"utc_offset": utc_offset, "limit": limit}
+        )
+        return cast(Desk, response.body)
+
+    def list_flags(
+        self,
+        project: int,
+        *,
+        state: Literal["open", "resolved"] | None = None,
+        author: Literal["me"] | None = None,
+        before: int | None = None,
+        limit: int | None = None,
+    ) -> ListFlagsResponse:
+        """List your flags, or everybody's if you may settle tasks.
+
+        `GET /api/v1/projects/{project}/flags`
+        Project members with one of these roles: annotator, reviewer, manager, owner. API tokens need the scope read or
+        annotate.
+        """
+        response = self._transport.request(
+            "GET",
+            f"/api/v1/projects/{project}/flags",
+            query={"state": state, "author": author, "before": before, "limit": limit},
+        )
+        return cast(ListFlagsResponse, response.body)
+
+    def comment_on_flag(self, project: int, flag: int, body: CommentOnFlagRequest) -> Flag:
+        """Comment on a flag.
+
+        `POST /api/v1/projects/{project}/flags/{flag}/comments`
+        Project members with one of these roles: annotator, reviewer, manager, owner. API tokens need the scope
+        annotate.
+        """
+        response = self._transport.request("POST", f"/api/v1/projects/{project}/flags/{flag}/comments", body)
+        return cast(Flag, response.body)
+
+    def resolve_flag(self, project: int, flag: int) -> Flag:
+        """Mark a flag as resolved.
+
+        `PUT /api/v1/projects/{project}/flags/{flag}/resolution`
+        Project members with one of these roles: reviewer, manager, owner. API tokens need the scope annotate.
+        """
+        response = self._transport.request("PUT", f"/api/v1/projects/{project}/flags/{flag}/resolution")
+        return cast(Flag, response.body)
+
+    def reopen_flag(self, project: int, flag: int) -> Flag:
+        """Reopen a flag.
+
+        `DELETE /api/v1/projects/{project}/flags/{flag}/resolution`
+        Project members with one of these roles: reviewer, manager, owner. API tokens need the scope annotate.
+        """
+        response = self._transport.request("DELETE", f"/api/v1/projects/{project}/flags/{flag}/resolution")
+        return cast(Flag, response.body)
+
+    def look_up_recording(
+        self,
+        project: int,
+        body: bytes | BinaryIO,
+        *,
+        q: str | None = None,
+        label: str | None = None,
+        state: TaskState | None = None,
+        source: int | None = None,
+        group: str | None = None,
+        annotator: int | None = None,
+        min_agreement: int | None = None,
+        max_agreement: int | None = None,
+        since: str | None = None,
+        before: str | None = None,
+        flagged: Literal["true", "false"] | None = None,
+        columns: str | None = None,
+    ) -> Lookup:
+        """Find the tasks that contain a recording or a part of it, with their versions and splits.
+
+        `POST /api/v1/projects/{project}/lookups/recording`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request(
+            "POST",
+            f"/api/v1/projects/{project}/lookups/recording",
+            body,
+            query={
+                "q": q,
+                "label": label,
+                "state": state,
+                "source": source,
+                "group": group,
+                "annotator": annotator,
+                "min_agreement": min_agreement,
+                "max_agreement": max_agreement,
+                "since": since,
+                "before": before,
+                "flagged": flagged,
+                "columns": columns,
+            },
+            headers={"Content-Type": "application/octet-stream"},
+        )
+        return cast(Lookup, response.body)
+
+    def look_up_text(
+        self,
+        project: int,
+        body: LookUpTextRequest,
+        *,
+        q: str | None = None,
+        label: str | None = None,
+        state: TaskState | None = None,
+        source: int | None = None,
+        group: str | None = None,
+        annotator: int | None = None,
+        min_agreement: int | None = None,
+        max_agreement: int | None = None,
+        since: str | None = None,
+        before: str | None = None,
+        flagged: Literal["true", "false"] | None = None,
+        columns: str | None = None,
+    ) -> Lookup:
+        """Find the tasks that contain a text or a near copy, with their versions and splits.
+
+        `POST /api/v1/projects/{project}/lookups/text`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request(
+            "POST",
+            f"/api/v1/projects/{project}/lookups/text",
+            body,
+            query={
+                "q": q,
+                "label": label,
+                "state": state,
+                "source": source,
+                "group": group,
+                "annotator": annotator,
+                "min_agreement": min_agreement,
+                "max_agreement": max_agreement,
+                "since": since,
+                "before": before,
+                "flagged": flagged,
+                "columns": columns,
+            },
+        )
+        return cast(Lookup, response.body)
+
+    def dismiss_remark(self, project: int, remark: int) -> Headers:
+        """Mark a remark on one of your answers as read.
+
+        `DELETE /api/v1/projects/{project}/remarks/{remark}`
+        Project members with one of these roles: annotator, reviewer, manager, owner. API tokens need the scope
+        annotate.
+        """
+        return self._transport.request("DELETE", f"/api/v1/projects/{project}/remarks/{remark}").headers
+
+    def search_tasks(
+        self,
+        project: int,
+        *,
+        q: str | None = None,
+        label: str | None = None,
+        state: TaskState | None = None,
+        source: int | None = None,
+        group: str | None = None,
+        annotator: int | None = None,
+        min_agreement: int | None = None,
+        max_agreement: int | None = None,
+        since: str | None = None,
+        before: str | None = None,
+        flagged: Literal["true", "false"] | None = None,
+        columns: str | None = None,
+        sort: Literal["id", "text", "label", "state", "source", "group", "agreement", "annotator", "answered", "column"]
+        | None = None,
+        sort_column: str | None = None,
+        order: Literal["asc", "desc"] | None = None,
+        reveal: Literal["true", "false"] | None = None,
+        after: str | None = None,
+        limit: int | None = None,
+    ) -> SearchTasksResponse:
+        """Filter and sort a project's tasks.
+
+        `GET /api/v1/projects/{project}/task-search`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request(
+            "GET",
+            f"/api/v1/projects/{project}/task-search",
+            query={
+                "q": q,
+                "label": label,
+                "state": state,
+                "source": source,
+                "group": group,
+                "annotator": annotator,
+                "min_agreement": min_agreement,
+                "max_agreement": max_agreement,
+                "since": since,
+                "before": before,
+                "flagged": flagged,
+                "columns": columns,
+                "sort": sort,
+                "sort_column": sort_column,
+                "order": order,
+                "reveal": reveal,
+                "after": after,
+                "limit": limit,
+            },
+        )
+        return cast(SearchTasksResponse, response.body)
+
+    def list_task_filter_choices(self, project: int) -> ListTaskFilterChoicesResponse:
+        """List the imported columns, sources and annotators that tasks can be filtered by.
+
+        `GET /api/v1/projects/{project}/task-search/choices`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/task-search/choices")
+        return cast(ListTaskFilterChoicesResponse, response.body)
+
+    def count_tasks(
+        self,
+        project: int,
+        *,
+        q: str | None = None,
+        label: str | None = None,
+        state: TaskState | None = None,
+        source: int | None = None,
+        group: str | None = None,
+        annotator: int | None = None,
+        min_agreement: int | None = None,
+        max_agreement: int | None = None,
+        since: str | None = None,
+        before: str | None = None,
+        flagged: Literal["true", "false"] | None = None,
+        columns: str | None = None,
+    ) -> CountTasksResponse:
+        """Count the tasks that match a filter, by state.
+
+        `GET /api/v1/projects/{project}/task-search/counts`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request(
+            "GET",
+            f"/api/v1/projects/{project}/task-search/counts",
+            query={
+                "q": q,
+                "label": label,
+                "state": state,
+                "source": source,
+                "group": group,
+                "annotator": annotator,
+                "min_agreement": min_agreement,
+                "max_agreement": max_agreement,
+                "since": since,
+                "before": before,
+                "flagged": flagged,
+                "columns": columns,
+            },
+        )
+        return cast(CountTasksResponse, response.body)
+
+    def download_tasks(
+        self,
+        project: int,
+        *,
+        q: str | None = None,
+        label: str | None = None,
+        state: TaskState | None = None,
+        source: int | None = None,
+        group: str | None = None,
+        annotator: int | None = None,
+        min_agreement: int | None = None,
+        max_agreement: int | None = None,
+        since: str | None = None,
+        before: str | None = None,
+        flagged: Literal["true", "false"] | None = None,
+        columns: str | None = None,
+        format: Literal["csv", "jsonl"] | None = None,
+        reveal: Literal["true", "false"] | None = None,
+    ) -> Iterator[bytes]:
+        """Download the tasks that match a filter as CSV or JSON Lines.
+
+        `GET /api/v1/projects/{project}/task-search/download`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        return self._transport.stream(
+            "GET",
+            f"/api/v1/projects/{project}/task-search/download",
+            query={
+                "q": q,
+                "label": label,
+                "state": state,
+                "source": source,
+                "group": group,
+                "annotator": annotator,
+                "min_agreement": min_agreement,
+                "max_agreement": max_agreement,
+                "since": since,
+                "before": before,
+                "flagged": flagged,
+                "columns": columns,
+                "format": format,
+                "reveal": reveal,
+            },
+        )
 
     def list_tasks(
         self, project: int, *, after: int | None = None, limit: int | None = None, state: TaskState | None = None
@@ -90,6 +578,15 @@ class LabelingAPI(Resource):
         )
         return cast(ListTasksResponse, response.body)
 
+    def get_task(self, task: int) -> Task:
+        """Get a task with its answers and consensus.
+
+        `GET /api/v1/tasks/{task}`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/tasks/{task}")
+        return cast(Task, response.body)
+
     def get_task_audio(self, task: int) -> Iterator[bytes]:
         """Download a task's audio.
 
@@ -98,6 +595,65 @@ class LabelingAPI(Resource):
         read or annotate.
         """
         return self._transport.stream("GET", f"/api/v1/tasks/{task}/audio")
+
+    def get_task_context(self, task: int) -> GetTaskContextResponse:
+        """Get the chunks before and after a task's chunk.
+
+        `GET /api/v1/tasks/{task}/context`
+        Project members with one of these roles: viewer, annotator, reviewer, manager, owner. API tokens need the scope
+        read or annotate.
+        """
+        response = self._transport.request("GET", f"/api/v1/tasks/{task}/context")
+        return cast(GetTaskContextResponse, response.body)
+
+    def get_context_audio(self, task: int, chunk: int) -> Iterator[bytes]:
+        """Download the audio of a chunk next to a task.
+
+        `GET /api/v1/tasks/{task}/context/{chunk}/audio`
+        Project members with one of these roles: viewer, annotator, reviewer, manager, owner. API tokens need the scope
+        read or annotate.
+        """
+        return self._transport.stream("GET", f"/api/v1/tasks/{task}/context/{chunk}/audio")
+
+    def get_context_peaks(self, task: int, chunk: int) -> Any:
+        """Get the waveform of a chunk next to a task.
+
+        `GET /api/v1/tasks/{task}/context/{chunk}/peaks`
+        Project members with one of these roles: viewer, annotator, reviewer, manager, owner. API tokens need the scope
+        read or annotate.
+        """
+        response = self._transport.request("GET", f"/api/v1/tasks/{task}/context/{chunk}/peaks")
+        return response.body
+
+    def move_cut(self, task: int, body: MoveCutRequest) -> MoveCutResponse:
+        """Move a cut of a task's recording, or propose it if others' work would be lost.
+
+        `POST /api/v1/tasks/{task}/cut`
+        Project members with one of these roles: annotator, reviewer, manager, owner. API tokens need the scope
+        annotate.
+        """
+        response = self._transport.request("POST", f"/api/v1/tasks/{task}/cut", body)
+        return cast(MoveCutResponse, response.body)
+
+    def flag_task(self, task: int, body: FlagTaskRequest) -> Flag:
+        """Flag a task, or ask a question about it.
+
+        `POST /api/v1/tasks/{task}/flags`
+        Project members with one of these roles: annotator, reviewer, manager, owner. API tokens need the scope
+        annotate.
+        """
+        response = self._transport.request("POST", f"/api/v1/tasks/{task}/flags", body)
+        return cast(Flag, response.body)
+
+    def list_task_notes(self, task: int) -> ListTaskNotesResponse:
+        """List the comments that experts shared with everybody who answers a task.
+
+        `GET /api/v1/tasks/{task}/notes`
+        Project members with one of these roles: viewer, annotator, reviewer, manager, owner. API tokens need the scope
+        read or annotate.
+        """
+        response = self._transport.request("GET", f"/api/v1/tasks/{task}/notes")
+        return cast(ListTaskNotesResponse, response.body)
 
     def get_task_peaks(self, task: int) -> Any:
         """Get a task's waveform.
@@ -108,6 +664,85 @@ class LabelingAPI(Resource):
         """
         response = self._transport.request("GET", f"/api/v1/tasks/{task}/peaks")
         return response.body
+
+    def list_uncounted_answers(self, task: int) -> ListUncountedAnswersResponse:
+        """List a task's late, corrected, withdrawn and returned answers.
+
+        `GET /api/v1/tasks/{task}/uncounted-answers`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/tasks/{task}/uncounted-answers")
+        return cast(ListUncountedAnswersResponse, response.body)
+
+    def list_pending_work(self) -> ListPendingWorkResponse:
+        """Count what there is for you to do in each of your projects.
+
+        `GET /api/v1/work`
+        Any logged-in user. API tokens need the scope read or annotate.
+        """
+        response = self._transport.request("GET", "/api/v1/work")
+        return cast(ListPendingWorkResponse, response.body)
+
+    def iter_flags(
+        self, project: int, *, state: Literal["open", "resolved"] | None = None, author: Literal["me"] | None = None
+    ) -> Iterator[Flag]:
+        """Yield all flags of `list_flags`, fetching pages as needed."""
+        cursor = None
+        while True:
+            page = self.list_flags(project=project, state=state, author=author, before=cursor, limit=100)
+            yield from page["flags"]
+            if (cursor := page.get("next")) is None:
+                return
+
+    def iter_tasks_tasks(
+        self,
+        project: int,
+        *,
+        q: str | None = None,
+        label: str | None = None,
+        state: TaskState | None = None,
+        source: int | None = None,
+        group: str | None = None,
+        annotator: int | None = None,
+        min_agreement: int | None = None,
+        max_agreement: int | None = None,
+        since: str | None = None,
+        before: str | None = None,
+        flagged: Literal["true", "false"] | None = None,
+        columns: str | None = None,
+        sort: Literal["id", "text", "label", "state", "source", "group", "agreement", "annotator", "answered", "column"]
+        | None = None,
+        sort_column: str | None = None,
+        order: Literal["asc", "desc"] | None = None,
+        reveal: Literal["true", "false"] | None = None,
+    ) -> Iterator[TaskRow]:
+        """Yield all tasks of `search_tasks`, fetching pages as needed."""
+        cursor = None
+        while True:
+            page = self.search_tasks(
+                project=project,
+                q=q,
+                label=label,
+                state=state,
+                source=source,
+                group=group,
+                annotator=annotator,
+                min_agreement=min_agreement,
+                max_agreement=max_agreement,
+                since=since,
+                before=before,
+                flagged=flagged,
+                columns=columns,
+                sort=sort,
+                sort_column=sort_column,
+                order=order,
+                reveal=reveal,
+                after=cursor,
+                limit=500,
+            )
+            yield from page["tasks"]
+            if (cursor := page.get("next")) is None:
+                return
 
     def iter_tasks(self, project: int, *, state: TaskState | None = None) -> Iterator[Task]:
         """Yield all tasks of `list_tasks`, fetching pages as needed."""

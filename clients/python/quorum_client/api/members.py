@@ -4,7 +4,7 @@
 from typing import TypedDict, cast
 
 from ..transport import Headers, Resource, Tagged
-from .schemas import Invitation, Member, MemberRole, Session
+from .schemas import Allocation, AllocationBasis, Invitation, Member, MemberRole, Session, SkilledMember
 
 
 class PreviewInvitationRequest(TypedDict):
@@ -13,6 +13,7 @@ class PreviewInvitationRequest(TypedDict):
 
 class PreviewInvitationResponse(TypedDict):
     expires_at: str
+    name: str | None
     project: str
     role: MemberRole
 
@@ -31,6 +32,22 @@ class AcceptInvitationResponse(TypedDict):
     project: int
 
 
+class ListAllocationsResponse(TypedDict):
+    allocations: list[Allocation]
+
+
+class CreateAllocationRequest(TypedDict, total=False):
+    basis: AllocationBasis | None
+    column: str | None
+    due_at: str | None
+    max_tasks: int | None
+    people: list[int] | None
+    permanent: bool | None
+    quota: int | None
+    skill: str | None
+    value: str | None
+
+
 class ListInvitationsResponse(TypedDict):
     invitations: list[Invitation]
 
@@ -41,6 +58,11 @@ class _CreateInvitationRequestRequired(TypedDict):
 
 class CreateInvitationRequest(_CreateInvitationRequestRequired, total=False):
     hours: int | None
+    name: str | None
+
+
+class ListMemberCandidatesResponse(TypedDict):
+    names: list[str]
 
 
 class ListMembersResponse(TypedDict):
@@ -55,6 +77,14 @@ class AddMemberRequest(TypedDict):
 
 class UpdateMemberRequest(TypedDict):
     role: MemberRole
+
+
+class SetSkillsRequest(TypedDict):
+    skills: list[str]
+
+
+class ListSkillsResponse(TypedDict):
+    members: list[SkilledMember]
 
 
 class MembersAPI(Resource):
@@ -85,6 +115,42 @@ class MembersAPI(Resource):
         response = self._transport.request("POST", "/api/v1/invitation/membership", body)
         return cast(AcceptInvitationResponse, response.body)
 
+    def list_allocations(self, project: int) -> ListAllocationsResponse:
+        """List a project's allocations with their progress.
+
+        `GET /api/v1/projects/{project}/allocations`
+        Project members with one of these roles: manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/allocations")
+        return cast(ListAllocationsResponse, response.body)
+
+    def create_allocation(self, project: int, body: CreateAllocationRequest) -> Allocation:
+        """Reserve tasks for people or for a skill.
+
+        `POST /api/v1/projects/{project}/allocations`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        response = self._transport.request("POST", f"/api/v1/projects/{project}/allocations", body)
+        return cast(Allocation, response.body)
+
+    def end_allocation(self, project: int, allocation: int) -> Allocation:
+        """End an allocation and return its tasks to the pool.
+
+        `PUT /api/v1/projects/{project}/allocations/{allocation}/end`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        response = self._transport.request("PUT", f"/api/v1/projects/{project}/allocations/{allocation}/end")
+        return cast(Allocation, response.body)
+
+    def resume_allocation(self, project: int, allocation: int) -> Allocation:
+        """Undo the ending of an allocation.
+
+        `DELETE /api/v1/projects/{project}/allocations/{allocation}/end`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        response = self._transport.request("DELETE", f"/api/v1/projects/{project}/allocations/{allocation}/end")
+        return cast(Allocation, response.body)
+
     def list_invitations(self, project: int) -> ListInvitationsResponse:
         """List pending invitations.
 
@@ -111,6 +177,15 @@ class MembersAPI(Resource):
         """
         return self._transport.request("DELETE", f"/api/v1/projects/{project}/invitations/{invitation}").headers
 
+    def list_member_candidates(self, project: int, *, q: str | None = None) -> ListMemberCandidatesResponse:
+        """Find users whom you can add to a project, by part of their name.
+
+        `GET /api/v1/projects/{project}/member-candidates`
+        Project members with one of these roles: manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/member-candidates", query={"q": q})
+        return cast(ListMemberCandidatesResponse, response.body)
+
     def list_members(self, project: int) -> ListMembersResponse:
         """List a project's members.
 
@@ -124,7 +199,7 @@ class MembersAPI(Resource):
         """Add an existing user to a project.
 
         `POST /api/v1/projects/{project}/members`
-        Admins only. API tokens need the scope manage.
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
         """
         response = self._transport.request("POST", f"/api/v1/projects/{project}/members", body)
         return cast(Member, response.body)
@@ -171,3 +246,20 @@ class MembersAPI(Resource):
         Project members with one of these roles: manager, owner. API tokens need the scope manage.
         """
         return self._transport.request("DELETE", f"/api/v1/projects/{project}/members/{user}/pause").headers
+
+    def set_skills(self, project: int, user: int, body: SetSkillsRequest) -> Headers:
+        """Replace a member's skills.
+
+        `PUT /api/v1/projects/{project}/members/{user}/skills`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        return self._transport.request("PUT", f"/api/v1/projects/{project}/members/{user}/skills", body).headers
+
+    def list_skills(self, project: int) -> ListSkillsResponse:
+        """List the members who may answer tasks, with their skills.
+
+        `GET /api/v1/projects/{project}/skills`
+        Project members with one of these roles: manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/skills")
+        return cast(ListSkillsResponse, response.body)

@@ -5,13 +5,36 @@ from collections.abc import Iterator
 from typing import Literal, TypedDict, cast
 
 from ..events import Event, parse_events
-from ..transport import Resource, Tagged
+from ..transport import Headers, Resource, Tagged
 from .schemas import (
+    Activity,
+    Counts,
     Progress,
     Project,
     ProjectKind,
     ProjectMatch,
+    Timeline,
+    TranscriptionAids,
 )
+
+
+class ListDeletedProjectsResponseProjectsItem(TypedDict):
+    id: int
+    deleted_at: str
+    name: str
+    restorable_until: str
+
+
+class ListDeletedProjectsResponse(TypedDict):
+    projects: list[ListDeletedProjectsResponseProjectsItem]
+
+
+class PurgeProjectRequest(TypedDict):
+    name: str
+
+
+class RestoreProjectRequest(TypedDict, total=False):
+    name: str | None
 
 
 class ListProjectsResponse(TypedDict):
@@ -114,14 +137,103 @@ class UpdateProjectRequest(TypedDict, total=False):
     tolerance: int | None
 
 
+class SetArchivedRequest(TypedDict):
+    archived: bool
+
+
+class _CopyProjectRequestRequired(TypedDict):
+    name: str
+
+
+class CopyProjectRequest(_CopyProjectRequestRequired, total=False):
+    data: bool | None
+    members: bool | None
+
+
+class DeleteProjectRequest(TypedDict):
+    name: str
+
+
+class DeleteProjectResponse(TypedDict):
+    id: int
+    deleted_at: str
+    name: str
+    restorable_until: str
+
+
+class _ChangeLabelsRequestRequired(TypedDict):
+    action: Literal["add", "reorder", "rename", "merge", "retire", "restore"]
+    labels: list[str]
+
+
+class ChangeLabelsRequest(_ChangeLabelsRequestRequired, total=False):
+    confirm: bool | None
+    to: str | None
+
+
+class ChangeLabelsResponse(TypedDict):
+    answers: int
+    estimated: bool
+    gold: int
+    labels: int
+    overturned: int
+    predictions: int
+    settling: int
+    state: Literal["preview", "applying", "done"]
+
+
+class ListLabelsResponseLabelsItem(TypedDict):
+    answers: int
+    former_names: list[str]
+    name: str
+    retired: bool
+    tasks: int
+
+
+class ListLabelsResponse(TypedDict):
+    applying: bool
+    estimated: bool
+    labels: list[ListLabelsResponseLabelsItem]
+
+
+class ListSettledWordsResponse(TypedDict):
+    words: list[str]
+
+
 class ProjectsAPI(Resource):
-    def list_projects(self) -> ListProjectsResponse:
-        """List your projects.
+    def list_deleted_projects(self) -> ListDeletedProjectsResponse:
+        """List the deleted projects that you can restore.
+
+        `GET /api/v1/deleted-projects`
+        Any logged-in user. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", "/api/v1/deleted-projects")
+        return cast(ListDeletedProjectsResponse, response.body)
+
+    def purge_project(self, project: int, body: PurgeProjectRequest) -> Headers:
+        """Erase a deleted project for good, without waiting 30 days.
+
+        `POST /api/v1/deleted-projects/{project}/purge`
+        Any logged-in user. API tokens need the scope manage.
+        """
+        return self._transport.request("POST", f"/api/v1/deleted-projects/{project}/purge", body).headers
+
+    def restore_project(self, project: int, body: RestoreProjectRequest) -> Project:
+        """Restore a deleted project.
+
+        `POST /api/v1/deleted-projects/{project}/restoration`
+        Any logged-in user. API tokens need the scope manage.
+        """
+        response = self._transport.request("POST", f"/api/v1/deleted-projects/{project}/restoration", body)
+        return cast(Project, response.body)
+
+    def list_projects(self, *, state: Literal["active", "archived"] | None = None) -> ListProjectsResponse:
+        """List your active projects, or the archived ones.
 
         `GET /api/v1/projects`
         Any logged-in user. API tokens need the scope read.
         """
-        response = self._transport.request("GET", "/api/v1/projects")
+        response = self._transport.request("GET", "/api/v1/projects", query={"state": state})
         return cast(ListProjectsResponse, response.body)
 
     def create_project(self, body: CreateProjectRequest) -> Project:
@@ -157,6 +269,53 @@ class ProjectsAPI(Resource):
         )
         return Tagged(response.body, response.headers["ETag"])
 
+    def get_activity(self, project: int, *, time_zone: str | None = None, days: int | None = None) -> Activity:
+        """Get each person's answers per day, who needs a look, and what people disagree on.
+
+        `GET /api/v1/projects/{project}/activity`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request(
+            "GET", f"/api/v1/projects/{project}/activity", query={"time_zone": time_zone, "days": days}
+        )
+        return cast(Activity, response.body)
+
+    def set_archived(self, project: int, body: SetArchivedRequest) -> Project:
+        """Archive a project, which makes it read-only, or unarchive it.
+
+        `PUT /api/v1/projects/{project}/archival`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        response = self._transport.request("PUT", f"/api/v1/projects/{project}/archival", body)
+        return cast(Project, response.body)
+
+    def copy_project(self, project: int, body: CopyProjectRequest) -> Project:
+        """Create a project with the settings of another, and optionally its members and data.
+
+        `POST /api/v1/projects/{project}/copies`
+        Admins only. API tokens need the scope manage.
+        """
+        response = self._transport.request("POST", f"/api/v1/projects/{project}/copies", body)
+        return cast(Project, response.body)
+
+    def get_counts(self, project: int) -> Counts:
+        """Count a project's tasks, sources, versions, members and open flags.
+
+        `GET /api/v1/projects/{project}/counts`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/counts")
+        return cast(Counts, response.body)
+
+    def delete_project(self, project: int, body: DeleteProjectRequest) -> DeleteProjectResponse:
+        """Delete a project that you own; it can be restored for 30 days.
+
+        `POST /api/v1/projects/{project}/deletion`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        response = self._transport.request("POST", f"/api/v1/projects/{project}/deletion", body)
+        return cast(DeleteProjectResponse, response.body)
+
     def stream_events(self, project: int, *, limit: int | None = None) -> Iterator[Event]:
         """Stream progress and job updates as server-sent events.
 
@@ -164,6 +323,24 @@ class ProjectsAPI(Resource):
         Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
         """
         return parse_events(self._transport.stream("GET", f"/api/v1/projects/{project}/events", query={"limit": limit}))
+
+    def change_labels(self, project: int, body: ChangeLabelsRequest) -> ChangeLabelsResponse:
+        """Add, reorder, rename, merge, retire or restore labels, or preview the change.
+
+        `POST /api/v1/projects/{project}/label-changes`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        response = self._transport.request("POST", f"/api/v1/projects/{project}/label-changes", body)
+        return cast(ChangeLabelsResponse, response.body)
+
+    def list_labels(self, project: int) -> ListLabelsResponse:
+        """List a project's current and retired labels, with how often they are used.
+
+        `GET /api/v1/projects/{project}/labels`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/labels")
+        return cast(ListLabelsResponse, response.body)
 
     def get_progress(self, project: int) -> Progress:
         """Get a project's labeling progress.
@@ -174,3 +351,47 @@ class ProjectsAPI(Resource):
         """
         response = self._transport.request("GET", f"/api/v1/projects/{project}/progress")
         return cast(Progress, response.body)
+
+    def get_timeline(self, project: int, *, time_zone: str | None = None) -> Timeline:
+        """Get the tasks settled per day, the pace and the estimated finish.
+
+        `GET /api/v1/projects/{project}/timeline`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request(
+            "GET", f"/api/v1/projects/{project}/timeline", query={"time_zone": time_zone}
+        )
+        return cast(Timeline, response.body)
+
+    def get_transcription_aids(self, project: int) -> Tagged[TranscriptionAids]:
+        """Get a project's tags, speaker tags and glossary.
+
+        `GET /api/v1/projects/{project}/transcription-aids`
+        Project members with one of these roles: viewer, annotator, reviewer, manager, owner. API tokens need the scope
+        read or annotate.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/transcription-aids")
+        return Tagged(response.body, response.headers["ETag"])
+
+    def set_transcription_aids(
+        self, project: int, body: TranscriptionAids, *, if_match: str
+    ) -> Tagged[TranscriptionAids]:
+        """Set a project's tags, speaker tags and glossary.
+
+        `PUT /api/v1/projects/{project}/transcription-aids`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        response = self._transport.request(
+            "PUT", f"/api/v1/projects/{project}/transcription-aids", body, headers={"If-Match": if_match}
+        )
+        return Tagged(response.body, response.headers["ETag"])
+
+    def list_settled_words(self, project: int) -> ListSettledWordsResponse:
+        """List the frequent words of a project's settled transcripts.
+
+        `GET /api/v1/projects/{project}/words`
+        Project members with one of these roles: annotator, reviewer, manager, owner. API tokens need the scope read or
+        annotate.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/words")
+        return cast(ListSettledWordsResponse, response.body)

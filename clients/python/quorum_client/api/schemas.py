@@ -4,6 +4,9 @@
 from typing import Any, Literal, TypedDict
 
 AdjudicationAction = Literal["decide", "more_votes", "discard"]
+AllocationBasis = Literal["any", "source", "language", "group", "column"]
+AllocationState = Literal["active", "done", "blocked", "returned", "overdue", "ended"]
+ConcernCode = Literal["paused", "fails_gold", "low_agreement", "faster_than_recording", "faster_than_others", "stopped"]
 DeliveryEvent = Literal[
     "task.settled", "task.contested", "version.frozen", "job.done", "job.failed", "annotator.paused", "webhook.test"
 ]
@@ -32,10 +35,12 @@ ExportVersionRequestFormat = Literal[
     "preference",
     "sklearn",
 ]
+FlagReason = Literal["cut", "overlap", "language", "private", "question", "other"]
 GateVerdict = Literal["pass", "warn", "fail", "skipped", "not checked"]
 GroupBasis = Literal["text", "answer"]
 GroupState = Literal["proposed", "confirmed", "settled", "dissolved"]
 GroupActAction = Literal["confirm", "remove", "split", "merge", "settle", "dissolve"]
+SpotCheckOrigin = Literal["quorum", "expert", "prediction", "gold"]
 MemberRole = Literal["viewer", "annotator", "reviewer", "manager", "owner"]
 JobKind = Literal["chunk", "measure", "export"]
 JobState = Literal["queued", "running", "done", "failed", "cancelled"]
@@ -44,6 +49,7 @@ ProjectAnswerShape = Literal["text", "label", "labels", "number", "spans"]
 ProjectKind = Literal["transcription", "classification", "multilabel", "rating", "span", "pairwise"]
 ProjectMatch = Literal["answer", "word", "label", "median", "overlap"]
 SourceState = Literal["queued", "chunking", "ready", "failed"]
+UncountedAnswerReason = Literal["late", "corrected", "withdrawn", "returned"]
 UserRole = Literal["admin", "member"]
 
 
@@ -75,6 +81,46 @@ class Acceptance(TypedDict):
     undone_at: str | None
 
 
+class ActivityDisagreementsItem(TypedDict):
+    first: str
+    second: str
+    tasks: int
+
+
+class ConcernOthers(TypedDict):
+    high: float
+    low: float
+
+
+class _ConcernRequired(TypedDict):
+    code: ConcernCode
+
+
+class Concern(_ConcernRequired, total=False):
+    answers: int | None
+    others: ConcernOthers | None
+    since: str | None
+    value: float | None
+
+
+class ActivityPeopleItem(TypedDict):
+    id: int
+    agreement: Share
+    answers: int
+    by_day: list[int]
+    concerns: list[Concern]
+    median_seconds: float | None
+    name: str
+
+
+class Activity(TypedDict):
+    days: list[str]
+    disagreements: list[ActivityDisagreementsItem]
+    examined_tasks: int
+    people: list[ActivityPeopleItem]
+    people_count: int
+
+
 class Adjudication(TypedDict):
     id: int
     action: AdjudicationAction
@@ -87,6 +133,41 @@ class Adjudication(TypedDict):
     task: int
     undone_at: str | None
     votes: int | None
+
+
+class AllocationPeopleItem(TypedDict):
+    id: int
+    answers: int
+    name: str
+    state: Literal["working", "finished", "paused", "left"]
+
+
+class Allocation(TypedDict):
+    id: int
+    basis: AllocationBasis
+    column: str | None
+    created_at: str
+    due_at: str | None
+    ended_at: str | None
+    filename: str | None
+    max_tasks: int | None
+    people: list[AllocationPeopleItem]
+    permanent: bool
+    quota: int | None
+    skill: str | None
+    state: AllocationState
+    tasks: dict[str, int]
+    value: str | None
+
+
+class AnswerReturn(TypedDict):
+    id: int
+    annotator: str
+    answer: str
+    created_at: str
+    remark: str
+    reopened: bool
+    reviewer: str
 
 
 class Assignment(TypedDict):
@@ -147,6 +228,14 @@ class Consensus(TypedDict):
     votes: int
 
 
+class Counts(TypedDict):
+    flags: int
+    members: int
+    sources: int
+    tasks: dict[str, int]
+    versions: int
+
+
 class Delivery(TypedDict):
     id: int
     attempts: int
@@ -160,6 +249,52 @@ class Delivery(TypedDict):
     status: int | None
 
 
+class ServedTaskChunk(TypedDict, total=False):
+    a: str | None
+    b: str | None
+    duration: float | None
+    end: float | None
+    start: float | None
+    text: str | None
+
+
+class _ServedTaskRequired(TypedDict):
+    id: int
+    answer_shape: ProjectAnswerShape
+    audio: str | None
+    chunk: ServedTaskChunk
+    kind: ProjectKind
+    peaks: str | None
+
+
+class ServedTask(_ServedTaskRequired, total=False):
+    language: str | None
+    suggestion: str | None
+    swapped: bool | None
+
+
+class DeskAnswersItem(TypedDict):
+    answer: str
+    assignment: int
+    changeable: bool
+    counted: bool
+    submitted_at: str
+    task: ServedTask
+
+
+class DeskRemarksItem(TypedDict):
+    id: int
+    answer: str
+    remark: str
+    task: ServedTask
+
+
+class Desk(TypedDict):
+    answers: list[DeskAnswersItem]
+    answers_today: int
+    remarks: list[DeskRemarksItem]
+
+
 class Erasure(TypedDict):
     id: int
     answers: int
@@ -170,6 +305,14 @@ class Erasure(TypedDict):
     name: str | None
     predictions: int
     sources: int
+
+
+class ErrorRate(TypedDict):
+    checked: int
+    errors: int
+    high: float
+    low: float
+    rate: float
 
 
 class FinishedExport(TypedDict):
@@ -226,6 +369,40 @@ class ExportVersionRequest(_ExportVersionRequestRequired, total=False):
     reason: str | None
 
 
+class FlagComment(TypedDict):
+    id: int
+    author: str
+    created_at: str
+    shared: bool
+    text: str
+
+
+class FlaggedTaskChunk(TypedDict, total=False):
+    a: str | None
+    b: str | None
+    duration: float | None
+    end: float | None
+    start: float | None
+    text: str | None
+
+
+class FlaggedTask(TypedDict):
+    id: int
+    audio: str | None
+    chunk: FlaggedTaskChunk
+    peaks: str | None
+
+
+class Flag(TypedDict):
+    id: int
+    author: str
+    comments: list[FlagComment]
+    created_at: str
+    reason: FlagReason
+    resolved_at: str | None
+    task: FlaggedTask
+
+
 class GateChecksItem(TypedDict):
     id: str
     summary: str
@@ -270,6 +447,12 @@ class GroupAct(TypedDict):
     undone_at: str | None
 
 
+class HistoricLabel(TypedDict):
+    decided_at: str
+    label: str
+    origin: SpotCheckOrigin
+
+
 class Imported(TypedDict):
     annotations: int
     annotations_present: int
@@ -284,11 +467,21 @@ class Imported(TypedDict):
     settled: int
 
 
+class ImportPreview(TypedDict):
+    columns: list[str]
+    controls: list[str]
+    file: str
+    format: str | None
+    roles: dict[str, str]
+    rows: list[list[str]]
+
+
 class _InvitationRequired(TypedDict):
     id: int
     created_at: str
     created_by: str
     expires_at: str
+    name: str | None
     role: MemberRole
 
 
@@ -315,6 +508,67 @@ class Job(TypedDict):
     version: str | None
 
 
+class LabelHistoryDecisionsItem(TypedDict):
+    can_undo: bool
+    decision: Adjudication
+    replaces: HistoricLabel | None
+    undone_by: str | None
+
+
+class SpotCheck(TypedDict):
+    checked_at: str
+    is_error: bool
+    origin: SpotCheckOrigin
+    reviewer: str
+    task: int
+
+
+class LabelHistory(TypedDict):
+    decisions: list[LabelHistoryDecisionsItem]
+    label: HistoricLabel | None
+    spot_check: SpotCheck | None
+
+
+class _TaskAnnotationsItemRequired(TypedDict):
+    id: int
+    annotator: str
+    answer: str
+    key: str
+    set_aside: bool
+    submitted_at: str
+    suggestion: Literal["kept", "changed"] | None
+
+
+class TaskAnnotationsItem(_TaskAnnotationsItemRequired, total=False):
+    swapped: bool | None
+
+
+class TaskWordsItemCandidatesItem(TypedDict):
+    text: str
+    votes: int
+
+
+class TaskWordsItem(TypedDict):
+    candidates: list[TaskWordsItemCandidatesItem]
+    settled: bool
+
+
+class Task(TypedDict):
+    id: int
+    annotations: list[TaskAnnotationsItem]
+    chunk: Chunk
+    consensus: Consensus | None
+    reason: str
+    state: TaskState
+    words: list[TaskWordsItem] | None
+
+
+class LeasedSpotCheck(TypedDict):
+    is_own_work: bool
+    origin: SpotCheckOrigin
+    task: Task
+
+
 class SourceMatch(TypedDict):
     id: int
     filename: str
@@ -335,6 +589,47 @@ class Lineage(TypedDict):
     versions: list[VersionMatch]
 
 
+class TaskRowLeading(TypedDict):
+    answer: str
+    support: int
+
+
+class TaskRow(TypedDict):
+    id: int
+    annotators: list[str]
+    answered_at: str | None
+    answers: int
+    chunk: Chunk
+    consensus: Consensus | None
+    flags: int
+    group: str | None
+    hidden: bool
+    item: str | None
+    leading: TaskRowLeading | None
+    max_answers: int
+    replaced: bool
+    state: TaskState
+
+
+class LookupMatchesItemVersionsItem(TypedDict):
+    split: SplitMoveAfter
+    version: str
+
+
+class LookupMatchesItem(TypedDict):
+    containment: float | None
+    similarity: float
+    task: TaskRow
+    versions: list[LookupMatchesItemVersionsItem]
+
+
+class Lookup(TypedDict):
+    compared: int
+    matches: list[LookupMatchesItem]
+    more: bool
+    unreadable: int
+
+
 class Member(TypedDict):
     id: int
     etag: str
@@ -346,6 +641,18 @@ class Member(TypedDict):
 class Outcome(TypedDict):
     adjudication: Adjudication
     task_state: TaskState
+
+
+class PendingWork(TypedDict):
+    contested: int
+    labeling: Literal["ready", "waiting", "done", "paused", "empty"] | None
+    project: int
+    returned: int
+    tasks: int | None
+
+
+class Preferences(TypedDict):
+    preferences: dict[str, Any]
 
 
 class _ProblemRequired(TypedDict):
@@ -415,6 +722,7 @@ class _ProjectRequired(TypedDict):
     id: int
     adjudication: ProjectAdjudication
     answer_shape: ProjectAnswerShape
+    archived_at: str | None
     chunking: ProjectChunking
     created_at: str
     dispatch: ProjectDispatch
@@ -483,10 +791,20 @@ class QualityModelsItem(TypedDict):
     word_error_rate: Estimate | None
 
 
-class Quality(TypedDict):
+class QualitySample(TypedDict):
+    answers_per_person: int
+    people: int
+    tasks: int
+
+
+class _QualityRequired(TypedDict):
     agreement: QualityAgreement
     annotators: list[QualityAnnotatorsItem]
     models: list[QualityModelsItem]
+
+
+class Quality(_QualityRequired, total=False):
+    sample: QualitySample | None
 
 
 class Ratios(TypedDict):
@@ -495,31 +813,46 @@ class Ratios(TypedDict):
     validation: float
 
 
-class ServedTaskChunk(TypedDict, total=False):
-    a: str | None
-    b: str | None
-    duration: float | None
-    end: float | None
-    start: float | None
-    text: str | None
+class _ResetLinkRequired(TypedDict):
+    expires_at: str
+    name: str
 
 
-class _ServedTaskRequired(TypedDict):
-    id: int
-    answer_shape: ProjectAnswerShape
-    audio: str | None
-    chunk: ServedTaskChunk
-    kind: ProjectKind
-    peaks: str | None
+class ResetLink(_ResetLinkRequired, total=False):
+    token: str | None
 
 
-class ServedTask(_ServedTaskRequired, total=False):
-    suggestion: str | None
+class ServedNextReturned(TypedDict):
+    answer: str
+    remark: str
 
 
-class ServedNext(TypedDict):
+class _ServedNextRequired(TypedDict):
     assignment: Assignment
     task: ServedTask
+
+
+class ServedNext(_ServedNextRequired, total=False):
+    returned: ServedNextReturned | None
+
+
+class ServedReturned(TypedDict):
+    answer: str
+    remark: str
+
+
+class ServedUpcomingItemReturned(TypedDict):
+    answer: str
+    remark: str
+
+
+class _ServedUpcomingItemRequired(TypedDict):
+    assignment: Assignment
+    task: ServedTask
+
+
+class ServedUpcomingItem(_ServedUpcomingItemRequired, total=False):
+    returned: ServedUpcomingItemReturned | None
 
 
 class _ServedRequired(TypedDict):
@@ -529,6 +862,8 @@ class _ServedRequired(TypedDict):
 
 class Served(_ServedRequired, total=False):
     next: ServedNext | None
+    returned: ServedReturned | None
+    upcoming: list[ServedUpcomingItem] | None
 
 
 class User(TypedDict):
@@ -546,6 +881,12 @@ class Session(_SessionRequired, total=False):
     next: str | None
     project: int | None
     token: str | None
+
+
+class SkilledMember(TypedDict):
+    id: int
+    name: str
+    skills: list[str]
 
 
 class Source(TypedDict):
@@ -568,6 +909,14 @@ class SplitMove(TypedDict):
     after: SplitMoveAfter
     before: SplitMoveAfter
     count: int
+
+
+class SpotCheckResults(TypedDict):
+    by_origin: dict[str, ErrorRate]
+    recent_errors: list[SpotCheck]
+    share: float
+    total: ErrorRate | None
+    waiting: int
 
 
 class StorageRetention(TypedDict):
@@ -607,33 +956,52 @@ class Submission(_SubmissionRequired, total=False):
     task_state: TaskState | None
 
 
-class TaskAnnotationsItem(TypedDict):
-    id: int
-    annotator: str
-    answer: str
-    set_aside: bool
-    submitted_at: str
-    suggestion: Literal["kept", "changed"] | None
+class _TaskFilterColumnsItemRequired(TypedDict):
+    name: str
 
 
-class TaskWordsItemCandidatesItem(TypedDict):
-    text: str
-    votes: int
+class TaskFilterColumnsItem(_TaskFilterColumnsItemRequired, total=False):
+    contains: str | None
+    equals: str | None
+    max: str | None
+    min: str | None
 
 
-class TaskWordsItem(TypedDict):
-    candidates: list[TaskWordsItemCandidatesItem]
-    settled: bool
+class TaskFilter(TypedDict, total=False):
+    annotator: int | None
+    before: str | None
+    columns: list[TaskFilterColumnsItem] | None
+    flagged: bool | None
+    group: str | None
+    label: str | None
+    max_agreement: int | None
+    min_agreement: int | None
+    q: str | None
+    since: str | None
+    source: int | None
+    state: TaskState | None
 
 
-class Task(TypedDict):
-    id: int
-    annotations: list[TaskAnnotationsItem]
-    chunk: Chunk
-    consensus: Consensus | None
-    reason: str
-    state: TaskState
-    words: list[TaskWordsItem] | None
+class TimelineDaysItem(TypedDict):
+    date: str
+    settled: int
+
+
+class TimelineFinish(TypedDict):
+    earliest: str
+    expected: str
+    latest: str | None
+
+
+class Timeline(TypedDict):
+    days: list[TimelineDaysItem]
+    finish: TimelineFinish | None
+    pace: float | None
+    previous_pace: float | None
+    stuck_tasks: int
+    tasks: dict[str, int]
+    today: str
+    workers: int
 
 
 class _TokenRequired(TypedDict):
@@ -647,6 +1015,21 @@ class _TokenRequired(TypedDict):
 
 class Token(_TokenRequired, total=False):
     token: str | None
+
+
+class TranscriptionAids(TypedDict):
+    glossary: list[str]
+    speaker_tags: list[str]
+    suggests_settled_words: bool
+    tags: list[str]
+
+
+class UncountedAnswer(TypedDict):
+    annotator: str
+    answer: str
+    reason: UncountedAnswerReason
+    recorded_at: str
+    submitted_at: str
 
 
 class Upload(TypedDict):
@@ -664,9 +1047,11 @@ class Version(TypedDict):
     digest: str
     erased: int
     examples: int
+    filter: TaskFilter | None
     name: str
     parent: str | None
     ratios: Ratios
+    seed: int
     tags: list[str]
 
 

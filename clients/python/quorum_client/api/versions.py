@@ -13,6 +13,7 @@ from .schemas import (
     Job,
     JobState,
     Lineage,
+    TaskFilter,
     Version,
     VersionDiff,
 )
@@ -38,6 +39,7 @@ class FreezeVersionRequestRatios(TypedDict):
 
 
 class FreezeVersionRequest(TypedDict, total=False):
+    filter: TaskFilter | None
     include_gold: bool | None
     ratios: FreezeVersionRequestRatios | None
     seed: int | None
