@@ -7,6 +7,8 @@ package struct ImportPreview: Encodable, Sendable {
     private static let maxRows = 5
     private static let maxColumns = 200
     private static let maxCellLength = 120
+    /// With the longest cells, this keeps a preview within the 1 MiB that the server reads of a command's output.
+    private static let maxNameBytes = 150_000
 
     /// The tool that exported the file, or nil for a plain table.
     let tool: String?
@@ -16,6 +18,13 @@ package struct ImportPreview: Encodable, Sendable {
     let roles: [String: String]
     /// The inputs whose answers the first tasks of a Label Studio export hold.
     let controls: [String]
+
+    /// Names cannot be shortened like cells, because they identify what to import.
+    var hasOverlongNames: Bool {
+        var json: [UInt8] = []
+        for name in columns + Array(roles.values) + controls { json.appendJSONString(name) }
+        return json.count > Self.maxNameBytes
+    }
 
     /// - Parameter tool: nil to detect it from the columns.
     init(_ table: Table, tool: TableItemReader.Tool?, _ settings: ImportSettings) {

@@ -24,7 +24,13 @@ package struct Importer: Sendable {
 
     /// Reads only the start of a file.
     package func preview(_ path: String, _ format: ImportFormat? = nil) throws -> ImportPreview {
-        try reader(of: path, named: path, Self.format(of: path, format), nil).preview()
+        let preview = try reader(of: path, named: path, Self.format(of: path, format), nil).preview()
+        guard !preview.hasOverlongNames else {
+            throw ImportError(
+                "invalid", path,
+                "the column names are too long to show; shorten them, or add a header row if it is missing")
+        }
+        return preview
     }
 
     /// Validates every row without changing anything.

@@ -50,6 +50,12 @@ def test_a_preview_shows_the_columns_and_their_inferred_roles(site, root, extens
     assert site.lead.call("GET", f"{root}/sources")["sources"] == []
 
 
+def test_overlong_column_names_are_refused(site, root):
+    header = ",".join(f"{number}{'x' * 11_000}" for number in range(100))
+    with pytest.raises(AssertionError, match=r"422.*column names are too long"):
+        preview(site, root, "wide.csv", f"text,{header}\nFine{',1' * 100}\n".encode())
+
+
 def test_a_preview_reads_a_workbook(site, root):
     shown = preview(site, root, "people.xlsx", (REPOSITORY / "Tests/TableIOTests/Fixtures/people.xlsx").read_bytes())
     assert [len(row) for row in shown["rows"]] == [len(shown["columns"])] * 3 and all(shown["columns"])
