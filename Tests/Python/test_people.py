@@ -147,3 +147,18 @@ def test_an_imported_annotator_gets_no_login_by_a_reset(site_on_each_database):
     [ghost] = [user for user in site.lead.call("GET", "/api/v1/users") if user["name"] == "ghost"]
     with pytest.raises(AssertionError, match=r"409.*no password"):
         site.lead.call("POST", f"/api/v1/users/{ghost['id']}/reset-link")
+
+
+def test_a_manager_no_longer_knows_the_members_of_a_deleted_project(site_on_each_database):
+    site = site_on_each_database
+    kept, gone = (f"/api/v1/projects/{site.create_project(name)['id']}" for name in ("Kept", "Gone"))
+    for name in ("nora", "olaf"):
+        site.lead.call("POST", "/api/v1/users", {"name": name, "password": PASSWORD, "role": "member"})
+    for project, name, role in [(kept, "nora", "manager"), (gone, "nora", "manager"), (gone, "olaf", "viewer")]:
+        site.lead.call("POST", f"{project}/members", {"name": name, "role": role})
+    nora = site.visitor.log_in("nora")
+    assert nora.call("GET", f"{kept}/member-candidates?q=olaf")["names"] == ["olaf"]
+    site.lead.call("POST", f"{gone}/deletion", {"name": "Gone"})
+    assert nora.call("GET", f"{kept}/member-candidates?q=olaf")["names"] == []
+    with pytest.raises(AssertionError, match=r"404.*whom you can add"):
+        nora.call("POST", f"{kept}/members", {"name": "olaf", "role": "viewer"})

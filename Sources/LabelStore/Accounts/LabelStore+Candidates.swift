@@ -22,13 +22,14 @@ extension LabelStore {
 
 extension User {
     /// SQL condition: user `$1` may know of `account a`. Admins know everybody, and others know the members of the
-    /// projects whose people they manage.
+    /// projects whose people they manage, unless those are deleted.
     static var isKnown: String {
         let managers = ProjectRole.allCases.filter { $0.may(.people) }.map { "'\($0.rawValue)'" }
         return """
             (EXISTS (SELECT 1 FROM account actor WHERE actor.id = $1 AND actor.role = 'admin')
              OR EXISTS (SELECT 1 FROM membership theirs JOIN membership mine ON mine.project = theirs.project
-                        WHERE theirs.account = a.id AND mine.account = $1
+                        JOIN project p ON p.id = mine.project
+                        WHERE theirs.account = a.id AND mine.account = $1 AND p.deleted_at IS NULL
                             AND mine.role IN (\(managers.joined(separator: ", ")))))
             """
     }
