@@ -182,3 +182,20 @@ def test_erasing_a_source_takes_its_corrections_and_spot_checks(team):
     project.call("POST", "/erasures", {"source": check["task"]["chunk"]["source"], "confirm": True})
     assert project.tasks() == []
     assert project.call("GET", "/spot-checks")["total"] is None
+
+
+def test_undoing_a_correction_refreshes_the_quality_figures(team):
+    project = team.project()
+    project.import_answers({"one": "aa", "two": "bb"})
+
+    def annotators() -> list[dict]:
+        return project.call("GET", "/quality")["annotators"]
+
+    before = annotators()
+    first, second = (task["id"] for task in project.tasks())
+    correction = correct(team.lead, first, "a", "c")
+    # A later decision, so that the undo does not change the time of the latest one.
+    correct(team.lead, second, "b", "c")
+    corrected = annotators()
+    undo(team.lead, correction)
+    assert before != corrected != annotators() != before

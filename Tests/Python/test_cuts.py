@@ -73,6 +73,22 @@ def test_annotators_hear_only_the_neighbours_of_their_own_tasks(site, people):
         ada.call("GET", f"/api/v1/tasks/{task['id']}/context/{far_chunk}/audio")
 
 
+def test_the_new_tasks_of_a_moved_cut_stay_reserved(site, people):
+    ada, ben = people
+    project, tasks = recorded(site, "Reserved", policy="1/1")
+    allocations = f"/api/v1/projects/{project['id']}/allocations"
+    person = ada.call("GET", "/api/v1/session")["user"]["id"]
+    # The limit is reached, so the new tasks are reserved only if they inherit it.
+    site.lead.call("POST", allocations, {"people": [person], "max_tasks": len(tasks)})
+    move_end(site.lead, tasks[0], 800)
+    assert serve(ben, project) is None
+    answered = set()
+    while served := serve(ada, project):
+        submit(ada, served, "a tone")
+        answered.add(served["task"]["id"])
+    assert len(answered) == len(tasks) and len(answered - {task["id"] for task in tasks}) == 2
+
+
 def test_passages_have_context_and_rows_of_a_table_have_none(site):
     project = site.create_project("Texts", kind="classification", labels=["a", "b"])
     paragraphs = [f"Paragraph {number} says" + " a few more words" * 25 + "." for number in range(3)]

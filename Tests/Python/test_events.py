@@ -116,6 +116,17 @@ def test_a_job_that_begins_and_ends_between_two_looks_is_told(site):
     assert told["data"]["newest"] == job["id"]
 
 
+def test_a_stream_ends_when_its_project_is_deleted(site):
+    project = site.create_project("Doomed")["id"]
+    with Listener(site.lead, project) as listener:
+        listener.next_of("progress", lambda it: it["annotations"] == 0)
+        site.lead.call("POST", f"/api/v1/projects/{project}/deletion", {"name": "Doomed"})
+        heartbeats = 0
+        for line in listener.response:
+            heartbeats += line == b":\n"
+            assert heartbeats < 2, "the stream is still open"
+
+
 def ends_with_its_server(server: Server, listener: Listener) -> None:
     """A stop waits for no stream: each is ended as a whole answer is, and the process goes before its deadline."""
     start = time.monotonic()

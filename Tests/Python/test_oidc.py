@@ -195,6 +195,17 @@ def test_keys_change_and_the_provider_goes_away(service, open_page, tmp_path):
         expect(again.get_by_role("alert")).to_contain_text("cannot be reached")
 
 
+def test_reset_links_are_refused_without_passwords(provider, tmp_path):
+    with Service(tmp_path / "data", provider, "--no-passwords") as own:
+        for path, body in [
+            ("users/1/reset-link", None),
+            ("reset-link", {"token": "any"}),
+            ("reset-link/password", {"token": "any", "password": PASSWORD}),
+        ]:
+            with pytest.raises(AssertionError, match=r"403.*Password login is switched off"):
+                own.lead.call("POST", f"/api/v1/{path}", body)
+
+
 def test_a_client_without_a_secret_is_known_by_its_verifier(open_page, tmp_path):
     """Of the provider, which takes the code of a public client for the verifier alone whose hash it was shown."""
     provider = Provider(free_ports(1)[0], tmp_path / "log", "--require-nonce", module="pkce_provider")
