@@ -97,6 +97,16 @@ def test_a_late_answer_counts_if_there_is_room_and_is_kept_otherwise(site):
         team.call("ben", "GET", f"/tasks/{taken['task']['id']}/uncounted-answers")
 
 
+def test_only_the_last_ten_late_answers_are_kept(site):
+    labels = [f"label {number}" for number in range(13)]
+    team = Team(site, ["ada"], tasks=1, labels=labels)
+    served = team.answer("ada", labels[0])
+    for label in labels[1:]:
+        with refused(409):
+            team.send("ada", "POST", served, label)
+    assert team.uncounted(served["task"]["id"]) == [("ada", label, "late") for label in labels[3:]]
+
+
 def test_the_quorum_decides_again_after_a_correction(site):
     team = Team(site, ["ada", "ben"], tasks=1, policy="2/2")
     team.answer("ada", "cat")
@@ -135,6 +145,35 @@ def test_undo_reopens_the_task_that_the_answer_settled_and_reserves_it(site):
     team.answer("ada", "dog")
     assert team.tasks()[0]["consensus"]["label"] == "dog"
     assert team.uncounted(served["task"]["id"]) == [("ada", "cat", "withdrawn")]
+
+
+def test_an_outvoted_answer_stays_because_its_task_cannot_come_back(site):
+    team = Team(site, ["ada", "ben", "cem"], tasks=1, policy="2/3")
+    served = team.answer("ada", "cat")
+    for name in ("ben", "cem"):
+        team.answer(name, "dog")
+    with refused(409):
+        team.send("ada", "DELETE", served)
+    assert (team.votes(), team.uncounted(served["task"]["id"])) == ([["cat", "dog", "dog"]], [])
+    assert team.tasks()[0]["consensus"]["label"] == "dog"
+
+
+def test_a_running_freeze_holds_only_the_answers_that_were_settled_before_it(site):
+    if not (site.data / "quorum.sqlite").exists():
+        pytest.skip("the test puts an unfinished version into the SQLite file")
+    team = Team(site, ["ada"], tasks=2)
+    earlier = team.answer("ada", "cat")
+    task = earlier["task"]["id"]
+    with contextlib.closing(sqlite3.connect(site.data / "quorum.sqlite", timeout=30)) as db, db:
+        db.execute(
+            "INSERT INTO version (project, name, digest, train, validation, test, seed, examples, created_at,"
+            " unfinished) SELECT ?, 'unfinished', 'unfinished', 1, 0, 0, '0', 1, decided_at, 1 FROM consensus"
+            " WHERE task = ?", [team.id, task])
+    later = team.answer("ada", "cat")
+    with refused(409):
+        team.send("ada", "DELETE", earlier)
+    team.send("ada", "DELETE", later)
+    assert team.votes() == [["cat"], []]
 
 
 def test_an_old_answer_can_be_changed_only_while_its_task_is_open(site):

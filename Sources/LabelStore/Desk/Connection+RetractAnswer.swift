@@ -32,6 +32,7 @@ extension Connection {
         let (state, isGold) = try one("SELECT state, gold FROM task WHERE id = $1", annotation.task)
             .decode(TaskState.self, Bool.self)
         if isGold, project.gold.givesFeedback { return false }
+        if !isGold, try isBeingFrozen(annotation.task, in: project.id) { return false }
         if at < annotation.submittedAt.advanced(by: undoPeriod) { return true }
         guard isGold else { return state != .settled }
         // A gold task that was always or never open would stand out, so it behaves like the task before it.
@@ -43,6 +44,16 @@ extension Connection {
             ORDER BY s.expires_at DESC LIMIT 1
             """, project.id, annotation.annotator, annotation.submittedAt)
         return try previous?.decode(TaskState.self) != .settled
+    }
+
+    /// Whether the task was settled when a freeze that is still running began. Changing one of its answers would make
+    /// that freeze start again, and a busy project would never finish one.
+    private func isBeingFrozen(_ task: TaskID, in project: ProjectID) throws(StoreError) -> Bool {
+        try first(
+            """
+            SELECT 1 FROM consensus d CROSS JOIN version v
+            WHERE d.task = $1 AND v.project = $2 AND v.unfinished = 1 AND v.created_at >= d.decided_at
+            """, task, project) != nil
     }
 
     /// Whether the task would need another answer without this one. If not, its author could not answer again.

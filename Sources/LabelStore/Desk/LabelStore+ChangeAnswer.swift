@@ -3,7 +3,7 @@ package import QuorumCore
 extension LabelStore {
     /// Takes back the annotator's answer and leases the task to them again. Does nothing if there is no answer.
     ///
-    /// - Throws: `.taskClosed` if the answer can no longer be changed.
+    /// - Throws: `.taskClosed` if the answer can no longer be changed, or if the other answers settle the task.
     package func withdrawAnswer(
         to id: AssignmentID, by annotator: UserID, lease: Duration, at: Timestamp
     ) async throws(StoreError) {
@@ -17,6 +17,8 @@ extension LabelStore {
             try db.retract(
                 annotation, of: locked, as: .withdrawn, in: project, by: annotator, until: at.advanced(by: lease),
                 events: &events, at: at)
+            // If the other answers settle the task, the lease has ended. Throwing rolls the withdrawal back.
+            guard try db.lockAssignment(id, of: annotator).state == .live else { throw StoreError.unchangeable }
             try db.audit(events, at: at)
         }
     }

@@ -1,5 +1,8 @@
 package import QuorumCore
 
+/// The number of late answers that are kept per annotator and task.
+private let maxLateAnswers = 10
+
 /// An answer that stays in a task's record but is not a vote.
 package struct UncountedAnswer: Sendable, Hashable {
     package enum Reason: String, Sendable, Codable, CaseIterable {
@@ -72,7 +75,7 @@ extension LabelStore {
 }
 
 extension Connection {
-    /// Stores a refused answer once, however often it is sent.
+    /// Stores a refused answer once, however often it is sent. Beyond `maxLateAnswers`, it replaces the oldest.
     fileprivate func keepLate(
         _ answer: String, to id: AssignmentID, by annotator: UserID, at: Timestamp
     ) throws(StoreError) {
@@ -85,6 +88,10 @@ extension Connection {
         try record(
             UncountedAnswer(annotator: annotator, answer: answer, reason: .late, submittedAt: at, recordedAt: at),
             to: task)
+        let late = "FROM uncounted_answer WHERE task = $1 AND annotator = $2 AND reason = 'late'"
+        try run(
+            "DELETE \(late) AND id NOT IN (SELECT id \(late) ORDER BY id DESC LIMIT \(maxLateAnswers))", task.id,
+            annotator)
         try audit([AuditEntry("annotation.late", "task \(task.id)", by: annotator)], at: at)
     }
 

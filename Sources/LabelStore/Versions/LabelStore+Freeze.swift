@@ -1,6 +1,6 @@
 package import QuorumCore
 
-/// The maximum number of attempts to freeze a version when concurrent erasures force a restart.
+/// The maximum number of attempts to freeze a version when concurrent changes force a restart.
 private let maxAttempts = 10
 
 extension LabelStore {
@@ -24,18 +24,23 @@ extension LabelStore {
         let request = FreezeRequest(
             project: project, ratios: ratios, seed: seed, includesGold: includingGold, filter: filter, admin: admin,
             at: at)
+        let start = ContinuousClock.now
         // Freeze one version at a time, because each needs two connections.
         return try await freezeLock.withLock("") { () async throws(StoreError) -> DatasetVersion in
             for _ in 0..<maxAttempts {
-                if let version = try await self.freeze(request) { return version }
+                let now = at.advanced(by: ContinuousClock.now - start)
+                if let version = try await self.attemptFreeze(request, at: now) { return version }
             }
-            throw StoreError(.unavailable, "Data in this project is being erased; freeze it once that is done.")
+            throw StoreError(
+                .unavailable,
+                "Data in this project kept being erased, relabeled or taken back during freezing; try again in a few "
+                    + "minutes.")
         }
     }
 
-    /// - Returns: nil if data in the project was erased or relabeled in the meantime.
-    private func freeze(_ request: FreezeRequest) async throws(StoreError) -> DatasetVersion? {
-        let id = try await write { (db) throws(StoreError) in try db.beginVersion(request) }
+    /// - Returns: nil if data in the project was erased, relabeled or retracted in the meantime.
+    private func attemptFreeze(_ request: FreezeRequest, at: Timestamp) async throws(StoreError) -> DatasetVersion? {
+        let id = try await write { (db) throws(StoreError) in try db.beginVersion(request, at: at) }
         do throws(StoreError) {
             let version = try await copy(request, to: id)
             if version?.id != id { try await removeUnfinished(id) }
@@ -62,7 +67,7 @@ extension LabelStore {
                 return .complete(content.summary)
             }
         } catch {
-            // A foreign key violation means that rows were erased after the snapshot.
+            // A foreign key violation means that rows were erased or retracted after the snapshot.
             guard error.code == .notFound else { throw error }
             return nil
         }
@@ -92,7 +97,9 @@ private enum CopiedVersion: Sendable {
 
 extension Connection {
     /// Inserts a placeholder version that stays hidden until it is finished.
-    fileprivate func beginVersion(_ request: FreezeRequest) throws(StoreError) -> VersionID {
+    ///
+    /// - Parameter at: The start of this attempt. Authors cannot change their answers to the tasks settled by then.
+    fileprivate func beginVersion(_ request: FreezeRequest, at: Timestamp) throws(StoreError) -> VersionID {
         try requireActive(request.project)
         var random = SystemRandomNumberGenerator()
         let name = "unfinished-\(random.next())-\(random.next())"
@@ -101,7 +108,7 @@ extension Connection {
             INSERT INTO version (project, name, digest, train, validation, test, seed, examples, created_at, unfinished)
             VALUES ($1, $2, $2, $3, $4, $5, $6, 1, $7, 1) RETURNING id
             """, request.project, name, request.ratios.train, request.ratios.validation, request.ratios.test,
-            String(request.seed), request.at
+            String(request.seed), at
         ).decode()
     }
 
@@ -124,9 +131,10 @@ extension Connection {
         let name = "v\(number + 1)"
         let finished = try run(
             """
-            UPDATE version SET name = $2, digest = $3, parent = $4, examples = $5, task_filter = $6, unfinished = 0
+            UPDATE version SET name = $2, digest = $3, parent = $4, examples = $5, task_filter = $6, created_at = $7,
+                unfinished = 0
             WHERE id = $1
-            """, id, name, summary.digest, summary.parent, summary.examples, request.filter?.json)
+            """, id, name, summary.digest, summary.parent, summary.examples, request.filter?.json, request.at)
         guard finished == 1 else { return nil }
         try enqueueWebhookEvent(
             .versionFrozen, in: request.project,
