@@ -177,6 +177,21 @@ def test_browsing_reveals_nothing_of_unsettled_tasks_and_costs_none(service):
     assert tasks.served_texts() == {TEXTS[item] for item in "efg"}
 
 
+@pytest.mark.parametrize("reveal", [False, True])
+def test_a_gold_label_is_hidden_until_it_is_asked_for(service, reveal):
+    tasks = create(service.lead, f"gold-{reveal}", gold={"rate": 1})
+    tasks.add("items", [{"id": "a", "text": "plain"}])
+    tasks.add("gold", [{"id": "b", "text": "golden", "label": "secret"}])
+    row = tasks.row("b")
+    assert (row["hidden"], row["consensus"]) == (True, None)
+    assert "secret" not in tasks.download()
+    assert (tasks.items(label="secret"), tasks.items(sort="label")) == ("", "ab")
+    assert [sum(tasks.get("/counts", **query)["counts"].values()) for query in ({}, {"label": "secret"})] == [1, 0]
+    if reveal:
+        assert tasks.row("b", reveal=True)["consensus"]["label"] == "secret"
+    assert tasks.served_texts() == ({"plain"} if reveal else {"plain", "golden"})
+
+
 @pytest.mark.parametrize("way", ["task", "list", "download"])
 def test_whoever_opens_the_answers_is_not_asked_the_task(service, way):
     tasks = create_messages(service.lead, f"opened-{way}")

@@ -29,7 +29,7 @@ struct TaskRowJSON: Codable, Sendable, NamedSchema {
     @Nullable var consensus: TaskJSON.Consensus?
     /// null for a settled task, and if there are no answers or they are hidden.
     @Nullable var leading: Leading?
-    /// Whether the task has answers that the caller has not seen and did not ask for.
+    /// Whether the task has answers or a gold label that the caller has not seen and did not ask for.
     let hidden: Bool
 
     init(_ listed: ListedTask, names: UserNames) {
@@ -46,7 +46,7 @@ struct TaskRowJSON: Codable, Sendable, NamedSchema {
         annotators = detail.annotations.map(\.annotator).sorted().map { names[$0] }
         answeredAt = detail.annotations.map(\.submittedAt).max()?.dateTime
         flags = listed.found.openFlags
-        hidden = !listed.showsAnswers && !detail.annotations.isEmpty
+        hidden = !listed.showsAnswers && (!detail.annotations.isEmpty || detail.consensus != nil)
         guard listed.showsAnswers else { return }
         if let label = detail.consensus {
             consensus = TaskJSON.Consensus(

@@ -10,8 +10,8 @@ struct ListedTask: Sendable {
 
 /// Finds tasks, and decides whose answers the reader sees.
 ///
-/// Whoever sees a task's answers is never asked that task. So that browsing costs nobody any tasks, the answers to open
-/// and contested tasks are hidden from those who may label, until they ask for them.
+/// Whoever sees a task's answers is never asked that task. So that browsing costs nobody any tasks, the answers to
+/// open, contested and gold tasks are hidden from those who may label, until they ask for them.
 struct TaskSearchService: Sendable {
     /// A search can read a whole project. Each lane runs one at a time, which leaves connections for labeling.
     private enum Lane: String { case page, background }
@@ -22,7 +22,7 @@ struct TaskSearchService: Sendable {
     init(store: LabelStore) { self.store = store }
 
     /// - Parameters:
-    ///   - revealing: Whether the reader asked for the answers to unsettled tasks.
+    ///   - revealing: Whether the reader asked for the answers to unsettled and gold tasks.
     ///   - isBulk: Whether the page is one of many that nobody waits for singly.
     func search(
         _ filter: TaskFilter, order: TaskOrder, after cursor: TaskCursor?, limit: Int, revealing: Bool,
@@ -49,7 +49,9 @@ struct TaskSearchService: Sendable {
         let showsAll = revealing || !reader.role.may(.label)
         let listed = tasks.map { task in
             // An expert can send a contested task back for more answers.
-            let canBeServed = [.open, .contested].contains(task.detail.task.state) && !task.isRevealed
+            let isUnsettled = [.open, .contested].contains(task.detail.task.state)
+            let isGold = task.detail.consensus?.method == ConsensusLabel.gold
+            let canBeServed = (isUnsettled || isGold) && !task.isRevealed
             return ListedTask(found: task, showsAnswers: showsAll || !canBeServed)
         }
         let seen = listed.filter { $0.showsAnswers && !$0.found.isRevealed }.map(\.found.detail)

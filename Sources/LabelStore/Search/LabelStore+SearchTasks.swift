@@ -30,7 +30,8 @@ extension LabelStore {
         }
     }
 
-    /// Counts the matches in each state, whichever state the filter asks for.
+    /// Counts the matches in each state, whichever state the filter asks for. Like the project's progress, the counts
+    /// leave out gold tasks.
     package func countTasks(
         in project: Project, matching filter: TaskFilter
     ) async throws(StoreError) -> [TaskState: Int] {
@@ -40,7 +41,9 @@ extension LabelStore {
             var counts: [TaskState: Int] = [:]
             for state in TaskState.allCases {
                 filter.state = state
-                let query = try TaskQuery(listing: filter, in: project, db: db)
+                var query = try TaskQuery(listing: filter, in: project, db: db)
+                // Testing `t.gold` would read every row instead of only the index.
+                query.require("t.id NOT IN (SELECT g.id FROM task g WHERE g.project = $1 AND g.gold = 1)")
                 counts[state] = try db.queryOnce("SELECT COUNT(*) \(query.clauses)", query.arguments).first?.decode(
                     Int.self)
             }

@@ -3,6 +3,7 @@ package import QuorumCore
 /// Selects tasks of a project, for a search, a download or a version. A task must meet every condition that is set.
 ///
 /// No condition looks at the answers to an unsettled task, so a match reveals nothing about a vote in progress.
+/// The labels of gold tasks are ignored too, except for a version that includes gold tasks.
 package struct TaskFilter: Sendable, Hashable {
     /// A condition on an imported column.
     package struct Column: Sendable, Hashable {

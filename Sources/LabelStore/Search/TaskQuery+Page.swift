@@ -38,7 +38,8 @@ extension TaskQuery {
         case .id: return nil
         case .text:
             join(.chunk)
-            return (dialect.sortable("COALESCE(c.text, (SELECT d.label FROM consensus d WHERE d.task = t.id))"), true)
+            let transcript = "SELECT d.label FROM consensus d WHERE d.task = t.id AND \(Self.isNotGoldLabel)"
+            return (dialect.sortable("COALESCE(c.text, (\(transcript)))"), true)
         case .label:
             join(.consensus)
             let isNumber = project.kind.answerShape == .number

@@ -13,6 +13,8 @@ struct TaskQuery {
 
     let project: Project
     let dialect: Dialect
+    /// Whether `consensus d` includes the labels of gold tasks. If so, a match or an order can give them away.
+    var usesGoldLabels = false
     private(set) var arguments: [any SQLConvertible] = []
     private var conditions: [String] = []
     private var tables: Set<Table> = []
@@ -58,6 +60,7 @@ struct TaskQuery {
     static let group = "COALESCE(c.group_name, s.group_name)"
     /// In hundredths of a percent. Null for a label that nobody voted on.
     static let agreement = "d.support * 10000 / NULLIF(d.votes, 0)"
+    static let isNotGoldLabel = "d.method <> '\(ConsensusLabel.gold)'"
 
     /// The `FROM` and `WHERE` clauses. SQLite keeps the order of a `CROSS JOIN`, and PostgreSQL chooses its own.
     var clauses: String {
@@ -74,6 +77,7 @@ struct TaskQuery {
         if tables.contains(.consensus) {
             // The unary plus keeps SQLite from starting with this table.
             from += " LEFT JOIN consensus d ON d.task = \(dialect.isSQLite ? "+" : "")t.id"
+            if !usesGoldLabels { from += " AND \(Self.isNotGoldLabel)" }
         }
         if tables.contains(.annotator) {
             from += " LEFT JOIN account u ON u.id = (SELECT MIN(a.annotator) FROM annotation a WHERE a.task = t.id)"

@@ -39,6 +39,7 @@ struct SettledTasks {
         var filter = filter ?? TaskFilter()
         filter.state = .settled
         var settled = try TaskQuery(filter, in: project, db: db)
+        settled.usesGoldLabels = includingGold
         // Booleans are 0 or 1, so this admits gold tasks only with `includingGold`.
         let isAdmitted = "t.gold <= \(settled.bind(includingGold))"
         var last = TaskID(0)

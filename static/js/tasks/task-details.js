@@ -27,10 +27,12 @@ export function contentOf({ text, a, b }) {
 
 /** Says what opening the answers costs, before they are opened. */
 export function hiddenAnswers(page, row, onOpen) {
+  // Among settled tasks, only gold ones are hidden.
+  const isGold = row.state === "settled";
   return element(
     "div",
     { class: "stack" },
-    element("p", {}, t("tasks.panel.has-answers", { count: row.annotators.length })),
+    element("p", {}, isGold ? t("tasks.panel.gold") : t("tasks.panel.has-answers", { count: row.annotators.length })),
     element("p", { class: "notice" }, t("tasks.panel.warning")),
     element(
       "div",

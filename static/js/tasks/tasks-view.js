@@ -105,7 +105,9 @@ export class TasksView {
   #showFoot() {
     const earlierPages = this.#address.earlierPages;
     const first = (earlierPages?.length ?? 0) * PAGE_SIZE;
-    const total = matchCount(this.counts, this.#address.get("state"));
+    const counted = matchCount(this.counts, this.#address.get("state"));
+    // Gold tasks are listed but not counted.
+    const total = counted === null ? null : Math.max(counted, first + this.#rows.length);
     let range = "";
     if (total !== null && (earlierPages === null || total <= PAGE_SIZE)) range = t("tasks.count", { count: total });
     else if (total !== null) range = t("tasks.range", { first: first + 1, last: first + this.#rows.length, total });
