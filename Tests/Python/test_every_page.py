@@ -103,4 +103,4 @@ def test_page_has_no_faults(site, projects, new_page, scene, locale):
         if FOLDER:
             page.screenshot(path=REPOSITORY / Path(FOLDER) / f"{scene}-{view}.png", full_page=True)
         faults[view] = faults_of(page)
-    assert {view: found for view, found in faults.items() if found} == {}
+    assert not any(faults.values()), faults

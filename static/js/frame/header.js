@@ -51,5 +51,5 @@ function brand() {
     circles("cut", [[16, 16, 3.4], [16, 6.6, 3.1], [24.1, 11.3, 3.1], [24.1, 20.7, 3.1]]),
     circles("ring", [[16, 25.4, 2.4], [7.9, 20.7, 2.4], [7.9, 11.3, 2.4]]),
   );
-  return element("a", { class: "brand", href: "/" }, logo, element("span", {}, "Quorum"));
+  return element("a", { class: "brand", href: "/" }, logo, element("span", { class: "wordmark" }, "Quorum"));
 }

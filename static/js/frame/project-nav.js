@@ -72,6 +72,7 @@ export class ProjectNav {
       const links = pages.map((page) => link(page, page === currentPage, t(`page.${page}`)));
       this.pages = element("nav", { class: "subnav", "aria-label": name }, links);
     }
+    for (const nav of [this.sections, this.pages]) if (nav) new ResizeObserver(() => revealCurrent(nav)).observe(nav);
   }
 
   /** @param {object} counts the response of `GET /projects/:project/counts` */
@@ -81,15 +82,15 @@ export class ProjectNav {
     }
   }
 
-  /** Scrolls a narrow, horizontal navigation to the current section. */
-  revealCurrent() {
-    const current = this.sections.querySelector("[aria-current]")?.getBoundingClientRect();
-    if (current) this.sections.scrollLeft += current.left + (current.width - innerWidth) / 2;
-  }
-
   #counter(count) {
     const target = element("span", { class: "count" });
     this.#counters.push({ target, count });
     return target;
   }
+}
+
+/** Scrolls a navigation that is wider than the screen to its current entry. */
+function revealCurrent(nav) {
+  const current = nav.querySelector("[aria-current]")?.getBoundingClientRect();
+  if (current) nav.scrollLeft += current.left + (current.width - innerWidth) / 2;
 }

@@ -57,7 +57,6 @@ function showFrame(session, project, name) {
   const projectName = element("p", { class: "project-name", id: "project-name" }, element("bdi", {}, project.name));
   setTitle(t(`page.${name}`), project.name);
   showHeader(projectName, nav.sections, accountLinks(session));
-  nav.revealCurrent();
   if (nav.pages) byId("main").prepend(nav.pages);
   return nav;
 }

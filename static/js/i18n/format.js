@@ -1,6 +1,6 @@
 // Formats numbers, sizes and times for the current locale.
 
-import { locale } from "./language.js";
+import { isolate, locale } from "./language.js";
 
 const BYTE_UNITS = ["byte", "kilobyte", "megabyte", "gigabyte", "terabyte"];
 const formats = new Map();
@@ -66,5 +66,5 @@ export function formatSeconds(seconds, digits = 1) {
 
 /** Joins items with commas and "and", or with "or" if `type` is `disjunction`. */
 export function formatList(items, type = "conjunction") {
-  return formatter(Intl.ListFormat, { type }).format(items);
+  return formatter(Intl.ListFormat, { type }).format(items.map(isolate));
 }

@@ -15,6 +15,11 @@ export const locale = navigator.languages.find((tag) => baseOf(tag) === language
 
 export const direction = RIGHT_TO_LEFT.has(language) ? "rtl" : "ltr";
 
+/** Keeps left-to-right text, such as a name, from reordering the right-to-left sentence around it. */
+export function isolate(text) {
+  return direction === "rtl" ? `\u2068${text}\u2069` : text;
+}
+
 /** Stores the language for this browser and reloads the page in it. */
 export function switchLanguage(tag) {
   localStorage.setItem(STORAGE_KEY, tag);

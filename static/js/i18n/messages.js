@@ -2,7 +2,7 @@
 // `{{name}}` is a placeholder, and a message that depends on `count` has a key for each plural form, such as `_one`.
 // Importing this module also translates the static text of the page.
 
-import { direction, language, locale } from "./language.js";
+import { direction, isolate, language, locale } from "./language.js";
 
 const PLACEHOLDER = /\{\{(\w+)\}\}/;
 const TRANSLATED_ATTRIBUTES = ["aria-label", "placeholder", "title", "label"];
@@ -72,8 +72,7 @@ function template(key, count) {
 
 function display(value) {
   if (typeof value === "number") return numbers.format(value);
-  // Isolation keeps a left-to-right name from reordering the right-to-left sentence around it.
-  return typeof value === "string" && direction === "rtl" ? `\u2068${value}\u2069` : value;
+  return typeof value === "string" ? isolate(value) : value;
 }
 
 async function load(tag) {

@@ -17,6 +17,8 @@ export class MemberTable {
   #container = byId("members");
   /** The number of answers by user id, or null until it is loaded. */
   #answers = null;
+  /** False in a large team, where the server only counts for those who answered most recently. */
+  #hasAllCounts = true;
 
   /** @param {() => Promise<void>} reload called after changing a role or removing a member */
   constructor(page, reload) {
@@ -38,8 +40,9 @@ export class MemberTable {
 
   /** Loads apart from the members, so that the table does not wait for it. */
   async loadAnswerCounts() {
-    const { annotators } = await this.#page.api.get(`${this.#page.path}/progress`);
-    this.#answers = new Map(annotators.map(({ id, annotations }) => [id, annotations]));
+    const { people, people_count: count } = await this.#page.api.get(`${this.#page.path}/activity?days=1`);
+    this.#answers = new Map(people.map(({ id, answers }) => [id, answers]));
+    this.#hasAllCounts = people.length === count;
     this.#showAnswerCounts();
     return false;
   }
@@ -49,6 +52,7 @@ export class MemberTable {
     if (this.#answers === null) return;
     for (const cell of this.#container.querySelectorAll("[data-member]")) {
       const annotator = Number(cell.dataset.member);
+      if (!this.#hasAllCounts && !this.#answers.has(annotator)) continue;
       const href = pageURL(this.#page.project, "tasks", { annotator });
       renderIfChanged(cell, this.#answers.get(annotator) ?? 0, (count) =>
         count === 0 ? formatCount(count) : element("a", { href }, formatCount(count)),

@@ -34,7 +34,7 @@ extension Report {
 
     private var header: HTML {
         var source: HTML?
-        if case .text(let name) = settings["source"] { source = #"<p class="soft">\#(name)</p>"# }
+        if case .text(let name) = settings["source"] { source = #"<p class="source" tabindex="0">\#(name)</p>"# }
         return """
             <header class="top">\(source)
             <h1><span class="verdict \(verdict.rawValue)">\(conclusion)</span> \
