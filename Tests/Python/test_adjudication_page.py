@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import WIDE, log_in
+from browser_support import NARROW, WIDE, faults_of, log_in
 from export_support import PASSWORD, wait_for
 from review_support import Project
 
@@ -184,3 +184,20 @@ def test_a_second_expert_learns_that_there_is_a_decision_but_not_which(site, new
     page.get_by_role("button", name="Your decisions").click()
     page.get_by_role("dialog").get_by_role("button", name="Undo").click()
     expect(page.get_by_text("first text")).to_be_visible()
+
+
+def test_the_answers_are_in_view_above_a_long_list_of_labels(site, new_page):
+    project = Project.create(site.lead, labels=list("abcdefghijklmnopqrstuvwxyz"))
+    project.import_answers({"Which letter?": "ab"})
+    page = open_page(site, new_page, f"/adjudicate/{project.id}")
+    expect(page.locator(".answer-groups > li")).to_have_count(2)
+    answers, labels, decision = (page.locator(part).bounding_box() for part in ("#answers", ".label-list", "#decision"))
+    assert answers["y"] + answers["height"] <= min(labels["y"], decision["y"])
+    expect(page.locator(".chosen-labels")).to_be_hidden()
+    page.locator(".answer-groups button.answer").last.click()
+    expect(page.get_by_role("radio", name="b")).to_be_checked()
+
+    page.set_viewport_size(NARROW)
+    assert page.locator("#header").bounding_box()["height"] < 120
+    assert page.locator("#discard").bounding_box()["y"] == page.locator("#submit").bounding_box()["y"]
+    assert faults_of(page) == []

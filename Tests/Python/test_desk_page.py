@@ -230,3 +230,45 @@ def test_a_lead_sends_an_answer_back_from_the_task_and_sees_its_record(site, new
     expect(page.get_by_text("Sent back to ada by lead")).to_be_visible()
     expect(page.get_by_text("It purrs.")).to_be_visible()
     assert team.take("ada")[0]["returned"] == {"answer": "dog", "remark": "It purrs."}
+
+
+def test_an_answer_on_which_the_server_keeps_failing_holds_up_only_its_own_task(site, new_page):
+    team = Team(site, ["ada"], tasks=3)
+    failing = f"**/assignments/{team.take('ada')[0]['assignment']['id']}/annotation"
+    page = open_desk(new_page, team, "ada")
+    page.expected.append("500")
+    methods = []
+    page.route(failing, lambda route: (methods.append(route.request.method), route.fulfill(status=500)))
+    page.keyboard.press("1")
+    expect(page.get_by_text("1 answer is not sent yet")).to_be_visible()
+    page.locator("#undo").click()
+    expect(shown_text(page)).to_have_text("Text 0")
+    page.keyboard.type("212")
+    expect(page.get_by_text("The server keeps failing")).to_be_visible()
+    assert team.votes() == [[], ["cat"], ["dog"]]
+    assert set(methods) == {"POST"}
+    page.unroute(failing)
+    page.get_by_role("button", name="Try now").click()
+    expect(page.get_by_role("heading", name="All done")).to_be_visible()
+    assert team.votes() == [["dog"], ["cat"], ["dog"]]
+
+
+def test_logging_out_without_a_connection_says_that_it_failed(site, new_page):
+    page = open_desk(new_page, Team(site, ["ada"], tasks=1), "ada")
+    page.expected += [OFFLINE, "401"]
+    page.context.set_offline(True)
+    page.get_by_role("button", name="Log out").click()
+    expect(page.get_by_text("You are still logged in")).to_be_visible()
+    expect(shown_text(page)).to_have_text("Text 0")
+    page.context.set_offline(False)
+    page.get_by_role("button", name="Log out").click()
+    page.wait_for_url("**/login*")
+
+
+def test_the_key_hint_of_the_guidelines_keeps_its_distance_in_arabic(site, new_page):
+    team = Team(site, ["ada"], tasks=1, guidelines="Read it twice.")
+    page = new_page(site.base, locale="ar")
+    log_in(page, "ada", f"/annotate/{team.id}")
+    expect(page.locator("#guidelines kbd")).to_be_visible()
+    title, hint = (page.locator(f"#guidelines-title > {part}").bounding_box() for part in ("span", "kbd"))
+    assert title["x"] - (hint["x"] + hint["width"]) >= 4

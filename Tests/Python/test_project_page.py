@@ -101,3 +101,12 @@ def test_a_failed_cancel_is_reported_and_can_be_retried(sqlite_team, new_page):
     page.route("**/jobs/1", lambda route: (jobs.clear(), route.fulfill(status=204)))
     cancel.click()
     expect(page.locator("#jobs")).to_be_hidden()
+
+
+def test_the_label_of_a_finished_chart_is_clear_of_its_line(sqlite_team, page):
+    project = Project(sqlite_team)
+    project.add("t", 2)
+    project.work("ann")
+    page.goto(f"/projects/{project.id}")
+    label, drawing = (page.locator(f".line-chart > {part}").bounding_box() for part in (".now", "svg"))
+    assert label["y"] + label["height"] <= drawing["y"]

@@ -5,8 +5,9 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import NARROW, WIDE, log_in
+from browser_support import NARROW, WIDE, faults_of, log_in
 from export_support import recording
+from review_support import Project
 from search_support import ROWS, create, create_messages
 
 TEXTS = {item: text for item, text, *_ in ROWS}
@@ -146,3 +147,65 @@ def test_space_plays_a_task_and_a_dropped_recording_is_found(site, new_page):
         }""", list(recording(["digits/4", "digits/7"], seed=1)))
     page.dispatch_event("#list", "drop", {"dataTransfer": dropped})
     expect(page.get_by_role("dialog")).to_contain_text("Yes, in 1 task.")
+
+
+def test_contested_tasks_are_reopened_and_discarded_singly_or_together(site, new_page):
+    project = Project.create(site.lead)
+    project.import_answers({"first": "ab", "second": "ab", "third": "ab", "agreed": "aa"})
+    ids = [task["id"] for task in project.tasks()]
+    page = open_tasks(site, new_page, project.id)
+    panel, selection, states = page.locator("#panel"), page.locator("#selection"), page.locator("td.cell-state")
+    undo = page.locator(".toast").get_by_role("button", name="Undo")
+    panel.get_by_role("button", name="Ask more people").click()
+    page.get_by_role("button", name="Ask them").click()
+    expect(states).to_have_text(["Open", "Contested", "Contested", "Settled"])
+    undo.click()
+    panel.get_by_role("button", name="Discard").click()
+    expect(states).to_have_text(["Discarded", "Contested", "Contested", "Settled"])
+    undo.click()
+    expect(page.locator("tbody").get_by_role("checkbox")).to_have_count(3)
+
+    page.get_by_label("Select all contested tasks on this page").check()
+    page.get_by_label(f"Select task {ids[1]}").press("Space")
+    expect(selection).to_contain_text("2 tasks selected")
+    assert faults_of(page) == []
+    selection.get_by_role("button", name="Discard").click()
+    expect(states).to_have_text(["Discarded", "Contested", "Discarded", "Settled"])
+    expect(selection).to_be_hidden()
+    undo.click()
+    expect(states).to_have_text(["Contested", "Contested", "Contested", "Settled"])
+
+    # A task that somebody else has decided meanwhile does not keep the others from being reopened.
+    page.expected.append("409")
+    page.get_by_label("Select all contested tasks on this page").check()
+    selection.get_by_role("button", name="Ask more people").click()
+    page.route(f"**/tasks/{ids[0]}/adjudication", lambda route: route.fulfill(status=409, json={"detail": "Taken."}))
+    page.get_by_role("button", name="Ask them").click()
+    expect(page.locator(".toast p")).to_have_text("2 tasks are open for more answers. The rest failed: Taken.")
+    expect(states).to_have_text(["Contested", "Open", "Open", "Settled"])
+
+
+def test_the_panel_shows_settled_labels_around_a_task_but_no_open_answers(site, new_page):
+    created = site.create_project("around", policy="2/2", chunking={"min": 0.3, "max": 2, "pause": 0.3})
+    site.upload(created, "digits.wav", recording(["digits/1", "digits/2", "digits/3"], 1))
+    project = Project(site.lead, created["id"], created["name"])
+    first, second, third = (row["id"] for row in project.call("GET", "/task-search")["tasks"])
+    answers = [(first, "ann", "one"), (first, "bob", "one"), (third, "ann", "three")]
+    project.import_rows("annotations", [{"task": task, "annotator": by, "label": text} for task, by, text in answers])
+    page = open_tasks(site, new_page, project.id, f"?task={second}")
+    expect(page.locator("#panel .around > *")).to_have_text(["Before", "one"])
+    assert project.call("GET", "/task-search")["tasks"][2]["hidden"]
+
+
+def test_a_version_names_its_filter_and_export_options_in_words(site, new_page):
+    tasks = create_messages(site.lead, "described")
+    path = f"/api/v1/projects/{tasks.id}"
+    chunk = tasks.row("a")["chunk"]
+    conditions = {"source": chunk["source"], "min_agreement": 50, "columns": [{"name": "year", "min": "2000"}]}
+    site.lead.call("POST", f"{path}/versions", {"filter": conditions})
+    site.lead.call("POST", f"{path}/versions/v1/exports", {"format": "jsonl", "fail_on": "none"})
+    page = new_page(site.base)
+    log_in(page, "lead", f"/projects/{tasks.id}/versions#v1")
+    version = page.get_by_role("article", name="Version v1")
+    expect(version).to_contain_text(f"Source: {chunk['filename']}, Agreement at least 50%, and year is at least 2000")
+    expect(version).to_contain_text("Stop on: Nothing (do not check)")

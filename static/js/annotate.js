@@ -54,7 +54,8 @@ function start() {
   new OutboxView(project, outbox, history);
   bindActions(desk, flags, input);
   synchronize(outbox, queue, history);
-  session.beforeLogOut = () => queue.release();
+  // Logging out deletes the drafts.
+  session.beforeLogOut = () => queue.release({ keepsDrafted: false });
   noTaskView.showLoading();
   outbox.flush();
 }

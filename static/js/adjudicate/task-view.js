@@ -1,4 +1,5 @@
 import { answerInput } from "../answers/input.js";
+import { kindOf } from "../answers/kinds.js";
 import { answerText } from "../answers/shapes.js";
 import { byId, element } from "../dom.js";
 import { t, tNodes } from "../i18n/messages.js";
@@ -31,7 +32,10 @@ export class TaskView {
     this.#player = new Player(api, { tape: byId("tape"), controls: byId("controls") }, { context: true });
     // A transcript is typed in the bar that stays in view. Other inputs are too tall for it, so it shows their value.
     const container = byId(this.#isTranscript ? "decided" : "input");
-    this.#input = answerInput(project, { api, container, onChange: () => this.#showDecision() });
+    // A list of labels can be of any length, so the answers come before it.
+    const hasLabelList = ["label", "labels"].includes(project.answer_shape) && !kindOf(project).hasTextPair;
+    const afterText = hasLabelList ? byId("answers") : null;
+    this.#input = answerInput(project, { api, container, afterText, onChange: () => this.#showDecision() });
     byId("input").hidden = this.#isTranscript;
     byId("edit").hidden = !this.#isTranscript;
     const onChoose = (answer) => this.#take(answer);

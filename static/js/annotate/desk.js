@@ -187,6 +187,8 @@ export class Desk {
     const { outbox, queue, noTaskView } = this.#parts;
     if (queue.error && !queue.error.isTemporary) noTaskView.showError(queue.error);
     else if (outbox.error || queue.error) noTaskView.showOffline();
+    // The work is neither done nor loading, and the outbox's notice says why.
+    else if (outbox.stuck.length > 0) noTaskView.hide();
     else if (queue.isExhausted && outbox.pending.length === 0) noTaskView.showDone();
     else noTaskView.showLoading();
   }

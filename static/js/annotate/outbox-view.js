@@ -5,7 +5,7 @@ import { showToast } from "../ui/toast.js";
 import { quoted } from "./history-view.js";
 import { answerCount } from "./outbox-storage.js";
 
-/** Tells the user about answers that are waiting for a connection, and about each one that the server refused. */
+/** Tells the user about answers that could not be sent yet, and about each one that the server refused. */
 export class OutboxView {
   #project;
   #outbox;
@@ -26,7 +26,9 @@ export class OutboxView {
 
   #render() {
     const outbox = this.#outbox;
-    const waiting = outbox.error && { count: answerCount(outbox.pending), message: outbox.error.message };
+    const unsent = outbox.error ? outbox.pending : outbox.stuck;
+    const explanation = outbox.error ? t("desk.offline") : t("desk.stuck");
+    const waiting = unsent.length > 0 && { count: answerCount(unsent), explanation, message: outbox.error?.message };
     renderIfChanged(byId("connection"), waiting, () => (waiting ? this.#waiting(waiting) : []));
     const refused = outbox.refused
       .filter((entry) => entry.project === this.#project.id)
@@ -38,7 +40,7 @@ export class OutboxView {
     return this.#history.answers.some((own) => own.assignment === assignment && !own.counted);
   }
 
-  #waiting({ count, message }) {
+  #waiting({ count, explanation, message }) {
     return element(
       "div",
       { class: "notice warn", role: "status" },
@@ -46,7 +48,7 @@ export class OutboxView {
         "div",
         { class: "stack tight" },
         count > 0 && element("p", {}, element("b", {}, t("desk.unsent", { count }))),
-        element("p", { title: message }, t("desk.offline")),
+        element("p", { title: message }, explanation),
       ),
       button(t("desk.send-now"), () => this.#outbox.flush()),
     );

@@ -4,6 +4,8 @@ import { OutboxStorage } from "./outbox-storage.js";
 const INITIAL_DELAY_MS = 1_000;
 const MAX_DELAY_MS = 30_000;
 const TIMEOUT_MS = 30_000;
+/** After this many internal server errors, the fault is taken to lie with the entry. */
+const MAX_FAILURES = 3;
 
 /** Each request is safe to repeat. */
 const REQUESTS = {
@@ -18,9 +20,10 @@ const REQUESTS = {
 /**
  * Sends a user's answers, skips and undos in the background, in order, until the server has accepted or refused each.
  * They are stored first, so they survive a reload, a crash and an expired session. A refused answer stays until the
- * user dismisses it.
+ * user dismisses it. An entry on which the server keeps failing holds up only those of its own task.
  *
- * Events: `change`; `sent` and `refused`, whose `detail` is `{entry, result}` and `{entry}`; `drained`.
+ * Events: `change`; `sent` and `refused`, whose `detail` is `{entry, result}` and `{entry}`; `drained` when
+ * nothing is pending but what is stuck.
  */
 export class Outbox extends EventTarget {
   /** Why sending has to wait, or null. */
@@ -36,6 +39,8 @@ export class Outbox extends EventTarget {
   #isLoggedOut = false;
   #delay = INITIAL_DELAY_MS;
   #timer = 0;
+  /** The number of internal server errors, by the key of an entry. */
+  #failures = new Map();
 
   /**
    * @param {Session} session
@@ -63,6 +68,13 @@ export class Outbox extends EventTarget {
     return this.#storage.pending;
   }
 
+  /** The entries on which the server keeps failing, and the others of their tasks. */
+  get stuck() {
+    const { pending } = this;
+    const tasks = new Set(pending.filter((entry) => this.#keepsFailing(entry)).map(({ task }) => task.id));
+    return pending.filter(({ task }) => tasks.has(task.id));
+  }
+
   get refused() {
     return this.#storage.entries.filter((entry) => entry.refusal);
   }
@@ -83,6 +95,7 @@ export class Outbox extends EventTarget {
   }
 
   dismiss(entry) {
+    this.#failures.delete(entry.key);
     this.#storage.remove(entry);
     this.#changed();
   }
@@ -98,25 +111,37 @@ export class Outbox extends EventTarget {
     if (this.#isFlushing) return;
     this.#isFlushing = true;
     clearTimeout(this.#timer);
+    const failedTasks = new Set();
+    const sendNext = () => this.#sendNext(failedTasks);
     try {
       // One tab sends at a time, which keeps the order. Browsers offer locks only over HTTPS and on localhost.
-      while (this.pending.length > 0) {
-        await (navigator.locks?.request(this.#lockName, () => this.#sendFirst()) ?? this.#sendFirst());
-      }
+      while (this.#next(failedTasks)) await (navigator.locks?.request(this.#lockName, sendNext) ?? sendNext());
       this.error = null;
-      this.#delay = INITIAL_DELAY_MS;
     } catch (error) {
       this.error = error;
+    }
+    if (this.pending.length > 0) {
       this.#timer = setTimeout(() => this.flush(), this.#delay);
       this.#delay = Math.min(2 * this.#delay, MAX_DELAY_MS);
-    }
+    } else this.#delay = INITIAL_DELAY_MS;
     this.#isFlushing = false;
     this.dispatchEvent(new Event("change"));
     if (!this.error) this.dispatchEvent(new Event("drained"));
   }
 
-  async #sendFirst() {
-    const [entry] = this.pending;
+  #keepsFailing({ key }) {
+    return this.#failures.get(key) >= MAX_FAILURES;
+  }
+
+  /** The oldest entry that is not stuck, or else the oldest whose task has not failed in this round. */
+  #next(failedTasks) {
+    const stuckKeys = new Set(this.stuck.map(({ key }) => key));
+    const entries = this.pending.filter(({ task }) => !failedTasks.has(task.id));
+    return entries.find(({ key }) => !stuckKeys.has(key)) ?? entries[0];
+  }
+
+  async #sendNext(failedTasks) {
+    const entry = this.#next(failedTasks);
     if (!entry) return;
     this.#storage.save({ ...entry, isAttempted: true });
     let result;
@@ -124,6 +149,11 @@ export class Outbox extends EventTarget {
       const path = `/assignments/${entry.assignment}`;
       result = await withTimeout(REQUESTS[entry.action](this.#api, path, entry, this.#take(entry)));
     } catch (error) {
+      // Other statuses, such as a proxy's 502, are about the server as a whole.
+      if (error.status === 500) {
+        this.#failures.set(entry.key, (this.#failures.get(entry.key) ?? 0) + 1);
+        if (this.#keepsFailing(entry)) return void failedTasks.add(entry.task.id);
+      }
       if (error.isTemporary || error.status === 401) throw error;
       return this.#refuse(entry, error);
     }

@@ -91,8 +91,8 @@ export class TaskQueue extends EventTarget {
   }
 
   /** Hands the tasks back to colleagues, except for those with a draft or with an answer on its way. */
-  async release() {
-    const drafted = this.tasks.filter(({ task }) => this.#drafts.read(task.id) !== "");
+  async release({ keepsDrafted = true } = {}) {
+    const drafted = this.tasks.filter(({ task }) => keepsDrafted && this.#drafts.read(task.id) !== "");
     const keep = [...drafted, ...this.#outbox.pending].map(({ assignment }) => assignment);
     const request = {
       method: "POST",

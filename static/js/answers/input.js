@@ -28,6 +28,7 @@ const WIDGETS = {
  * @param {object} options
  * @param {API} options.api
  * @param {HTMLElement} options.container
+ * @param {HTMLElement} [options.afterText] is placed between the task's text and the controls
  * @param {(value: string) => void} [options.onChange] called when the person changes the answer
  * @param {() => void} [options.onSubmit] called when a single choice is the whole answer, and in a dialog also for
  *   the submit key, because the page's own binding does not reach there
@@ -41,10 +42,11 @@ class AnswerInput {
   #passage = element("div", { class: "passage", hidden: true });
   #widget;
 
-  constructor(project, { api, container, onChange = () => {}, onSubmit = null }) {
+  constructor(project, { api, container, afterText = null, onChange = () => {}, onSubmit = null }) {
     const Widget = kindOf(project).hasTextPair ? PairAnswer : WIDGETS[project.answer_shape];
     this.#widget = new Widget(project, { api, root: this.#root, onChange: () => onChange(this.value), onSubmit });
     this.#root.append(this.#passage, ...this.#widget.parts);
+    if (afterText) this.#passage.after(afterText);
     if (this.#widget.press) bindDigits(this.#root, (digit) => !this.isLocked && this.#widget.press(digit));
     container.replaceChildren(this.#root);
     if (onSubmit && container.closest("dialog")) bindKey("submit", () => onSubmit(), { within: this.#root });

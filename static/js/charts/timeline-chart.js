@@ -55,14 +55,11 @@ function line({ tasks, finish }, scale) {
   ];
   const label = t("progress.chart.line", { since: formatDay(scale.first), settled: tasks.settled, total: scale.goal });
   const today = tNodes("progress.chart.today-count", { count: element("b", {}, formatCount(tasks.settled)) });
+  // The label is above the line, which rises towards it. Close to the top, it also has to clear the goal's label.
+  const labelY = y < SIZE / 5 ? 0 : y;
   return chart("line-chart", label, drawing, [
     element("span", { dir: "auto", style: { left: 0, top: "2%" } }, t("progress.chart.goal", { count: scale.goal })),
-    // Close to the top, the label goes below the line.
-    element(
-      "span",
-      { class: y < SIZE / 5 ? "now below" : "now", dir: "auto", style: { left: percent(x), top: percent(y) } },
-      today,
-    ),
+    element("span", { class: "now", dir: "auto", style: { left: percent(x), top: percent(labelY) } }, today),
   ]);
 }
 

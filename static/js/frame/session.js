@@ -1,7 +1,9 @@
 import { confirmLogOut } from "../annotate/log-out.js";
 import { API } from "../api.js";
 import { byId } from "../dom.js";
+import { t } from "../i18n/messages.js";
 import { Notice } from "../ui/notice.js";
+import { showToast } from "../ui/toast.js";
 import { accountLinks, showHeader } from "./header.js";
 import { claimTab, clearLeftovers } from "./leftovers.js";
 
@@ -34,13 +36,15 @@ export class Session {
 
   async logOut() {
     if (!(await confirmLogOut(this.user))) return;
-    clearLeftovers();
     await this.beforeLogOut();
     try {
       await this.api.delete("/session");
-    } finally {
-      location.assign("/login");
+    } catch (error) {
+      // Only the server can end a session, and 401 says that it has.
+      if (error.status !== 401) return showToast(t("frame.log-out-failed", { reason: error.message }));
     }
+    clearLeftovers();
+    location.assign("/login");
   }
 }
 

@@ -11,6 +11,7 @@ import { answerGroups } from "../review/answer-groups.js";
 import { labelHistory } from "../review/label-history.js";
 import { said } from "../ui/said.js";
 import { votes } from "./columns.js";
+import { contestedActions } from "./contested-actions.js";
 import { contestedWords } from "./contested-words.js";
 import { explanation } from "./explanation.js";
 
@@ -26,7 +27,7 @@ export function contentOf({ text, a, b }) {
 }
 
 /** Says what opening the answers costs, before they are opened. */
-export function hiddenAnswers(page, row, onOpen) {
+export function hiddenAnswers(page, row, onOpen, onChange) {
   // Among settled tasks, only gold ones are hidden.
   const isGold = row.state === "settled";
   return element(
@@ -38,7 +39,7 @@ export function hiddenAnswers(page, row, onOpen) {
       "div",
       { class: "row" },
       element("button", { class: "button", type: "button", on: { click: onOpen } }, t("tasks.panel.open-answers")),
-      settleLink(page, row),
+      decisions(page, row, onChange),
     ),
   );
 }
@@ -68,7 +69,7 @@ export function answerSections(page, row, task, onChange) {
       { class: "stack" },
       label.length > 0 && element("div", { class: "task-label" }, said(label, { tag: "p" })),
       element("p", {}, votes(project, row), " ", explanation(project, task, row.replaced)),
-      element("div", { class: "row" }, settleLink(page, task), correctButton),
+      element("div", { class: "row" }, decisions(page, task, onChange), correctButton),
     ),
     task.annotations.length > 0 &&
       section(
@@ -105,8 +106,10 @@ export function factsOf({ project, may }, row) {
   return section(t("tasks.panel.about"), element("dl", { class: "task-facts" }, entries));
 }
 
-function settleLink({ project, may }, { id, state }) {
-  const href = pageURL(project, "adjudicate", { task: id });
-  if (state !== "contested" || !may("adjudicate")) return null;
-  return element("a", { class: "button primary", href }, t("tasks.panel.settle"));
+/** What an expert can do with a contested task. */
+function decisions(page, { id, state }, onChange) {
+  if (state !== "contested" || !page.may("adjudicate")) return null;
+  const href = pageURL(page.project, "adjudicate", { task: id });
+  const settle = element("a", { class: "button primary", href }, t("tasks.panel.settle"));
+  return [settle, contestedActions(page, () => [id], onChange)];
 }

@@ -3,6 +3,7 @@ import { byId, element, renderIfChanged } from "../dom.js";
 import { formatSeconds } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { taskState } from "../ui/status.js";
+import { loadNeighbours, saidAround } from "./neighbours.js";
 import { answerSections, contentOf, factsOf, hiddenAnswers } from "./task-details.js";
 
 /** The task beside the list. On a narrow screen it lies over the list, and only when it was opened. */
@@ -66,10 +67,12 @@ export class TaskPanel extends EventTarget {
     // Asking for the answers records them as seen, so it is done only if the row shows them already.
     const hasAnswers = !row.hidden && (row.annotators.length > 0 || row.state !== "open");
     if (isOther) this.#panel.scrollTop = 0;
-    if (isOther || !hasAnswers) this.#showBody(row, null, hasAnswers);
-    if (!hasAnswers) return;
-    const task = await this.#page.api.get(`/tasks/${row.id}`);
-    if (this.#row === row) this.#showBody(row, task, false);
+    if (isOther) this.#showBody(row, null, hasAnswers);
+    const [task, neighbours] = await Promise.all([
+      hasAnswers ? this.#page.api.get(`/tasks/${row.id}`) : null,
+      loadNeighbours(this.#page, row),
+    ]);
+    if (this.#row === row) this.#showBody(row, task, false, neighbours);
   }
 
   #setVisible(isVisible) {
@@ -91,15 +94,16 @@ export class TaskPanel extends EventTarget {
     if (this.#taskToPlay === row.id) this.play();
   }
 
-  #showBody(row, task, isLoading) {
+  #showBody(row, task, isLoading, neighbours = [null, null]) {
     const hadFocus = byId("panel-body").contains(document.activeElement);
-    renderIfChanged(byId("panel-body"), [row, task], () =>
+    renderIfChanged(byId("panel-body"), [row, task, neighbours], () =>
       [
         contentOf(row.chunk),
         task && answerSections(this.#page, row, task, this.#onChange),
-        row.hidden && hiddenAnswers(this.#page, row, () => this.#reveal(row)),
+        row.hidden && hiddenAnswers(this.#page, row, () => this.#reveal(row), this.#onChange),
         !task && !row.hidden && !isLoading && element("p", {}, t("tasks.why.unanswered")),
         !task && !row.hidden && !isLoading && uncountedAnswersOnRequest(this.#page.api, this.#page.project, row),
+        saidAround(neighbours),
         !isLoading && factsOf(this.#page, row),
       ].flat(Infinity).filter(Boolean),
     );

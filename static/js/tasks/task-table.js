@@ -13,16 +13,18 @@ export class TaskTable {
   #project;
   #address;
   #onPlay;
+  #selection;
   #table = byId("table");
   #body = this.#table.tBodies[0];
   #current = null;
 
-  /** @param {{onPlay: (task: number) => void}} options */
-  constructor({ api, project }, address, { onPlay }) {
+  /** @param {{onPlay: (task: number) => void, selection: Selection}} options */
+  constructor({ api, project }, address, { onPlay, selection }) {
     this.#api = api;
     this.#project = project;
     this.#address = address;
     this.#onPlay = onPlay;
+    this.#selection = selection;
     this.#body.addEventListener("click", (event) => this.#click(event));
   }
 
@@ -38,7 +40,8 @@ export class TaskTable {
     const current = rows.find((row) => row.dataset.task === String(id));
     for (const row of rows) {
       row.ariaSelected = row === current ? "true" : null;
-      for (const control of row.querySelectorAll("a, button")) control.tabIndex = row === (current ?? rows[0]) ? 0 : -1;
+      const tabIndex = row === (current ?? rows[0]) ? 0 : -1;
+      for (const control of row.querySelectorAll("a, button, input")) control.tabIndex = tabIndex;
     }
   }
 
@@ -65,6 +68,7 @@ export class TaskTable {
         columns.map((column) => element("td", { class: classOf(column) }, column.cell(task))),
       );
     }
+    this.#selection.show(tasks);
     this.current = this.#current;
     if (hadFocus && document.activeElement === document.body) this.#body.querySelector("[tabindex='0']")?.focus();
   }
@@ -78,6 +82,7 @@ export class TaskTable {
     });
     const hasAudio = tasks.some(({ chunk }) => chunk.text === null);
     return [
+      this.#selection.column(tasks),
       { id: "id", title: t("tasks.column.id"), order: { sort: "", sort_column: "" }, cell: (task) => this.#link(task) },
       hasAudio && { id: "sound", title: t("tasks.column.sound"), order: null, cell: (task) => this.#clip(task) },
       ...fixedColumns(this.#project, { hasText: tasks.some(({ chunk }) => chunk.text !== null) }),
@@ -116,6 +121,7 @@ export class TaskTable {
 
   #click(event) {
     const id = Number(event.target.closest("tr")?.dataset.task);
+    if (event.target.matches("input")) return;
     // With a modifier, the link opens in another tab.
     if (!id || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();

@@ -4,11 +4,12 @@ import { t, tNodes } from "../i18n/messages.js";
 import { confirmed } from "../ui/confirm.js";
 import { emptyState } from "../ui/status.js";
 import { FilterBar, matchCount } from "./filter-bar.js";
+import { Selection } from "./selection.js";
 import { TaskPanel } from "./task-panel.js";
 import { TaskTable } from "./task-table.js";
 
 const PAGE_SIZE = 100;
-const OWN_KEYS = "input, select, textarea, dialog, [role='slider']";
+const OWN_KEYS = "input:not([type='checkbox']), select, textarea, dialog, [role='slider']";
 
 /** Loads the tasks that the address asks for, and shows them in the table and the side panel. */
 export class TasksView {
@@ -32,8 +33,10 @@ export class TasksView {
     this.#page = page;
     this.#address = address;
     this.#filters = new FilterBar(page, address);
-    this.#table = new TaskTable(page, address, { onPlay: (id) => this.#play(id) });
-    this.#panel = new TaskPanel(page, address, { onChange: () => this.#report(this.load()) });
+    const onChange = () => this.#report(this.load());
+    const selection = new Selection(page, onChange);
+    this.#table = new TaskTable(page, address, { onPlay: (id) => this.#play(id), selection });
+    this.#panel = new TaskPanel(page, address, { onChange });
     address.addEventListener("change", () => this.#report(this.#update()));
     this.#panel.addEventListener("close", () => this.#table.focusCurrent());
     byId("next-page").addEventListener("click", () => this.#turnPage(1));
@@ -179,8 +182,9 @@ export class TasksView {
     if (event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey) return;
     if (event.target.closest(OWN_KEYS) || document.querySelector("dialog[open]")) return;
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    const usesSpace = event.target.matches("button, summary, input");
     if (step && !event.target.closest("#panel")) this.#move(step);
-    else if (event.key === " " && this.#panel.hasAudio && !event.target.matches("button, summary")) this.#panel.play();
+    else if (event.key === " " && this.#panel.hasAudio && !usesSpace) this.#panel.play();
     else if (event.key === "/") byId("search").focus();
     else if (event.key === "Escape" && this.#panel.coversList) this.#panel.close();
     else return;

@@ -1,7 +1,7 @@
 import { element, renderIfChanged } from "../dom.js";
 import { formatBytes } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { reasonForm } from "./export-form.js";
+import { describeOptions, reasonForm } from "./export-form.js";
 import { failureMessage, gateFindings, gateVerdict, isActive, jobState } from "./verdict.js";
 
 /** One export of a version: its verdict, its findings and its files. */
@@ -10,7 +10,7 @@ export class ExportEntry {
   #api;
   #path;
   #onExport;
-  #options = element("bdi", { class: "muted" });
+  #options = element("span", { class: "muted" });
   #status = element("span", { role: "status" });
   #result = element("div", { class: "stack tight" });
 
@@ -79,14 +79,6 @@ export class ExportEntry {
 /** Whether the quality gate (the data checks before an export) failed the job, with no `reason` to override it. */
 function isStopped(job) {
   return job.state === "failed" && job.gate?.verdict === "fail" && !job.gate.reason;
-}
-
-/** The options under their names in the API, without `format` and `reason`, which are shown elsewhere. */
-function describeOptions(options) {
-  return Object.entries(options)
-    .filter(([name]) => name !== "format" && name !== "reason")
-    .map(([name, value]) => `${name}: ${[value].flat().join(", ")}`)
-    .join(" · ");
 }
 
 /** The archive adds only the manifest and headers. Asking for its length would count as seeing the answers. */

@@ -1,4 +1,5 @@
 import { element } from "../dom.js";
+import { formatCount, formatList } from "../i18n/format.js";
 import { t, translateServerMessage } from "../i18n/messages.js";
 import { field, select } from "../ui/field.js";
 import { Form } from "../ui/form.js";
@@ -69,6 +70,25 @@ export class ExportForm {
       groups: lines("groups"),
     };
   }
+}
+
+/** A request's options in the words of this form. Its `format` and `reason` are shown elsewhere. */
+export function describeOptions(options) {
+  const gate = (rules) => GATES.find(([value]) => value === rules)?.[1] ?? rules;
+  const parts = [
+    ["fail_on", t("gate.stop-on"), gate],
+    ["features", t("export.features"), String],
+    ["dtype", t("export.precision"), String],
+    ["columns", t("export.columns"), formatList],
+    ["min_support", t("export.min-support"), formatCount],
+    ["min_agreement", t("export.min-agreement"), formatCount],
+    ["languages", t("export.languages"), formatList],
+    ["groups", t("export.groups"), formatList],
+  ];
+  return parts
+    .filter(([key]) => String(options[key] ?? "") !== "")
+    .map(([key, name, format]) => t("versions.named-value", { name, value: format(options[key]) }))
+    .join(" · ");
 }
 
 /** A form that asks why a stopped export should be written anyway. `name` identifies its draft. */

@@ -1,10 +1,11 @@
 import { element, renderIfChanged } from "../dom.js";
-import { formatDate, formatDateTime, formatList, formatPercent } from "../i18n/format.js";
+import { formatDate, formatDateTime, formatPercent } from "../i18n/format.js";
 import { t, tNodes } from "../i18n/messages.js";
 import { ExportHistory } from "./export-history.js";
 import { OutputList } from "./output-list.js";
 import { checkVerdict, verdictOfVersion } from "./verdict.js";
 import { VersionDiff } from "./version-diff.js";
+import { filterSentence } from "./version-filter.js";
 import { VersionTags } from "./version-tags.js";
 
 /** One version: a row with its size, verdict and tags. What it opens to is built when it is first opened. */
@@ -73,7 +74,7 @@ export class VersionRow {
     const { version, versions, jobs, choices } = this.#state;
     const others = versions.filter(({ id }) => id !== version.id);
     this.#parts ??= this.#buildBody(version.name);
-    renderIfChanged(this.#facts, version, facts);
+    renderIfChanged(this.#facts, version, () => facts(this.#page, version));
     this.#parts.outputs.show(jobs, choices);
     this.#parts.diff.show(version, others);
     this.#parts.tags.show(version, others);
@@ -93,25 +94,13 @@ export class VersionRow {
 }
 
 /** An erasure is the only way in which a version's content can change. */
-function facts({ ratios, digest, created_at: time, erased, filter }) {
+function facts(page, { ratios, digest, created_at: time, erased, filter }) {
   const shares = Object.fromEntries(Object.entries(ratios).map(([split, share]) => [split, formatPercent(share)]));
   const shortDigest = element("code", { title: digest }, digest.slice(0, 12));
   const summary = tNodes("versions.facts", { time: formatDateTime(time), ...shares, digest: shortDigest });
   return [
     element("p", { class: "muted" }, summary),
-    filter && element("p", {}, t("versions.filter", { conditions: describeFilter(filter) })),
+    filter && filterSentence(page, filter),
     erased > 0 && element("p", { class: "error" }, t("versions.erased", { count: erased })),
   ].filter(Boolean);
-}
-
-/** The conditions under their names in the API, such as `min_agreement = 80`. An erasure empties a filter. */
-function describeFilter({ columns = [], ...conditions }) {
-  const signs = { equals: "=", contains: "∋", min: "≥", max: "≤" };
-  const parts = [
-    ...Object.entries(conditions).map(([name, value]) => `${name} = ${value}`),
-    ...columns.flatMap(({ name, ...tests }) =>
-      Object.entries(tests).map(([test, value]) => `${name} ${signs[test]} ${value}`),
-    ),
-  ];
-  return parts.length > 0 ? formatList(parts) : t("versions.filter-erased");
 }
