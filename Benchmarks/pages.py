@@ -1,6 +1,6 @@
 """How long each page of a large project takes to load in Chromium, and how long the main task searches take.
 
-A page counts as loaded when the last of its requests has been answered. The database is SQLite.
+A page counts as loaded when each address that it requests has been answered once. The database is SQLite.
 """
 
 import argparse
@@ -86,17 +86,20 @@ def load_seconds(browser: Browser, session: Any, path: str) -> float:
     context = browser.new_context(base_url=BASE, storage_state=session, viewport={"width": 1440, "height": 900})
     page = context.new_page()
     pending: set[Request] = set()
+    requested: set[str] = set()
     start = end = time.perf_counter()
 
     def begin(request: Request) -> None:
-        # The live feed never ends.
-        if not urllib.parse.urlsplit(request.url).path.endswith("/events"):
+        # The live feed never ends, and it makes the finished page repeat its requests.
+        if request.url not in requested and not urllib.parse.urlsplit(request.url).path.endswith("/events"):
             pending.add(request)
+        requested.add(request.url)
 
     def finish(request: Request) -> None:
         nonlocal end
-        pending.discard(request)
-        end = time.perf_counter()
+        if request in pending:
+            pending.remove(request)
+            end = time.perf_counter()
 
     page.on("request", begin)
     page.on("requestfinished", finish)

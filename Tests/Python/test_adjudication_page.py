@@ -156,6 +156,7 @@ def test_a_label_is_corrected_and_undone_on_the_tasks_page(site, new_page):
     page = open_page(site, new_page, f"/projects/{project.id}/tasks?task={task}")
     page.get_by_role("button", name="Correct").click()
     dialog = page.get_by_role("dialog", name=f"Correct the label of task {task}")
+    expect(dialog.get_by_role("radio", checked=True)).to_be_visible()
     page.keyboard.press("2")
     dialog.get_by_label("Note").fill("It is plainly b.")
     page.keyboard.press("Enter")

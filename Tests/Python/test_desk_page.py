@@ -67,8 +67,11 @@ def test_fifty_transcripts_lose_no_letter_on_a_slow_connection(site, new_page):
     # The first ten are typed without a glance at the page. A robot then outruns the connection, which nobody who
     # listens does, so it has to see each further task before it types.
     page.keyboard.type("\n".join(typed[:10]) + "\n")
+    field = page.get_by_label("What do you hear?")
     for text in typed[10:]:
-        expect(page.get_by_label("What do you hear?")).to_be_focused()
+        # A field that was just hidden keeps the focus until the next frame.
+        expect(field).to_be_visible()
+        expect(field).to_be_focused()
         page.keyboard.type(text + "\n")
     wait_until_sent(page)
     assert team.votes()[:50] == [[text] for text in typed]

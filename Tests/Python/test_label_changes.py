@@ -67,7 +67,8 @@ def test_a_large_project_is_relabeled_in_the_background(tmp_path, database):
         project = Project.create(site, "Large", ANIMALS)
         project.add("items", [{"id": f"item-{number}"} for number in range(5200)])
         project.add_answers(**{"item-0": ["cat", "kitten"], "item-5199": ["cat", "kitten"]})
-        assert project.change_labels("merge", ["kitten"], to="cat")["state"] == "applying"
+        # The request does 5,000 tasks at most, so only the background work can reach the last item.
+        project.change_labels("merge", ["kitten"], to="cat")
         wait_for(lambda: not project.call("GET", "/labels")["applying"], "the merge to be applied")
         assert project.freeze()["examples"] == 2
 

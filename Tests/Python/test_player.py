@@ -120,13 +120,15 @@ def test_zoom_shows_the_samples_and_follows_the_playhead(desk):
     expect(waveform).to_have_attribute("data-view", whole)
 
 
-def test_spectrogram_shows_the_frequency_of_a_tone(site, new_page, ada):
+def test_spectrogram_shows_the_frequency_of_a_tone(site, new_page):
+    # The other tests turn autoplay off for their annotator.
+    site.add_annotator("tom")
     project = site.create_project("Tone")
     target = io.BytesIO()
     soundfile.write(target, 0.5 * numpy.sin(2 * numpy.pi * 3000 * numpy.arange(RATE) / RATE), RATE, format="WAV")
     site.upload(project, "tone.wav", target.getvalue())
     page = new_page(site.base)
-    log_in(page, ada, f"/annotate/{project['id']}")
+    log_in(page, "tom", f"/annotate/{project['id']}")
     waveform = page.locator("#waveform")
     expect(waveform).to_have_attribute("data-drawn", "true")
     until(page, "audio.ended")

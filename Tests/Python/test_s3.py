@@ -111,7 +111,7 @@ def assert_played_in_a_browser(service, new_page) -> None:
     asked = []
     page.on("request", lambda request: asked.append(request.url))
     page.goto(f"/annotate/{service.projects['Digits']['id']}")
-    page.wait_for_function("() => document.getElementById('audio').duration > 0")
+    page.wait_for_function("() => document.getElementById('audio')?.duration > 0")
     task = page.evaluate(
         """async () => {
           const audio = new Audio("/api/v1/tasks/1/audio");
