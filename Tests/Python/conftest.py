@@ -34,7 +34,7 @@ PATIENCE = 30_000
 # These run first, so that no worker sits idle while another finishes one of them.
 SLOW_FILES = {
     "test_chaos.py", "test_chunk_fuzz.py", "test_consensus.py", "test_export_readers.py", "test_openapi.py",
-    "test_speech.py",
+    "test_every_page.py", "test_speech.py",
 }
 
 

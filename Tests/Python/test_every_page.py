@@ -4,8 +4,9 @@
 each.
 """
 
+import json
 import os
-from pathlib import Path
+import re
 
 import pytest
 from playwright.sync_api import expect
@@ -14,6 +15,7 @@ from browser_support import NARROW, WIDE, faults_of, log_in
 from export_support import REPOSITORY
 from sample_projects import create_sample_projects
 
+BROWSER = {"viewport": WIDE, "reduced_motion": "reduce"}
 FOLDER = os.environ.get("QUORUM_SCREENSHOTS")
 # For each locale, the windows and colour schemes to try. German has the longest words, and Arabic is right to left.
 VIEWS = {"en-US": [(WIDE, "light"), (NARROW, "dark")], "ar": [(WIDE, "dark"), (NARROW, "light")]}
@@ -63,6 +65,19 @@ SCENES = {
     "labels": ("lead", "/projects/{topics}/labels", "table"),
     "webhooks": ("lead", "/webhooks/{topics}", "h1"),
 }
+# The scene that each dialog opens from, and the catalogue key of its button.
+DIALOGS = {
+    "new-project": ("projects", "projects.new"),
+    "flag": ("desk-speech", "desk.flag"),
+    "shortcuts": ("desk-speech", "desk.shortcuts"),
+    "cut": ("flags", "flags.move-cut"),
+    "lookup": ("tasks", "tasks.lookup.title"),
+    "correct": ("tasks", "tasks.panel.correct"),
+    "invite": ("people", "people.invite"),
+    "reserve": ("allocations", "allocations.new"),
+    "rename-label": ("labels", "labels.rename"),
+    "freeze": ("versions", "freeze.open"),
+}
 
 # Counts the requests in flight. Playwright's "networkidle" never comes on a page with an event stream.
 COUNT_REQUESTS = """{
@@ -83,8 +98,22 @@ def projects(site):
 @pytest.mark.parametrize("locale", VIEWS)
 @pytest.mark.parametrize("scene", SCENES)
 def test_page_has_no_faults(site, projects, new_page, scene, locale):
+    check(open_scene(new_page(site.base, locale=locale, **BROWSER), scene, projects), scene, locale)
+
+
+@pytest.mark.parametrize("locale", VIEWS if FOLDER else ["en-US"])
+@pytest.mark.parametrize("dialog", DIALOGS)
+def test_dialog_has_no_faults(site, projects, new_page, dialog, locale):
+    scene, key = DIALOGS[dialog]
+    page = open_scene(new_page(site.base, locale=locale, **BROWSER), scene, projects)
+    catalogue = json.loads((REPOSITORY / "static" / "locales" / f"{locale[:2]}.json").read_text())
+    page.get_by_role("button").filter(has_text=re.compile("^" + re.escape(catalogue[key]))).first.click()
+    expect(page.get_by_role("dialog")).to_be_visible()
+    check(page, f"dialog-{dialog}", locale, full_page=False)
+
+
+def open_scene(page, scene, projects):
     name, address, marker = SCENES[scene]
-    page = new_page(site.base, locale=locale, viewport=WIDE, reduced_motion="reduce")
     page.add_init_script(COUNT_REQUESTS)
     if name:
         log_in(page, name, address.format(**projects))
@@ -93,14 +122,17 @@ def test_page_has_no_faults(site, projects, new_page, scene, locale):
     if scene.startswith("groups"):
         page.locator("#accept").click()
     expect(page.locator(marker).locator("visible=true").first).to_be_visible()
-    page.wait_for_function("() => pendingRequests === 0 && document.fonts.status === 'loaded'")
+    return page
 
+
+def check(page, name, locale, full_page=True):
+    page.wait_for_function("() => pendingRequests === 0 && document.fonts.status === 'loaded'")
     faults = {}
     for window, scheme in VIEWS[locale]:
         view = f"{locale[:2]}-{window['width']}-{scheme}"
         page.set_viewport_size(window)
         page.emulate_media(color_scheme=scheme)
         if FOLDER:
-            page.screenshot(path=REPOSITORY / Path(FOLDER) / f"{scene}-{view}.png", full_page=True)
+            page.screenshot(path=REPOSITORY / FOLDER / f"{name}-{view}.png", full_page=full_page)
         faults[view] = faults_of(page)
     assert not any(faults.values()), faults

@@ -2,10 +2,13 @@ import { byId } from "./dom.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { useKeysOf } from "./keys/keys.js";
 import { Address } from "./tasks/address.js";
-import { openDownloadDialog } from "./tasks/download-dialog.js";
-import { openFreezeDialog } from "./tasks/freeze-dialog.js";
-import { openLookupDialog } from "./tasks/lookup-dialog.js";
 import { TasksView } from "./tasks/tasks-view.js";
+
+/** Defers loading a dialog's modules until it is opened, so that the table appears sooner. */
+const onDemand = (path, name) => async (...args) => (await import(path))[name](...args);
+const openDownloadDialog = onDemand("./tasks/download-dialog.js", "openDownloadDialog");
+const openFreezeDialog = onDemand("./tasks/freeze-dialog.js", "openFreezeDialog");
+const openLookupDialog = onDemand("./tasks/lookup-dialog.js", "openLookupDialog");
 
 await openProjectPage("tasks", (page) => {
   useKeysOf(page.session.user);

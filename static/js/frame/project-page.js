@@ -44,10 +44,18 @@ export async function openProjectPage(name, build) {
   const nav = showFrame(session, project, name);
   if (project.archived_at) byId("notice").before(archivedNotice(api, project));
   // The numbers are only a hint, and the page's own requests report a lost connection.
-  const refreshCounts = () => api.get(`${path}/counts`).then((counts) => nav.showCounts(counts), () => {});
-  const keepFresh = (...views) => new Refresher(path, [...views, { load: refreshCounts }], notice);
+  const refreshCounts = () => api.get(`${path}/counts`).then((totals) => nav.showCounts(totals), () => {});
+  let firstCounts = refreshCounts();
+  // Counting reads an index of all tasks, so the first refresh reuses the request above.
+  const counts = {
+    load() {
+      const loading = firstCounts ?? refreshCounts();
+      firstCounts = null;
+      return loading;
+    },
+  };
+  const keepFresh = (...views) => new Refresher(path, [...views, counts], notice);
   const may = (permission) => project.permissions.includes(permission);
-  refreshCounts();
   byId("main").classList.remove("waiting");
   await build({ session, api, project, path, notice, may, refreshCounts, keepFresh });
 }

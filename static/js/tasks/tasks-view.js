@@ -8,7 +8,7 @@ import { Selection } from "./selection.js";
 import { TaskPanel } from "./task-panel.js";
 import { TaskTable } from "./task-table.js";
 
-const PAGE_SIZE = 100;
+const PAGE_SIZE = 50;
 const OWN_KEYS = "input:not([type='checkbox']), select, textarea, dialog, [role='slider']";
 
 /** Loads the tasks that the address asks for, and shows them in the table and the side panel. */
