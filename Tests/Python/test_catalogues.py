@@ -27,6 +27,14 @@ def placeholders(texts):
     return {name for text in texts.values() for name in PLACEHOLDER.findall(text)}
 
 
+def literals(key, text):
+    """A server message's fixed text. The server builds a `server.joined-` one from clauses that it writes apart."""
+    parts = PLACEHOLDER.split(text)[::2]
+    if not key.startswith("server.joined-"):
+        return parts
+    return [clause for part in parts for clause in re.split(r"[;,.] |\.$", part)]
+
+
 @pytest.fixture(scope="module")
 def page_source():
     return "\n".join(path.read_text() for pattern in ("*.js", "*.html") for path in STATIC.rglob(pattern))
@@ -57,5 +65,5 @@ def test_every_translated_server_message_is_one_that_the_server_has():
     source = "\n".join(path.read_text() for path in (REPOSITORY / "Sources").rglob("*.swift"))
     # Join string literals that continue on the next line.
     source = re.sub(r'"\s*\+ "|\\\n\s*', "", source).replace('\\"', '"')
-    sentences = [texts[None] for key, texts in catalogue("en").items() if key.startswith("server.")]
-    assert [text for text in sentences if not all(part in source for part in PLACEHOLDER.split(text)[::2])] == []
+    sentences = {key: texts[None] for key, texts in catalogue("en").items() if key.startswith("server.")}
+    assert [key for key, text in sentences.items() if not all(part in source for part in literals(key, text))] == []

@@ -10,6 +10,8 @@ const TRANSLATED_ATTRIBUTES = ["aria-label", "placeholder", "title", "label"];
 const plurals = new Intl.PluralRules(locale);
 const numbers = new Intl.NumberFormat(locale);
 const [messages, english] = await Promise.all([load(language), language === "en" ? {} : load("en")]);
+const frames = serverKeys().filter((key) => english[key].includes("{{sentence}}"));
+const sentences = serverKeys().filter((key) => !frames.includes(key));
 
 document.documentElement.lang = language;
 document.documentElement.dir = direction;
@@ -38,13 +40,37 @@ export function hasMessage(key) {
   return key in messages;
 }
 
-/** Translates a sentence from the server by finding it among the English `server.` messages. Others stay in English. */
+/**
+ * Translates a sentence from the server by finding it among the English `server.` messages. Others stay in English.
+ * A message with the placeholder `{{sentence}}`, such as "row {{row}}: {{sentence}}", is a frame: it applies only if
+ * that value is a known sentence too, which is translated in turn. No other value is, because it may be a user's text.
+ */
 export function translateServerMessage(sentence) {
-  for (const [key, source] of Object.entries(english)) {
-    const values = key.startsWith("server.") ? matchTemplate(source, sentence) : null;
-    if (values) return t(key, values);
+  return translateKnown(sentence) ?? sentence;
+}
+
+function translateKnown(sentence) {
+  const frame = findMessage(frames, sentence);
+  const inner = frame && translateKnown(frame.values.sentence);
+  if (inner) return t(frame.key, { ...frame.values, sentence: inner });
+  const message = findMessage(sentences, sentence);
+  return message && t(message.key, message.values);
+}
+
+function findMessage(keys, sentence) {
+  for (const key of keys) {
+    const values = matchTemplate(english[key], sentence);
+    if (values) return { key, values };
   }
-  return sentence;
+  return null;
+}
+
+/** The keys of the English `server.` messages, those with the most fixed text first, so that the best match wins. */
+function serverKeys() {
+  const fixedLength = (key) => english[key].replace(new RegExp(PLACEHOLDER, "g"), "").length;
+  return Object.keys(english)
+    .filter((key) => key.startsWith("server."))
+    .sort((first, second) => fixedLength(second) - fixedLength(first));
 }
 
 /** The values that turn the template into the sentence, or null if there are none. */

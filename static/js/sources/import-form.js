@@ -5,6 +5,7 @@ import { Form } from "../ui/form.js";
 import { Notice } from "../ui/notice.js";
 import { confirmedDiscard, warnBeforeLeaving } from "../ui/unsaved.js";
 import { ColumnRoles } from "./column-roles.js";
+import { translateOmissions } from "./omissions.js";
 
 /** The counts of an import's result that also have a `…_present` count. */
 const ROW_KINDS = ["items", "predictions", "annotations", "gold"];
@@ -88,6 +89,10 @@ export class ImportForm {
       this.#setTable(null);
       this.#outcome.show(result.left_out.length > 0 ? "warn" : "good", describe(file.name, result));
       this.#onImport();
+    } catch (error) {
+      // If every row was left out, the error says why.
+      error.message = translateOmissions(error.message);
+      throw error;
     } finally {
       byId("import-cancel").disabled = false;
       byId("import-progress").hidden = true;
@@ -124,6 +129,6 @@ function describe(name, result) {
     present && t("import.present", { rows: present }),
     result.people > 0 && t("import.accounts", { count: result.people }),
     result.settled > 0 && t("import.settled", { count: result.settled }),
-    result.left_out.length > 0 && t("import.left-out", { reasons: result.left_out.join("; ") }),
+    result.left_out.length > 0 && t("import.left-out", { reasons: translateOmissions(result.left_out.join("; ")) }),
   ].filter(Boolean).join(" ");
 }
