@@ -7,17 +7,7 @@ enum Schema {
         projectTokens, storage, erasure, groups, goldSecret, webhooks, mediaLocation, erasureIndexes, identities,
         pausedWebhooks, mediaMark, mediaMarkAge, itemMetadata, withdrawnDecisions,
         frozenSettings, answerReaders, revocations, lineage, exportJobs,
-        flags,
-        inputs,
-        cuts,
-        tallies,
-        allocations,
-        desk,
-        resetLinks,
-        taskSearch,
-        corrections,
-        spotChecks,
-        lifecycle,
+        flags, inputs, cuts, tallies, allocations, desk, resetLinks, taskSearch, corrections, spotChecks, lifecycle,
         labelChanges,
     ]
 
