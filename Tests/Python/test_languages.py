@@ -1,0 +1,42 @@
+"""The pages follow the browser's language, also in what the server says."""
+
+import json
+
+import pytest
+from playwright.sync_api import expect
+
+from browser_support import log_in
+from export_support import REPOSITORY
+
+
+def catalogue(language):
+    return json.loads((REPOSITORY / "static" / "locales" / f"{language}.json").read_text())
+
+
+@pytest.mark.parametrize(("locale", "direction"), [("de-CH", "ltr"), ("ar-EG", "rtl")])
+def test_a_wrong_password_is_explained_in_the_language_of_the_browser(site, new_page, locale, direction):
+    page = new_page(site.base, locale=locale)
+    page.expected.append("401")
+    page.goto("/login")
+    expect(page.locator("html")).to_have_attribute("dir", direction)
+    page.locator("#name").fill("lead")
+    page.locator("#password").fill("not the password")
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("alert")).to_be_visible()
+    shown = page.get_by_role("alert").inner_text()
+    assert shown in catalogue(locale[:2]).values() and shown not in catalogue("en").values()
+
+
+def test_an_error_about_a_row_is_translated_but_the_text_that_it_quotes_is_not(site, new_page):
+    project = site.create_project("Sprachen", kind="classification", labels=["ja", "nein"])
+    page = new_page(site.base, locale="de-DE")
+    page.expected.append("422")
+    log_in(page, "lead", f"/projects/{project['id']}/sources")
+    message = page.evaluate(
+        """async (project) => {
+          const { API } = await import("/static/js/api.js");
+          const table = new Blob(["id,text,annotator,label\\n1,Hallo,ada,Log in first\\n"]);
+          const path = `/projects/${project}/imports?filename=votes.csv&as=annotations`;
+          return new API().upload(path, table, () => {}).catch((error) => error.message);
+        }""", project["id"])
+    assert message.startswith("votes.csv: Zeile ") and "Log in first" in message, message
