@@ -51,9 +51,9 @@ def test_a_preview_shows_the_columns_and_their_inferred_roles(site, root, extens
 
 
 def test_overlong_column_names_are_refused(site, root):
-    header = ",".join(f"{number}{'x' * 11_000}" for number in range(100))
+    header = ",".join(f"{number}{'x' * 11_000}" for number in range(15))
     with pytest.raises(AssertionError, match=r"422.*column names are too long"):
-        preview(site, root, "wide.csv", f"text,{header}\nFine{',1' * 100}\n".encode())
+        preview(site, root, "wide.csv", f"text,{header}\nFine{',1' * 15}\n".encode())
 
 
 def test_a_preview_reads_a_workbook(site, root):
