@@ -166,6 +166,30 @@ let package = Package(
             swiftSettings: strict
         ),
 
+        // Requests to URLs that users choose.
+        .target(
+            name: "OutboundHTTP",
+            dependencies: [
+                "QuorumCore",
+                .product(name: "AsyncHTTPClient", package: "async-http-client"),
+                .product(name: "NIOCore", package: "swift-nio"),
+                .product(name: "NIOPosix", package: "swift-nio"),
+            ],
+            swiftSettings: strict
+        ),
+
+        // Gets predictions from model servers, within limits of rate and spending.
+        .target(
+            name: "ModelClient",
+            dependencies: [
+                "QuorumCore", "AudioFeatures", "OutboundHTTP",
+                .product(name: "AsyncHTTPClient", package: "async-http-client"),
+                .product(name: "NIOCore", package: "swift-nio"),
+                .product(name: "NIOHTTP1", package: "swift-nio"),
+            ],
+            swiftSettings: strict
+        ),
+
         // Files by key: a folder, or S3-compatible storage.
         .target(
             name: "MediaStorage",
@@ -242,7 +266,7 @@ let package = Package(
             name: "LabelServer",
             dependencies: [
                 "QuorumCore", "AudioChunker", "CMarkdown", "Consensus", "DataMeasures", "DurableFiles", "Exporter",
-                "FileHashing", "LabelStore", "MediaStorage", "OTLPTracing", "Publishing",
+                "FileHashing", "LabelStore", "MediaStorage", "ModelClient", "OTLPTracing", "OutboundHTTP", "Publishing",
                 .product(name: "Hummingbird", package: "hummingbird"),
                 .product(name: "AsyncHTTPClient", package: "async-http-client"),
                 .product(name: "Crypto", package: "swift-crypto"),
@@ -269,7 +293,7 @@ let package = Package(
                 "QuorumCore", "AudioChunker", "AudioMeasures", "BoundedMemory", "Consensus", "CSystemCalls",
                 "DataGenerator", "DataMeasures",
                 "DatasetReader", "Exporter", "Importer", "LabelServer", "LabelStore", "MapReduce", "MediaStorage",
-                "OTLPTracing", "Publishing", "TableIO",
+                "ModelClient", "OTLPTracing", "Publishing", "TableIO",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "Logging", package: "swift-log"),
                 .product(name: "Yams", package: "Yams"),
@@ -279,6 +303,7 @@ let package = Package(
 
         .testTarget(name: "DurableFilesTests", dependencies: ["DurableFiles"], swiftSettings: strict),
         .testTarget(name: "FileHashingTests", dependencies: ["FileHashing"], swiftSettings: strict),
+        .testTarget(name: "ModelClientTests", dependencies: ["ModelClient", "QuorumCore"], swiftSettings: strict),
         .testTarget(name: "MapReduceTests", dependencies: ["CBOR", "MapReduce", "QuorumCore"], swiftSettings: strict),
         .testTarget(
             name: "TextSimilarityTests", dependencies: ["TextSimilarity", "QuorumCore"], swiftSettings: strict),
@@ -323,7 +348,7 @@ let package = Package(
         .testTarget(
             name: "LabelServerTests",
             dependencies: [
-                "QuorumCore", "Consensus", "LabelServer", "LabelStore", "MediaStorage", "quorum",
+                "QuorumCore", "Consensus", "LabelServer", "LabelStore", "MediaStorage", "OutboundHTTP", "quorum",
                 .product(name: "Crypto", package: "swift-crypto"),
                 .product(name: "CryptoExtras", package: "swift-crypto"),
                 .product(name: "HTTPTypes", package: "swift-http-types"),

@@ -3,6 +3,7 @@ import QuorumCore
 import Testing
 
 @testable import LabelServer
+@testable import OutboundHTTP
 
 /// Validation of webhook URLs, and message signatures.
 @Suite struct WebhookTests {
@@ -37,13 +38,13 @@ import Testing
         "https://exa mple.org", "example.org", "",
     ])
     func invalidURLsAreRejected(url: String) {
-        #expect(throws: DomainError.self) { try WebhookURL(url, allowsPrivate: false) }
+        #expect(throws: OutboundURL.Failure.self) { try OutboundURL(url, allowsPrivate: false) }
     }
 
     @Test(arguments: ["https://127.0.0.1/", "https://localhost/", "https://[::1]:9/", "https://169.254.169.254/latest"])
     func privateAddressesAreRefused(url: String) async throws {
-        let address = try WebhookURL(url, allowsPrivate: false)
-        await #expect(throws: WebhookFailure.self) { _ = try await address.resolved(allowsPrivate: false) }
+        let address = try OutboundURL(url, allowsPrivate: false)
+        await #expect(throws: OutboundURL.Failure.self) { _ = try await address.resolved() }
     }
 
     /// The HTTP client resolves the host that `URL` reports, so that host must be the one that is validated.
@@ -52,12 +53,12 @@ import Testing
         "https://1.1.1.1", "https://a_b.example.org/?q=%61",
     ])
     func validatedHostIsTheRequestedHost(url: String) throws {
-        #expect(try WebhookURL(url, allowsPrivate: false).host == URL(string: url)?.host)
+        #expect(try OutboundURL(url, allowsPrivate: false).host == URL(string: url)?.host)
     }
 
     @Test(arguments: ["https://ex%61mple.org/", "https://a%2eb/", "https://exa$mple.org/"])
     func ambiguousHostsAreRejected(url: String) {
-        #expect(throws: DomainError.self) { try WebhookURL(url, allowsPrivate: false) }
+        #expect(throws: OutboundURL.Failure.self) { try OutboundURL(url, allowsPrivate: false) }
     }
 
     @Test(

@@ -3,6 +3,7 @@ import Foundation
 import LabelStore
 import NIOCore
 import NIOHTTP1
+import OutboundHTTP
 import QuorumCore
 
 /// Sends one signed webhook message. It connects only to a validated IP address and does not follow redirects.
@@ -16,8 +17,10 @@ struct WebhookClient: Sendable {
 
     func send(_ message: WebhookMessage, at now: Timestamp) async -> WebhookOutcome {
         do {
-            let url = try WebhookURL(message.url, allowsPrivate: allowsPrivate)
-            let response = try await post(message, to: url, at: now)
+            let url = try OutboundURL(message.url, allowsPrivate: allowsPrivate)
+            let response = try await url.withClient(
+                timeout: .init(connect: Self.connectTimeout, read: Self.responseTimeout)
+            ) { try await $0.execute(request(message, at: now), timeout: Self.responseTimeout) }
             let status = Int(response.status.code)
             guard (200..<300).contains(status) else {
                 let hint = (300..<400).contains(status) ? ", and redirects are not followed" : ""
@@ -26,34 +29,10 @@ struct WebhookClient: Sendable {
                     retryAfter: response.headers.first(name: "Retry-After").flatMap { RetryAfter.delay($0, now: now) })
             }
             return WebhookOutcome(status: status, failure: nil)
-        } catch let failure as WebhookFailure {
-            return WebhookOutcome(status: nil, failure: failure.message)
-        } catch let error as DomainError {
-            return WebhookOutcome(status: nil, failure: error.message)
+        } catch let failure as OutboundURL.Failure {
+            return WebhookOutcome(status: nil, failure: failure.message(for: .webhook))
         } catch {
             return WebhookOutcome(status: nil, failure: "The receiver did not send a valid HTTP response in time.")
-        }
-    }
-
-    /// - Returns: The response, whose body can no longer be read.
-    private func post(
-        _ message: WebhookMessage, to url: WebhookURL, at now: Timestamp
-    ) async throws -> HTTPClientResponse {
-        let ipAddress = try await url.resolved(allowsPrivate: allowsPrivate)
-        var configuration = HTTPClient.Configuration(
-            redirectConfiguration: .disallow,
-            timeout: .init(connect: Self.connectTimeout, read: Self.responseTimeout))
-        // Pin the validated IP address to prevent DNS rebinding. TLS still verifies the host name.
-        configuration.dnsOverride = [url.host: ipAddress]
-        configuration.httpVersion = .http1Only
-        let client = HTTPClient(eventLoopGroupProvider: .singleton, configuration: configuration)
-        do {
-            let response = try await client.execute(request(message, at: now), timeout: Self.responseTimeout)
-            try await client.shutdown()
-            return response
-        } catch {
-            try? await client.shutdown()
-            throw error
         }
     }
 

@@ -1,4 +1,5 @@
 import LabelStore
+import OutboundHTTP
 import QuorumCore
 
 /// Manages a project's webhooks.
@@ -76,12 +77,6 @@ struct WebhookService: Sendable {
 
     /// Checks that the URL is well-formed and resolves to an allowed address.
     private func validatedURL(_ url: String) async throws -> String {
-        let parsed = try WebhookURL(url, allowsPrivate: allowsPrivate)
-        do {
-            _ = try await parsed.resolved(allowsPrivate: allowsPrivate)
-        } catch let failure as WebhookFailure {
-            throw DomainError.invalid("url", failure.message)
-        }
-        return parsed.url
+        try await OutboundURL.validated(url, for: .webhook, allowsPrivate: allowsPrivate).url
     }
 }

@@ -1,15 +1,15 @@
 import Foundation
-import QuorumCore
+package import QuorumCore
 
 /// Parses the `Retry-After` header (RFC 9110, section 10.2.3).
-enum RetryAfter {
+package enum RetryAfter {
     /// The preferred date format, and the two obsolete ones that recipients must also accept (section 5.6.7).
     private static let dateFormats = [
         "EEE, dd MMM yyyy HH:mm:ss 'GMT'", "EEEE, dd-MMM-yy HH:mm:ss 'GMT'", "EEE MMM d HH:mm:ss yyyy",
     ]
 
     /// How long to wait from `now`, or nil if the text is neither a number of seconds nor a date.
-    static func delay(_ text: String, now: Timestamp) -> Duration? {
+    package static func delay(_ text: String, now: Timestamp) -> Duration? {
         if !text.isEmpty, text.utf8.allSatisfy({ (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }) {
             return .seconds(Int32(text) ?? .max)
         }

@@ -1,0 +1,61 @@
+import Foundation
+import NIOHTTP1
+import OutboundHTTP
+import QuorumCore
+
+/// A response with a status other than 2xx.
+struct ErrorResponse {
+    /// A longer body is ignored.
+    static let maxBytes = 64 << 10
+
+    private let status: Int
+    private let headers: HTTPHeaders
+    private let body: JSONTree?
+
+    init(status: Int, headers: HTTPHeaders, body: String) {
+        self.status = status
+        self.headers = headers
+        self.body = JSONTree(body)
+    }
+
+    /// - Parameter key: Removed from the message, because some servers quote a key that they reject.
+    func error(hiding key: String?) -> ModelError {
+        let detail = message.map { text in key.map { text.replacing($0, with: "…") } ?? text }
+        var error = ModelError(code, status: status, detail: detail)
+        error.retryAfter = retryAfter
+        return error
+    }
+
+    private var code: ModelProblem.Code {
+        switch status {
+        case 300..<400, 404, 405: .notFound
+        case 401, 403: .unauthorized
+        case 402: .outOfCredit
+        // OpenAI also uses 429 for an exhausted account, which waiting does not cure.
+        case 429: body?["error"]?["code"]?.text == "insufficient_quota" ? .outOfCredit : .rateLimited
+        case 408, 409, 502, 503, 529: .unavailable
+        // A gateway gave up, but the model behind it may have finished.
+        case 504, 524: .timeout
+        case 500...: .serverError
+        default: .rejected
+        }
+    }
+
+    /// The text in the error formats of OpenAI, FastAPI and Label Studio. Other bodies are never shown.
+    private var message: String? {
+        if (300..<400).contains(status) { return "redirects are not followed" }
+        let candidates = [
+            body?["error"]?["message"], body?["error"], body?["message"], body?["detail"],
+            body?["detail"]?.elements?.first?["msg"],
+        ]
+        return candidates.lazy.compactMap { $0?.text }.first
+    }
+
+    private var retryAfter: Duration? {
+        if let milliseconds = headers.first(name: "retry-after-ms").flatMap({ UInt32($0) }) {
+            return .milliseconds(milliseconds)
+        }
+        let now = Timestamp(milliseconds: Int64(Date.now.timeIntervalSince1970 * 1000))
+        return headers.first(name: "Retry-After").flatMap { RetryAfter.delay($0, now: now) }
+    }
+}

@@ -1,0 +1,52 @@
+package import QuorumCore
+
+/// One chunk or text for a model to answer.
+package struct ModelItem: Sendable, Hashable {
+    package enum Content: Sendable, Hashable {
+        case text(TextSpan)
+        /// - Parameter recording: Equal for chunks of the same recording.
+        case audio(AudioSpan, recording: Int64)
+    }
+
+    /// Unique within a run, such as a task's ID.
+    package let id: Int64
+    package let content: Content
+    /// A BCP 47 tag, if the language is known.
+    package let language: String?
+
+    package init(id: Int64, content: Content, language: String? = nil) {
+        self.id = id
+        self.content = content
+        self.language = language
+    }
+
+    package var audio: AudioSpan? {
+        if case .audio(let span, _) = content { span } else { nil }
+    }
+
+    /// Whether this chunk starts at the sample where `other` ends.
+    func follows(_ other: ModelItem) -> Bool {
+        guard case .audio(let span, let recording) = content, case .audio(let previous, recording) = other.content
+        else { return false }
+        return span.startSample == previous.endSample
+    }
+}
+
+extension Sequence<ModelItem> {
+    var audioSeconds: Double { reduce(0) { $0 + ($1.audio?.duration ?? 0) } }
+}
+
+/// What a model is asked about each item.
+package struct ModelQuestion: Sendable, Hashable {
+    /// Identifies the project to a server that keeps state for each.
+    package let project: Int64
+    package let schema: AnswerSchema
+    /// The guidelines that annotators follow, as Markdown.
+    package let guidelines: String
+
+    package init(project: Int64, schema: AnswerSchema, guidelines: String) {
+        self.project = project
+        self.schema = schema
+        self.guidelines = guidelines
+    }
+}

@@ -1,0 +1,62 @@
+package import QuorumCore
+
+/// A model's answer to one item.
+package struct ModelAnswer: Sendable, Hashable {
+    /// In the stored form of an answer (see `CanonicalAnswer`), valid for the question.
+    package let label: String
+    /// The model's confidence in the answer, from 0 to 1.
+    package var score: Double?
+    /// The confidence in each word of a transcript, if the model gave any.
+    package var words: [WordConfidence] = []
+
+    package init(label: String, score: Double? = nil, words: [WordConfidence] = []) {
+        self.label = label
+        self.score = score
+        self.words = words
+    }
+}
+
+package enum ModelOutcome: Sendable, Hashable {
+    case answer(ModelAnswer)
+    /// The model has nothing to suggest, for example for silence.
+    case empty
+    case failed(ModelProblem)
+
+    package var problem: ModelProblem? {
+        if case .failed(let problem) = self { problem } else { nil }
+    }
+}
+
+package struct ModelResponse: Sendable, Hashable {
+    /// One for each item of the request, in order.
+    package let outcomes: [ModelOutcome]
+    /// nil if the server did not report it.
+    package let usage: ModelUsage?
+
+    package init(outcomes: [ModelOutcome], usage: ModelUsage? = nil) {
+        self.outcomes = outcomes
+        self.usage = usage
+    }
+}
+
+/// A request that failed as a whole.
+package struct ModelError: Error, Sendable, Hashable, CustomStringConvertible {
+    package let problem: ModelProblem
+    /// How long the server asked to wait.
+    package var retryAfter: Duration?
+    /// What the server reported for a response that could not be used.
+    package var usage: ModelUsage?
+
+    package init(_ code: ModelProblem.Code, status: Int? = nil, detail: String? = nil, usage: ModelUsage? = nil) {
+        problem = ModelProblem(code, status: status, detail: detail.map(Self.excerpt))
+        self.usage = usage
+    }
+
+    package var description: String { problem.message }
+
+    /// The start of a server's text, on one line.
+    private static func excerpt(_ text: String) -> String {
+        let scalars = text.unicodeScalars.prefix(300).map { $0.properties.generalCategory == .control ? " " : $0 }
+        return String(String.UnicodeScalarView(scalars))
+    }
+}

@@ -1,0 +1,45 @@
+package import QuorumCore
+
+/// A client for one protocol of model servers. `PredictionLoop` adds retries and limits.
+package protocol Predictor: Sendable {
+    /// Prepares the server for a run. Nothing is billed for this.
+    ///
+    /// - Returns: The version of the model, if the server reports one.
+    func prepare() async throws -> String?
+
+    /// How many items from the start of `items` go into the next request. At least 1.
+    func batchLength(of items: ArraySlice<ModelItem>) -> Int
+
+    /// The most that a request for these items is expected to use.
+    func estimatedUsage(of items: [ModelItem]) -> ModelUsage
+
+    /// Gets the answers to a batch, with at most one request that the server bills.
+    ///
+    /// - Throws: `ModelError`. Any other error ends the run.
+    func predict(_ items: [ModelItem]) async throws -> ModelResponse
+}
+
+/// Gives models access to the audio of items.
+package protocol ModelAudio: Sendable {
+    /// The audio of adjacent chunks as one file; see `AudioWindow`.
+    ///
+    /// - Throws: `ModelError` with the code `unreadableAudio` if a chunk is missing or damaged.
+    func wav(of chunks: [AudioSpan]) async throws -> [UInt8]
+
+    /// The URL from which a model's server can download an item's FLAC file during a request.
+    func url(of item: ModelItem) throws -> String
+}
+
+extension ModelSettings {
+    /// Creates the client for these settings.
+    ///
+    /// - Parameter allowsPrivate: Whether plain HTTP and private addresses are allowed.
+    package func predictor(
+        for question: ModelQuestion, key: String?, audio: any ModelAudio, allowsPrivate: Bool
+    ) -> any Predictor {
+        let server = ModelServer(url: url, key: key, timeout: .seconds(limits.timeout), allowsPrivate: allowsPrivate)
+        switch api {
+        case .transcriptions, .chat, .labelStudio: return TranscriptionClient(self, server: server, audio: audio)
+        }
+    }
+}

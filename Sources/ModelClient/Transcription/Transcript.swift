@@ -1,0 +1,135 @@
+import QuorumCore
+
+/// The words of a model's transcript, as its text spells them, with their times and confidences.
+struct Transcript {
+    /// A word or token as the server lists it. It may lack the text's punctuation, or be only part of a word.
+    struct Piece {
+        let text: String
+        /// The middle of the piece, in seconds. Whisper stretches words into the pauses beside them, so their starts
+        /// and ends often lie beyond a cut.
+        var time: Double?
+        var confidence: Double?
+    }
+
+    struct Word {
+        var scalars: [Unicode.Scalar] = []
+        var followsSpace = false
+        var time: Double?
+        var confidence: Double?
+    }
+
+    let words: [Word]
+
+    var isTimed: Bool { words.isEmpty || words.contains { $0.time != nil } }
+
+    /// Deals the words out to the adjacent chunks that make up the audio. Each word goes to one chunk, in order.
+    ///
+    /// - Parameter durations: The lengths of the chunks in seconds.
+    func divided(amongChunksOf durations: [Double]) -> [Transcript] {
+        var chunks = [[Word]](repeating: [], count: durations.count)
+        var (chunk, end) = (0, durations.first ?? 0)
+        for word in words {
+            while chunk + 1 < durations.count, let time = word.time, time >= end {
+                chunk += 1
+                end += durations[chunk]
+            }
+            chunks[chunk].append(word)
+        }
+        return chunks.map(Transcript.init(words:))
+    }
+
+    /// The transcript as an answer. Its score is that of its least certain word, because one wrong word makes it wrong.
+    var outcome: ModelOutcome {
+        guard words.contains(where: { $0.scalars.contains(where: \.isSpoken) }) else { return .empty }
+        var text: [Unicode.Scalar] = []
+        var confidences: [WordConfidence] = []
+        for word in words {
+            if word.followsSpace, !text.isEmpty { text.append(" ") }
+            let start = text.count
+            text += word.scalars
+            guard let confidence = word.confidence else { continue }
+            let rounded = (min(max(confidence, 0), 1) * 1000).rounded() / 1000
+            confidences.append(WordConfidence(start: start, end: text.count, confidence: rounded))
+        }
+        guard text.count <= AnswerSchema.maxTranscriptLength else {
+            return .failed(ModelProblem(.invalidResponse, detail: "the transcript has \(text.count) characters"))
+        }
+        return .answer(
+            ModelAnswer(
+                label: String(String.UnicodeScalarView(text)), score: confidences.map(\.confidence).min(),
+                words: confidences))
+    }
+}
+
+extension Transcript {
+    /// Splits a text into words: at spaces, and between pieces in scripts that are written without spaces.
+    ///
+    /// - Parameter confidence: For words that no piece covers.
+    init(_ text: String, pieces: [Piece], confidence: Double? = nil) {
+        let scalars = text.unicodeScalars.filter { $0 != "\0" }.map { $0 }
+        let starts = Self.locate(pieces, in: scalars)
+        var words: [Word] = []
+        var followsSpace = true
+        for (index, scalar) in scalars.enumerated() {
+            guard !scalar.properties.isWhitespace else {
+                followsSpace = true
+                continue
+            }
+            let piece = starts[index]
+            let startsUnspacedWord = piece != nil && scalar.isUnspaced && words.last?.time != nil
+            if followsSpace || startsUnspacedWord { words.append(Word(followsSpace: followsSpace)) }
+            followsSpace = false
+            words[words.count - 1].append(scalar, starting: piece)
+        }
+        for index in words.indices where words[index].confidence == nil { words[index].confidence = confidence }
+        self.init(words: words)
+    }
+
+    /// Finds each piece in the text, in order, comparing only letters and digits. A piece that is not found nearby is
+    /// skipped.
+    ///
+    /// - Returns: The pieces by the index at which they start.
+    private static func locate(_ pieces: [Piece], in text: [Unicode.Scalar]) -> [Int: Piece] {
+        let maxGap = 40
+        let indices = text.indices.filter { text[$0].isSpoken }
+        let letters = indices.map { text[$0].folded }
+        var starts: [Int: Piece] = [:]
+        var cursor = 0
+        for piece in pieces {
+            let wanted = piece.text.unicodeScalars.filter(\.isSpoken).map(\.folded)
+            guard !wanted.isEmpty else { continue }
+            let start = (cursor..<min(cursor + maxGap, letters.count)).first { start in
+                // After a gap, only the start of a word counts: "a" is also inside many other words.
+                let isCandidate =
+                    start == cursor || indices[start] > indices[start - 1] + 1 || letters[start].isUnspaced
+                return isCandidate && letters[start...].starts(with: wanted)
+            }
+            guard let start else { continue }
+            starts[indices[start]] = piece
+            cursor = start + wanted.count
+        }
+        return starts
+    }
+}
+
+extension Transcript.Word {
+    fileprivate mutating func append(_ scalar: Unicode.Scalar, starting piece: Transcript.Piece?) {
+        scalars.append(scalar)
+        time = time ?? piece?.time
+        if let lower = piece?.confidence { confidence = min(confidence ?? lower, lower) }
+    }
+}
+
+extension Unicode.Scalar {
+    fileprivate var isSpoken: Bool { properties.isAlphabetic || properties.numericType != nil }
+
+    fileprivate var folded: Unicode.Scalar { properties.lowercaseMapping.unicodeScalars.first ?? self }
+
+    /// Whether the scalar is Thai, Lao, Tibetan, Burmese, Khmer, Japanese kana or a Chinese character.
+    fileprivate var isUnspaced: Bool {
+        switch value {
+        case 0x0E00...0x109F, 0x1780...0x17FF, 0x3040...0x30FF: true
+        default: properties.isIdeographic
+        }
+    }
+}
