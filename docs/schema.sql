@@ -495,6 +495,82 @@ CREATE TABLE membership (
 );
 CREATE INDEX membership_project ON membership (project, account);
 
+CREATE TABLE model (
+    project INTEGER PRIMARY KEY REFERENCES project (id),
+    api TEXT NOT NULL CHECK (api IN ('transcriptions', 'chat', 'label-studio')),
+    url TEXT NOT NULL,
+    name TEXT NOT NULL,
+    version TEXT,
+    prompt TEXT,
+    label_config TEXT,
+    requests_per_minute INTEGER CHECK (requests_per_minute > 0),
+    concurrency INTEGER NOT NULL CHECK (concurrency > 0),
+    timeout INTEGER NOT NULL CHECK (timeout > 0),
+    batch_size INTEGER NOT NULL CHECK (batch_size > 0),
+    window_seconds INTEGER NOT NULL CHECK (window_seconds >= 0),
+    spending_limit REAL CHECK (spending_limit >= 0),
+    currency TEXT NOT NULL,
+    request_price REAL NOT NULL CHECK (request_price >= 0),
+    audio_price REAL NOT NULL CHECK (audio_price >= 0),
+    input_price REAL NOT NULL CHECK (input_price >= 0),
+    output_price REAL NOT NULL CHECK (output_price >= 0),
+    sealed_key TEXT,
+    key_variable TEXT,
+    quorum_url TEXT,
+    automatic INTEGER NOT NULL CHECK (automatic IN (0, 1)),
+    CHECK (sealed_key IS NULL OR key_variable IS NULL)
+);
+
+CREATE TABLE model_run (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    project INTEGER NOT NULL REFERENCES project (id),
+    state TEXT NOT NULL CHECK (state IN ('queued', 'running', 'done', 'failed', 'cancelled')),
+    automatic INTEGER NOT NULL CHECK (automatic IN (0, 1)),
+    first_task INTEGER NOT NULL,
+    max_tasks INTEGER CHECK (max_tasks > 0),
+    model TEXT,
+    attempt INTEGER NOT NULL DEFAULT 0,
+    failures INTEGER NOT NULL DEFAULT 0,
+    leased_until INTEGER,
+    audio_token_hash TEXT,
+    tasks INTEGER,
+    predicted INTEGER NOT NULL DEFAULT 0,
+    empty INTEGER NOT NULL DEFAULT 0,
+    failed INTEGER NOT NULL DEFAULT 0,
+    requests INTEGER NOT NULL DEFAULT 0,
+    audio_seconds REAL NOT NULL DEFAULT 0,
+    input_tokens INTEGER NOT NULL DEFAULT 0,
+    output_tokens INTEGER NOT NULL DEFAULT 0,
+    cost REAL NOT NULL DEFAULT 0,
+    problem TEXT,
+    problem_status INTEGER,
+    problem_detail TEXT,
+    retry_at INTEGER,
+    created_at INTEGER NOT NULL,
+    finished_at INTEGER
+);
+CREATE INDEX model_run_leased ON model_run (project) WHERE leased_until IS NOT NULL;
+CREATE INDEX model_run_project ON model_run (project, id);
+CREATE UNIQUE INDEX model_run_queued ON model_run (project) WHERE state = 'queued' AND automatic = 1;
+CREATE UNIQUE INDEX model_run_running ON model_run (project) WHERE state = 'running';
+CREATE INDEX model_run_unfinished ON model_run (project, id) WHERE state IN ('queued', 'running');
+
+CREATE TABLE model_task (
+    task INTEGER NOT NULL REFERENCES task (id) ON DELETE CASCADE,
+    model TEXT NOT NULL,
+    project INTEGER NOT NULL REFERENCES project (id),
+    run INTEGER NOT NULL REFERENCES model_run (id),
+    outcome TEXT NOT NULL CHECK (outcome IN ('sent', 'predicted', 'empty', 'failed')),
+    problem TEXT,
+    problem_status INTEGER,
+    problem_detail TEXT,
+    PRIMARY KEY (task, model),
+    CHECK ((outcome = 'failed') = (problem IS NOT NULL))
+);
+CREATE INDEX model_task_failed ON model_task (project, model, task) WHERE outcome = 'failed';
+CREATE INDEX model_task_run ON model_task (run);
+CREATE INDEX model_task_sent ON model_task (project) WHERE outcome = 'sent';
+
 CREATE TABLE pause (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -519,6 +595,7 @@ CREATE TABLE prediction (
     entropy REAL CHECK (entropy >= 0 AND entropy <= 1),
     margin REAL CHECK (margin >= 0 AND margin <= 1),
     created_at INTEGER NOT NULL,
+    words TEXT,
     CHECK ((entropy IS NULL) = (margin IS NULL))
 );
 CREATE INDEX prediction_task ON prediction (task, id);

@@ -17,6 +17,7 @@ package func buildApplication(
     let data = DataDirectory(path: settings.data)
     let blobs = BlobStore(data: data, media: media, store: store)
     let jobs = JobRunner(settings: settings, data: data, media: media, blobs: blobs, store: store, logger: logger)
+    let modelRuns = ModelRunner(settings: settings, store: store, media: media, logger: logger)
     let housekeeping = buildHousekeeping(
         settings, store: store, data: data, media: media, blobs: blobs, logger: logger)
     // Apart from the other maintenance tasks, which a large project would hold up for minutes.
@@ -29,7 +30,11 @@ package func buildApplication(
     let metrics = RequestMetrics()
     let controllers = buildControllers(
         settings, store: store, setUp: setUp, data: data, media: media, blobs: blobs, feed: feed,
-        metrics: metrics, spans: spans, onJobQueued: jobs.wake, logger: logger)
+        metrics: metrics, spans: spans, logger: logger
+    ) {
+        jobs.wake()
+        modelRuns.wake()
+    }
     let router = buildRouter(
         settings, store: store, controllers: controllers, metrics: metrics, isTracing: spans != nil)
     return Application(
@@ -37,7 +42,7 @@ package func buildApplication(
         server: .http1(configuration: .init(idleTimeout: .seconds(75))),
         configuration: ApplicationConfiguration(address: .hostname(settings.host, port: settings.port)),
         services: settings.workers > 0
-            ? [jobs, housekeeping, batchedWork, feed, webhookSender] : [housekeeping, batchedWork, feed],
+            ? [jobs, modelRuns, housekeeping, batchedWork, feed, webhookSender] : [housekeeping, batchedWork, feed],
         onServerRunning: { channel in onRunning(channel.localAddress?.port ?? settings.port) },
         logger: logger)
 }
@@ -93,11 +98,11 @@ func buildRouter(
 
 /// Creates every controller of the API with the services that it needs.
 ///
-/// - Parameter onJobQueued: Called after a job is queued.
+/// - Parameter onJobQueued: Called after a job or a model run is queued.
 func buildControllers(
     _ settings: ServerSettings, store: LabelStore, setUp: SetupService, data: DataDirectory,
     media: any MediaStore, blobs: BlobStore, feed: ProjectFeed, metrics: RequestMetrics, spans: SpanQueue?,
-    onJobQueued: @escaping @Sendable () -> Void, logger: Logger
+    logger: Logger, onJobQueued: @escaping @Sendable () -> Void
 ) -> [any Controller] {
     let mediaFiles = MediaServer(media: media, files: FileServer())
     let hasher = PasswordHasher(cost: settings.passwordCost)
@@ -158,6 +163,7 @@ func buildControllers(
         GroupController(groups: GroupService(store: store)),
         AcceptanceController(acceptances: AcceptanceService(store: store)),
         QualityController(service: QualityService(store: store)),
+        ModelController(models: ModelService(settings, store: store, onRunQueued: onJobQueued), files: mediaFiles),
         PlanningController(planning: PlanningService(store: store)),
         AllocationController(allocations: AllocationService(store: store)),
         VersionController(versions: versions),

@@ -41,6 +41,12 @@ package struct ServerSettings: Sendable {
     package var jobFileSize: Int64 = 16 << 30
     /// Whether webhooks may use private addresses and plain HTTP.
     package var allowsPrivateWebhooks = false
+    /// Whether models may use private addresses and plain HTTP.
+    package var allowsPrivateModels = false
+    /// Encrypts the keys of models, or nil to use a file in the data folder.
+    package var secretKey: String?
+    /// The URL at which others reach the server, if the operator has stated it.
+    package var publicURL: String?
     /// The collector that export jobs report to, if any.
     package var openLineage: OpenLineageSettings?
     package var trustedProxies = TrustedProxies.none
@@ -64,6 +70,9 @@ package struct ServerSettings: Sendable {
         self.pages = pages
         self.executable = executable
     }
+
+    /// The options that limit the memory and CPU time of a child process.
+    var childLimits: [String] { ["--limit-memory=\(jobMemory)", "--limit-cpu=\(jobProcessorSeconds)"] }
 
     /// The environment variables that give a child process access to the database and the file storage.
     var secrets: [String: String] { databaseVariables.merging(media.environment) { $1 } }

@@ -73,12 +73,14 @@ package enum Worker {
         let blobs = BlobStore(data: data, media: media, store: store)
         let jobs = JobRunner(
             settings: settings, data: data, media: media, blobs: blobs, store: store, logger: logger)
+        let modelRuns = ModelRunner(settings: settings, store: store, media: media, logger: logger)
         let housekeeping = buildHousekeeping(
             settings, store: store, data: data, media: media, blobs: blobs, logger: logger)
         let sender = WebhookSender(
             store: store, client: WebhookClient(allowsPrivate: settings.allowsPrivateWebhooks), logger: logger)
         var configuration = ServiceGroupConfiguration(
-            services: [jobs, housekeeping, sender], gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)
+            services: [jobs, modelRuns, housekeeping, sender], gracefulShutdownSignals: [.sigterm, .sigint],
+            logger: logger)
         configuration.maximumGracefulShutdownDuration = settings.shutdownDeadline
         configuration.maximumCancellationDuration = .seconds(10)
         announce()

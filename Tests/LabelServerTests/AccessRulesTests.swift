@@ -20,6 +20,8 @@ import Testing
         DELETE /api/v1/projects/:project/jobs/:job: curate, manage
         DELETE /api/v1/projects/:project/members/:user/pause: people, manage
         DELETE /api/v1/projects/:project/members/:user: people, manage
+        DELETE /api/v1/projects/:project/model/runs/:run: curate, manage
+        DELETE /api/v1/projects/:project/model: curate, manage
         DELETE /api/v1/projects/:project/remarks/:remark: label, annotate
         DELETE /api/v1/projects/:project/sources/:source: curate, manage
         DELETE /api/v1/projects/:project/tags/:tag: curate, manage
@@ -34,6 +36,7 @@ import Testing
         GET /api/v1/deleted-projects: user, read
         GET /api/v1/identities: user
         GET /api/v1/login: anybody
+        GET /api/v1/model-audio/:task/audio.flac: anybody
         GET /api/v1/password: user
         GET /api/v1/preferences: user
         GET /api/v1/projects/:project/acceptances: results, read
@@ -57,6 +60,10 @@ import Testing
         GET /api/v1/projects/:project/member-candidates: people, read
         GET /api/v1/projects/:project/members/:user: people, read
         GET /api/v1/projects/:project/members: people, read
+        GET /api/v1/projects/:project/model/failures: results, read
+        GET /api/v1/projects/:project/model/runs/:run: results, read
+        GET /api/v1/projects/:project/model/runs: results, read
+        GET /api/v1/projects/:project/model: results, read
         GET /api/v1/projects/:project/progress: see, annotate read
         GET /api/v1/projects/:project/quality: results, read
         GET /api/v1/projects/:project/skills: people, read
@@ -143,6 +150,7 @@ import Testing
         POST /api/v1/projects/:project/members/:user/pause: people, manage
         POST /api/v1/projects/:project/members/:user/reset-link: people
         POST /api/v1/projects/:project/members: people, manage
+        POST /api/v1/projects/:project/model/runs: curate, manage
         POST /api/v1/projects/:project/sources: curate, manage
         POST /api/v1/projects/:project/spot-checks/leases: adjudicate, annotate
         POST /api/v1/projects/:project/uploads: curate, manage
@@ -173,6 +181,7 @@ import Testing
         PUT /api/v1/projects/:project/flags/:flag/resolution: adjudicate, annotate
         PUT /api/v1/projects/:project/members/:user/skills: people, manage
         PUT /api/v1/projects/:project/members/:user: people, manage
+        PUT /api/v1/projects/:project/model: curate, manage
         PUT /api/v1/projects/:project/spot-checks/share: curate, manage
         PUT /api/v1/projects/:project/storage/quota: admin, manage
         PUT /api/v1/projects/:project/storage/rules: curate, manage

@@ -106,7 +106,7 @@ struct PredictionStoreTests {
     func suggestions(database: Database) async throws {
         try await withPredictions(database, items: 2, policy: "2/3", prefill: true) { world in
             let served = try #require(try await world.serve(world.people[0]))
-            #expect(served.suggestion == "x")
+            #expect(served.suggestion?.label == "x")
             _ = try await world.store.submit(
                 served.assignment.id, by: world.people[0].id, answer: "x", at: World.now)
             let other = try #require(try await world.serve(world.people[1]))

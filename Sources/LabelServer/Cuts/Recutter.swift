@@ -34,7 +34,7 @@ struct Recutter: Sendable {
         self.media = media
         self.logger = logger
         runner = ChildProcessRunner(executable: settings.executable, data: data)
-        limits = ["--limit-memory=\(settings.jobMemory)", "--limit-cpu=\(settings.jobProcessorSeconds)"]
+        limits = settings.childLimits
     }
 
     /// Stores the new chunks' files, and calls `record` with their spans. The files are removed again if `record`
@@ -73,7 +73,7 @@ struct Recutter: Sendable {
         try await WorkFolder.use(for: "cut", in: data) { folder in
             var inputs: [String] = []
             for (span, stem) in zip(spans, RecutOutput.stems) {
-                inputs.append(try await fetch(span, to: "\(folder)/\(stem).flac"))
+                inputs.append(try await media.localPath(of: span, downloadingTo: "\(folder)/\(stem).flac"))
             }
             let total = spans.reduce(0) { $0 + $1.endSample - $1.startSample }
             let lengths = ["--first=\(firstLength)", "--second=\(total - firstLength)"]
@@ -87,15 +87,6 @@ struct Recutter: Sendable {
             }
             try await media.putFolder(folder + "/out", as: MediaKey.chunk(prefix), last: RecutOutput.stems[1] + ".flac")
             return levels
-        }
-    }
-
-    private func fetch(_ span: AudioSpan, to destination: String) async throws -> String {
-        switch try await media.content(of: MediaKey.chunk(span.mediaKey)) {
-        case .file(let path): return path
-        case .stream(let stream):
-            try await stream.write(to: destination)
-            return destination
         }
     }
 }

@@ -12,6 +12,8 @@ struct DataDirectory: Sendable {
     /// The file on which every process that uses the folder holds a shared lock.
     var usageLock: String { path + "/presence" }
     var setUpToken: String { path + "/setup-token" }
+    /// The secret that encrypts the keys of models, unless the settings give one.
+    var secretKey: String { path + "/secret-key" }
     /// Resumable uploads in progress.
     var uploads: String { path + "/uploads" }
     /// Temporary files. The first process to start empties this folder.

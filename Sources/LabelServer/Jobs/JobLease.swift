@@ -1,4 +1,3 @@
-import LabelStore
 import Logging
 import QuorumCore
 import Synchronization
@@ -33,17 +32,22 @@ final class JobLease: Sendable {
     /// Determines how quickly a cancellation is noticed.
     private static let pollInterval: Duration = .seconds(1)
 
-    private let claim: JobClaim
-    private let store: LabelStore
-    private let lease: Duration
+    private let duration: Duration
     private let logger: Logger
+    private let renew: @Sendable (JobStage?, _ progress: Double) async throws -> Bool
+    private let isValid: @Sendable () async throws -> Bool
     private let status = Mutex(Status())
 
-    init(_ claim: JobClaim, store: LabelStore, lease: Duration, logger: Logger) {
-        self.claim = claim
-        self.store = store
-        self.lease = lease
+    /// Both closures return whether the lease is still held.
+    init(
+        duration: Duration, logger: Logger,
+        renew: @escaping @Sendable (JobStage?, _ progress: Double) async throws -> Bool,
+        isValid: @escaping @Sendable () async throws -> Bool
+    ) {
+        self.duration = duration
         self.logger = logger
+        self.renew = renew
+        self.isValid = isValid
     }
 
     /// Runs `work` for as long as the lease is held. Always waits for it to return.
@@ -85,14 +89,12 @@ final class JobLease: Sendable {
             do { try await Task.sleep(for: Self.pollInterval) } catch { return }
             let current = status.withLock { $0 }
             do {
-                let isRenewalDue = ContinuousClock.now - lastRenewal >= lease / 4
+                let isRenewalDue = ContinuousClock.now - lastRenewal >= duration / 4
                 if current.differs(from: published) || isRenewalDue {
-                    let isStillHeld = try await store.renew(
-                        claim, stage: current.stage, progress: current.progress, for: lease, at: .now)
-                    guard isStillHeld else { return }
+                    guard try await renew(current.stage, current.progress) else { return }
                     (published, lastRenewal) = (current, .now)
                 } else {
-                    guard try await store.isValid(claim) else { return }
+                    guard try await isValid() else { return }
                 }
             } catch {
                 logger.warning("The lease cannot be renewed", metadata: ["error": "\(error)"])

@@ -4,7 +4,6 @@ import Logging
 import MediaStorage
 import QuorumCore
 import ServiceLifecycle
-import Synchronization
 import Tracing
 
 /// Claims jobs from the database and runs each in a child process, so that a crashing decoder fails only its own job.
@@ -12,19 +11,12 @@ import Tracing
 /// Any number of runners can share a database. Shutdown returns the running jobs to the queue. If a runner dies,
 /// another takes over its jobs when their leases expire.
 final class JobRunner: Service {
-    /// The longest delay before a job queued by another process is noticed.
-    private static let pollingInterval: Duration = .seconds(1)
-    private static let claimRetryDelay: Duration = .seconds(2)
-
     private let store: LabelStore
     private let dispatcher: JobDispatcher
-    private let maxConcurrentJobs: Int
     private let lease: Duration
     private let retryDelay: Duration
     private let logger: Logger
-    private let runningCount = Mutex(0)
-    private let pollRequests: AsyncStream<Void>
-    private let pollTrigger: AsyncStream<Void>.Continuation
+    private let poller: WorkPoller
 
     init(
         settings: ServerSettings, data: DataDirectory, media: any MediaStore, blobs: BlobStore, store: LabelStore,
@@ -32,54 +24,25 @@ final class JobRunner: Service {
     ) {
         self.store = store
         self.logger = logger
-        maxConcurrentJobs = settings.workers
         lease = settings.jobLease
         retryDelay = settings.jobRetryDelay
         dispatcher = JobDispatcher(settings: settings, data: data, media: media, blobs: blobs, store: store)
-        (pollRequests, pollTrigger) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
+        poller = WorkPoller(maxConcurrent: settings.workers)
     }
 
     /// Looks for queued jobs now.
-    @Sendable func wake() { pollTrigger.yield() }
+    @Sendable func wake() { poller.wake() }
 
     func run() async throws {
-        await cancelWhenGracefulShutdown {
-            await withDiscardingTaskGroup { group in
-                group.addTask {
-                    while !Task.isCancelled {
-                        self.wake()
-                        try? await Task.sleep(for: Self.pollingInterval)
-                    }
-                }
-                for await _ in self.pollRequests {
-                    while let claim = await self.claim() {
-                        group.addTask {
-                            await self.perform(claim)
-                            self.runningCount.withLock { $0 -= 1 }
-                            self.wake()
-                        }
-                    }
-                }
-            }
+        await poller.run(logger: logger) {
+            try await self.store.claimJob(by: Self.name, for: self.lease, at: .now)
+        } perform: {
+            await self.perform($0)
         }
     }
 
     /// Identifies this worker to operators.
     private static let name = "\(ProcessInfo.processInfo.hostName)-\(ProcessInfo.processInfo.processIdentifier)"
-
-    /// Claims the next job unless the runner is at capacity.
-    private func claim() async -> JobClaim? {
-        guard !Task.isCancelled, runningCount.withLock({ $0 < maxConcurrentJobs }) else { return nil }
-        do {
-            guard let claim = try await store.claimJob(by: Self.name, for: lease, at: .now) else { return nil }
-            runningCount.withLock { $0 += 1 }
-            return claim
-        } catch {
-            logger.error("Cannot claim a job", metadata: ["error": "\(error)"])
-            try? await Task.sleep(for: Self.claimRetryDelay)
-            return nil
-        }
-    }
 
     private func perform(_ claim: JobClaim) async {
         await withSpan("job \(claim.job.kind)", context: .topLevel, ofKind: .consumer) { span in
@@ -98,7 +61,11 @@ final class JobRunner: Service {
     private func runAndRecord(_ claim: JobClaim) async -> JobLease.Outcome {
         var logger = logger
         logger[metadataKey: "job"] = "\(claim.job.id)"
-        let jobLease = JobLease(claim, store: store, lease: lease, logger: logger)
+        let jobLease = JobLease(duration: lease, logger: logger) { [store, lease] stage, progress in
+            try await store.renew(claim, stage: stage, progress: progress, for: lease, at: .now)
+        } isValid: { [store] in
+            try await store.isValid(claim)
+        }
         let outcome = await jobLease.hold { [dispatcher, logger] onProgress in
             try await dispatcher.perform(claim, onProgress: onProgress, logger: logger)
         }

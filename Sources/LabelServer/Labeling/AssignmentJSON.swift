@@ -34,14 +34,19 @@ struct ServedTaskJSON: Codable, Sendable {
         @Nullable var peaks: String?
         /// A model's prediction to prefill the answer with. Omitted unless the project enables prefilling.
         let suggestion: String?
+        /// The model's confidence in each word of a suggested transcript. Omitted if it gave none.
+        let suggestionWords: [WordConfidence]?
         /// Only for comparisons: whether to show `b` first.
         let swapped: Bool?
         /// The language of a recording, if its source states one.
         var language: String?
 
-        init(_ task: LabelingTask, kind: TaskKind, content: ChunkContent, suggestion: String?, for annotator: UserID) {
+        init(
+            _ task: LabelingTask, kind: TaskKind, content: ChunkContent, suggestion: Suggestion?, for annotator: UserID
+        ) {
             swapped = kind.hasTextPair ? PairSides.areSwapped(in: task.id, for: annotator) : nil
-            self.suggestion = suggestion
+            self.suggestion = suggestion?.label
+            suggestionWords = suggestion.flatMap { $0.words.isEmpty ? nil : $0.words }
             id = task.id
             self.kind = kind
             answerShape = kind.answerShape

@@ -10,8 +10,8 @@ protocol Controller: Sendable {
 
 /// A section of the API reference. Sections appear in this order.
 enum APITag: String, CaseIterable {
-    case service, accounts, members, projects, uploads, storage, labeling, adjudication, groups, quality, versions,
-        webhooks
+    case service, accounts, members, projects, uploads, storage, labeling, adjudication, groups, quality, models,
+        versions, webhooks
 }
 
 @resultBuilder

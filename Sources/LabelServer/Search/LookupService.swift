@@ -30,7 +30,7 @@ struct LookupService: Sendable {
         self.logger = logger
         runner = ChildProcessRunner(executable: settings.executable, data: data)
         secrets = settings.secrets
-        limits = ["--limit-memory=\(settings.jobMemory)", "--limit-cpu=\(settings.jobProcessorSeconds)"]
+        limits = settings.childLimits
     }
 
     func find(text: String, among filter: TaskFilterJSON, for reader: MemberContext) async throws -> Result {

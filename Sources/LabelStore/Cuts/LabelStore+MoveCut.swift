@@ -97,6 +97,7 @@ extension Connection {
             return false
         }
         if mover.isExpert { return true }
+        // Imported predictions would be lost, but a connected model can write its own again.
         return try first(
             """
             SELECT 1 FROM task t WHERE t.id IN ($1, $2) AND (
@@ -105,7 +106,8 @@ extension Connection {
                 OR EXISTS (SELECT 1 FROM assignment a
                            WHERE a.task = t.id AND a.annotator <> $3 AND a.state = 'live' AND a.expires_at > $4)
                 OR EXISTS (SELECT 1 FROM adjudication o WHERE o.task = t.id)
-                OR EXISTS (SELECT 1 FROM prediction p WHERE p.task = t.id)
+                OR EXISTS (SELECT 1 FROM prediction p WHERE p.task = t.id
+                           AND NOT EXISTS (SELECT 1 FROM model_task m WHERE m.task = t.id AND m.model = p.model))
                 OR EXISTS (SELECT 1 FROM version_example e WHERE e.task = t.id)
                 OR EXISTS (SELECT 1 FROM pause z WHERE z.project = t.project AND z.annotator = $3 AND z.lifted_at IS NULL))
             """, before, after, mover.id, at) == nil
@@ -125,6 +127,7 @@ extension Connection {
         let position = project.dispatch.position(source: source.value, ordinal: old.position)
         let task = try insertTask(for: chunk, in: project, at: position, excluding: barred).id
         try run("UPDATE task SET allocation = $2 WHERE id = $1", task, allocation)
+        try queuePredictions(of: source, ordinals: ordinal...ordinal, in: project.id, at: at)
         // Whoever saw the old answers would not answer independently, because most of the audio is the same.
         try run(
             """

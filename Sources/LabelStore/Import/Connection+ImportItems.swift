@@ -28,7 +28,9 @@ extension Connection {
         }
         try insertTasks(of: newItems, from: source, in: project)
         let rows = newItems.map(\.row)
-        try allocateNewTasks(of: source, ordinals: (rows.min() ?? 0)...(rows.max() ?? 0), in: project.id, at: at)
+        let ordinals = (rows.min() ?? 0)...(rows.max() ?? 0)
+        try allocateNewTasks(of: source, ordinals: ordinals, in: project.id, at: at)
+        try queuePredictions(of: source, ordinals: ordinals, in: project.id, at: at)
         try fillInTaskIDs(of: &items, from: source, in: project)
     }
 

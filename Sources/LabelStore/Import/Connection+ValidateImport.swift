@@ -123,7 +123,7 @@ extension ValidatedItem {
                 (
                     NewPrediction(
                         model: prediction.model, label: label.answer, score: prediction.score,
-                        uncertainty: prediction.uncertainty), label.key
+                        uncertainty: prediction.uncertainty, words: prediction.words), label.key
                 ))
         }
         self.predictions = predictions

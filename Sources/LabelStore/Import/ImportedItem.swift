@@ -68,12 +68,17 @@ package struct NewPrediction: Sendable, Hashable {
     package let score: Double?
     /// nil if the model gave no score.
     package let uncertainty: PredictionUncertainty?
+    /// The confidence in each word of a transcript, if the model gave any.
+    package let words: [WordConfidence]
 
-    package init(model: String, label: String, score: Double?, uncertainty: PredictionUncertainty?) {
+    package init(
+        model: String, label: String, score: Double?, uncertainty: PredictionUncertainty?, words: [WordConfidence] = []
+    ) {
         self.model = model
         self.label = label
         self.score = score
         self.uncertainty = uncertainty
+        self.words = words
     }
 }
 

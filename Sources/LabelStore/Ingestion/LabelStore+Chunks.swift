@@ -35,6 +35,7 @@ extension LabelStore {
                 tasks.append(try db.insertTask(for: chunk, in: project, at: position, excluding: excludedAccount))
             }
             try db.allocateNewTasks(of: source, ordinals: 0...chunks.count, in: project.id, at: at)
+            try db.queuePredictions(of: source, ordinals: 0...chunks.count, in: project.id, at: at)
             try db.audit("source.chunked", "source \(source)", detail: "\(chunks.count) chunks", by: nil, at: at)
             return tasks
         }

@@ -8,7 +8,7 @@ package struct ServedTask: Sendable, Hashable {
     package let chunk: Chunk
     package let source: Source
     /// A model's prediction to prefill the answer with, if the project enables that.
-    package let suggestion: String?
+    package let suggestion: Suggestion?
     /// The annotator's earlier answer and an expert's remark, if it was sent back.
     package let returned: AnswerReturn?
 }

@@ -20,14 +20,15 @@ extension Connection {
                 latest[task, default: [:]][prediction.model] = scoredLabel
                 rows.append([
                     task.sql, prediction.model.sql, prediction.label.sql, key.sql, prediction.score.sql,
-                    (prediction.uncertainty?.entropy).sql, (prediction.uncertainty?.margin).sql, at.sql,
+                    (prediction.uncertainty?.entropy).sql, (prediction.uncertainty?.margin).sql,
+                    prediction.words.stored.sql, at.sql,
                 ])
             }
             if !item.isNew { try reposition(task, item.predictions.last?.prediction.uncertainty, in: project) }
         }
         try insert(
             rows, into: "prediction",
-            ["task", "model", "label", "answer_key", "score", "entropy", "margin", "created_at"])
+            ["task", "model", "label", "answer_key", "score", "entropy", "margin", "words", "created_at"])
         counts.predictions = rows.count
     }
 
@@ -61,10 +62,11 @@ extension Connection {
     }
 
     /// Returns the prediction that an assignment's answer is prefilled with.
-    func suggestion(with assignment: AssignmentID) throws(StoreError) -> String? {
+    func suggestion(with assignment: AssignmentID) throws(StoreError) -> Suggestion? {
         try first(
-            "SELECT p.label FROM assignment a JOIN prediction p ON p.id = a.prediction WHERE a.id = $1", assignment
-        )?.decode(String.self)
+            "SELECT \(Suggestion.columns) FROM assignment a JOIN prediction p ON p.id = a.prediction WHERE a.id = $1",
+            assignment
+        )?.decode(Suggestion.self)
     }
 }
 

@@ -9,6 +9,7 @@ enum Schema {
         frozenSettings, answerReaders, revocations, lineage, exportJobs,
         flags, inputs, cuts, tallies, allocations, desk, resetLinks, taskSearch, corrections, spotChecks, lifecycle,
         labelChanges,
+        models,
     ]
 
     /// - Throws: `.invalid` if the schema is older or newer than this program's.

@@ -22,6 +22,8 @@ public struct DispatchPolicy: Sendable, Hashable {
     public let servesOwnUploads: Bool
     /// Whether answers are prefilled with the model's prediction.
     public let showsPredictions: Bool
+    /// The share of tasks that are served without their prediction, for comparison. From 0 to 1.
+    package var holdout = 0.0
 
     public static let `default` = DispatchPolicy()
 

@@ -9,6 +9,8 @@ public enum WebhookEvent: String, Sendable, Codable, CaseIterable {
     case jobDone = "job.done"
     case jobFailed = "job.failed"
     case annotatorPaused = "annotator.paused"
+    /// People have given enough new labels to train a model again.
+    case trainingReady = "training.ready"
     /// A test message, sent on request to check an endpoint.
     case test = "webhook.test"
 

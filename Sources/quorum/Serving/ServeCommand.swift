@@ -106,6 +106,7 @@ struct ServeCommand: AsyncParsableCommand {
         settings.trustedProxies = configuration.trustedProxies.value.flatMap(TrustedProxies.init) ?? .none
         settings.maxUploadBytes = configuration.maxUpload.value
         settings.uploadLifetime = .seconds(3600 * configuration.uploadLife.value)
+        settings.publicURL = configuration.login.publicURL.value
         settings.openID = configuration.login.provider
         settings.allowsPasswords = !configuration.login.noPasswords.value
         return settings

@@ -1,3 +1,4 @@
+import ArgumentParser
 import Foundation
 import LabelServer
 import Logging
@@ -6,6 +7,8 @@ import Publishing
 
 /// The resolved settings that servers and workers share.
 struct WorkConfiguration {
+    private static let minSecretLength = 32
+
     let source: SettingSource
     let data: Setting<String>
     let database: Setting<String?>
@@ -16,6 +19,8 @@ struct WorkConfiguration {
     /// How long orphaned files are kept, in hours.
     let strayLife: Setting<Int>
     let privateWebhooks: Setting<Bool>
+    let privateModels: Setting<Bool>
+    let secretKey: Setting<String?>
     let logLevel: Setting<Logger.Level>
     let traces: TraceConfiguration
 
@@ -35,6 +40,13 @@ struct WorkConfiguration {
         jobLease = try source.number(options.jobLease, .jobLease, in: 4...600, default: 60)
         strayLife = try source.number(options.strayLife, .strayLife, in: 6...8760, default: 24)
         privateWebhooks = try source.flag(options.privateWebhooks, .privateWebhooks)
+        privateModels = try source.flag(options.privateModels, .privateModels)
+        secretKey = source.optional(nil, .secretKey)
+        if let secret = secretKey.value, secret.utf8.count < Self.minSecretLength {
+            throw ValidationError(
+                "\(source.location(of: .secretKey, option: nil)): the secret is too short; use at least "
+                    + "\(Self.minSecretLength) random characters, for example from openssl rand -hex 32.")
+        }
         logLevel = try source.logLevel(options.logLevel)
         traces = try TraceConfiguration(options.otlpEndpoint, source: source)
     }
@@ -49,6 +61,8 @@ struct WorkConfiguration {
         settings.jobLease = .seconds(jobLease.value)
         settings.orphanGracePeriod = .seconds(3600 * strayLife.value)
         settings.allowsPrivateWebhooks = privateWebhooks.value
+        settings.allowsPrivateModels = privateModels.value
+        settings.secretKey = secretKey.value
         settings.openLineage = OpenLineageSettings(environment: source.environment)
         return settings
     }
@@ -69,7 +83,10 @@ struct WorkConfiguration {
             + [
                 SettingLine(.mediaPublic, mediaPublic, absent: "none"), SettingLine(.workers, workers),
                 SettingLine(.jobLease, jobLease), SettingLine(.strayLife, strayLife),
-                SettingLine(.privateWebhooks, privateWebhooks),
+                SettingLine(.privateWebhooks, privateWebhooks), SettingLine(.privateModels, privateModels),
+                SettingLine(
+                    SettingName.secretKey.rawValue, secretKey.value == nil ? "in the data folder" : "…",
+                    secretKey.origin),
                 SettingLine(SettingName.logLevel.rawValue, logLevel.value.rawValue, logLevel.origin),
             ] + traces.lines
     }

@@ -24,6 +24,9 @@ struct WorkOptions: ParsableArguments {
     @Flag(help: "Allow webhooks to private network addresses and over plain HTTP.")
     var privateWebhooks = false
 
+    @Flag(help: "Allow models at private network addresses and over plain HTTP.")
+    var privateModels = false
+
     @Option(
         help: ArgumentHelp(
             "The log level: debug, info, notice, warning or error (default: notice).", valueName: "level"))

@@ -15,6 +15,9 @@ enum SettingName: String, CaseIterable {
     /// How long orphaned files are kept.
     case strayLife = "stray-life"
     case privateWebhooks = "private-webhooks"
+    case privateModels = "private-models"
+    /// Encrypts the keys of models. It has no option, because other users can read a command line.
+    case secretKey = "secret-key"
     case publicURL = "public-url"
     case oidcIssuer = "oidc-issuer"
     case oidcTenants = "oidc-tenants"

@@ -28,7 +28,7 @@ struct DeclaredAPI {
             settings, store: store, setUp: SetupService(store: store, data: data), data: data,
             media: media, blobs: BlobStore(data: data, media: media, store: store),
             feed: ProjectFeed(store: store, timing: .default, logger: logger), metrics: metrics, spans: nil,
-            onJobQueued: {}, logger: logger)
+            logger: logger, onJobQueued: {})
         let router = buildRouter(settings, store: store, controllers: controllers, metrics: metrics, isTracing: false)
         routes = router.routes.filter { $0.method != .head }.map(\.description)
         await store.close()

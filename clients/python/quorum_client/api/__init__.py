@@ -6,6 +6,7 @@ from .adjudication import AdjudicationAPI
 from .groups import GroupsAPI
 from .labeling import LabelingAPI
 from .members import MembersAPI
+from .models import ModelsAPI
 from .projects import ProjectsAPI
 from .quality import QualityAPI
 from .service import ServiceAPI
@@ -26,6 +27,7 @@ class API(
     AdjudicationAPI,
     GroupsAPI,
     QualityAPI,
+    ModelsAPI,
     VersionsAPI,
     WebhooksAPI,
 ):

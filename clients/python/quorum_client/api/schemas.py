@@ -8,7 +8,14 @@ AllocationBasis = Literal["any", "source", "language", "group", "column"]
 AllocationState = Literal["active", "done", "blocked", "returned", "overdue", "ended"]
 ConcernCode = Literal["paused", "fails_gold", "low_agreement", "faster_than_recording", "faster_than_others", "stopped"]
 DeliveryEvent = Literal[
-    "task.settled", "task.contested", "version.frozen", "job.done", "job.failed", "annotator.paused", "webhook.test"
+    "task.settled",
+    "task.contested",
+    "version.frozen",
+    "job.done",
+    "job.failed",
+    "annotator.paused",
+    "training.ready",
+    "webhook.test",
 ]
 DeliveryState = Literal["pending", "delivered", "failed"]
 ErasureKind = Literal["source", "speaker", "retention"]
@@ -44,6 +51,27 @@ SpotCheckOrigin = Literal["quorum", "expert", "prediction", "gold"]
 MemberRole = Literal["viewer", "annotator", "reviewer", "manager", "owner"]
 JobKind = Literal["chunk", "measure", "export"]
 JobState = Literal["queued", "running", "done", "failed", "cancelled"]
+ModelApi = Literal["transcriptions", "chat", "label-studio"]
+ModelProblemCode = Literal[
+    "unreachable",
+    "rate_limited",
+    "unavailable",
+    "server_error",
+    "timeout",
+    "interrupted",
+    "invalid_response",
+    "incomplete_response",
+    "refused",
+    "rejected",
+    "unauthorized",
+    "not_found",
+    "out_of_credit",
+    "spending_limit",
+    "address_not_allowed",
+    "key_missing",
+    "unreadable_audio",
+    "internal_error",
+]
 TaskState = Literal["open", "settled", "contested", "discarded"]
 ProjectAnswerShape = Literal["text", "label", "labels", "number", "spans"]
 ProjectKind = Literal["transcription", "classification", "multilabel", "rating", "span", "pairwise"]
@@ -258,6 +286,12 @@ class ServedTaskChunk(TypedDict, total=False):
     text: str | None
 
 
+class ServedTaskSuggestionWordsItem(TypedDict):
+    confidence: float
+    end: int
+    start: int
+
+
 class _ServedTaskRequired(TypedDict):
     id: int
     answer_shape: ProjectAnswerShape
@@ -270,6 +304,7 @@ class _ServedTaskRequired(TypedDict):
 class ServedTask(_ServedTaskRequired, total=False):
     language: str | None
     suggestion: str | None
+    suggestion_words: list[ServedTaskSuggestionWordsItem] | None
     swapped: bool | None
 
 
@@ -636,6 +671,80 @@ class Member(TypedDict):
     name: str
     role: MemberRole
     since: str
+
+
+class ModelLimits(TypedDict):
+    batch_size: int
+    concurrency: int
+    requests_per_minute: int | None
+    spending: float | None
+    timeout: int
+    window: int
+
+
+class ModelPrices(TypedDict):
+    audio_minute: float
+    currency: str
+    million_input_tokens: float
+    million_output_tokens: float
+    request: float
+
+
+class Model(TypedDict):
+    api: ModelApi
+    automatic: bool
+    has_key: bool
+    key_variable: str | None
+    label_config: str | None
+    limits: ModelLimits
+    name: str
+    prices: ModelPrices
+    prompt: str | None
+    quorum_url: str | None
+    url: str
+    version: str | None
+
+
+class ModelProblem(TypedDict):
+    code: ModelProblemCode
+    detail: str | None
+    message: str
+    status: int | None
+
+
+class ModelFailure(TypedDict):
+    problem: ModelProblem
+    task: int
+
+
+class ModelUsage(TypedDict):
+    audio_seconds: float
+    cost: float
+    input_tokens: int
+    output_tokens: int
+    requests: int
+
+
+class ModelRun(TypedDict):
+    id: int
+    automatic: bool
+    created_at: str
+    empty: int
+    failed: int
+    finished_at: str | None
+    model: str | None
+    predicted: int
+    problem: ModelProblem | None
+    retry_at: str | None
+    state: JobState
+    tasks: int | None
+    usage: ModelUsage
+
+
+class ModelStatus(TypedDict):
+    model: Model | None
+    predictions: int
+    usage: ModelUsage
 
 
 class Outcome(TypedDict):
@@ -1073,7 +1182,15 @@ class _WebhookRequired(TypedDict):
     disabled_because: str | None
     etag: str
     events: list[
-        Literal["task.settled", "task.contested", "version.frozen", "job.done", "job.failed", "annotator.paused"]
+        Literal[
+            "task.settled",
+            "task.contested",
+            "version.frozen",
+            "job.done",
+            "job.failed",
+            "annotator.paused",
+            "training.ready",
+        ]
     ]
     paused: bool
     url: str

@@ -17,14 +17,30 @@ class ListWebhooksResponse(TypedDict):
 
 class CreateWebhookRequest(TypedDict):
     events: list[
-        Literal["task.settled", "task.contested", "version.frozen", "job.done", "job.failed", "annotator.paused"]
+        Literal[
+            "task.settled",
+            "task.contested",
+            "version.frozen",
+            "job.done",
+            "job.failed",
+            "annotator.paused",
+            "training.ready",
+        ]
     ]
     url: str
 
 
 class UpdateWebhookRequest(TypedDict, total=False):
     events: list[
-        Literal["task.settled", "task.contested", "version.frozen", "job.done", "job.failed", "annotator.paused"]
+        Literal[
+            "task.settled",
+            "task.contested",
+            "version.frozen",
+            "job.done",
+            "job.failed",
+            "annotator.paused",
+            "training.ready",
+        ]
     ]
     paused: bool
     url: str

@@ -1,0 +1,134 @@
+import HTTPTypes
+import Hummingbird
+import LabelStore
+import MediaStorage
+import QuorumCore
+
+/// A project's model and its runs.
+struct ModelController: Controller {
+    let tag = APITag.models
+    let models: ModelService
+    let files: MediaServer
+
+    private let before = QueryParameter.before
+    private let after = QueryParameter.after(TaskID.self, noun: "task")
+    private let limit = QueryParameter.limit(max: 200, default: 25)
+    private let token = QueryParameter.string("token")
+
+    var endpoints: [Endpoint] {
+        Endpoint(
+            .get, "projects/:project/model", name: "get_model",
+            summary: "Get a project's model and what it has cost",
+            access: .member(.results, scopes: [.read]),
+            response: .json(ModelStatusJSON.self)
+        ) { _, context in
+            try await status(for: context)
+        }
+
+        Endpoint(
+            .put, "projects/:project/model", name: "connect_model",
+            summary: "Connect a model, or replace its settings",
+            access: .member(.curate, scopes: [.manage]),
+            body: .json(ModelDraft.self),
+            response: .json(ModelStatusJSON.self)
+        ) { request, context, draft in
+            try await models.connect(draft, requestOrigin: request.head.authority.map { "http://\($0)" }, by: context)
+            return try await status(for: context)
+        }
+
+        Endpoint(
+            .delete, "projects/:project/model", name: "disconnect_model",
+            summary: "Disconnect the model and delete its key",
+            access: .member(.curate, scopes: [.manage]),
+            response: .noContent
+        ) { _, context in
+            try await models.store.disconnectModel(of: context.project, by: context.user.id, at: .now)
+        }
+
+        Endpoint(
+            .post, "projects/:project/model/runs", name: "start_model_run",
+            summary: "Send the waiting tasks to the model",
+            access: .member(.curate, scopes: [.manage]),
+            body: .json(ModelRunDraft.self),
+            response: .json(ModelRunJSON.self, status: .accepted)
+        ) { _, context, draft in
+            ModelRunJSON(
+                try await models.startRun(
+                    maxTasks: draft.maxTasks, retriesFailed: draft.retryFailed ?? false, by: context))
+        }
+
+        Endpoint(
+            .get, "projects/:project/model/runs", name: "list_model_runs",
+            summary: "List the model's runs, newest first",
+            access: .member(.results, scopes: [.read]),
+            query: [before, limit],
+            response: .json(ModelRunPageJSON.self)
+        ) { request, context in
+            let limit = try request[limit]
+            let runs = try await models.store.modelRuns(in: context.project, before: request[before], limit: limit)
+            return ModelRunPageJSON(runs, limit: limit)
+        }
+
+        Endpoint(
+            .get, "projects/:project/model/runs/:run", name: "get_model_run",
+            summary: "Get a run's progress",
+            access: .member(.results, scopes: [.read]),
+            response: .json(ModelRunJSON.self)
+        ) { _, context in
+            ModelRunJSON(try await models.store.modelRun(context.id("run"), in: context.project))
+        }
+
+        Endpoint(
+            .delete, "projects/:project/model/runs/:run", name: "cancel_model_run",
+            summary: "Cancel a run",
+            access: .member(.curate, scopes: [.manage]),
+            response: .json(ModelRunJSON.self)
+        ) { _, context in
+            ModelRunJSON(
+                try await models.store.cancelModelRun(
+                    context.id("run"), in: context.project, by: context.user.id, at: .now))
+        }
+
+        Endpoint(
+            .get, "projects/:project/model/failures", name: "list_model_failures",
+            summary: "List the waiting tasks for which the model gave no prediction",
+            access: .member(.results, scopes: [.read]),
+            query: [after, limit],
+            response: .json(ModelFailurePageJSON.self)
+        ) { request, context in
+            let limit = try request[limit]
+            let (failures, total) = try await models.store.modelFailures(
+                in: context.project, after: request[after], limit: limit)
+            return ModelFailurePageJSON(failures, total: total, limit: limit)
+        }
+
+        Endpoint(
+            .get, "model-audio/:task/audio.flac", name: "get_model_audio",
+            summary: "Download a task's audio with the link that a Label Studio backend is sent",
+            access: .anybody,
+            query: [token],
+            response: .file("audio/flac")
+        ) { request, context in
+            let hash = try Secret(request[token] ?? "").hash
+            guard let span = try await models.store.audio(of: context.id("task"), forModelWith: hash) else {
+                throw DomainError.notFound("This link works only while the model is answering the task.")
+            }
+            return try await files.response(to: request, context, key: MediaKey.chunk(span.mediaKey))
+        }
+    }
+
+    private func status(for member: MemberContext) async throws -> ModelStatusJSON {
+        let model = try await models.store.model(of: member.project)
+        return try await ModelStatusJSON(
+            model.map { ModelJSON($0, for: member.role) }, spending: models.store.modelSpending(in: member.project))
+    }
+}
+
+private struct ModelRunDraft: Decodable, Sendable, ConstrainedSchema {
+    static let constraints: [String: JSONSchema] = ["max_tasks": .integer(minimum: 1)]
+
+    /// Omit it to send all waiting tasks.
+    let maxTasks: Int?
+    /// Whether to send the tasks that failed again, which may be billed again. The default is false.
+    let retryFailed: Bool?
+}

@@ -1,0 +1,112 @@
+import Foundation
+import QuorumCore
+
+/// A model's settings as a client sends them. Omitted fields take their defaults, except for the key.
+struct ModelDraft: Decodable, Sendable, ConstrainedSchema {
+    struct Limits: Decodable, Sendable, ConstrainedSchema {
+        static let constraints: [String: JSONSchema] = [
+            "requests_per_minute": .range(ModelLimits.requestsPerMinuteRange),
+            "concurrency": .range(ModelLimits.concurrencyRange), "timeout": .range(ModelLimits.timeoutRange),
+            "batch_size": .range(ModelLimits.batchSizeRange), "window": .range(ModelLimits.windowRange),
+        ]
+
+        let requestsPerMinute: Int?
+        let concurrency: Int?
+        let timeout: Int?
+        let batchSize: Int?
+        let window: Int?
+        let spending: Double?
+    }
+
+    struct Prices: Decodable, Sendable {
+        let currency: String?
+        let request: Double?
+        let audioMinute: Double?
+        let millionInputTokens: Double?
+        let millionOutputTokens: Double?
+    }
+
+    static let constraints: [String: JSONSchema] = ["url": .nonEmptyString, "name": .nonEmptyString]
+
+    let api: ModelAPI
+    let url: String
+    let name: String
+    let version: String?
+    /// Omit it to keep the stored key, or send an empty one to remove it.
+    let key: String?
+    let keyVariable: String?
+    let prompt: String?
+    let labelConfig: String?
+    let quorumUrl: String?
+    let automatic: Bool?
+    let limits: Limits?
+    let prices: Prices?
+}
+
+extension ModelDraft {
+    /// - Throws: `DomainError` that names the invalid field.
+    func settings(for kind: TaskKind) throws -> ModelSettings {
+        guard api.supports(kind) else {
+            let choices = ModelAPI.allCases.filter { $0.supports(kind) }.map(\.rawValue).joined(separator: " or ")
+            throw DomainError.invalid("api", "This protocol cannot answer the project's question; choose \(choices).")
+        }
+        var settings = try ModelSettings(
+            api: api, url: FieldRules.trimmed(url), name: FieldRules.name(name, field: "name", maxLength: 120))
+        settings.version = try FieldRules.optionalName(version, field: "version", maxLength: 60)
+        settings.prompt = try Self.text(prompt, field: "prompt")
+        if api == .labelStudio { settings.labelConfig = try Self.text(labelConfig, field: "label_config") }
+        settings.limits = try limits?.validated() ?? ModelLimits()
+        settings.prices = try prices?.validated() ?? ModelPrices()
+        if settings.limits.spending != nil, settings.prices.isFree {
+            throw DomainError.invalid("limits.spending", "A spending limit needs prices; enter what the model costs.")
+        }
+        return settings
+    }
+
+    private static func text(_ text: String?, field: String) throws -> String? {
+        let text = try FieldRules.trimmed(FieldRules.text(text ?? "", field: field, maxLength: 20_000))
+        return text.isEmpty ? nil : text
+    }
+}
+
+extension ModelDraft.Limits {
+    fileprivate func validated() throws -> ModelLimits {
+        var limits = ModelLimits()
+        limits.requestsPerMinute = try checked(
+            requestsPerMinute, "limits.requests_per_minute", in: ModelLimits.requestsPerMinuteRange)
+        limits.concurrency =
+            try checked(concurrency, "limits.concurrency", in: ModelLimits.concurrencyRange) ?? limits.concurrency
+        limits.timeout = try checked(timeout, "limits.timeout", in: ModelLimits.timeoutRange) ?? limits.timeout
+        limits.batchSize =
+            try checked(batchSize, "limits.batch_size", in: ModelLimits.batchSizeRange) ?? limits.batchSize
+        limits.window = try checked(window, "limits.window", in: ModelLimits.windowRange) ?? limits.window
+        limits.spending = try amount(spending, "limits.spending")
+        return limits
+    }
+
+    private func checked(_ value: Int?, _ field: String, in range: ClosedRange<Int>) throws -> Int? {
+        guard let value, !range.contains(value) else { return value }
+        throw DomainError.invalid(
+            field, "\"\(field)\" must be a whole number from \(range.lowerBound) to \(range.upperBound).")
+    }
+}
+
+extension ModelDraft.Prices {
+    fileprivate func validated() throws -> ModelPrices {
+        var prices = ModelPrices()
+        prices.currency = currency?.uppercased() ?? prices.currency
+        guard prices.currency.wholeMatch(of: /[A-Z]{3}/.matchingSemantics(.unicodeScalar)) != nil else {
+            throw DomainError.invalid("prices.currency", "The currency must be a code of three letters, such as EUR.")
+        }
+        prices.request = try amount(request, "prices.request") ?? 0
+        prices.audioMinute = try amount(audioMinute, "prices.audio_minute") ?? 0
+        prices.millionInputTokens = try amount(millionInputTokens, "prices.million_input_tokens") ?? 0
+        prices.millionOutputTokens = try amount(millionOutputTokens, "prices.million_output_tokens") ?? 0
+        return prices
+    }
+}
+
+private func amount(_ value: Double?, _ field: String) throws -> Double? {
+    guard let value, !ModelPrices.range.contains(value) else { return value }
+    throw DomainError.invalid(field, "\"\(field)\" must be an amount from 0 to \(Int(ModelPrices.range.upperBound)).")
+}

@@ -1,0 +1,94 @@
+import Foundation
+import LabelStore
+import OutboundHTTP
+import QuorumCore
+
+/// Connects a project to its model, and starts and cancels its runs.
+struct ModelService: Sendable {
+    private static let maxKeyLength = 8192
+
+    let store: LabelStore
+    private let keys: ModelKeys
+    private let allowsPrivate: Bool
+    private let publicURL: String?
+    private let onRunQueued: @Sendable () -> Void
+
+    init(_ settings: ServerSettings, store: LabelStore, onRunQueued: @escaping @Sendable () -> Void) {
+        self.store = store
+        self.onRunQueued = onRunQueued
+        keys = ModelKeys(settings)
+        allowsPrivate = settings.allowsPrivateModels
+        publicURL = settings.publicURL
+    }
+
+    /// - Parameter requestOrigin: The address at which the caller reached this server.
+    /// - Throws: `DomainError` that names the invalid field.
+    func connect(_ draft: ModelDraft, requestOrigin: String?, by manager: MemberContext) async throws {
+        let project = try await store.project(manager.project)
+        let settings = try draft.settings(for: project.kind)
+        let url = try await OutboundURL.validated(settings.url, for: .model, allowsPrivate: allowsPrivate)
+        let model = try await ConnectedModel(
+            settings: settings, key: key(of: draft, for: url, by: manager),
+            quorumURL: settings.api == .labelStudio ? quorumURL(draft.quorumUrl ?? publicURL ?? requestOrigin) : nil,
+            isAutomatic: draft.automatic ?? true)
+        try await store.connect(model, to: project.id, by: manager.user.id, at: .now)
+    }
+
+    func startRun(maxTasks: Int?, retriesFailed: Bool, by manager: MemberContext) async throws -> ModelRun {
+        if let maxTasks, maxTasks < 1 {
+            throw DomainError.invalid("max_tasks", "\"max_tasks\" must be at least 1; omit it to send all tasks.")
+        }
+        let run = try await store.startModelRun(
+            in: manager.project, maxTasks: maxTasks, retriesFailed: retriesFailed, by: manager.user.id, at: .now)
+        onRunQueued()
+        return run
+    }
+
+    /// Whoever sets the address receives the key. So a stored key never follows the model to another server, and only an
+    /// admin can send a variable of the environment to one.
+    private func key(
+        of draft: ModelDraft, for url: OutboundURL, by manager: MemberContext
+    ) async throws -> ConnectedModel.Key? {
+        let current = try await store.model(of: manager.project)
+        let isSameServer =
+            current.flatMap { try? OutboundURL($0.settings.url, allowsPrivate: true) }?.origin == url.origin
+        let key = draft.key.map(FieldRules.trimmed)
+        if let name = draft.keyVariable, !name.isEmpty {
+            guard key?.isEmpty ?? true else {
+                throw DomainError.invalid("key", "Enter either a key or the name of a variable, not both.")
+            }
+            guard name.hasPrefix(ModelKeys.variablePrefix), name.wholeMatch(of: /[A-Z0-9_]{1,100}/) != nil else {
+                throw DomainError.invalid(
+                    "key_variable",
+                    "The variable's name must start with \(ModelKeys.variablePrefix) and have only capitals, digits and _."
+                )
+            }
+            guard manager.user.role == .admin || isSameServer && current?.keyVariable == name else {
+                throw DomainError(
+                    .forbidden, "Only an admin can send a key from the server's environment to an address.",
+                    field: "key_variable")
+            }
+            return .variable(name)
+        }
+        guard let key else {
+            guard let sealed = current?.sealedKey else { return nil }
+            guard isSameServer else {
+                throw DomainError.invalid(
+                    "key", "The stored key belongs to another server; enter it again or remove it.")
+            }
+            return .sealed(sealed)
+        }
+        guard key.utf8.count <= Self.maxKeyLength, key.utf8.allSatisfy({ (0x20...0x7E).contains($0) }) else {
+            throw DomainError.invalid("key", "The key is too long or has characters that no key has; copy it again.")
+        }
+        return key.isEmpty ? nil : try await keys.seal(key, for: manager.project, origin: url.origin)
+    }
+
+    private func quorumURL(_ text: String?) throws -> String {
+        guard let text, (try? OutboundURL(text, allowsPrivate: true)) != nil, !text.contains("?") else {
+            throw DomainError.invalid(
+                "quorum_url", "Enter the address at which the backend reaches Quorum, such as http://quorum:8080.")
+        }
+        return text.hasSuffix("/") ? String(text.dropLast()) : text
+    }
+}

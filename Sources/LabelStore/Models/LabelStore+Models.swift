@@ -1,0 +1,61 @@
+package import QuorumCore
+
+extension LabelStore {
+    package func model(of project: ProjectID) async throws(StoreError) -> ConnectedModel? {
+        try await read { (db) throws(StoreError) in try db.model(of: project) }
+    }
+
+    /// Connects a model or replaces its settings. Unfinished runs go on with the new ones.
+    ///
+    /// A project's first model also turns on prefilling, since its predictions would otherwise reach nobody.
+    package func connect(
+        _ model: ConnectedModel, to project: ProjectID, by manager: UserID, at: Timestamp
+    ) async throws(StoreError) {
+        try await write { (db) throws(StoreError) in
+            try db.lockProject(project)
+            let previous = try db.model(of: project)
+            guard model != previous else { return }
+            try db.run("DELETE FROM model WHERE project = $1", project)
+            let values = [project] + model.values
+            let placeholders = values.indices.map { "$\($0 + 1)" }.joined(separator: ", ")
+            _ = try db.execute(
+                "INSERT INTO model (project, \(ConnectedModel.columns)) VALUES (\(placeholders))", values)
+            // This ends the worker's claim, so the run is claimed again with the new settings.
+            try db.run(
+                "UPDATE model_run SET attempt = attempt + 1 WHERE project = $1 AND state IN ('queued', 'running')",
+                project)
+            if previous == nil, try db.first("SELECT 1 FROM model_run WHERE project = $1 LIMIT 1", project) == nil {
+                try db.run("UPDATE project SET prefill = 1 WHERE id = $1", project)
+            }
+            let settings = model.settings
+            try db.audit(
+                previous == nil ? "model.connected" : "model.changed", "project \(project)",
+                detail: "\(settings.api.rawValue) \(settings.predictionName()) at \(settings.url.withoutUserInfo)",
+                by: manager, at: at)
+        }
+    }
+
+    /// Removes a project's model with its key, and cancels its runs. Predictions stay.
+    package func disconnectModel(of project: ProjectID, by manager: UserID, at: Timestamp) async throws(StoreError) {
+        try await write { (db) throws(StoreError) in
+            try db.lockProject(project)
+            guard try db.run("DELETE FROM model WHERE project = $1", project) == 1 else { throw .noModel }
+            try db.run(
+                """
+                UPDATE model_run SET \(ModelRun.cancellation)
+                WHERE project = $1 AND state IN ('queued', 'running')
+                """, project, at)
+            try db.audit("model.disconnected", "project \(project)", by: manager, at: at)
+        }
+    }
+}
+
+extension StoreError {
+    static var noModel: StoreError { StoreError(.notFound, "The project has no model; connect one first.") }
+}
+
+extension Connection {
+    func model(of project: ProjectID) throws(StoreError) -> ConnectedModel? {
+        try first("SELECT \(ConnectedModel.columns) FROM model WHERE project = $1", project)?.decode()
+    }
+}

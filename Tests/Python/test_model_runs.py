@@ -1,0 +1,283 @@
+"""A connected model's runs, against a server that transcribes tones and fails in every way that real ones do."""
+
+import io
+import itertools
+import signal
+from datetime import datetime
+
+import pytest
+import soundfile
+
+from conftest import Site, running_site, set_up_token
+from cut_support import bursts, current_tasks, move_end
+from export_support import PASSWORD, Client, Server
+from lifecycle_support import refusal
+from model_support import ModelServer, ProjectModel, transcribe_tones
+
+TONES = [f"tone{300 + 100 * index}" for index in range(6)]
+ONE_TONE_A_CHUNK = {"min": 0.5, "max": 2.5, "pause": 0.2}
+ONE_CHUNK_A_REQUEST = {"window": 0}
+PRICED = {"prices": {"request": 0.1}, "limits": ONE_CHUNK_A_REQUEST}
+names = (f"Tones {number}" for number in itertools.count())
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory):
+    with running_site(tmp_path_factory.mktemp("site") / "data", ["--private-models"]) as running:
+        yield running
+
+
+@pytest.fixture
+def server():
+    with ModelServer(transcribe_tones) as running:
+        yield running
+
+
+def project_of_tones(site, count: int = 6) -> ProjectModel:
+    project = site.create_project(next(names), policy="1/1", chunking=ONE_TONE_A_CHUNK)
+    site.upload(project, "tones.wav", bursts(count, rate=44_100))
+    return ProjectModel(site.lead, project)
+
+
+def drafts(model: ProjectModel) -> list[str | None]:
+    """Each task's suggestion, in time order."""
+    return [task.get("suggestion") for task in sorted(model.desk(), key=lambda task: task["chunk"]["start"])]
+
+
+def counts(run: dict) -> tuple:
+    return run["state"], run["predicted"], run["failed"], run["usage"]["requests"]
+
+
+def test_an_upload_gets_drafts_from_windows_of_its_recording(tmp_path, database, server):
+    with running_site(tmp_path / "data", ["--private-models", *database]) as site:
+        model = ProjectModel(site.lead, site.create_project("Tones", policy="1/1", chunking=ONE_TONE_A_CHUNK))
+        model.connect(server.url, key="sk-secret", prompt="Tones.", limits={"window": 6})
+        site.lead.call(
+            "POST", f"/api/v1/projects/{model.project['id']}/sources?filename=a.wav&language=de-CH",
+            bursts(6, rate=44_100), "audio/wav")
+        run = model.wait()
+
+        assert counts(run) == ("done", 6, 0, 2) and run["automatic"] and run["tasks"] == 6
+        assert run["usage"]["audio_seconds"] == pytest.approx(10.8)
+        assert drafts(model) == TONES
+        assert model.desk()[5]["suggestion_words"] == [{"start": 0, "end": 7, "confidence": 0.45}]
+        request = server.requests[0]
+        assert (request.path, request.headers["Authorization"]) == ("/v1/audio/transcriptions", "Bearer sk-secret")
+        form = request.form
+        assert soundfile.info(io.BytesIO(form.pop("file")[0])).samplerate == 16_000
+        assert form == {
+            "model": ["tiny"], "response_format": ["verbose_json"], "timestamp_granularities[]": ["word", "segment"],
+            "language": ["de"], "prompt": ["Tones."]}
+
+        # Erasure follows the new tables.
+        source = site.lead.call("GET", f"/api/v1/projects/{model.project['id']}/sources")["sources"][0]
+        erasure = {"source": source["id"], "confirm": True}
+        site.lead.call("POST", f"/api/v1/projects/{model.project['id']}/erasures", erasure)
+        assert counts(model.run()) == ("done", 0, 0, 0)
+
+
+def test_a_new_version_predicts_only_waiting_tasks_beside_the_old_predictions(site, server):
+    model = project_of_tones(site)
+    model.connect(server.url, version="1")
+    assert counts(model.run(max_tasks=2)) == ("done", 2, 0, 1)
+    assert counts(model.run()) == ("done", 4, 0, 1)
+    assert counts(model.run()) == ("done", 0, 0, 0)
+    site.answer("lead", model.project, TONES[0])
+
+    model.connect(server.url, version="2")
+    run = model.run()
+    assert (run["model"], run["predicted"]) == ("tiny@2", 5)
+    measured = site.lead.call("GET", f"/api/v1/projects/{model.project['id']}/quality")["models"]
+    assert {entry["model"]: entry["predictions"] for entry in measured} == {"tiny@1": 6, "tiny@2": 5}
+
+
+def test_a_task_that_is_settled_during_a_run_is_not_sent(site, server):
+    model = project_of_tones(site, 3)
+    model.connect(server.url, limits=ONE_CHUNK_A_REQUEST)
+    server.faults = ["slow"]
+    model.start()
+    server.wait(1)
+    for tone in TONES[:2]:
+        site.answer("lead", model.project, tone)
+    server.release()
+    assert counts(model.wait()) == ("done", 2, 0, 2)
+
+
+def test_a_model_without_word_times_gets_one_chunk_at_a_time(site):
+    def respond(request):
+        if request.form["response_format"] != ["json"]:
+            return 400, {"error": {"message": "response_format 'verbose_json' is not compatible with this model"}}
+        text = transcribe_tones(request)["text"]
+        return {"text": text, "logprobs": [{"token": text, "logprob": -0.693}], "usage": {"input_tokens": 20}}
+
+    with ModelServer(respond) as server:
+        model = project_of_tones(site)
+        model.connect(server.url, prices={"million_input_tokens": 1000})
+        run = model.run()
+    assert counts(run) == ("done", 6, 0, 6) and run["usage"]["cost"] == 0.12
+    assert len(server.requests) == 7
+    assert drafts(model) == TONES and model.desk()[0]["suggestion_words"][0]["confidence"] == 0.5
+
+
+def test_a_moved_cut_gets_new_drafts(site, server):
+    model = project_of_tones(site, 2)
+    model.connect(server.url)
+    first = model.run()
+    move_end(site.lead, current_tasks(site.lead, model.project)[0], 2000)
+    assert counts(model.wait(lambda run: run["id"] > first["id"] and run["state"] == "done")) == ("done", 2, 0, 1)
+
+
+def test_a_busy_server_is_waited_for_and_costs_nothing(site, server):
+    model = project_of_tones(site, 2)
+    model.connect(server.url, **PRICED)
+    server.faults = [(429, {"error": {"message": "Slow down."}}, {"Retry-After": "2"}), None, (503, {})]
+    model.start()
+    waiting = model.wait(lambda run: run["problem"])
+    assert waiting["state"] == "running" and waiting["retry_at"]
+    assert waiting["problem"]["code"] == "rate_limited" and "(HTTP 429: Slow down.)" in waiting["problem"]["message"]
+    run = model.wait()
+    assert counts(run) == ("done", 2, 0, 2) and (run["usage"]["cost"], run["problem"]) == (0.2, None)
+    assert server.requests[1].arrived - server.requests[0].arrived >= 2
+
+
+def test_a_server_that_goes_away_is_waited_for(site):
+    with ModelServer(transcribe_tones) as gone:
+        model = project_of_tones(site, 2)
+        model.connect(gone.url, **PRICED)
+    model.start()
+    assert model.wait(lambda run: run["problem"])["problem"]["code"] == "unreachable"
+    with ModelServer(transcribe_tones, gone.port):
+        assert counts(model.wait()) == ("done", 2, 0, 2)
+
+
+def test_a_lost_response_with_a_price_is_asked_for_again_only_on_request(site, server):
+    model = project_of_tones(site)
+    model.connect(server.url, prices=PRICED["prices"], limits=ONE_CHUNK_A_REQUEST | {"timeout": 2})
+    server.faults = ["nonsense", "half", "hang up", "slow", (200, {"transcript": "hello"})]
+    run = model.run()
+    assert counts(run) == ("done", 1, 5, 6) and run["usage"]["cost"] == 0.6
+    assert [failure["problem"]["code"] for failure in model.failures()] == [
+        "invalid_response", "interrupted", "interrupted", "timeout", "invalid_response"]
+    assert counts(model.run()) == ("done", 0, 0, 0)
+
+    model.connect(server.url, **PRICED)
+    assert counts(model.run(retry_failed=True)) == ("done", 5, 0, 5)
+    assert drafts(model) == TONES and model.failures() == []
+
+
+def test_a_free_model_is_asked_again(site, server):
+    model = project_of_tones(site)
+    model.connect(server.url)
+    server.faults = ["half", "nonsense", (500, {})]
+    assert counts(model.run())[:3] == ("done", 6, 0)
+    assert drafts(model) == TONES
+
+
+def test_a_rejected_chunk_does_not_hold_up_the_others(site):
+    def respond(request):
+        heard = transcribe_tones(request)
+        return (400, {"detail": "Not this tone."}) if "tone500" in heard["text"] else heard
+
+    with ModelServer(respond) as server:
+        model = project_of_tones(site)
+        model.connect(server.url)
+        assert counts(model.run())[:3] == ("done", 5, 1)
+    assert drafts(model) == [*TONES[:2], None, *TONES[3:]]
+    assert model.failures()[0]["problem"]["detail"] == "Not this tone."
+
+
+def test_a_model_that_only_talks_nonsense_is_stopped(site, server):
+    model = project_of_tones(site, 14)
+    model.connect(server.url, **PRICED)
+    server.faults = ["nonsense"] * 14
+    run = model.run()
+    assert counts(run) == ("failed", 0, 10, 10) and run["problem"]["code"] == "invalid_response"
+
+
+@pytest.mark.parametrize(("fault", "code"), [
+    ((401, {"error": {"message": "Incorrect API key: sk-secret"}}), "unauthorized"),
+    ((429, {"error": {"code": "insufficient_quota"}}), "out_of_credit"),
+    ((307, {}, {"Location": "/elsewhere"}), "not_found"),
+])
+def test_a_run_stops_at_a_fault_that_waiting_does_not_cure(site, server, fault, code):
+    model = project_of_tones(site, 2)
+    model.connect(server.url, key="sk-secret", **PRICED)
+    server.faults = [fault]
+    run = model.run()
+    assert counts(run) == ("failed", 0, 0, 0) and run["problem"]["code"] == code and len(server.requests) == 1
+    assert "sk-secret" not in str(run)
+    assert counts(model.run()) == ("done", 2, 0, 2)
+
+
+def test_the_limits_of_spending_and_rate_hold(site, server):
+    model = project_of_tones(site)
+    limits = {"window": 0, "concurrency": 4, "spending": 0.3}
+    model.connect(server.url, prices={"request": 0.1}, limits=limits)
+    run = model.run()
+    assert counts(run) == ("failed", 3, 0, 3) and run["problem"]["code"] == "spending_limit"
+    assert counts(model.run()) == ("failed", 0, 0, 0)
+
+    limits |= {"spending": 1, "requests_per_minute": 60}
+    status = model.connect(server.url, prices={"request": 0.1}, limits=limits)
+    assert (status["usage"]["cost"], status["predictions"]) == (0.3, 3)
+    run = model.run()
+    assert counts(run) == ("done", 3, 0, 3)
+    assert (datetime.fromisoformat(run["finished_at"]) - datetime.fromisoformat(run["created_at"])).seconds >= 2
+
+
+def test_cancelling_keeps_the_response_that_is_on_its_way(site, server):
+    model = project_of_tones(site)
+    model.connect(server.url, **PRICED)
+    server.faults = ["slow"]
+    run = model.start()
+    with refusal(409, "already running"):
+        model.start()
+    server.wait(1)
+    assert site.lead.call("DELETE", f"{model.root}/runs/{run['id']}")["state"] == "cancelled"
+    server.release()
+    assert counts(model.wait(lambda run: run["predicted"])) == ("cancelled", 1, 0, 1)
+    assert counts(model.run()) == ("done", 5, 0, 5) and len(server.requests) == 6
+
+
+def test_corrected_settings_reach_a_waiting_run(site, server):
+    with ModelServer(transcribe_tones) as gone:
+        model = project_of_tones(site, 2)
+        model.connect(gone.url)
+    run = model.start()
+    model.wait(lambda run: run["problem"])
+    model.connect(server.url)
+    finished = model.wait()
+    assert (finished["id"], *counts(finished)) == (run["id"], "done", 2, 0, 1)
+
+
+@pytest.mark.parametrize(("settings", "expected"), [
+    (PRICED, ("done", 3, 1, 4)), ({"limits": ONE_CHUNK_A_REQUEST}, ("done", 4, 0, 5))], ids=["priced", "free"])
+def test_a_killed_run_resumes_without_paying_twice(tmp_path, database, server, settings, expected):
+    data = tmp_path / "data"
+    quorum = Server(data, ["--private-models", "--job-lease", "4", *database])
+    with quorum as visitor:
+        account = {"token": set_up_token(data), "name": "lead", "password": PASSWORD}
+        site = Site(visitor, Client(visitor.base, visitor.call("POST", "/api/v1/setup", account)["token"]))
+        model = project_of_tones(site, 4)
+        model.connect(server.url, key="sk-secret", **settings)
+        server.faults = [None, "slow"]
+        model.start()
+        server.wait(2)
+        quorum.process.send_signal(signal.SIGKILL)
+    with quorum:
+        assert counts(model.wait()) == expected
+    assert len(server.requests) == expected[3] and server.requests[-1].headers["Authorization"] == "Bearer sk-secret"
+
+
+def test_an_archived_project_sends_nothing_until_it_is_active_again(site, server):
+    model = project_of_tones(site, 3)
+    model.connect(server.url, **PRICED)
+    server.faults = ["slow"]
+    model.start()
+    server.wait(1)
+    archive = f"/api/v1/projects/{model.project['id']}/archival"
+    site.lead.call("PUT", archive, {"archived": True})
+    server.release()
+    assert counts(model.wait(lambda run: run["predicted"])) == ("running", 1, 0, 1)
+    site.lead.call("PUT", archive, {"archived": False})
+    assert counts(model.wait()) == ("done", 3, 0, 3)
