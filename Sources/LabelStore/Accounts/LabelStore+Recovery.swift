@@ -49,7 +49,7 @@ extension LabelStore {
     }
 
     /// Returns the audit events in which a user gave others access, oldest first: accounts, memberships, webhooks,
-    /// reset links, invitations, and the acceptance of those invitations.
+    /// models, reset links, invitations, and the acceptance of those invitations.
     ///
     /// - Complexity: O(*n*) for *n* events in the audit log.
     package func accessGrants(by user: UserID, since: Timestamp) async throws(StoreError) -> [AuditEvent] {
@@ -59,7 +59,7 @@ extension LabelStore {
                 """
                 actor = $1 AND at >= $2 AND subject <> $3 AND detail NOT LIKE $4 AND action IN ('user.created',
                     'user.claimed', 'member.added', 'member.changed', 'invitation.made', 'webhook.made',
-                    'webhook.changed', 'user.reset_link_made')
+                    'webhook.changed', 'user.reset_link_made', 'model.connected', 'model.changed')
                 ORDER BY sequence
                 """, [user, since, "user \(user)", "user \(user) %"])
             // The detail is "invitation 7 manager" on creation and "invitation 7" on acceptance.
