@@ -1,0 +1,7 @@
+// A project's model: what it is doing, what it costs and saves, and its settings.
+
+import { openProjectPage } from "./frame/project-page.js";
+
+await openProjectPage("model", (page) => {
+  page.keepFresh();
+});
