@@ -164,6 +164,7 @@ func buildControllers(
         AcceptanceController(acceptances: AcceptanceService(store: store)),
         QualityController(service: QualityService(store: store)),
         ModelController(models: ModelService(settings, store: store, onRunQueued: onJobQueued), files: mediaFiles),
+        RetrainingController(store: store),
         PlanningController(planning: PlanningService(store: store)),
         AllocationController(allocations: AllocationService(store: store)),
         VersionController(versions: versions),

@@ -61,6 +61,7 @@ import Testing
         GET /api/v1/projects/:project/members/:user: people, read
         GET /api/v1/projects/:project/members: people, read
         GET /api/v1/projects/:project/model/failures: results, read
+        GET /api/v1/projects/:project/model/retraining: results, read
         GET /api/v1/projects/:project/model/runs/:run: results, read
         GET /api/v1/projects/:project/model/runs: results, read
         GET /api/v1/projects/:project/model: results, read
@@ -181,6 +182,7 @@ import Testing
         PUT /api/v1/projects/:project/flags/:flag/resolution: adjudicate, annotate
         PUT /api/v1/projects/:project/members/:user/skills: people, manage
         PUT /api/v1/projects/:project/members/:user: people, manage
+        PUT /api/v1/projects/:project/model/retraining: curate, manage
         PUT /api/v1/projects/:project/model: curate, manage
         PUT /api/v1/projects/:project/spot-checks/share: curate, manage
         PUT /api/v1/projects/:project/storage/quota: admin, manage

@@ -28,6 +28,7 @@ final class WebhookSender: Service {
                 var started = 0
                 while !Task.isCancelled {
                     do {
+                        try await self.store.announceNewLabels(at: .now)
                         _ = try await self.store.drainWebhookOutbox(at: .now)
                         while !Task.isCancelled, let message = try await self.claim() {
                             group.addTask { await self.send(message) }

@@ -60,6 +60,7 @@ extension Connection {
                 """
             }
         }
+        if column == .predictions { try preservePredictions(ids) }
         let assignments = [column.name, column.key].compactMap { $0.map { "\($0) = $1" } }.joined(separator: ", ")
         _ = try query(ids, after: [new]) { "UPDATE \(column.table) SET \(assignments) WHERE \(column.id) IN \($0)" }
     }

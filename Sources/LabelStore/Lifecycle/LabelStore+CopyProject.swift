@@ -6,6 +6,7 @@ private let batchSize = 2000
 
 /// The tables that hold a project's other settings, with their columns besides `project`.
 private let settingTables: [(table: String, columns: ColumnList)] = [
+    ("retraining", "threshold"),
     ("storage_rule", StorageRules.columns),
     ("transcription_aid", "tags, speaker_tags, glossary, suggests_settled_words"),
 ]

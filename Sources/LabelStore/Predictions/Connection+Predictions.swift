@@ -29,6 +29,7 @@ extension Connection {
         try insert(
             rows, into: "prediction",
             ["task", "model", "label", "answer_key", "score", "entropy", "margin", "words", "created_at"])
+        try recordDebuts(of: predictedItems.flatMap { $0.predictions.map(\.prediction.model) }, in: project.id, at: at)
         counts.predictions = rows.count
     }
 

@@ -10,6 +10,7 @@ enum Schema {
         flags, inputs, cuts, tallies, allocations, desk, resetLinks, taskSearch, corrections, spotChecks, lifecycle,
         labelChanges,
         models,
+        retraining,
     ]
 
     /// - Throws: `.invalid` if the schema is older or newer than this program's.
