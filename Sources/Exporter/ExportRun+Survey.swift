@@ -14,10 +14,14 @@ extension ExportRun {
             examples: version.exampleCount, sharding: format.info.sharding, shardSize: options.shardSize,
             overhead: implementation.overhead)
         var selector = try ExampleSelector(options.filter)
+        var corrections = try await CorrectionSelector(options.filter, version: version, store: store)
         var mediaKinds: Set<MediaKind> = []
         let pages = ExamplePages(of: version, in: store, pageLength: pageLength)
         try await pages.read(withLineage: !extras.isEmpty) { (page) throws(ExportError) in
-            let selected = page.examples.filter { selector.includes($0) }
+            let tasks = try await corrections?.select(from: page.examples)
+            let selected = page.examples.filter {
+                selector.includes($0, matchesModel: tasks?.contains($0.label.task) ?? true)
+            }
             if selected.contains(where: { $0.audio != nil }) { mediaKinds.insert(.audio) }
             if selected.contains(where: { $0.audio == nil }) { mediaKinds.insert(.text) }
             // The pass goes on, so that the error can list the formats that suit all of the version's media.
@@ -41,6 +45,7 @@ extension ExportRun {
             }
         }
         try await checkNothingWasErased()
+        try corrections?.finish()
         try selector.finish()
         survey.filtered = selector.excluded
         try format.checkSuits(project.kind, media: mediaKinds, options: options)

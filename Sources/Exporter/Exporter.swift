@@ -21,14 +21,17 @@ package enum Exporter {
     ) async throws(ExportError) -> ExportResult {
         precondition(threads > 0, "An export needs a thread")
         try options.validate()
-        let run: ExportRun
+        let (version, project): (DatasetVersion, Project)
         do {
-            run = try await ExportRun(
-                version: store.version(id), project: store.project(of: id), store: store, media: media, format: format,
-                options: options, threads: threads, pageLength: pageLength)
+            (version, project) = try await (store.version(id), store.project(of: id))
         } catch {
             throw ExportError(store: error)
         }
+        var options = options
+        try await options.filter.resolveModel(for: version, in: store)
+        let run = ExportRun(
+            version: version, project: project, store: store, media: media, format: format, options: options,
+            threads: threads, pageLength: pageLength)
         return try await withTaskExecutorPreference(BlockingIOExecutor()) {
             () async throws(ExportError) -> ExportResult in
             try await run.write(to: out, gate: gate, progress: progress)

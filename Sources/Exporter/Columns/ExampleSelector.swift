@@ -23,11 +23,12 @@ struct ExampleSelector: Sendable {
         languages = Sightings(noun: "language", missing: Set(filter.languages))
     }
 
-    mutating func includes(_ example: Example) -> Bool {
+    /// - Parameter matchesModel: Whether the example meets the conditions that `CorrectionSelector` applies.
+    mutating func includes(_ example: Example, matchesModel: Bool) -> Bool {
         if keepsAll { return true }
         // Every condition sees every example, so that an error blames the right one.
         let (votes, group, language) = (matchesVotes(example.label), matchesGroup(example), matchesLanguage(example))
-        let isIncluded = votes && group && language
+        let isIncluded = votes && group && language && matchesModel
         if isIncluded { included += 1 } else { excluded += 1 }
         return isIncluded
     }

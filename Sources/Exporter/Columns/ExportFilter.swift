@@ -1,3 +1,6 @@
+package import LabelStore
+package import QuorumCore
+
 /// The conditions that an example must meet to be exported.
 package struct ExportFilter: Sendable, Hashable, Codable, CustomStringConvertible {
     package private(set) var minSupport: Int?
@@ -6,18 +9,32 @@ package struct ExportFilter: Sendable, Hashable, Codable, CustomStringConvertibl
     package private(set) var languages: [String] = []
     /// The groups to keep; empty to keep all.
     package private(set) var groups: [String] = []
+    /// Keeps the labels that people gave since this model's first prediction. It can be `ModelHistory.latest`.
+    package private(set) var sinceModel: String?
+    /// Keeps people's labels that differ from the task's prediction. Nil rather than false, so that manifests omit it.
+    package private(set) var corrected: Bool?
 
     /// A filter that keeps every example.
     package init() {}
 
     package init(
-        minSupport: Int? = nil, minAgreement: Double? = nil, languages: [String] = [], groups: [String] = []
+        minSupport: Int? = nil, minAgreement: Double? = nil, languages: [String] = [], groups: [String] = [],
+        sinceModel: String? = nil, corrected: Bool = false
     ) throws(ExportError) {
         self.minSupport = minSupport
         self.minAgreement = minAgreement
         self.languages = Set(languages).sorted()
         self.groups = Set(groups).sorted()
+        self.sinceModel = sinceModel
+        self.corrected = corrected ? true : nil
         try validate()
+    }
+
+    /// Replaces `ModelHistory.latest` with the model's name, so that an export records which model it was.
+    ///
+    /// - Throws: `ExportError` if the model had made no prediction when the version was frozen.
+    package mutating func resolveModel(for version: DatasetVersion, in store: LabelStore) async throws(ExportError) {
+        sinceModel = try await CorrectionSelector(self, version: version, store: store)?.model?.name
     }
 
     package var isEmpty: Bool { self == ExportFilter() }
@@ -29,6 +46,10 @@ package struct ExportFilter: Sendable, Hashable, Codable, CustomStringConvertibl
         for (name, values) in [("language", languages), ("group", groups)] where !values.isEmpty {
             conditions.append(name + " " + values.map(JSONBuilder.quoted).joined(separator: " or "))
         }
+        if let sinceModel {
+            conditions.append("a label that people gave since model \(JSONBuilder.quoted(sinceModel)) first predicted")
+        }
+        if corrected == true { conditions.append("a label that corrects a prediction") }
         return conditions.joined(separator: ", ")
     }
 

@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelStore
 import QuorumCore
 
 /// Starts exports, and lists their options.
@@ -15,7 +16,8 @@ struct ExportController: Controller {
             response: .json(ExportOptionsJSON.self)
         ) { _, context in
             let (kind, media) = try await versions.content(of: context.project)
-            return ExportOptionsJSON(kind: kind, media: media)
+            let history = try await versions.store.modelHistory(of: context.project, until: .now)
+            return ExportOptionsJSON(kind: kind, media: media, models: history.models.map(\.name))
         }
 
         Endpoint(

@@ -23,9 +23,12 @@ struct ExportOptionsJSON: Codable, Sendable, NamedSchema {
     let features: [FeatureKind]
     let dtypes: [FeatureDType]
     let columns: [Column]
+    /// The models that have made predictions, newest first.
+    let models: [String]
 
     /// Lists the options that suit a project's kind of task and the media of its sources.
-    init(kind: TaskKind, media: Set<MediaKind>) {
+    init(kind: TaskKind, media: Set<MediaKind>, models: [String]) {
+        self.models = models
         formats = ExportFormat.allCases.map(\.info).filter { $0.suits(kind, media: media) }.map {
             Format(
                 name: $0.name, title: $0.title, summary: $0.summary, storesFeatures: $0.storesFeatures,

@@ -1,5 +1,6 @@
 import DataMeasures
 import Exporter
+import LabelStore
 import QuorumCore
 
 extension ExportRequest {
@@ -31,7 +32,28 @@ extension ExportRequest {
         if dtype == FeatureDType.float32.rawValue { request.dtype = nil }
         if minSupport == 0 { request.minSupport = nil }
         if minAgreement == 0 { request.minAgreement = nil }
+        if corrected == false { request.corrected = nil }
         return request
+    }
+
+    /// Replaces `latest` with the model's name, so that both requests share one export.
+    ///
+    /// - Throws: `DomainError` if the model had made no prediction when the version was frozen.
+    mutating func resolveModel(for version: DatasetVersion, in store: LabelStore) async throws {
+        guard sinceModel != nil || corrected == true else { return }
+        let history = try await store.modelHistory(of: version.project, until: version.createdAt)
+        guard !history.models.isEmpty else {
+            throw DomainError.invalid(
+                sinceModel == nil ? "corrected" : "since_model",
+                "No model had made a prediction when \(version.name) was frozen; export a later version.")
+        }
+        guard let sinceModel else { return }
+        guard let model = history.model(named: sinceModel) else {
+            throw DomainError.invalid(
+                "since_model",
+                "This model had made no prediction when \(version.name) was frozen; choose one of \(history.listing).")
+        }
+        self.sinceModel = model.name
     }
 
     private func checkFeatures(in info: FormatInfo, kind: TaskKind) throws {

@@ -27,6 +27,9 @@ struct ExportRequest: Codable, Sendable, Equatable, NamedSchema, ConstrainedSche
     var minAgreement: Double?
     var languages: [String]?
     var groups: [String]?
+    /// A model's name, or `latest`.
+    var sinceModel: String?
+    var corrected: Bool?
 
     var hasOptions: Bool { self != ExportRequest(format: format) }
 
@@ -36,10 +39,12 @@ struct ExportRequest: Codable, Sendable, Equatable, NamedSchema, ConstrainedSche
             ("format", format), ("accept", reason), ("fail-on", failOn), ("features", features), ("dtype", dtype),
             ("columns", columns?.joined(separator: ",")),
             ("min-support", minSupport?.description), ("min-agreement", minAgreement?.description),
+            ("since-model", sinceModel),
         ]
         for language in languages ?? [] { options.append(("language", language)) }
         for group in groups ?? [] { options.append(("group", group)) }
         return options.compactMap { name, value in value.map { "--\(name)=\($0)" } }
+            + (corrected == true ? ["--corrected"] : [])
     }
 
     /// Whether an existing export's gate result fits this request: the rules are the same, and any failures were

@@ -6,8 +6,9 @@ extension VersionService {
     func export(
         _ version: String, of project: ProjectID, _ draft: ExportRequest, by user: User
     ) async throws -> (Job, DatasetVersion) {
-        let request = try await draft.validated(for: store.project(project).kind)
+        var request = try await draft.validated(for: store.project(project).kind)
         let version = try await self.version(version, of: project)
+        try await request.resolveModel(for: version, in: store)
         let job = try await store.enqueue(
             .export, project: project, version: version.id, format: request.format,
             exportName: ExportName(request).text, options: request.hasOptions ? request.storedJSON() : nil,

@@ -111,18 +111,20 @@ struct ExportCommand: AsyncParsableCommand {
         from store: LabelStore, media: any MediaStore, progressLine: ExportProgressLine
     ) async throws -> Publication {
         let plan = try publishing.plan(out: out)
-        let options = try options(defaultURL: plan.repositoryURL)
+        var requested = try options(defaultURL: plan.repositoryURL)
         let frozen = try await store.version(version, ofProject: project)
+        try await requested.filter.resolveModel(for: frozen, in: store)
+        let resolved = requested
         let recordings: any RecordingFiles =
             media.isRemote ? RemoteRecordings(media) : MediaFolder(path: "\(media.name)/\(MediaKey.media.dropLast())")
         let gate = try gate.makeGate(media: media, threads: threads.count, isQuiet: json)
         let identity = ExportIdentity(
             project: try await store.project(of: frozen.id).name, version: frozen.name, digest: frozen.digest,
-            format: format.rawValue, options: options)
+            format: format.rawValue, options: resolved)
         return try await Publisher.runCommand(plan, showsProgress: !json && !progress) { publisher in
             try await publisher.export(identity) { folder in
                 try await Exporter.export(
-                    frozen.id, from: store, media: recordings, format: format, to: folder, options: options,
+                    frozen.id, from: store, media: recordings, format: format, to: folder, options: resolved,
                     threads: threads.count, gate: gate, progress: progressLine.show)
             } onArrival: { result, location in
                 try await record.save(result.record(destination: location.address), in: store)
@@ -157,6 +159,7 @@ struct ExportCommand: AsyncParsableCommand {
             let shards = split.shards == 1 ? "1 shard" : "\(split.shards) shards"
             print("\(split.name.rawValue): \(split.rows) examples, \(split.bytes) bytes, \(shards)")
         }
+        if let model = manifest.options?.filter.sinceModel { print("Since model: \(model)") }
         if let filtered = manifest.filtered { print("Filtered out: \(filtered)") }
         for skipped in manifest.skipped ?? [] { print("Skipped (\(skipped.reason)): \(skipped.rows)") }
         publishing.show(publication)

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Exporter
+import LabelStore
 
 /// The options of `quorum export` that choose its columns and rows, and describe the dataset.
 struct ExportContentOptions: ParsableArguments {
@@ -24,6 +25,15 @@ struct ExportContentOptions: ParsableArguments {
     @Option(help: "Keep examples of this speaker or group. Can be repeated.")
     var group: [String] = []
 
+    @Option(
+        defaultAsFlag: ModelHistory.latest, parsing: .next,
+        help: ArgumentHelp(
+            "Keep examples that people labeled since this model's first prediction.", valueName: "name"))
+    var sinceModel: String?
+
+    @Flag(help: "Keep examples whose label from people differs from the task's prediction.")
+    var corrected = false
+
     @Option(help: "Where the dataset will be published, for the card and Croissant.")
     var url: String?
 
@@ -40,7 +50,9 @@ struct ExportContentOptions: ParsableArguments {
     }
 
     func filter() throws(ExportError) -> ExportFilter {
-        try ExportFilter(minSupport: minSupport, minAgreement: minAgreement, languages: language, groups: group)
+        try ExportFilter(
+            minSupport: minSupport, minAgreement: minAgreement, languages: language, groups: group,
+            sinceModel: sinceModel, corrected: corrected)
     }
 
     func metadata() throws(ExportError) -> ExportMetadata {

@@ -301,7 +301,7 @@ class Client:
         self, project: int, version: str, format: str, *, reason: str | None = None, fail_on: str | None = None,
         features: str | None = None, dtype: str | None = None, columns: list[str] | None = None,
         min_support: int | None = None, min_agreement: float | None = None, languages: list[str] | None = None,
-        groups: list[str] | None = None,
+        groups: list[str] | None = None, since_model: str | None = None, corrected: bool | None = None,
     ) -> Job:
         """Starts a job that checks a version and exports it. The options are those of `quorum export`.
 
@@ -315,7 +315,7 @@ class Client:
         request = {
             "format": format, "reason": reason, "fail_on": fail_on, "features": features, "dtype": dtype,
             "columns": columns, "min_support": min_support, "min_agreement": min_agreement, "languages": languages,
-            "groups": groups,
+            "groups": groups, "since_model": since_model, "corrected": corrected,
         }
         given = {name: value for name, value in request.items() if value is not None}
         return self.api.export_version(project, version, unchecked(given))

@@ -36,9 +36,19 @@ export class ExportForm {
       element("details", {}, element("summary", {}, t("export.options")), optionFields(choices)),
       element("div", { class: "row" }, this.#button),
     );
+    if (new URLSearchParams(location.search).get("export") === "corrections") this.#chooseCorrections();
     this.#update();
     const draft = new FormDraft(this.element, name);
     this.#form = new Form(this.element, { submit: () => onSubmit(this.#request()).then(() => draft.markSaved()) });
+  }
+
+  /** Selects what people corrected since the latest model, which the Model page links to. */
+  #chooseCorrections() {
+    if (this.#choices.models.length === 0) return;
+    const { since_model: model, corrected } = this.element.elements;
+    model.value = this.#choices.models[0];
+    corrected.checked = true;
+    this.element.querySelector("details").open = true;
   }
 
   /** Shows only the options that the selected format supports. */
@@ -68,6 +78,8 @@ export class ExportForm {
       min_agreement: this.#form.number("min_agreement"),
       languages: lines("languages"),
       groups: lines("groups"),
+      since_model: this.element.elements.since_model.value || undefined,
+      corrected: this.element.elements.corrected.checked,
     };
   }
 }
@@ -84,10 +96,12 @@ export function describeOptions(options) {
     ["min_agreement", t("export.min-agreement"), formatCount],
     ["languages", t("export.languages"), formatList],
     ["groups", t("export.groups"), formatList],
+    ["since_model", t("export.since-model"), String],
   ];
   return parts
     .filter(([key]) => String(options[key] ?? "") !== "")
     .map(([key, name, format]) => t("versions.named-value", { name, value: format(options[key]) }))
+    .concat(options.corrected ? [t("export.corrected")] : [])
     .join(" · ");
 }
 
@@ -106,7 +120,7 @@ export function reasonForm(name, onSubmit) {
   return form;
 }
 
-function optionFields({ features, dtypes, columns }) {
+function optionFields({ features, dtypes, columns, models }) {
   const verbatim = (values) => values.map((value) => [value, value]);
   const lines = (name) => element("textarea", { class: "input", name, rows: 2, placeholder: t("export.one-per-line") });
   return element(
@@ -132,6 +146,17 @@ function optionFields({ features, dtypes, columns }) {
       field(t("export.min-agreement"), input("min_agreement", { type: "number", min: 0, max: 1, step: "any" })),
       field(t("export.languages"), lines("languages")),
       field(t("export.groups"), lines("groups")),
+    ),
+    element(
+      "div",
+      { class: "stack tight", hidden: models.length === 0 },
+      field(t("export.since-model"), select("since_model", [["", t("export.any-time")], ...verbatim(models)])),
+      element(
+        "label",
+        { class: "check" },
+        element("input", { type: "checkbox", name: "corrected" }),
+        element("span", {}, t("export.corrected")),
+      ),
     ),
   );
 }
