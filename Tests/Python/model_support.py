@@ -4,6 +4,7 @@ import email
 import email.policy
 import io
 import json
+import re
 import threading
 import time
 from dataclasses import dataclass
@@ -111,6 +112,15 @@ def tones_in(request: Request) -> list[dict]:
 def transcribe_tones(request: Request) -> dict:
     words = tones_in(request)
     return {"text": "".join(word["word"] for word in words), "words": words}
+
+
+def transcribe_as(marked: str):
+    """Hears this text in any audio. A `?` is not part of it, but follows each word that the model is unsure of."""
+    words = [
+        {"word": word.replace("?", ""), "start": 0.5, "end": 0.6, "probability": 0.2 if "?" in word else 0.9}
+        for word in re.findall(r" ?[^ ?]+\??", marked)
+    ]
+    return lambda _: {"text": marked.replace("?", ""), "words": words}
 
 
 class ProjectModel:

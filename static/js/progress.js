@@ -4,6 +4,7 @@ import { describeKind, describePolicy } from "./answers/kinds.js";
 import { byId } from "./dom.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { ActivityView } from "./progress/activity-view.js";
+import { ModelAlert } from "./progress/model-alert.js";
 import { OverviewView } from "./progress/overview-view.js";
 import { showMarkdown } from "./ui/markdown.js";
 
@@ -30,5 +31,5 @@ function build(page) {
   const { project } = page;
   byId("kind").textContent = `${describeKind(project)} · ${describePolicy(project)}`;
   showMarkdown(byId("guidelines"), project.guidelines_html);
-  page.keepFresh(new OverviewView(page), new ActivityView(page));
+  page.keepFresh(new OverviewView(page), new ActivityView(page), new ModelAlert(page));
 }

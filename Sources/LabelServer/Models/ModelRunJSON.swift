@@ -8,6 +8,8 @@ struct ModelRunJSON: Codable, Sendable, NamedSchema {
     let state: JobState
     /// Whether new tasks started the run, rather than a person.
     let automatic: Bool
+    /// null if the run was not limited to a number of tasks.
+    @Nullable var maxTasks: Int?
     /// The name of its predictions. null until the run has started, like `tasks`.
     @Nullable var model: String?
     @Nullable var tasks: Int?
@@ -31,6 +33,7 @@ struct ModelRunJSON: Codable, Sendable, NamedSchema {
         failed = run.failed
         usage = ModelUsageJSON(run.usage, cost: run.cost)
         createdAt = run.createdAt.dateTime
+        maxTasks = run.maxTasks
         model = run.model
         tasks = run.tasks
         problem = run.problem.map(ModelProblemJSON.init)

@@ -65,7 +65,10 @@ export class AnswerHistory extends EventTarget {
     // The queue and the outbox report a lost connection.
     const desk = await this.#api.get(`${this.#path}/desk?${query}`).catch(() => null);
     if (!desk || revision !== this.#outbox.revision) return;
-    [this.answers, this.remarks, this.count] = [desk.answers, desk.remarks, desk.answers_today];
+    // The server lists tasks without their suggestions, which the desk needs again if an answer is undone.
+    const served = new Map(this.answers.map(({ assignment, task }) => [assignment, task]));
+    this.answers = desk.answers.map((own) => ({ ...own, task: { ...served.get(own.assignment), ...own.task } }));
+    [this.remarks, this.count] = [desk.remarks, desk.answers_today];
     this.isLoaded = true;
     this.#changed();
   }

@@ -7,6 +7,7 @@ import { languageTag } from "../ui/said.js";
 import { snippetEditor } from "./snippets.js";
 import { TagBar } from "./tag-bar.js";
 import { insertWords } from "./text-editing.js";
+import { UncertainWords } from "./uncertain-words.js";
 import { WordSuggestions } from "./word-suggestions.js";
 
 /** The input for a transcript, with the project's tags, the person's snippets and suggested words. */
@@ -19,18 +20,21 @@ export class TranscriptAnswer {
   });
   #tags;
   #suggestions;
+  #uncertain;
 
   constructor(project, { api, root, onChange }) {
     this.#field.id = document.getElementById("transcript") ? uniqueID("other-transcript") : "transcript";
     this.#field.addEventListener("input", onChange);
     this.#tags = new TagBar(root, (text) => insertWords(this.#field, text));
     this.#suggestions = new WordSuggestions(this.#field);
+    this.#uncertain = new UncertainWords(this.#field, root);
+    const label = element("label", { class: "muted", for: this.#field.id }, t("answers.question.transcript"));
     this.parts = [
       element(
         "div",
         { class: "stack tight transcript" },
-        element("label", { class: "muted", for: this.#field.id }, t("answers.question.transcript")),
-        this.#field,
+        element("div", { class: "transcript-heading" }, label, this.#uncertain.legend),
+        element("div", { class: "transcript-field" }, this.#field, this.#uncertain.overlay),
         this.#suggestions.element,
         this.#tags.element,
       ),
@@ -47,10 +51,11 @@ export class TranscriptAnswer {
     this.#field.readOnly = isLocked;
   }
 
-  show({ language }, value) {
+  show({ language, suggestion = "", suggestion_words: words = [] }, value) {
     this.#field.lang = languageTag(language);
     this.#field.value = value;
     this.#suggestions.close();
+    this.#uncertain.show(suggestion, words);
   }
 
   focus() {

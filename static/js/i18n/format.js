@@ -37,6 +37,12 @@ export function formatUnit(value, unit, digits = 0) {
   return formatter(Intl.NumberFormat, { style: "unit", unit, unitDisplay, ...fixed(digits) }).format(value);
 }
 
+/** An amount in an ISO 4217 currency. A fraction of a cent keeps two digits, so that it does not look like nothing. */
+export function formatMoney(amount, currency) {
+  const digits = amount > 0 && amount < 0.01 ? { maximumSignificantDigits: 2 } : {};
+  return formatter(Intl.NumberFormat, { style: "currency", currency, ...digits }).format(amount);
+}
+
 export function formatBytes(bytes) {
   const power = Math.min(Math.floor(Math.log10(Math.max(bytes, 1)) / 3), BYTE_UNITS.length - 1);
   const value = bytes / 1000 ** power;

@@ -29,6 +29,7 @@ export const ACTIONS = {
 
   "undo-span": isMac ? ["Meta+Z", "Ctrl+Z"] : ["Ctrl+Z"],
   "redo-span": isMac ? ["Shift+Meta+Z", "Ctrl+Shift+Z"] : ["Ctrl+Shift+Z", "Ctrl+Y"],
+  "next-uncertain": ["Alt+W"],
   silence: ["Alt+S"],
   ...Object.fromEntries(SLOTS.map((slot) => [`tag-${slot}`, [`Alt+${slot}`]])),
   ...Object.fromEntries(SLOTS.map((slot) => [`snippet-${slot}`, [`Alt+Shift+${slot}`]])),

@@ -54,7 +54,8 @@ export class Form {
     try {
       await submit(this.#form);
     } catch (error) {
-      const field = (error.field ?? "").split(".")[0];
+      const path = error.field ?? "";
+      const field = this.#form.elements.namedItem(path) ? path : path.split(".")[0];
       this.reject(this.#fields[field] ?? field, error.message);
     } finally {
       button.disabled = false;

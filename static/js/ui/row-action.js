@@ -11,6 +11,11 @@ import { showToast } from "./toast.js";
  */
 export function rowAction(text, label, action) {
   const button = element("button", { class: "button quiet small action", type: "button", "aria-label": label }, text);
+  return withAction(button, action);
+}
+
+/** Makes a button run an action. It ignores clicks until that has ended, and shows an error as a toast. */
+export function withAction(button, action) {
   // Not `disabled`, which would keep a dialog from returning the focus to the button.
   button.addEventListener("click", async () => {
     if (button.ariaDisabled) return;

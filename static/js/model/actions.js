@@ -1,0 +1,96 @@
+import { byId, element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { confirmed } from "../ui/confirm.js";
+import { openFormDialog } from "../ui/form-dialog.js";
+import { Form } from "../ui/form.js";
+import { withAction } from "../ui/row-action.js";
+import { showToast } from "../ui/toast.js";
+import { FormDraft } from "../ui/unsaved.js";
+import { readSettings, settingsFields } from "./settings-fields.js";
+
+/** @param {"" | "primary" | "danger"} [kind] */
+export function actionButton(text, action, kind = "") {
+  return withAction(element("button", { class: `button ${kind}`, type: "button" }, text), action);
+}
+
+/** What managers can do with a project's model. */
+export class ModelActions {
+  #page;
+  #path;
+  #onChange;
+
+  /** @param {() => Promise<void>} onChange reloads the page's data */
+  constructor(page, onChange) {
+    this.#page = page;
+    this.#path = `${page.path}/model`;
+    this.#onChange = onChange;
+  }
+
+  /** The form for a project without a model. */
+  connectForm() {
+    const submit = element("button", { class: "button primary" }, t("model.connect"));
+    const content = [settingsFields(this.#page, null), element("div", { class: "row" }, submit)];
+    const form = element("form", { class: "stack", novalidate: true, autocomplete: "off" }, content);
+    const draft = new FormDraft(form, "connect");
+    new Form(form, {
+      submit: async () => {
+        await this.#page.api.put(this.#path, readSettings(form));
+        draft.markSaved();
+        // The first model turns on prefilling.
+        Object.assign(this.#page.project, await this.#page.api.get(this.#page.path));
+        await this.#refresh();
+      },
+    });
+    return form;
+  }
+
+  /**
+   * @param {object} [options]
+   * @param {string} [options.field] the setting to focus
+   * @param {object} [options.thenStart] the run to start once the settings are saved
+   */
+  async edit({ field, thenStart } = {}) {
+    const { api } = this.#page;
+    const { model } = await api.get(this.#path);
+    if (model === null) return this.#refresh();
+    const fields = settingsFields(this.#page, model);
+    const saving = openFormDialog({
+      title: t("model.edit-title"),
+      content: [fields],
+      action: thenStart ? t("model.save-and-continue") : t("common.save"),
+      draftName: "settings",
+      submit: (form) => api.put(this.#path, readSettings(form)),
+    });
+    const input = field && fields.closest("form").elements.namedItem(field);
+    input?.closest("details")?.setAttribute("open", "");
+    input?.focus();
+    if (!(await saving)) return;
+    if (thenStart) return this.start(thenStart);
+    showToast(t("model.saved"));
+    await this.#refresh();
+  }
+
+  async disconnect() {
+    if (!(await confirmed(t("model.disconnect-title"), [t("model.disconnect-text")], t("model.disconnect")))) return;
+    await this.#change(this.#page.api.delete(this.#path));
+  }
+
+  start(options) {
+    return this.#change(this.#page.api.post(`${this.#path}/runs`, options));
+  }
+
+  cancel(run) {
+    return this.#change(this.#page.api.delete(`${this.#path}/runs/${run.id}`));
+  }
+
+  /** Also reloads after a refusal, which usually means that the page was out of date. */
+  #change(request) {
+    return request.finally(() => this.#refresh());
+  }
+
+  async #refresh() {
+    await this.#onChange();
+    // The button that was pressed is gone, and the headline says what came of it.
+    if (document.activeElement === document.body) byId("headline").focus();
+  }
+}

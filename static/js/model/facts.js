@@ -1,0 +1,61 @@
+// The sections that state what a model has cost and how it is connected.
+
+import { element } from "../dom.js";
+import { formatCount, formatMoney, formatUnit } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+import { actionButton } from "./actions.js";
+
+/** What all runs have used, against the spending limit. */
+export function costSection({ model, usage, predictions }) {
+  if (model === null || usage.requests === 0) return [];
+  const money = (amount) => formatMoney(amount, model.prices.currency);
+  const limit = model.limits.spending;
+  const isPriced = usage.cost > 0 || Object.values(model.prices).some((price) => price > 0);
+  const title = limit === null ? "model.cost.spent" : "model.cost.spent-of";
+  const values = { cost: money(usage.cost), limit: money(limit ?? 0) };
+  const bar = { class: "readable", value: usage.cost, max: limit, "aria-labelledby": "cost-title" };
+  return [
+    element("h2", { id: "cost-title" }, isPriced ? t(title, values) : t("model.cost.title")),
+    limit > 0 && element("progress", bar),
+    facts("figures", [
+      [t("model.cost.requests"), formatCount(usage.requests)],
+      usage.audio_seconds > 0 && [t("model.cost.audio"), formatLength(usage.audio_seconds)],
+      usage.input_tokens > 0 && [t("model.cost.input"), formatCount(usage.input_tokens)],
+      usage.output_tokens > 0 && [t("model.cost.output"), formatCount(usage.output_tokens)],
+      usage.cost > 0 && predictions > 0 && [t("model.cost.per-draft"), money(usage.cost / predictions)],
+    ]),
+    element("p", { class: "hint" }, isPriced ? t("model.cost.own-calculation") : t("model.cost.no-prices")),
+  ].filter(Boolean);
+}
+
+/** @param {import("./actions.js").ModelActions | null} actions null if the user may only look */
+export function connectionSection(model, actions) {
+  if (model === null) return [];
+  const verbatim = (text) => element("bdi", {}, text);
+  const key = model.has_key ? t("model.connection.key-stored") : t("model.connection.no-key");
+  const buttons = actions && [
+    actionButton(t("model.edit"), () => actions.edit()),
+    actionButton(t("model.disconnect"), () => actions.disconnect(), "quiet danger"),
+  ];
+  return [
+    element("h2", { id: "connection-title" }, t("model.connection.title")),
+    facts("settings", [
+      [t("model.form.api"), t(`model.api.${model.api}`)],
+      [t("model.form.url"), verbatim(model.url)],
+      [t("model.form.name"), verbatim(model.name)],
+      model.version !== null && [t("model.form.version"), verbatim(model.version)],
+      [t("model.form.key"), model.key_variable ? t("model.connection.variable", { name: model.key_variable }) : key],
+    ]),
+    buttons && element("div", { class: "row" }, buttons),
+  ].filter(Boolean);
+}
+
+function facts(layout, entries) {
+  const entry = ([term, value]) => element("div", {}, element("dt", {}, term), element("dd", {}, value));
+  return element("dl", { class: `model-${layout}` }, entries.filter(Boolean).map(entry));
+}
+
+function formatLength(seconds) {
+  if (seconds < 60) return formatUnit(seconds, "second");
+  return seconds < 3600 ? formatUnit(seconds / 60, "minute", 1) : formatUnit(seconds / 3600, "hour", 1);
+}

@@ -1,0 +1,79 @@
+import { byId, element, renderIfChanged } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { ModelActions } from "./actions.js";
+import { connectionSection, costSection } from "./facts.js";
+import { FailureList } from "./failure-list.js";
+import { RunList } from "./run-list.js";
+import { StandingView } from "./standing-view.js";
+import { isActive, standingOf } from "./standing.js";
+
+const POLL_INTERVAL_MS = 1_000;
+
+/** Loads a project's model and its runs, and shows them. Runs raise no live events, so it polls during one. */
+export class ModelView {
+  #page;
+  #actions = null;
+  #standing;
+  #runs;
+  #failures;
+  #timer = 0;
+  #latestLoad = 0;
+  #isUnreachable = false;
+
+  /** @param {import("../frame/project-page.js").ProjectPage} page */
+  constructor(page) {
+    this.#page = page;
+    if (page.may("curate") && !page.project.archived_at) this.#actions = new ModelActions(page, () => this.#poll());
+    this.#standing = new StandingView(page.project, this.#actions);
+    this.#runs = new RunList(page);
+    this.#failures = new FailureList(page, this.#actions);
+  }
+
+  async load() {
+    const { api, path, project } = this.#page;
+    const load = ++this.#latestLoad;
+    clearTimeout(this.#timer);
+    // The runs come first, so that the totals are never older than a run that has just ended.
+    const runs = await this.#runs.fetch();
+    const isBusy = runs.runs.some(isActive);
+    const [status, failures, counts] = await Promise.all([
+      api.get(`${path}/model`),
+      this.#failures.fetch(),
+      // Counting reads an index of all tasks, which is too much to do every second.
+      this.#actions && !isBusy ? api.get(`${path}/counts`) : null,
+    ]);
+    if (load !== this.#latestLoad) return false;
+    const { model } = status;
+    this.#standing.show(status, standingOf(model, runs.runs), counts?.tasks.open ?? 0);
+    this.#failures.show(failures, model !== null && !isBusy);
+    this.#runs.show(runs, model?.prices.currency ?? null);
+    renderIfChanged(byId("connect"), model === null, () => (model === null ? this.#connectSection() : []));
+    renderIfChanged(byId("cost"), status, costSection);
+    renderIfChanged(byId("connection"), model, () => connectionSection(model, this.#actions));
+    if (isBusy && !project.archived_at) this.#pollSoon();
+    return false;
+  }
+
+  #connectSection() {
+    if (!this.#actions) return [];
+    return [element("h2", { id: "connect-title" }, t("model.connect-title")), this.#actions.connectForm()];
+  }
+
+  #pollSoon() {
+    clearTimeout(this.#timer);
+    if (!document.hidden) this.#timer = setTimeout(() => this.#poll(), POLL_INTERVAL_MS);
+  }
+
+  async #poll() {
+    const { notice } = this.#page;
+    try {
+      await this.load();
+      if (this.#isUnreachable) notice.clear();
+      this.#isUnreachable = false;
+    } catch (error) {
+      if (!this.#isUnreachable) notice.showError(error, () => this.#poll());
+      this.#isUnreachable = true;
+      if (error.isTemporary) this.#pollSoon();
+    }
+  }
+}

@@ -1,0 +1,138 @@
+// The fields of a model's settings. Each is named by its path in the API, so that the server's errors find it.
+
+import { kindOf } from "../answers/kinds.js";
+import { element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { checkbox, columns, field } from "../settings/controls.js";
+
+/** For each protocol, an example of its address. */
+const EXAMPLE_URLS = {
+  transcriptions: "https://api.example.org/v1",
+  chat: "https://api.example.org/v1",
+  "label-studio": "https://backend.example.org",
+};
+const DEFAULTS = {
+  automatic: true,
+  quorum_url: location.origin,
+  limits: { concurrency: 1, timeout: 300, window: 30, batch_size: 16 },
+  prices: { currency: "USD" },
+};
+const MACHINE_TEXT = { dir: "ltr", spellcheck: "false", autocapitalize: "off" };
+
+/**
+ * @param {import("../frame/project-page.js").ProjectPage} page
+ * @param {object | null} model the current settings, if any
+ */
+export function settingsFields({ project, session }, model) {
+  const fields = element(
+    "div",
+    { class: "stack model-fields" },
+    serverFields(project, model),
+    folded(t("model.form.more"), moreFields(project, session.isAdmin || Boolean(model?.key_variable))),
+    folded(t("model.form.costs"), costFields(project)),
+    folded(t("model.form.limits"), limitFields()),
+  );
+  for (const input of fields.querySelectorAll("[name]")) {
+    const value = valueAt(model, input.name) ?? valueAt(DEFAULTS, input.name);
+    if (value !== undefined) input[input.type === "checkbox" ? "checked" : "value"] = value;
+  }
+  fields.addEventListener("change", () => showFieldsOfProtocol(fields));
+  showFieldsOfProtocol(fields);
+  return fields;
+}
+
+/** The body for `PUT …/model`. Empty fields are omitted, which gives them their defaults and keeps the key. */
+export function readSettings(form) {
+  const settings = { limits: {}, prices: {} };
+  for (const input of form.querySelectorAll(".input")) {
+    const text = input.value.trim();
+    if (text === "" || input.closest("[hidden]")) continue;
+    const [name, group] = input.name.split(".").reverse();
+    (group ? settings[group] : settings)[name] = input.type === "number" ? Number(text) : text;
+  }
+  if (form.elements.remove_key?.checked) settings.key ??= "";
+  return { ...settings, automatic: form.elements.automatic.checked };
+}
+
+function serverFields(project, model) {
+  const protocols = [project.answer_shape === "text" ? "transcriptions" : "chat", "label-studio"];
+  const options = protocols.map((api) => [api, t(`model.api.${api}`)]);
+  const text = (name, key, hint, more) => field(name, t(key), { hint: t(hint), ...MACHINE_TEXT, ...more });
+  const keyHint = model?.has_key ? "model.form.key-stored" : "model.form.key-hint";
+  return [
+    field("api", t("model.form.api"), { options }),
+    text("url", "model.form.url", "model.form.url-hint", { required: true, inputmode: "url" }),
+    text("name", "model.form.name", "model.form.name-hint", { required: true, maxlength: 120 }),
+    // "new-password" keeps the browser from filling in the user's own password.
+    text("key", "model.form.key", keyHint, { type: "password", autocomplete: "new-password" }),
+    model?.has_key && checkbox("remove_key", t("model.form.remove-key")),
+  ];
+}
+
+function moreFields(project, mayNameVariable) {
+  const area = (name, key, hint, more) =>
+    field(name, t(key), { tag: "textarea", rows: 3, maxlength: 20_000, dir: "auto", hint: t(hint), ...more });
+  const text = (name, key, hint, more) => field(name, t(key), { hint: t(hint), ...MACHINE_TEXT, ...more });
+  const promptHint = project.answer_shape === "text" ? "model.form.prompt-speech" : "model.form.prompt-chat";
+  return [
+    checkbox("automatic", t("model.form.automatic")),
+    text("version", "model.form.version", "model.form.version-hint", { maxlength: 60 }),
+    mayNameVariable && text("key_variable", "model.form.key-variable", "model.form.key-variable-hint"),
+    only("transcriptions chat", area("prompt", "model.form.prompt", promptHint)),
+    only("label-studio", area("label_config", "model.form.label-config", "model.form.label-config-hint", MACHINE_TEXT)),
+    mayHaveAudio(project) &&
+      only("label-studio", text("quorum_url", "model.form.quorum-url", "model.form.quorum-url-hint")),
+  ];
+}
+
+function costFields(project) {
+  const amount = (name, key, hint) =>
+    field(name, t(key), { type: "number", min: 0, step: "any", hint: hint && t(hint) });
+  return [
+    element("p", { class: "muted" }, t("model.form.costs-text")),
+    columns(
+      field("prices.currency", t("model.form.currency"), { maxlength: 3, ...MACHINE_TEXT }),
+      amount("prices.request", "model.form.per-request"),
+      mayHaveAudio(project) && amount("prices.audio_minute", "model.form.per-minute"),
+      only("transcriptions chat", amount("prices.million_input_tokens", "model.form.per-input")),
+      only("transcriptions chat", amount("prices.million_output_tokens", "model.form.per-output")),
+    ),
+    amount("limits.spending", "model.form.spending", "model.form.spending-hint"),
+  ];
+}
+
+function limitFields() {
+  const number = (name, key, min, max, hint) =>
+    field(`limits.${name}`, t(key), { type: "number", min, max, hint: hint && t(hint) });
+  return columns(
+    number("requests_per_minute", "model.form.rate", 1, 60_000, "model.form.rate-hint"),
+    number("concurrency", "model.form.concurrency", 1, 32),
+    number("timeout", "model.form.timeout", 1, 3600),
+    only("transcriptions", number("window", "model.form.window", 0, 600, "model.form.window-hint")),
+    only("label-studio", number("batch_size", "model.form.batch-size", 1, 100)),
+  );
+}
+
+function showFieldsOfProtocol(fields) {
+  const api = fields.querySelector("[name='api']").value;
+  for (const part of fields.querySelectorAll("[data-apis]")) part.hidden = !part.dataset.apis.split(" ").includes(api);
+  fields.querySelector("[name='url']").placeholder = EXAMPLE_URLS[api];
+}
+
+/** Marks a field as belonging to some protocols, which are separated by spaces. */
+function only(apis, part) {
+  part.dataset.apis = apis;
+  return part;
+}
+
+function folded(summary, content) {
+  return element("details", {}, element("summary", {}, summary), element("div", { class: "stack" }, content));
+}
+
+function mayHaveAudio(project) {
+  return kindOf(project).medium !== "text";
+}
+
+function valueAt(object, path) {
+  return path.split(".").reduce((value, key) => value?.[key], object);
+}
