@@ -165,6 +165,7 @@ func buildControllers(
         QualityController(service: QualityService(store: store)),
         ModelController(models: ModelService(settings, store: store, onRunQueued: onJobQueued), files: mediaFiles),
         RetrainingController(store: store),
+        ModelReportController(service: ModelReportService(store: store)),
         PlanningController(planning: PlanningService(store: store)),
         AllocationController(allocations: AllocationService(store: store)),
         VersionController(versions: versions),

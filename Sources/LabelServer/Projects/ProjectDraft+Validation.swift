@@ -194,26 +194,30 @@ extension ProjectDraft {
     }
 
     private static func gold(_ draft: Gold?) throws -> GoldPolicy {
-        for (field, value) in [("gold.rate", draft?.rate), ("gold.min_accuracy", draft?.minAccuracy)] {
-            guard let value, !(0...1).contains(value) else { continue }
-            throw DomainError.invalid(field, "The share \(value) is out of range; give a number from 0 to 1.")
-        }
+        let rate = try share(draft?.rate, field: "gold.rate")
+        let minAccuracy = try share(draft?.minAccuracy, field: "gold.min_accuracy")
         let minAnswers = draft?.minAnswers ?? GoldPolicy.none.minAnswers
         guard minAnswers >= 1 else {
             throw DomainError.invalid(
                 "gold.min_answers", "The minimum number of gold answers must be 1 or more, not \(minAnswers).")
         }
         return GoldPolicy(
-            rate: draft?.rate ?? 0, givesFeedback: draft?.feedback ?? false, minAccuracy: draft?.minAccuracy,
-            minAnswers: minAnswers)
+            rate: rate ?? 0, givesFeedback: draft?.feedback ?? false, minAccuracy: minAccuracy, minAnswers: minAnswers)
     }
 
     private static func dispatch(_ draft: Dispatch?) throws -> DispatchPolicy {
         let order = try draft?.order.map {
             try FieldRules.choice($0, field: "dispatch.order", of: DispatchPolicy.Order.self)
         }
-        return DispatchPolicy(
+        var policy = DispatchPolicy(
             order: order ?? .sequential, seed: draft?.seed?.value ?? UInt64.random(in: 0...UInt64(UInt32.max)),
             servesOwnUploads: draft?.ownUploads ?? true, showsPredictions: draft?.prefill ?? false)
+        policy.holdout = try share(draft?.holdout, field: "dispatch.holdout") ?? 0
+        return policy
+    }
+
+    private static func share(_ value: Double?, field: String) throws -> Double? {
+        guard let value, !(0...1).contains(value) else { return value }
+        throw DomainError.invalid(field, "The share \(value) is out of range; give a number from 0 to 1.")
     }
 }

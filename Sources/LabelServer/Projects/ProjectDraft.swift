@@ -46,6 +46,7 @@ struct ProjectDraft: Decodable, Sendable, ConstrainedSchema {
         let seed: Seed?
         let ownUploads: Bool?
         let prefill: Bool?
+        let holdout: Double?
     }
 
     let name: String

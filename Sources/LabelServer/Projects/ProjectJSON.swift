@@ -18,6 +18,8 @@ struct ProjectJSON: Codable, Sendable {
         let ownUploads: Bool
         /// Whether answers are prefilled with a model's prediction.
         let prefill: Bool
+        /// The fraction of tasks that are served without their prediction, for comparison.
+        let holdout: Double
     }
 
     struct Adjudication: Codable, Sendable, ConstrainedSchema {
@@ -98,7 +100,8 @@ struct ProjectJSON: Codable, Sendable {
             min: project.chunking.minimum, max: project.chunking.maximum, pause: project.chunking.pause)
         dispatch = Dispatch(
             order: project.dispatch.order, seed: seesResults ? project.dispatch.seed : nil,
-            ownUploads: project.dispatch.servesOwnUploads, prefill: project.dispatch.showsPredictions)
+            ownUploads: project.dispatch.servesOwnUploads, prefill: project.dispatch.showsPredictions,
+            holdout: project.dispatch.holdout)
         adjudication = Adjudication(
             experts: project.adjudication.experts, errorKinds: project.adjudication.errorKinds)
         gold = seesResults ? Gold(project.gold) : nil

@@ -11,11 +11,19 @@ struct AnswerTimer: Sendable {
     /// Returns nil for an imported answer, which has no timing, and for one that followed a break.
     mutating func seconds(for answer: EvaluatedAnswer) -> Double? {
         guard answer.submittedAt > answer.assignedAt else { return nil }
+        defer { lastSubmission = answer.submittedAt }
+        return Self.seconds(from: answer.assignedAt, to: answer.submittedAt, previousSubmission: lastSubmission)
+    }
+
+    /// Times an answer for which the annotator's previous submission is known.
+    static func seconds(from assignedAt: Timestamp, to submittedAt: Timestamp, previousSubmission: Timestamp?)
+        -> Double?
+    {
+        guard submittedAt > assignedAt else { return nil }
         // Tasks are leased ahead of time, so work on one starts no earlier than the previous submission.
-        let start = max(lastSubmission ?? answer.assignedAt, answer.assignedAt)
-        lastSubmission = answer.submittedAt
-        let elapsed = Double(answer.submittedAt.milliseconds - start.milliseconds) / 1000
-        return (0...Self.maxSeconds).contains(elapsed) ? elapsed : nil
+        let start = max(previousSubmission ?? assignedAt, assignedAt)
+        let elapsed = Double(submittedAt.milliseconds - start.milliseconds) / 1000
+        return (0...maxSeconds).contains(elapsed) ? elapsed : nil
     }
 }
 

@@ -4,7 +4,7 @@ import QuorumCore
 
 /// Label quality statistics.
 struct QualityController: Controller {
-    private enum Extent: String, CaseIterable, Sendable { case all, sample }
+    enum Extent: String, CaseIterable, Sendable { case all, sample }
 
     let tag = APITag.quality
     let service: QualityService

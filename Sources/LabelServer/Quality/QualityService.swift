@@ -10,7 +10,7 @@ struct QualityService: Sendable {
     private static let predictionSample = (runs: 30, tasksPerRun: 100)
 
     let store: LabelStore
-    private let cache = QualityCache()
+    private let cache = QualityCache<ProjectQuality>(size: \.answerCount)
 
     init(store: LabelStore) {
         self.store = store

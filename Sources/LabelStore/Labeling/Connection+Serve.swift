@@ -68,15 +68,18 @@ extension Connection {
     private func assign(
         _ task: LockedTask, to annotator: LockedAnnotator, slot: Int, until expiresAt: Timestamp, at: Timestamp
     ) throws(StoreError) -> Assignment {
-        let suggestion = try annotator.seesPredictions ? lastPrediction(of: task.id)?.id : nil
+        let draw = try drawHoldout(of: task, for: annotator)
         let id: AssignmentID = try one(
             """
-            INSERT INTO assignment (project, task, annotator, state, created_at, expires_at, place, prediction)
-            VALUES ($1, $2, $3, 'live', $4, $5, $6, $7)
+            INSERT INTO assignment (project, task, annotator, state, created_at, expires_at, place, prediction,
+                withheld, holdout)
+            VALUES ($1, $2, $3, 'live', $4, $5, $6, $7, $8, $9)
             ON CONFLICT (task, annotator) DO UPDATE SET state = 'live', created_at = excluded.created_at,
-                expires_at = excluded.expires_at, place = excluded.place, prediction = excluded.prediction
+                expires_at = excluded.expires_at, place = excluded.place, prediction = excluded.prediction,
+                withheld = excluded.withheld, holdout = excluded.holdout
             RETURNING id
-            """, annotator.project, task.id, annotator.id, at, expiresAt, slot, suggestion
+            """, annotator.project, task.id, annotator.id, at, expiresAt, slot, draw?.shown, draw?.withheld,
+            draw?.share
         ).decode()
         // Any number of annotators may hold a gold task, so its leases are not counted.
         guard !task.isGold else {

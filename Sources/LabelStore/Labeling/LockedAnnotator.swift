@@ -10,6 +10,8 @@ struct LockedAnnotator {
     let hasBarredTasks: Bool
     /// Whether answers are prefilled with model predictions.
     let seesPredictions: Bool
+    /// The share of tasks that are served without their prediction.
+    let holdout: Double
     /// Only the rate is loaded. `goldSecret` seeds the random draws.
     let gold: GoldPolicy
     let goldSecret: Int64
@@ -19,15 +21,15 @@ struct LockedAnnotator {
 extension LockedAnnotator {
     /// Columns of `project p`, for annotator `$2`.
     static let columns: ColumnList = """
-        p.id, p.kind, p.own_uploads, p.prefill, p.gold_rate, p.gold_secret, \
+        p.id, p.kind, p.own_uploads, p.prefill, p.holdout, p.gold_rate, p.gold_secret, \
         (SELECT COUNT(*) FROM pause z WHERE z.project = p.id AND z.annotator = $2 AND z.lifted_at IS NULL)
         """
 
     fileprivate init(row: inout Row, id: UserID) throws(StoreError) {
         try self.init(
             id: id, project: row.next(), kind: row.next(), hasBarredTasks: !row.next(Bool.self),
-            seesPredictions: row.next(), gold: GoldPolicy(rate: row.next()), goldSecret: row.next(),
-            isPaused: row.next())
+            seesPredictions: row.next(), holdout: row.next(), gold: GoldPolicy(rate: row.next()),
+            goldSecret: row.next(), isPaused: row.next())
     }
 }
 

@@ -7,7 +7,8 @@ extension LabelStore {
 
     /// Connects a model or replaces its settings. Unfinished runs go on with the new ones.
     ///
-    /// A project's first model also turns on prefilling, since its predictions would otherwise reach nobody.
+    /// A project's first model also turns on prefilling, since its predictions would otherwise reach nobody, and
+    /// holds out a tenth of the tasks to measure their effect.
     package func connect(
         _ model: ConnectedModel, to project: ProjectID, by manager: UserID, at: Timestamp
     ) async throws(StoreError) {
@@ -26,6 +27,7 @@ extension LabelStore {
                 project)
             if previous == nil, try db.first("SELECT 1 FROM model_run WHERE project = $1 LIMIT 1", project) == nil {
                 try db.run("UPDATE project SET prefill = 1 WHERE id = $1", project)
+                try db.run("UPDATE project SET holdout = 0.1 WHERE id = $1 AND holdout = 0", project)
             }
             let settings = model.settings
             try db.audit(

@@ -15,6 +15,17 @@ extension LabelStore {
     package func sampledPredictions(
         in project: ProjectID, runs: Int, tasksPerRun: Int
     ) async throws(StoreError) -> [EvaluatedPrediction] {
+        try await sample(of: project, runs: runs) { (cursor) throws(StoreError) in
+            try await evaluatedPredictions(in: project, after: cursor, limit: tasksPerRun)
+        }
+    }
+
+    /// Joins runs of consecutive tasks that are spread evenly over the project.
+    ///
+    /// - Parameter page: Reads one run after a cursor, and returns the cursor at its end unless the project ends there.
+    package func sample<Element>(
+        of project: ProjectID, runs: Int, page: (ChunkID) async throws(StoreError) -> ([Element], ChunkID?)
+    ) async throws(StoreError) -> [Element] {
         let (first, last) = try await read { (db) throws(StoreError) in
             try db.one(
                 """
@@ -23,16 +34,16 @@ extension LabelStore {
                 """, project
             ).decode(Int64.self, Int64.self)
         }
-        var predictions: [EvaluatedPrediction] = []
+        var sample: [Element] = []
         var cursor = ChunkID(0)
         for run in 0..<Int64(runs) {
             // Runs must not overlap where the chunks of other projects leave gaps.
             cursor = max(cursor, ChunkID(first - 1 + (last - first) * run / Int64(runs)))
-            let page = try await evaluatedPredictions(in: project, after: cursor, limit: tasksPerRun)
-            predictions += page.predictions
-            guard let next = page.next else { break }
+            let (elements, next) = try await page(cursor)
+            sample += elements
+            guard let next else { break }
             cursor = next
         }
-        return predictions
+        return sample
     }
 }

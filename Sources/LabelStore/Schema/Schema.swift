@@ -11,6 +11,7 @@ enum Schema {
         labelChanges,
         models,
         retraining,
+        holdout,
     ]
 
     /// - Throws: `.invalid` if the schema is older or newer than this program's.

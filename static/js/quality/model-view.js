@@ -4,6 +4,7 @@ import { t } from "../i18n/messages.js";
 import { Form } from "../ui/form.js";
 import { table } from "../ui/table.js";
 import { showToast } from "../ui/toast.js";
+import { acceptPredictions, undoAcceptance } from "./acceptance.js";
 import { dayTable } from "./day-table.js";
 import { errorRateCell, matchRateCell } from "./rate-cells.js";
 
@@ -98,18 +99,16 @@ export class ModelView {
     return element("button", properties, t("common.undo"));
   }
 
-  async #undo(id) {
-    await this.#api.delete(`${this.#path}/${id}`);
-    await this.#loadAcceptances();
+  #undo(id) {
+    return undoAcceptance(this.#api, this.#path, id, () => this.#loadAcceptances());
   }
 
   async #accept() {
-    const { id, accepted, checked } = await this.#api.post(this.#path, {
+    const rule = {
       model: this.#form.text("model"),
       threshold: this.#form.number("threshold"),
       checked_share: this.#form.number("checked_share") / 100,
-    });
-    showToast(t("quality.accept.done", { count: accepted, checked }), { undo: () => this.#undo(id) });
-    await this.#loadAcceptances();
+    };
+    await acceptPredictions(this.#api, this.#path, rule, () => this.#loadAcceptances());
   }
 }

@@ -5,6 +5,7 @@ import { t } from "../i18n/messages.js";
 import { checkbox, columns, field, numberField } from "./controls.js";
 
 const ORDERS = ["sequential", "random", "entropy", "margin"];
+const PERCENTAGE = { min: 0, max: 100, step: "any" };
 
 /** The input that shows the server's errors about each setting. */
 export const INPUT_OF_FIELD = { policy: "agree", chunking: "shortest", dispatch: "order", gold: "gold_rate" };
@@ -33,19 +34,19 @@ export function dispatchFields() {
       "div",
       { class: "stack tight" },
       checkbox("own", t("settings.own-uploads"), true),
-      checkbox("prefill", t("settings.prefill")),
       checkbox("experts", t("settings.two-experts")),
+      checkbox("prefill", t("settings.prefill")),
     ),
+    numberField("holdout", t("settings.holdout"), { ...PERCENTAGE, value: 0, hint: t("settings.holdout-hint") }),
   ];
 }
 
 export function goldFields() {
-  const percentage = { min: 0, max: 100, step: "any" };
   const hint = t("settings.gold-accuracy-hint");
   return [
-    numberField("gold_rate", t("settings.gold-rate"), { ...percentage, value: 0 }),
+    numberField("gold_rate", t("settings.gold-rate"), { ...PERCENTAGE, value: 0 }),
     columns(
-      numberField("gold_accuracy", t("settings.gold-accuracy"), { ...percentage, required: false, hint }),
+      numberField("gold_accuracy", t("settings.gold-accuracy"), { ...PERCENTAGE, required: false, hint }),
       numberField("gold_answers", t("settings.gold-answers"), { min: 1, value: 10 }),
     ),
     checkbox("gold_feedback", t("settings.gold-feedback")),
@@ -68,7 +69,12 @@ export function readSettings(inputs) {
     guidelines: inputs.guidelines.value,
     policy: `${number("agree")}/${number("max_answers")}`,
     chunking: { min: number("shortest"), max: number("longest"), pause: number("pause") },
-    dispatch: { order: inputs.order.value, own_uploads: inputs.own.checked, prefill: inputs.prefill.checked },
+    dispatch: {
+      order: inputs.order.value,
+      own_uploads: inputs.own.checked,
+      prefill: inputs.prefill.checked,
+      holdout: number("holdout") / 100,
+    },
     adjudication: { experts: inputs.experts.checked ? 2 : 1 },
     gold: {
       rate: number("gold_rate") / 100,
@@ -86,6 +92,7 @@ export function showSettings(inputs, { name, guidelines, policy, chunking, dispa
   inputs.order.value = dispatch.order;
   inputs.own.checked = dispatch.own_uploads;
   inputs.prefill.checked = dispatch.prefill;
+  inputs.holdout.value = percent(dispatch.holdout);
   inputs.experts.checked = adjudication.experts === 2;
   inputs.gold_rate.value = percent(gold.rate);
   inputs.gold_accuracy.value = gold.min_accuracy === null ? "" : percent(gold.min_accuracy);

@@ -1,0 +1,38 @@
+import Consensus
+
+extension QualityJSON.Estimate {
+    static let unknown = Self(nil, nil)
+
+    init(_ value: Double?, _ interval: (low: Double, high: Double)?) {
+        self.init(ProjectQuality.Estimate(value: value, interval: interval))
+    }
+
+    /// The difference between independent estimates.
+    ///
+    /// Its interval combines theirs by the method of variance estimates recovery (Zou and Donner 2008). For two Wilson
+    /// intervals, that is Newcombe's hybrid score interval.
+    static func - (lhs: Self, rhs: Self) -> Self {
+        guard let a = lhs.value, let b = rhs.value else { return .unknown }
+        guard let first = lhs.interval, let second = rhs.interval else { return Self(a - b, nil) }
+        func combined(_ x: Double, _ y: Double) -> Double { (x * x + y * y).squareRoot() }
+        let (below, above) = (combined(a - first.low, second.high - b), combined(first.high - a, b - second.low))
+        return Self(a - b, (a - b - below, a - b + above))
+    }
+
+    /// - Precondition: `factor` is not negative.
+    func scaled(by factor: Double) -> Self {
+        Self(value.map { $0 * factor }, interval.map { ($0.low * factor, $0.high * factor) })
+    }
+}
+
+extension IncompleteBeta {
+    /// The quantile function of the beta distribution, by bisection.
+    static func inverse(_ a: Double, _ b: Double, _ probability: Double) -> Double {
+        var (low, high) = (0.0, 1.0)
+        for _ in 0..<50 {
+            let middle = (low + high) / 2
+            if value(a, b, middle) < probability { low = middle } else { high = middle }
+        }
+        return (low + high) / 2
+    }
+}

@@ -1,0 +1,105 @@
+import Consensus
+
+/// What each model costs and saves, and how good it is. Intervals are 95% confidence intervals.
+struct ModelReportJSON: Codable, Sendable, NamedSchema {
+    static let schemaName = "ModelReport"
+    private static let maxModels = 50
+
+    /// The number of tasks that were measured.
+    let tasks: Int
+    /// Whether they are only a sample of the project's tasks.
+    let isSample: Bool
+    /// The model with the latest prediction comes first.
+    var models: [ModelSavingsJSON]
+
+    init(_ project: ProjectSavings, isSample: Bool) {
+        tasks = project.tasks
+        self.isSample = isSample
+        models = project.models.sorted { $0.value.latestPrediction > $1.value.latestPrediction }
+            .prefix(Self.maxModels).map { ModelSavingsJSON($0.value, named: $0.key, in: project, isSample: isSample) }
+    }
+}
+
+struct ModelSavingsJSON: Codable, Sendable, NamedSchema {
+    static let schemaName = "ModelSavings"
+
+    /// What annotators did with the drafts that they were shown.
+    struct Drafts: Codable, Sendable {
+        /// The edits that turn the drafts into the answers, after normalisation.
+        struct Words: Codable, Sendable {
+            /// The number of words in the drafts.
+            let total: Int
+            let replaced: Int
+            let deleted: Int
+            let inserted: Int
+        }
+
+        let shown: Int
+        let kept: Int
+        /// null unless answers are transcripts.
+        @Nullable var words: Words?
+    }
+
+    struct Groups: Codable, Sendable, NamedSchema {
+        static let schemaName = "ModelAccuracyGroups"
+
+        struct Group: Codable, Sendable {
+            let name: String
+            let accuracy: ModelAccuracyJSON
+        }
+
+        /// The number of groups that have labels. Counting stops at 10,000.
+        let total: Int
+        /// The 50 with the most labels.
+        let largest: [Group]
+
+        init(_ groups: GroupedAccuracy) {
+            total = groups.count
+            largest = groups.largest.map { Group(name: $0.name, accuracy: ModelAccuracyJSON($0.accuracy)) }
+        }
+    }
+
+    let model: String
+    let predictions: Int
+    /// What its runs cost per prediction. null if its predictions were imported.
+    @Nullable var costPerTask: Double?
+    let drafts: Drafts
+    let time: ModelTimeJSON
+    /// Against all labels that people gave.
+    let accuracy: ModelAccuracyJSON
+    let languages: Groups
+    let speakers: Groups
+    /// null until a task that could have been held out is answered.
+    @Nullable var holdout: ModelHoldoutJSON?
+    /// null for a sample.
+    @Nullable var acceptance: ModelAcceptanceJSON?
+
+    init(_ savings: ModelSavings, named name: String, in project: ProjectSavings, isSample: Bool) {
+        let edits = savings.edits
+        let words = Drafts.Words(
+            total: edits.words.referenceCount, replaced: edits.words.substitutions, deleted: edits.words.deletions,
+            inserted: edits.words.insertions)
+        model = name
+        predictions = savings.predictions
+        drafts = Drafts(shown: edits.kept.compared, kept: edits.kept.matched, words: project.hasWords ? words : nil)
+        time = ModelTimeJSON(savings, in: project)
+        accuracy = ModelAccuracyJSON(savings.accuracy)
+        languages = Groups(savings.languages)
+        speakers = Groups(savings.speakers)
+        holdout = savings.bestExperiment.map { ModelHoldoutJSON($0.value, share: $0.key) }
+        acceptance = isSample ? nil : ModelAcceptanceJSON(savings)
+    }
+}
+
+struct ModelAccuracyJSON: Codable, Sendable, NamedSchema {
+    static let schemaName = "ModelAccuracy"
+
+    let labels: QualityJSON.Share
+    /// null unless transcripts were compared.
+    @Nullable var wordErrorRate: QualityJSON.Estimate?
+
+    init(_ accuracy: DraftAccuracy) {
+        labels = QualityJSON.Share(accuracy.matches)
+        wordErrorRate = accuracy.wordErrorRate
+    }
+}

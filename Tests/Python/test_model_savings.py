@@ -1,0 +1,212 @@
+"""What a model saves and how good it is, with simulated annotators, against jiwer, SciPy and statsmodels."""
+
+import random
+
+import jiwer
+import numpy
+import pytest
+from pytest import approx
+from scipy import stats
+from statsmodels.stats.proportion import confint_proportions_2indep, proportion_confint
+
+from conftest import running_site
+from cut_support import bursts
+from model_support import ModelServer, ProjectModel, transcribe_tones
+from planning_support import Project, sqlite_team, team  # noqa: F401
+from savings_support import ONE_TONE_A_CHUNK, Item, import_reviews, import_speech, reviews, work
+
+# ruff: noqa: F811
+
+
+def report(project: Project, query: str = "") -> dict:
+    return project.call("GET", f"model/report{query}")["models"][0]
+
+
+def bounds(estimate: dict) -> tuple[float, float]:
+    return estimate["interval"]["low"], estimate["interval"]["high"]
+
+
+def answered(items: dict, is_held_out: bool | None = None) -> list[Item]:
+    return [item for item in items.values() if item.answers and is_held_out in (None, item.is_held_out)]
+
+
+def kept(items: list[Item]) -> int:
+    return sum(item.answers[0][0] == item.draft for item in items)
+
+
+def import_labels(project: Project, items: dict[str, Item]) -> None:
+    rows = [{"id": text, "annotator": "ann", "label": item.truth} for text, item in items.items()]
+    project.send(rows, "answers", {"as": "annotations"})
+
+
+@pytest.fixture(scope="module")
+def trusting(team):
+    """260 of 600 reviews are answered by somebody who keeps nine in ten drafts unseen, and takes breaks."""
+    project, items = Project(team, dispatch={"prefill": True, "holdout": 0.55}), reviews(600)
+    import_reviews(project, items)
+    work(project, "ann", items, 260, trust=0.9, breaks=40)
+    return project, items
+
+
+def test_trusting_drafts_shows_as_a_difference_to_the_holdout(trusting):
+    project, items = trusting
+    model, shown, held_out = report(project), answered(items, False), answered(items, True)
+    counts = (kept(shown), len(shown), kept(held_out), len(held_out))
+
+    assert model["drafts"] == {"shown": len(shown), "kept": kept(shown), "words": None}
+    assert bounds(model["accuracy"]["labels"]["share"]) == approx(
+        proportion_confint(kept(answered(items)), 260, method="wilson"))
+    assert (model["holdout"]["suggested"]["tasks"], model["holdout"]["held_out"]["tasks"]) == counts[1::2]
+    difference = model["holdout"]["difference"]["accuracy"]
+    assert bounds(difference) == approx(confint_proportions_2indep(*counts, method="newcomb"))
+    assert difference["value"] > 0 and model["cost_per_task"] is None
+    for group in model["speakers"]["largest"]:
+        own = [item for item in answered(items) if item.speaker == group["name"]]
+        labels = group["accuracy"]["labels"]
+        assert (labels["matched"], labels["compared"]) == (kept(own), len(own))
+
+
+def test_time_leaves_out_breaks_and_the_wait_of_prefetched_tasks(trusting):
+    project, items = trusting
+    time, means = report(project)["time"], {}
+    for name, is_held_out in [("with_draft", False), ("without_draft", True)]:
+        seconds = [item.answers[0][2] for item in answered(items, is_held_out) if item.answers[0][2] < 400]
+        means[name] = numpy.mean(seconds)
+        assert (time[name]["answers"], time[name]["seconds"]) == (len(seconds), approx(means[name]))
+        assert bounds(time[name]["pace"]) == approx(tuple(stats.ttest_1samp(seconds, 0).confidence_interval()))
+
+    assert time["basis"] == "holdout" and not time["is_per_audio_second"]
+    assert time["saved"]["value"] == approx(means["without_draft"] - means["with_draft"])
+    assert time["saved_in_total"]["value"] == approx(time["saved"]["value"] * len(answered(items, False)))
+
+
+def test_the_threshold_rests_on_held_out_labels_and_accepted_ones_never_count(trusting):
+    project, items = trusting
+    before = report(project)
+    acceptance, advice = before["acceptance"], before["acceptance"]["recommendations"][-1]
+    waiting = [item for item in items.values() if not item.answers and item.score >= advice["threshold"]]
+
+    assert (acceptance["basis"], acceptance["labels"]) == ("holdout", len(answered(items, True)))
+    assert (acceptance["waiting"], advice["tasks"]) == (340, len(waiting))
+    assert sum(item.draft != item.truth for item in waiting) <= bounds(advice["errors"])[1] <= 0.2 * len(waiting)
+
+    rule = {"model": "m1", "threshold": advice["threshold"], "checked_share": 0.1}
+    batch = project.call("POST", "acceptances", rule)
+    after = report(project)
+    project.call("DELETE", f"acceptances/{batch['id']}")
+    assert batch["accepted"] + batch["checked"] == advice["tasks"]
+    assert (after["accuracy"], after["holdout"]) == (before["accuracy"], before["holdout"])
+    # What is left is much worse than the labels above any threshold, and must not be judged by them.
+    assert after["acceptance"]["waiting"] == 340 - len(waiting) and after["acceptance"]["recommendations"] == []
+
+
+def test_word_errors_match_jiwer_by_language_speaker_and_arm(team):
+    dispatch = {"prefill": True, "holdout": 0.5}
+    project = Project(team, kind="transcription", labels=[], chunking=ONE_TONE_A_CHUNK, dispatch=dispatch)
+    items = import_speech(project, 40)
+    work(project, "ann", items, len(items), trust=0.7)
+    model, shown = report(project), answered(items, False)
+
+    def wer(part: list[Item]) -> float:
+        return jiwer.wer([item.answers[0][0] for item in part], [item.draft for item in part])
+
+    assert model["accuracy"]["word_error_rate"]["value"] == approx(wer(answered(items)))
+    rates = {name: approx(wer([item for item in items.values() if item.speaker == name])) for name in ("Ada", "Bruno")}
+    for kind, expected in [("speakers", rates), ("languages", {"en": rates["Ada"], "de": rates["Bruno"]})]:
+        groups = model[kind]["largest"]
+        assert {group["name"]: group["accuracy"]["word_error_rate"]["value"] for group in groups} == expected
+    assert model["holdout"]["difference"]["word_error_rate"]["value"] == approx(wer(shown) - wer(answered(items, True)))
+    words = model["drafts"]["words"]
+    assert (words["replaced"] + words["deleted"] + words["inserted"]) / words["total"] == approx(
+        jiwer.wer([item.draft for item in shown], [item.answers[0][0] for item in shown]))
+
+    tasks = project.call("GET", "tasks?limit=500")["tasks"]
+    audio = sum(task["chunk"]["end"] - task["chunk"]["start"] for task in tasks if not items[task["id"]].is_held_out)
+    assert model["time"]["is_per_audio_second"]
+    assert model["time"]["with_draft"]["pace"]["value"] == approx(sum(i.answers[0][2] for i in shown) / audio, rel=1e-3)
+
+
+def test_drafts_make_annotators_agree_and_tasks_without_one_are_in_neither_arm(sqlite_team):
+    project = Project(sqlite_team, policy="2/2", dispatch={"prefill": True, "holdout": 0.5})
+    items = reviews(70)
+    project.send([{"id": text, "text": text} for text in list(items)[:10]], "early")
+    import_reviews(project, dict(list(items.items())[10:]))
+    work(project, "ann", items, 70, trust=1)
+    for item in items.values():
+        item.truth = "bad" if item.truth == "good" else "good"
+    work(project, "ben", items, 70, trust=1)
+    holdout = report(project)["holdout"]
+
+    assert holdout["suggested"]["tasks"] + holdout["held_out"]["tasks"] == 60
+    assert holdout["difference"]["agreement"]["value"] == 1 and bounds(holdout["difference"]["agreement"])[0] > 0.5
+
+
+def test_too_little_data_gives_no_advice_and_labels_from_drafts_are_named(sqlite_team):
+    project, items = Project(sqlite_team, dispatch={"prefill": True}), reviews(150)
+    assert project.call("GET", "model/report") == {"tasks": 0, "is_sample": False, "models": []}
+    import_reviews(project, items)
+    work(project, "ann", items, 5, trust=1)
+    model = report(project)
+    assert (model["acceptance"]["basis"], model["acceptance"]["recommendations"]) == (None, [])
+    assert model["holdout"] is None and model["time"]["saved"] == {"value": None, "interval": None}
+
+    work(project, "ann", items, 95, trust=1)
+    assert report(project)["acceptance"]["basis"] == "all"
+
+
+def test_the_interval_is_exact_for_one_threshold_and_wider_for_many(sqlite_team):
+    for scores in (1, 4):
+        project, items = Project(sqlite_team), reviews(400)
+        for number, item in enumerate(items.values()):
+            item.score, item.draft = 0.57 + number % scores / 10, item.truth
+        for item in list(items.values())[:4]:
+            item.draft = "bad" if item.truth == "good" else "good"
+        import_reviews(project, items)
+        import_labels(project, dict(list(items.items())[:200]))
+        acceptance = report(project)["acceptance"]
+        advice = acceptance["recommendations"][0]
+
+        assert (acceptance["basis"], advice["threshold"], advice["tasks"]) == ("no_draft", 0.57, 200)
+        assert bounds(advice["error_rate"]) == approx(proportion_confint(4, 200, 0.05 / scores, method="beta"))
+
+
+def test_a_lucky_threshold_is_not_recommended_and_each_model_is_measured_apart(sqlite_team):
+    """Every model errs on 11 % of the tasks whatever its score, so some threshold usually looks better than 10 %."""
+    project, items, generator = Project(sqlite_team), reviews(300), random.Random(3)
+    import_reviews(project, items)
+    rows = [
+        {"id": text, "model": f"noise {model}", "score": round(generator.random(), 3),
+         "label": item.truth if generator.random() > 0.11 else {"good": "bad", "bad": "good"}[item.truth]}
+        for model in range(12) for text, item in items.items()]
+    project.send(rows, "noise", {"as": "predictions"})
+    import_labels(project, dict(list(items.items())[:250]))
+    models = project.call("GET", "model/report")["models"]
+
+    assert len(models) == 13 and models[-1]["model"] == "m1"
+    limits = {advice["max_error_rate"] for model in models[:-1] for advice in model["acceptance"]["recommendations"]}
+    assert limits == {0.2}
+
+
+def test_a_large_project_is_sampled_on_request_and_not_cached_past_an_acceptance(sqlite_team):
+    project, items = Project(sqlite_team), reviews(10_100)
+    import_reviews(project, items)
+    sample = project.call("GET", "model/report?extent=sample")
+
+    assert (sample["tasks"], sample["is_sample"], sample["models"][0]["acceptance"]) == (2000, True, None)
+    assert report(project)["acceptance"]["waiting"] == 10_100
+    batch = project.call("POST", "acceptances", {"model": "m1", "threshold": 0.999, "checked_share": 0})
+    assert report(project)["acceptance"]["waiting"] == 10_100 - batch["accepted"] < 10_100
+
+
+def test_each_version_of_a_connected_model_has_its_own_cost(tmp_path, database):
+    options = ["--private-models", *database]
+    with running_site(tmp_path / "data", options) as site, ModelServer(transcribe_tones) as server:
+        model = ProjectModel(site.lead, site.create_project("Tones", chunking=ONE_TONE_A_CHUNK))
+        site.upload(model.project, "tones.wav", bursts(3))
+        for version, price in [("1", 0.02), ("2", 0.05)]:
+            model.connect(server.url, version=version, prices={"request": price}, limits={"window": 0})
+            model.run()
+        models = site.lead.call("GET", f"{model.root}/report")["models"]
+
+    assert [(entry["model"], entry["cost_per_task"]) for entry in models] == [
+        ("tiny@2", approx(0.05)), ("tiny@1", approx(0.02))]

@@ -1,0 +1,95 @@
+// A model's accuracy on held-out and suggested tasks, by language and by speaker.
+
+import { element } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
+import { formatCount, formatPercent } from "../i18n/format.js";
+import { locale } from "../i18n/language.js";
+import { t } from "../i18n/messages.js";
+import { errorRateCell, formatInterval } from "../quality/rate-cells.js";
+import { table } from "../ui/table.js";
+
+const POINTS = { minimumFractionDigits: 1, maximumFractionDigits: 1, signDisplay: "exceptZero" };
+const ROWS_AT_FIRST = 8;
+
+/** Shows whether people agree with the model because they saw its draft. */
+export function holdoutPart({ holdout }, project) {
+  const title = element("h3", {}, t("savings.holdout.title"));
+  if (holdout === null) return element("div", { class: "stack" }, title, withoutHoldout(project));
+  const { suggested, held_out: heldOut, difference } = holdout;
+  const row = (name, cell, change) => [name, cell(suggested), cell(heldOut), differenceCell(change)];
+  const rows = [
+    [t("savings.labels"), ...[suggested, heldOut].map(({ accuracy }) => formatCount(accuracy.labels.compared)), ""],
+    row(t("savings.holdout.matches"), (arm) => errorRateCell(arm.accuracy.labels.share), difference.accuracy),
+    difference.word_error_rate &&
+      row(
+        t("quality.column.word-errors"),
+        (arm) => errorRateCell(arm.accuracy.word_error_rate),
+        difference.word_error_rate,
+      ),
+    difference.agreement.value !== null &&
+      row(t("savings.holdout.agreement"), (arm) => errorRateCell(arm.agreement.share), difference.agreement),
+  ];
+  const headers = ["measure", "suggested", "held-out", "difference"].map((name) => t(`savings.holdout.${name}`));
+  return element(
+    "div",
+    { class: "stack" },
+    title,
+    verdict(difference),
+    table(t("savings.holdout.table"), headers, rows.filter(Boolean), [1, 2, 3]),
+    element("p", { class: "hint" }, t("savings.holdout.hint", { share: formatPercent(holdout.share) })),
+  );
+}
+
+function withoutHoldout(project) {
+  const { prefill, holdout } = project.dispatch;
+  if (prefill && holdout > 0) return element("p", {}, t("savings.holdout.too-few"));
+  const link = element("a", { href: pageURL(project, "settings") }, t("savings.holdout.open-settings"));
+  const text = t(prefill ? "savings.holdout.off" : "savings.holdout.no-prefill");
+  return element("p", {}, text, project.permissions.includes("curate") && [" ", link]);
+}
+
+/** Rests on one measure, chosen beforehand, since one of several would differ by chance more often. */
+function verdict({ accuracy, word_error_rate: wordErrorRate }) {
+  const { value, interval } = wordErrorRate ?? accuracy;
+  if (interval === null) return element("p", {}, t("savings.holdout.too-few"));
+  // How much better the model looks to people who saw its draft.
+  const [low, high] = wordErrorRate ? [-interval.high, -interval.low] : [interval.low, interval.high];
+  const points = (difference) => formatCount(Number(Math.abs(100 * difference).toFixed(1)));
+  if (high < 0) return element("p", {}, t("savings.holdout.stricter", { points: points(value) }));
+  if (low <= 0) return element("p", {}, t("savings.holdout.unclear", { points: points(high) }));
+  const warning = t("savings.holdout.biased", { points: points(value) });
+  return element("div", { class: "notice warn" }, element("p", {}, warning));
+}
+
+function differenceCell({ value, interval }) {
+  if (value === null) return "–";
+  const format = (difference) => new Intl.NumberFormat(locale, POINTS).format(100 * difference);
+  return [format(value), " ", element("span", { class: "interval" }, formatInterval(interval, format))];
+}
+
+export function groupTables({ languages, speakers }) {
+  const parts = [groupTable("language", languages), groupTable("speaker", speakers)].filter(Boolean);
+  return parts.length > 0 && element("div", { class: "savings-groups" }, parts);
+}
+
+function groupTable(kind, { total, largest }) {
+  if (total === 0) return null;
+  const hasWords = largest.some(({ accuracy }) => accuracy.word_error_rate !== null);
+  const title = t(`savings.by-${kind}`);
+  const measure = t(hasWords ? "quality.column.word-errors" : "savings.accuracy");
+  const rows = largest.map(({ name, accuracy: { labels, word_error_rate: wordErrorRate } }) => [
+    element("bdi", {}, name),
+    formatCount(labels.compared),
+    errorRateCell(hasWords ? (wordErrorRate ?? { value: null }) : labels.share),
+  ]);
+  const tableOf = (shown) => table(title, [t(`savings.${kind}`), t("savings.labels"), measure], shown, [1, 2]);
+  const first = tableOf(rows.slice(0, ROWS_AT_FIRST));
+  const more = element("button", { class: "button quiet small", type: "button" }, t("savings.show-more"));
+  more.addEventListener("click", () => {
+    const all = tableOf(rows);
+    first.replaceWith(all);
+    more.replaceWith(element("p", { class: "hint" }, t("savings.largest", { shown: rows.length, total })));
+    all.focus();
+  });
+  return element("div", { class: "stack" }, element("h3", {}, title), first, rows.length > ROWS_AT_FIRST && more);
+}

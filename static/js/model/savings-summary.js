@@ -1,0 +1,80 @@
+// The opening sentence and the main figures of a model's savings.
+
+import { element } from "../dom.js";
+import { formatDecimal, formatPercent, formatRate, formatUnit } from "../i18n/format.js";
+import { locale } from "../i18n/language.js";
+import { t } from "../i18n/messages.js";
+import { formatInterval } from "../quality/rate-cells.js";
+
+/** @param {string} [currency] unknown once the model is disconnected */
+export function summary({ cost_per_task: cost, time }, currency) {
+  const { value, interval } = time.saved;
+  let outcome = "unknown";
+  if (interval !== null) outcome = interval.low > 0 ? "saves" : interval.high < 0 ? "slows" : "unclear";
+  const values = { cost: formatPrice(cost ?? 0, currency), time: formatDuration(Math.abs(value ?? 0)) };
+  const sentence = t(cost > 0 ? `savings.priced.${outcome}` : `savings.free.${outcome}`, values);
+  return element("h2", {}, sentence);
+}
+
+export function figures({ drafts, time, accuracy }) {
+  const entries = [timeFigure(time), savedFigure(time), editsFigure(drafts), accuracyFigure(accuracy)];
+  return [
+    element("dl", { class: "figures" }, entries),
+    time.basis !== "holdout" && time.saved.value !== null && element("p", { class: "hint" }, t("savings.not-random")),
+  ];
+}
+
+function figure(title, value, ...details) {
+  const lines = details.filter(Boolean).map((detail) => element("dd", {}, detail));
+  return element("div", {}, element("dt", {}, title), element("dd", {}, element("b", {}, value ?? "–")), lines);
+}
+
+function timeFigure({ with_draft: drafted, without_draft: undrafted, is_per_audio_second: isAudio }) {
+  const duration = ({ seconds }) => (seconds === null ? "–" : formatDuration(seconds));
+  const pace = ({ pace: { value } }) => (value === null ? "–" : formatDecimal(value, 1));
+  return figure(
+    t("savings.time"),
+    duration(drafted),
+    t("savings.time-without", { time: duration(undrafted) }),
+    isAudio && t("savings.pace", { with: pace(drafted), without: pace(undrafted) }),
+  );
+}
+
+function savedFigure({ saved_in_total: { value, interval }, with_draft: drafted, without_draft: undrafted }) {
+  return figure(
+    t("savings.saved"),
+    interval && formatDuration(value),
+    formatInterval(interval, formatDuration),
+    t("savings.timed", { with: drafted.answers, without: undrafted.answers }),
+  );
+}
+
+function editsFigure({ shown, kept, words }) {
+  if (shown === 0) return figure(t("savings.drafts-changed"), null, t("savings.none-shown"));
+  const unchanged = t("savings.kept", { kept, shown });
+  if (!words?.total) return figure(t("savings.drafts-changed"), formatPercent(1 - kept / shown), unchanged);
+  const changed = words.replaced + words.deleted + words.inserted;
+  return figure(t("savings.words-changed"), formatRate(changed / words.total), t("savings.edits", words), unchanged);
+}
+
+function accuracyFigure({ labels, word_error_rate: wordErrorRate }) {
+  const { value, interval } = wordErrorRate ?? labels.share;
+  return figure(
+    t(wordErrorRate ? "quality.column.word-errors" : "savings.accuracy"),
+    value === null ? null : formatRate(value),
+    formatInterval(interval, formatRate),
+    t("savings.compared", { labels: labels.compared }),
+  );
+}
+
+function formatDuration(seconds) {
+  const size = Math.abs(seconds);
+  if (size < 120) return formatUnit(seconds, "second", size < 20 ? 1 : 0);
+  return size < 7200 ? formatUnit(seconds / 60, "minute") : formatUnit(seconds / 3600, "hour", 1);
+}
+
+/** A task usually costs a fraction of a cent, which a currency's usual digits would round to nothing. */
+function formatPrice(amount, currency) {
+  const digits = amount < 0.1 ? { maximumSignificantDigits: 2 } : {};
+  return new Intl.NumberFormat(locale, { ...(currency && { style: "currency", currency }), ...digits }).format(amount);
+}

@@ -1,0 +1,101 @@
+// What a project's models cost and save, and how far their drafts can be trusted.
+
+import { element, renderIfChanged } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { acceptPredictions } from "../quality/acceptance.js";
+import { field, select } from "../ui/field.js";
+import { Notice } from "../ui/notice.js";
+import { groupTables, holdoutPart } from "./savings-comparisons.js";
+import { figures, summary } from "./savings-summary.js";
+import { thresholdPart } from "./savings-threshold.js";
+
+const views = new WeakMap();
+
+/** Fills an empty section, which stays empty while the project has no predictions. Call it again to refresh it. */
+export async function showSavings(api, project, container) {
+  if (!views.has(container)) views.set(container, new SavingsView(api, project, container));
+  await views.get(container).load();
+}
+
+class SavingsView {
+  #api;
+  #project;
+  #path;
+  #container;
+  #noticeArea = element("div", { class: "notice-area" });
+  #report = null;
+  #currency;
+  #chosenModel = null;
+  #isLarge = false;
+
+  constructor(api, project, container) {
+    this.#api = api;
+    this.#project = project;
+    this.#path = `/projects/${project.id}`;
+    this.#container = container;
+    container.classList.add("savings");
+  }
+
+  /** A large project shows a sample first, and is measured in full only once per visit. */
+  async load() {
+    if (this.#isLarge) return;
+    const [report, { model }] = await Promise.all([
+      this.#api.get(`${this.#path}/model/report?extent=sample`),
+      this.#api.get(`${this.#path}/model`),
+    ]);
+    if (this.#isLarge) return;
+    this.#currency = model?.prices.currency;
+    this.#show(report);
+    this.#isLarge = report.is_sample;
+    if (this.#isLarge) this.#measureAll();
+  }
+
+  async #measureAll() {
+    const notice = new Notice(this.#noticeArea);
+    notice.clear();
+    try {
+      this.#show(await this.#api.get(`${this.#path}/model/report`));
+    } catch (error) {
+      notice.showError(error, () => this.#measureAll());
+    }
+  }
+
+  #show(report) {
+    this.#report = report;
+    const model = report.models.find(({ model: name }) => name === this.#chosenModel) ?? report.models[0];
+    renderIfChanged(this.#container, [report, model?.model], () => (model ? this.#parts(model) : []));
+  }
+
+  #parts(model) {
+    const { is_sample: isSample, tasks: count } = this.#report;
+    const accept = this.#project.permissions.includes("curate") ? (from) => this.#accept(model, from) : null;
+    const opening = element(
+      "div",
+      { class: "stack" },
+      summary(model, this.#currency),
+      this.#modelChoice(model),
+      isSample && element("p", { class: "muted" }, t("savings.sample", { count })),
+      this.#noticeArea,
+      figures(model),
+    );
+    const parts = [holdoutPart(model, this.#project), thresholdPart(model.acceptance, accept), groupTables(model)];
+    return [opening, ...parts.filter(Boolean)];
+  }
+
+  #modelChoice(shown) {
+    const names = this.#report.models.map(({ model }) => model);
+    if (names.length === 1) return element("p", { class: "muted" }, t("savings.of-model", { model: shown.model }));
+    const choice = select("model", names.map((name) => [name, name]), shown.model);
+    // The label lets the focus find the new element after a render.
+    choice.ariaLabel = t("savings.version");
+    choice.addEventListener("change", () => {
+      this.#chosenModel = choice.value;
+      this.#show(this.#report);
+    });
+    return field(t("savings.version"), choice);
+  }
+
+  #accept({ model }, threshold) {
+    return acceptPredictions(this.#api, `${this.#path}/acceptances`, { model, threshold }, () => this.#measureAll());
+  }
+}
