@@ -5,6 +5,7 @@ import random
 from urllib.parse import urlencode
 
 from export_support import PASSWORD, recording, wait_for
+from model_support import ModelServer, ProjectModel, transcribe_as
 
 ANNOTATORS = ["ada", "ben", "cem", "dora"]
 # Recorded telephone prompts, what they say, and how somebody might mishear them.
@@ -54,6 +55,18 @@ def create_sample_projects(site) -> dict[str, int]:
     projects["finished"] = site.create_project("Spam", kind="classification", labels=["spam", "fine"], policy="1/1")
     _import(site, projects["finished"], [row | {"annotator": "ada", "label": "fine"} for row in texts], "annotations")
     return {name: project["id"] for name, project in projects.items()}
+
+
+def create_model_project(site) -> int:
+    """A project whose model wrote drafts, failed on a task and reached its limit. Needs `--private-models`."""
+    project = site.create_project("Voicemail", chunking={"min": 1, "max": 4, "pause": 0.55})
+    site.upload(project, "voicemail.wav", recording(list(PROMPTS), 1))
+    with ModelServer(transcribe_as("you are currently the lonely? person in this conference?")) as server:
+        server.faults = [None, None, "nonsense"]
+        model = ProjectModel(site.lead, project)
+        model.connect(server.url, key="sk-sample", prices={"request": 0.25}, limits={"window": 0, "spending": 1})
+        model.run()
+    return project["id"]
 
 
 def _speech(site) -> dict:

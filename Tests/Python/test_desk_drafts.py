@@ -90,16 +90,20 @@ def test_underlines_survive_a_reload_a_lost_connection_and_undo(site, new_page):
     page.expected.append("ERR_INTERNET_DISCONNECTED")
     edited = "now 🙂 hold at the the? south buoy until the tug? has gone"
     page.locator("#transcript").fill(edited.replace("?", ""))
+    page.clock.install()
     page.reload()
     expect_underlined(page, edited)
 
     page.context.set_offline(True)
     page.keyboard.press("Enter")
     expect_underlined(page, DRAFT)
-    with page.expect_response("**/desk?*"):
-        page.context.set_offline(False)
-        expect(page.locator("#connection")).to_be_empty()
-        page.evaluate("dispatchEvent(new Event('online'))")
+    expect(page.locator("#connection")).not_to_be_empty()
+    page.context.set_offline(False)
+    expect(page.locator("#connection")).to_be_empty()
+    # Every minute, the server's list of earlier answers replaces the desk's own.
+    with page.expect_response("**/desk?*") as history:
+        page.clock.fast_forward(60_000)
+    assert len(history.value.json()["answers"]) == 1
     page.keyboard.press("Alt+Z")
     expect_underlined(page, edited)
 

@@ -12,8 +12,9 @@ import pytest
 from playwright.sync_api import expect
 
 from browser_support import NARROW, WIDE, faults_of, log_in
+from conftest import running_site
 from export_support import REPOSITORY
-from sample_projects import create_sample_projects
+from sample_projects import create_model_project, create_sample_projects
 
 BROWSER = {"viewport": WIDE, "reduced_motion": "reduce"}
 FOLDER = os.environ.get("QUORUM_SCREENSHOTS")
@@ -34,6 +35,7 @@ SCENES = {
     "account": ("dora", "/account", "form"),
     "audit": ("lead", "/audit", "table"),
     "desk-speech": ("dora", "/annotate/{speech}", "canvas"),
+    "desk-draft": ("dora", "/annotate/{drafted}", ".typed-overlay .uncertain"),
     "desk-labels": ("dora", "/annotate/{topics}", ".said"),
     "desk-multilabel": ("dora", "/annotate/{multilabel}", ".said"),
     "desk-rating": ("dora", "/annotate/{rating}", ".said"),
@@ -55,6 +57,9 @@ SCENES = {
     "spot-checks-checking": ("rae", "/projects/{topics}/spot-checks?check=1", ".said"),
     "flags": ("rae", "/projects/{speech}/flags", "article"),
     "quality": ("lead", "/projects/{topics}/quality", "table"),
+    "model-none": ("lead", "/projects/{empty}/model", "#connect form"),
+    "model-stopped": ("lead", "/projects/{drafted}/model", "#failures table"),
+    "progress-model-stopped": ("lead", "/projects/{drafted}", "#model-problem a"),
     "sources": ("lead", "/projects/{speech}/sources", "table"),
     "storage": ("lead", "/storage/{speech}", "form"),
     "versions": ("lead", "/projects/{topics}/versions", ".verdict"),
@@ -76,6 +81,7 @@ DIALOGS = {
     "invite": ("people", "people.invite"),
     "reserve": ("allocations", "allocations.new"),
     "rename-label": ("labels", "labels.rename"),
+    "model-settings": ("model-stopped", "model.step.raise-limit"),
     "freeze": ("versions", "freeze.open"),
 }
 
@@ -91,8 +97,14 @@ COUNT_REQUESTS = """{
 
 
 @pytest.fixture(scope="module")
+def site(tmp_path_factory):
+    with running_site(tmp_path_factory.mktemp("site") / "data", ["--private-models"]) as running:
+        yield running
+
+
+@pytest.fixture(scope="module")
 def projects(site):
-    return create_sample_projects(site)
+    return create_sample_projects(site) | {"drafted": create_model_project(site)}
 
 
 @pytest.mark.parametrize("locale", VIEWS)

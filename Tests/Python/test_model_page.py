@@ -183,7 +183,7 @@ def test_the_spending_limit_is_raised_and_a_failed_task_is_sent_again(site, new_
 def test_viewers_and_archived_projects_only_show_the_model(site, new_page, server):
     model = project_of_tones(site, 1)
     root = f"/api/v1/projects/{model.project['id']}"
-    model.connect(server.url, name=MARKUP + "x" * 60, limits=ONE_CHUNK_A_REQUEST)
+    model.connect(server.url, name=MARKUP, limits=ONE_CHUNK_A_REQUEST)
     server.respond = lambda _: (400, {"error": {"message": MARKUP}})
     model.run()
     site.lead.call("POST", "/api/v1/users", {"name": "vic", "password": PASSWORD, "role": "member"})

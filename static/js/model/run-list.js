@@ -80,5 +80,5 @@ function state({ state, problem }) {
   const name = t(`model.run-state.${state}`);
   if (state !== "failed") return name;
   const reason = problem && element("span", { class: "muted" }, explainProblem(problem));
-  return element("div", { class: "stopped-run" }, verdict("fail", name), " ", reason);
+  return element("div", { class: "stopped-run" }, verdict("fail", name), reason);
 }
