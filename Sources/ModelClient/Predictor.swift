@@ -39,7 +39,8 @@ extension ModelSettings {
     ) -> any Predictor {
         let server = ModelServer(url: url, key: key, timeout: .seconds(limits.timeout), allowsPrivate: allowsPrivate)
         switch api {
-        case .transcriptions, .chat, .labelStudio: return TranscriptionClient(self, server: server, audio: audio)
+        case .transcriptions, .labelStudio: return TranscriptionClient(self, server: server, audio: audio)
+        case .chat: return ChatClient(self, question: question, server: server, audio: audio)
         }
     }
 }

@@ -126,7 +126,7 @@ extension Unicode.Scalar {
     fileprivate var folded: Unicode.Scalar { properties.lowercaseMapping.unicodeScalars.first ?? self }
 
     /// Whether the scalar is Thai, Lao, Tibetan, Burmese, Khmer, Japanese kana or a Chinese character.
-    fileprivate var isUnspaced: Bool {
+    var isUnspaced: Bool {
         switch value {
         case 0x0E00...0x109F, 0x1780...0x17FF, 0x3040...0x30FF: true
         default: properties.isIdeographic

@@ -1,0 +1,49 @@
+import QuorumCore
+
+/// A member of the JSON object that a chat model answered with, and its position in the output.
+struct AnswerField {
+    let name: String
+    let value: JSONTree
+    /// The bytes of the value, including quotation marks or brackets.
+    let range: Range<Int>
+}
+
+extension AnswerField {
+    /// Finds the last object with this member. Prose and code fences around it are ignored, and so are drafts
+    /// between `<think>` and `</think>`.
+    ///
+    /// - Complexity: O(*n*), because the search continues where an invalid object ends.
+    init?(named name: String, in output: [UInt8]) {
+        var found: Range<Int>?
+        output.withUnsafeBufferPointer { bytes in
+            var cursor = JSONCursor(bytes, allowsTrailingCommas: false)
+            var isThinking = false
+            while !cursor.isAtEnd {
+                let start = cursor.position
+                if cursor.peek == UInt8(ascii: "{") {
+                    if let range = try? cursor.rangeOfMember(name), !isThinking { found = range }
+                } else if cursor.peek == UInt8(ascii: "<") {
+                    if bytes[start...].starts(with: "<think>".utf8) { isThinking = true }
+                    // The opening tag may be missing, because some chat templates put it into the prompt.
+                    if bytes[start...].starts(with: "</think>".utf8) { (isThinking, found) = (false, nil) }
+                }
+                cursor.position = max(cursor.position, start + 1)
+            }
+        }
+        guard let found, let value = JSONTree(String(decoding: output[found], as: UTF8.self)) else { return nil }
+        self.init(name: name, value: value, range: found)
+    }
+}
+
+extension JSONCursor {
+    /// Consumes the current object.
+    fileprivate mutating func rangeOfMember(_ name: String) throws(JSONError) -> Range<Int>? {
+        var range: Range<Int>?
+        try forEachMember { (cursor, key) throws(JSONError) in
+            let start = cursor.position
+            try cursor.skipValue()
+            if key.elementsEqual(name.utf8) { range = start..<cursor.position }
+        }
+        return range
+    }
+}

@@ -1,0 +1,132 @@
+import Foundation
+import QuorumCore
+
+/// A request of the chat API, and what to change when a server rejects it.
+struct ChatRequest {
+    /// How the form of the answer is enforced, from the strictest way to none. The instructions always describe it.
+    enum Format: Int {
+        /// A schema that limits the length of lists, which keeps small models from repeating themselves forever.
+        case boundedSchema
+        /// A schema without `maxItems`, which OpenAI's fine-tuned models and older versions of vLLM reject.
+        case schema
+        case jsonObject
+        case text
+    }
+
+    /// The parts of a request that some models reject.
+    struct Options {
+        var format = Format.boundedSchema
+        var asksForLogprobs = true
+        var setsTemperature = true
+        var hasSystemMessage = true
+        /// OpenAI's reasoning models need `max_completion_tokens`. That is the second choice, because servers that do
+        /// not know it ignore it, and then the output has no limit.
+        var usesMaxTokens = true
+    }
+
+    private static let minOutputLimit = 64
+
+    let model: String
+    let question: ChatQuestion
+    let item: ModelItem
+    var options: Options
+    /// In tokens, including those for thinking.
+    var outputLimit: Int
+    var wav: [UInt8]?
+
+    var body: [UInt8] {
+        var members = [
+            #""model":\#(model.quoted)"#, #""messages":\#(JSONTree.array(messages).json)"#,
+            #""\#(options.usesMaxTokens ? "max_tokens" : "max_completion_tokens")":\#(outputLimit)"#,
+        ]
+        if options.setsTemperature { members.append(#""temperature":0"#) }
+        if options.asksForLogprobs { members.append(#""logprobs":true"#) }
+        if let responseFormat { members.append(#""response_format":\#(responseFormat)"#) }
+        return Array("{\(members.joined(separator: ","))}".utf8)
+    }
+
+    private var messages: [JSONTree] {
+        let text =
+            (options.hasSystemMessage ? "" : question.instructions + "\n\n# Item\n") + question.message(for: item)
+        var content = JSONTree.string(text)
+        if let wav {
+            let audio = JSONTree.object(["data": .string(Data(wav).base64EncodedString()), "format": .string("wav")])
+            content = .array([
+                .object(["type": .string("text"), "text": content]),
+                .object(["type": .string("input_audio"), "input_audio": audio]),
+            ])
+        }
+        let user = JSONTree.object(["role": .string("user"), "content": content])
+        guard options.hasSystemMessage else { return [user] }
+        return [.object(["role": .string("system"), "content": .string(question.instructions)]), user]
+    }
+
+    private var responseFormat: String? {
+        switch options.format {
+        case .boundedSchema, .schema:
+            let schema = question.jsonSchema(for: item, isBounded: options.format == .boundedSchema)
+            return #"{"type":"json_schema","json_schema":{"name":"answer","strict":true,"schema":\#(schema)}}"#
+        case .jsonObject: return #"{"type":"json_object"}"#
+        case .text: return nil
+        }
+    }
+}
+
+extension ChatRequest {
+    /// The request without what the server objects to, or nil if no change can help. Each step gives something up, so
+    /// the steps end.
+    ///
+    /// Servers have no common error codes, but nearly all name the parameter in their message.
+    func fallback(after problem: ModelProblem) -> ChatRequest? {
+        // OpenAI's reasoning models forbid logprobs with 403.
+        let forbidsLogprobs = problem.status == 403 && problem.mentions("logprobs") && options.asksForLogprobs
+        guard problem.code == .rejected || forbidsLogprobs, !problem.isContentFilter else { return nil }
+        var next = self
+        if options.asksForLogprobs, problem.mentions("logprobs") {
+            next.options.asksForLogprobs = false
+        } else if options.setsTemperature, problem.mentions("temperature") {
+            next.options.setsTemperature = false
+        } else if problem.mentions("context length", "context size", "too long", "tokens is too large", "less than") {
+            // This depends on the item's length, so it is not one of the options that are remembered.
+            next.outputLimit /= 4
+            guard next.outputLimit >= Self.minOutputLimit else { return nil }
+        } else if problem.mentions("response_format", "schema", "grammar") {
+            return withLooserFormat
+        } else if options.hasSystemMessage, problem.mentions("system role", "'system'", "roles must alternate") {
+            next.options.hasSystemMessage = false
+        } else if options.usesMaxTokens, problem.mentions("max_tokens") {
+            next.options.usesMaxTokens = false
+        } else if options.asksForLogprobs {
+            // The message names nothing, as is usual behind a gateway. Give up what is most often rejected first.
+            next.options.asksForLogprobs = false
+        } else if options.setsTemperature {
+            next.options.setsTemperature = false
+        } else {
+            return withLooserFormat
+        }
+        return next
+    }
+
+    private var withLooserFormat: ChatRequest? {
+        guard let format = Format(rawValue: options.format.rawValue + 1) else { return nil }
+        var next = self
+        next.options.format = format
+        // Both schemas are the same unless the answer is a list.
+        return next.responseFormat == responseFormat ? next.withLooserFormat : next
+    }
+}
+
+extension ModelProblem {
+    /// Whether the provider screened the input and rejected it, as Azure and OpenAI do with 400.
+    var isContentFilter: Bool { code == .rejected && mentions("content management policy", "usage policy") }
+
+    fileprivate func mentions(_ phrases: String...) -> Bool {
+        let message = detail?.lowercased() ?? ""
+        return phrases.contains { message.contains($0) }
+    }
+}
+
+extension String {
+    /// The string as a JSON literal.
+    var quoted: String { JSONTree.string(self).json }
+}
