@@ -213,6 +213,14 @@ def test_the_score_is_the_probability_of_the_answers_tokens(site, kind, answer, 
     assert chat.result["predicted"] == 1 and chat.score() == pytest.approx(score)
 
 
+def test_a_score_below_chance_counts_as_uncertain(site):
+    responses = {
+        str(chance): completion({"label": "sad"}, logprobs={"content": tokens((b'{"label":"sad"}', chance))})
+        for chance in (0.95, 0.7, 0.01)}
+    chat = Chat.answering(site, responses, project={"dispatch": {"order": "entropy"}})
+    assert list(chat.drafts()) == ["0.01", "0.7", "0.95"]
+
+
 def reasoning_model(body):
     if "max_tokens" in body:
         return error("'max_tokens' is not supported with this model. Use 'max_completion_tokens' instead.")

@@ -151,7 +151,11 @@ extension Connection {
             case .empty: break
             case .failed(let reason): problem = reason
             case .predicted(let label, let score, let words):
-                let uncertainty = score.map { PredictionUncertainty(score: $0, among: project.answers.choices) }
+                // This is the model's best answer, so a score below chance does not mean that it is sure of another.
+                let choices = project.answers.choices
+                let uncertainty = score.map {
+                    PredictionUncertainty(score: max($0, 1 / Double(choices)), among: choices)
+                }
                 let prediction = NewPrediction(
                     model: model, label: label, score: score, uncertainty: uncertainty, words: words)
                 do throws(StoreError) {
