@@ -182,8 +182,9 @@ let package = Package(
         .target(
             name: "ModelClient",
             dependencies: [
-                "QuorumCore", "AudioFeatures", "OutboundHTTP",
+                "QuorumCore", "AudioFeatures", "CExpat", "DatasetReader", "OutboundHTTP",
                 .product(name: "AsyncHTTPClient", package: "async-http-client"),
+                .product(name: "Crypto", package: "swift-crypto"),
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
             ],

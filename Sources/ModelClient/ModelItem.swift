@@ -40,12 +40,15 @@ extension Sequence<ModelItem> {
 package struct ModelQuestion: Sendable, Hashable {
     /// Identifies the project to a server that keeps state for each.
     package let project: Int64
+    /// When the project was created, which tells it apart from other installations' projects with the same ID.
+    package let createdAt: Timestamp?
     package let schema: AnswerSchema
     /// The guidelines that annotators follow, as Markdown.
     package let guidelines: String
 
-    package init(project: Int64, schema: AnswerSchema, guidelines: String) {
+    package init(project: Int64, createdAt: Timestamp? = nil, schema: AnswerSchema, guidelines: String) {
         self.project = project
+        self.createdAt = createdAt
         self.schema = schema
         self.guidelines = guidelines
     }

@@ -39,8 +39,9 @@ extension ModelSettings {
     ) -> any Predictor {
         let server = ModelServer(url: url, key: key, timeout: .seconds(limits.timeout), allowsPrivate: allowsPrivate)
         switch api {
-        case .transcriptions, .labelStudio: return TranscriptionClient(self, server: server, audio: audio)
+        case .transcriptions: return TranscriptionClient(self, server: server, audio: audio)
         case .chat: return ChatClient(self, question: question, server: server, audio: audio)
+        case .labelStudio: return LabelStudioClient(self, question: question, server: server, audio: audio)
         }
     }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import ModelClient
 import QuorumCore
 
 /// A model's settings as a client sends them. Omitted fields take their defaults, except for the key.
@@ -45,7 +46,8 @@ struct ModelDraft: Decodable, Sendable, ConstrainedSchema {
 
 extension ModelDraft {
     /// - Throws: `DomainError` that names the invalid field.
-    func settings(for kind: TaskKind) throws -> ModelSettings {
+    func settings(for schema: AnswerSchema) throws -> ModelSettings {
+        let kind = schema.kind
         guard api.supports(kind) else {
             let choices = ModelAPI.allCases.filter { $0.supports(kind) }.map(\.rawValue).joined(separator: " or ")
             throw DomainError.invalid("api", "This protocol cannot answer the project's question; choose \(choices).")
@@ -54,13 +56,23 @@ extension ModelDraft {
             api: api, url: FieldRules.trimmed(url), name: FieldRules.name(name, field: "name", maxLength: 120))
         settings.version = try FieldRules.optionalName(version, field: "version", maxLength: 60)
         settings.prompt = try Self.text(prompt, field: "prompt")
-        if api == .labelStudio { settings.labelConfig = try Self.text(labelConfig, field: "label_config") }
+        if api == .labelStudio { settings.labelConfig = try validatedLabelConfig(for: schema) }
         settings.limits = try limits?.validated() ?? ModelLimits()
         settings.prices = try prices?.validated() ?? ModelPrices()
         if settings.limits.spending != nil, settings.prices.isFree {
             throw DomainError.invalid("limits.spending", "A spending limit needs prices; enter what the model costs.")
         }
         return settings
+    }
+
+    private func validatedLabelConfig(for schema: AnswerSchema) throws -> String? {
+        guard let xml = try Self.text(labelConfig, field: "label_config") else { return nil }
+        do {
+            try LabelConfig.validate(xml, for: schema)
+        } catch {
+            throw DomainError.invalid("label_config", error.message)
+        }
+        return xml
     }
 
     private static func text(_ text: String?, field: String) throws -> String? {

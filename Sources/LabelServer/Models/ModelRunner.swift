@@ -84,7 +84,9 @@ final class ModelRunner: Service {
             key = try await ModelKeys(settings).open(stored, for: project.id, origin: origin)
         }
         let predictor = model.settings.predictor(
-            for: ModelQuestion(project: project.id.value, schema: project.answers, guidelines: project.guidelines),
+            for: ModelQuestion(
+                project: project.id.value, createdAt: project.createdAt, schema: project.answers,
+                guidelines: project.guidelines),
             key: key, audio: StoredAudio(settings, media: media, quorumURL: model.quorumURL, token: token),
             allowsPrivate: settings.allowsPrivateModels)
         let version = try await PredictionLoop.prepare(predictor, policy: Self.retryPolicy) { problem, delay in

@@ -25,7 +25,7 @@ struct ModelService: Sendable {
     /// - Throws: `DomainError` that names the invalid field.
     func connect(_ draft: ModelDraft, requestOrigin: String?, by manager: MemberContext) async throws {
         let project = try await store.project(manager.project)
-        let settings = try draft.settings(for: project.kind)
+        let settings = try draft.settings(for: project.answers)
         let url = try await OutboundURL.validated(settings.url, for: .model, allowsPrivate: allowsPrivate)
         let model = try await ConnectedModel(
             settings: settings, key: key(of: draft, for: url, by: manager),

@@ -1,0 +1,43 @@
+import QuorumCore
+
+extension LabelConfig {
+    /// Derives a configuration from the question, with the names of Label Studio's templates, which many backends
+    /// assume.
+    init(for schema: AnswerSchema, medium: MediaKind) {
+        let fields = schema.kind.hasTextPair ? ["text1", "text2"] : [medium == .audio ? "audio" : "text"]
+        let variables = (schema.kind.hasTextPair ? ["prompt"] : []) + fields
+        let scale = schema.scale ?? .default
+        let choicesName = medium == .audio ? "intent" : "sentiment"
+        let (tag, name, attributes) =
+            switch schema.kind {
+            case .transcription: ("TextArea", "transcription", #" maxSubmissions="1""#)
+            case .classification: ("Choices", choicesName, #" choice="single""#)
+            case .multilabel: ("Choices", choicesName, #" choice="multiple""#)
+            case .rating: ("Rating", "rating", #" maxRating="\#(scale.points.count)""#)
+            case .span: ("Labels", "label", "")
+            case .pairwise: ("Pairwise", "pw", "")
+            }
+        let objectTag = medium == .audio ? "Audio" : "Text"
+        let labelTag = schema.kind == .span ? "Label" : "Choice"
+        var lines = ["<View>"]
+        lines += variables.map { #"  <\#(objectTag) name="\#($0)" value="$\#($0)"/>"# }
+        lines.append(#"  <\#(tag) name="\#(name)" toName="\#(fields.joined(separator: ","))"\#(attributes)>"#)
+        lines += schema.labels.map { #"    <\#(labelTag) value="\#(Self.escaped($0))"/>"# }
+        lines += ["  </\(tag)>", "</View>"]
+        self.init(
+            xml: lines.joined(separator: "\n"), schema: schema, medium: medium, control: name, fields: fields,
+            variables: Set(variables), starOffset: schema.kind == .rating ? scale.lowest - 1 : 0)
+    }
+
+    private static func escaped(_ text: String) -> String {
+        text.unicodeScalars.map { scalar in
+            switch scalar {
+            case "&": "&amp;"
+            case "<": "&lt;"
+            case ">": "&gt;"
+            case "\"": "&quot;"
+            default: String(scalar)
+            }
+        }.joined()
+    }
+}
