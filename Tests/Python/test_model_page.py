@@ -45,8 +45,8 @@ def open_page(site, new_page, model: ProjectModel, name: str = "lead", **options
     return page
 
 
-def press(page, name: str) -> None:
-    page.get_by_role("button", name=name, exact=True).click()
+def press(within, name: str) -> None:
+    within.get_by_role("button", name=name, exact=True).click()
 
 
 def test_a_model_is_connected_and_an_upload_reaches_the_desk_with_drafts(site, new_page, server):
@@ -90,11 +90,11 @@ def test_errors_appear_at_their_fields_and_the_key_is_kept_replaced_and_removed(
     page.get_by_text("Prices and spending limit").click()
     page.get_by_label("Spending limit").fill("5")
     page.get_by_text("Prices and spending limit").click()
-    press(page, "Save")
+    press(page.get_by_role("dialog"), "Save")
     expect(page.get_by_label("Spending limit")).to_be_focused()
     expect(page.get_by_label("Spending limit")).to_have_accessible_description(re.compile("needs prices"))
     page.get_by_label("Per request", exact=True).fill("0.5")
-    press(page, "Save")
+    press(page.get_by_role("dialog"), "Save")
     expect(page.get_by_role("dialog")).to_be_hidden()
     saved = site.lead.call("GET", model.root)["model"]
     assert (saved["has_key"], saved["prompt"], saved["prices"]["request"]) == (True, "Tones.", 0.5)
@@ -103,11 +103,11 @@ def test_errors_appear_at_their_fields_and_the_key_is_kept_replaced_and_removed(
     press(page, "Edit the settings")
     expect(page.get_by_label("API key")).to_have_value("")
     page.get_by_label("Remove the stored key").check()
-    press(page, "Save")
+    press(page.get_by_role("dialog"), "Save")
     expect(page.locator("#connection dd").last).to_have_text("None")
 
     press(page, "Disconnect")
-    page.get_by_role("dialog").get_by_role("button", name="Disconnect").click()
+    press(page.get_by_role("dialog"), "Disconnect")
     expect(page.locator("h1")).to_have_text("No model is connected.")
 
 
@@ -127,7 +127,7 @@ def test_a_wrong_key_stops_a_trial_which_continues_with_the_right_one(site, new_
     press(page, "Enter the key")
     expect(page.get_by_label("API key")).to_be_focused()
     page.keyboard.type("sk-right")
-    press(page, "Save and continue")
+    press(page.get_by_role("dialog"), "Save and continue")
     expect(page.locator("h1")).to_have_text("10 drafts have been written. Other tasks may still need one.")
     assert server.requests[-1].headers["Authorization"] == "Bearer sk-right"
     press(page, "Write drafts for all waiting tasks")
@@ -167,7 +167,7 @@ def test_the_spending_limit_is_raised_and_a_failed_task_is_sent_again(site, new_
     press(page, "Raise the limit")
     expect(page.get_by_label("Spending limit")).to_be_focused()
     page.get_by_label("Spending limit").fill("10")
-    press(page, "Save and continue")
+    press(page.get_by_role("dialog"), "Save and continue")
     expect(page.locator("h1")).to_contain_text("3 drafts have been written.")
 
     failures = page.get_by_role("region", name="1 task got no draft")
@@ -178,6 +178,39 @@ def test_the_spending_limit_is_raised_and_a_failed_task_is_sent_again(site, new_
     expect(page.locator("h1")).to_have_text("4 drafts have been written. New tasks get drafts as they arrive.")
     expect(page.locator("#failures")).to_be_empty()
     expect(page.locator("#cost h2")).to_have_text("€2.50 spent, of a limit of €10.00")
+
+
+def test_long_lists_of_failures_and_runs_show_more(site, new_page, server):
+    model = project_of_tones(site, 12)
+    model.connect(server.url, prices={"request": 1}, limits=ONE_CHUNK_A_REQUEST)
+    server.faults = ["nonsense"] * 12
+    for _ in range(6):
+        model.run(max_tasks=2)
+    page = open_page(site, new_page, model)
+    for section, first, total in [("#failures", 10, 12), ("#runs", 5, 6)]:
+        expect(page.locator(f"{section} tbody tr")).to_have_count(first)
+        press(page.locator(section), "Show more")
+        expect(page.locator(f"{section} tbody tr")).to_have_count(total)
+        expect(page.locator(section).get_by_role("button", name="Show more")).to_have_count(0)
+
+
+def test_the_form_offers_what_fits_the_question_and_the_protocol(site, new_page, server):
+    model = ProjectModel(site.lead, site.create_project(next(names), kind="classification", labels=["yes", "no"]))
+    page = open_page(site, new_page, model)
+    expect(page.get_by_label("Protocol").locator("option")).to_have_text(
+        ["OpenAI-compatible chat", "Label Studio ML backend"])
+    page.get_by_text("More options").click()
+    page.get_by_label("Prompt").fill("Be brief.")
+    expect(page.get_by_label("Labeling configuration")).to_be_hidden()
+    page.get_by_label("Protocol").select_option("label-studio")
+    expect(page.get_by_label("Prompt")).to_be_hidden()
+    page.get_by_label("Address", exact=True).fill(server.url)
+    page.get_by_label("Model name").fill("backend")
+    page.get_by_label("Send new tasks").uncheck()
+    press(page, "Connect")
+    expect(page.locator("h1")).to_have_text("backend is connected. Tasks get drafts when you start a run.")
+    saved = site.lead.call("GET", model.root)["model"]
+    assert (saved["api"], saved["prompt"], saved["quorum_url"]) == ("label-studio", None, site.base)
 
 
 def test_viewers_and_archived_projects_only_show_the_model(site, new_page, server):
