@@ -154,6 +154,15 @@ def test_too_little_data_gives_no_advice_and_labels_from_drafts_are_named(sqlite
     assert report(project)["acceptance"]["basis"] == "all"
 
 
+def test_items_without_a_group_have_no_speaker(sqlite_team):
+    project, items = Project(sqlite_team), reviews(3)
+    project.send([{"id": text, "text": text, "prediction": "good"} for text in items], "plain", {"model": "m1"})
+    import_labels(project, items)
+    model = report(project)
+
+    assert model["accuracy"]["labels"]["compared"] == 3 and model["speakers"] == {"total": 0, "largest": []}
+
+
 def test_the_interval_is_exact_for_one_threshold_and_wider_for_many(sqlite_team):
     for scores in (1, 4):
         project, items = Project(sqlite_team), reviews(400)

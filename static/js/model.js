@@ -1,8 +1,11 @@
 // A project's model: what it is doing, what it costs and saves, and its settings.
 
+import { byId } from "./dom.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { ModelView } from "./model/model-view.js";
+import { showSavings } from "./model/savings.js";
 
 await openProjectPage("model", (page) => {
-  page.keepFresh(new ModelView(page));
+  const savings = { load: () => showSavings(page.api, page.project, byId("savings")) };
+  page.keepFresh(new ModelView(page), savings);
 });

@@ -47,7 +47,14 @@ extension PredictedTask: RowRecord {
     init(row: inout Row) throws(StoreError) {
         try self.init(
             id: row.next(), isGold: row.next(), isAcceptable: row.next(), audioSeconds: row.next(),
-            language: row.next(), speaker: row.next(), label: row.next())
+            language: row.next(), speaker: Self.speaker(ofGroup: row.next()), label: row.next())
+    }
+
+    /// The importer gives an item without a group one that is named after its digest.
+    private static func speaker(ofGroup group: String?) -> String? {
+        guard let group, group.hasPrefix("item-") else { return group }
+        let digest = group.dropFirst("item-".count)
+        return digest.count == 16 && digest.allSatisfy(\.isHexDigit) ? nil : group
     }
 }
 

@@ -1,6 +1,6 @@
 // A model's accuracy on held-out and suggested tasks, by language and by speaker.
 
-import { element } from "../dom.js";
+import { element, focusLabelled } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatCount, formatPercent } from "../i18n/format.js";
 import { locale } from "../i18n/language.js";
@@ -67,12 +67,14 @@ function differenceCell({ value, interval }) {
   return [format(value), " ", element("span", { class: "interval" }, formatInterval(interval, format))];
 }
 
-export function groupTables({ languages, speakers }) {
-  const parts = [groupTable("language", languages), groupTable("speaker", speakers)].filter(Boolean);
-  return parts.length > 0 && element("div", { class: "savings-groups" }, parts);
+/** @param {Set<string>} expanded the tables that show all their rows, which a refresh must not collapse */
+export function groupTables({ languages, speakers }, expanded) {
+  const parts = [groupTable("language", languages, expanded), groupTable("speaker", speakers, expanded)];
+  return parts.some(Boolean) && element("div", { class: "savings-groups" }, parts);
 }
 
-function groupTable(kind, { total, largest }) {
+function groupTable(kind, groups, expanded) {
+  const { total, largest } = groups;
   if (total === 0) return null;
   const hasWords = largest.some(({ accuracy }) => accuracy.word_error_rate !== null);
   const title = t(`savings.by-${kind}`);
@@ -82,14 +84,20 @@ function groupTable(kind, { total, largest }) {
     formatCount(labels.compared),
     errorRateCell(hasWords ? (wordErrorRate ?? { value: null }) : labels.share),
   ]);
-  const tableOf = (shown) => table(title, [t(`savings.${kind}`), t("savings.labels"), measure], shown, [1, 2]);
-  const first = tableOf(rows.slice(0, ROWS_AT_FIRST));
-  const more = element("button", { class: "button quiet small", type: "button" }, t("savings.show-more"));
-  more.addEventListener("click", () => {
-    const all = tableOf(rows);
-    first.replaceWith(all);
-    more.replaceWith(element("p", { class: "hint" }, t("savings.largest", { shown: rows.length, total })));
-    all.focus();
-  });
-  return element("div", { class: "stack" }, element("h3", {}, title), first, rows.length > ROWS_AT_FIRST && more);
+  const shown = expanded.has(kind) ? rows : rows.slice(0, ROWS_AT_FIRST);
+  const expand = () => {
+    const whole = groupTable(kind, groups, expanded.add(kind));
+    part.replaceWith(whole);
+    focusLabelled(whole, title);
+  };
+  const more = { class: "button quiet small", type: "button", on: { click: expand } };
+  const part = element(
+    "div",
+    { class: "stack" },
+    element("h3", {}, title),
+    table(title, [t(`savings.${kind}`), t("savings.labels"), measure], shown, [1, 2]),
+    shown.length < total && element("p", { class: "hint" }, t("savings.largest", { shown: shown.length, total })),
+    shown.length < rows.length && element("button", more, t("savings.show-more")),
+  );
+  return part;
 }

@@ -1,8 +1,7 @@
 // The opening sentence and the main figures of a model's savings.
 
 import { element } from "../dom.js";
-import { formatDecimal, formatPercent, formatRate, formatUnit } from "../i18n/format.js";
-import { locale } from "../i18n/language.js";
+import { formatDecimal, formatMoney, formatPercent, formatRate, formatUnit } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { formatInterval } from "../quality/rate-cells.js";
 
@@ -11,13 +10,13 @@ export function summary({ cost_per_task: cost, time }, currency) {
   const { value, interval } = time.saved;
   let outcome = "unknown";
   if (interval !== null) outcome = interval.low > 0 ? "saves" : interval.high < 0 ? "slows" : "unclear";
-  const values = { cost: formatPrice(cost ?? 0, currency), time: formatDuration(Math.abs(value ?? 0)) };
-  const sentence = t(cost > 0 ? `savings.priced.${outcome}` : `savings.free.${outcome}`, values);
-  return element("h2", {}, sentence);
+  const values = { time: formatDuration(Math.abs(value ?? 0)) };
+  if (!cost || !currency) return element("h2", {}, t(`savings.free.${outcome}`, values));
+  return element("h2", {}, t(`savings.priced.${outcome}`, { ...values, cost: formatMoney(cost, currency) }));
 }
 
-export function figures({ drafts, time, accuracy }) {
-  const entries = [timeFigure(time), savedFigure(time), editsFigure(drafts), accuracyFigure(accuracy)];
+export function figures({ drafts, time, accuracy, holdout }) {
+  const entries = [timeFigure(time), savedFigure(time), editsFigure(drafts), accuracyFigure(accuracy, holdout)];
   return [
     element("dl", { class: "figures" }, entries),
     time.basis !== "holdout" && time.saved.value !== null && element("p", { class: "hint" }, t("savings.not-random")),
@@ -57,13 +56,19 @@ function editsFigure({ shown, kept, words }) {
   return figure(t("savings.words-changed"), formatRate(changed / words.total), t("savings.edits", words), unchanged);
 }
 
-function accuracyFigure({ labels, word_error_rate: wordErrorRate }) {
-  const { value, interval } = wordErrorRate ?? labels.share;
+/** Labels that were made from drafts flatter the model, so the holdout's figure stands beside it. */
+function accuracyFigure(accuracy, holdout) {
+  const { labels, word_error_rate: wordErrorRate } = accuracy;
+  const measure = (of) => (wordErrorRate ? of.word_error_rate : of.labels.share);
+  const { value, interval } = measure(accuracy);
+  const heldOut = holdout && measure(holdout.held_out.accuracy);
+  const range = heldOut?.interval && formatInterval(heldOut.interval, formatRate);
   return figure(
     t(wordErrorRate ? "quality.column.word-errors" : "savings.accuracy"),
     value === null ? null : formatRate(value),
     formatInterval(interval, formatRate),
     t("savings.compared", { labels: labels.compared }),
+    range && t("savings.held-out-rate", { rate: formatRate(heldOut.value), range }),
   );
 }
 
@@ -71,10 +76,4 @@ function formatDuration(seconds) {
   const size = Math.abs(seconds);
   if (size < 120) return formatUnit(seconds, "second", size < 20 ? 1 : 0);
   return size < 7200 ? formatUnit(seconds / 60, "minute") : formatUnit(seconds / 3600, "hour", 1);
-}
-
-/** A task usually costs a fraction of a cent, which a currency's usual digits would round to nothing. */
-function formatPrice(amount, currency) {
-  const digits = amount < 0.1 ? { maximumSignificantDigits: 2 } : {};
-  return new Intl.NumberFormat(locale, { ...(currency && { style: "currency", currency }), ...digits }).format(amount);
 }

@@ -26,6 +26,7 @@ class SavingsView {
   #report = null;
   #currency;
   #chosenModel = null;
+  #expandedTables = new Set();
   #isLarge = false;
 
   constructor(api, project, container) {
@@ -33,7 +34,7 @@ class SavingsView {
     this.#project = project;
     this.#path = `/projects/${project.id}`;
     this.#container = container;
-    container.classList.add("savings");
+    container.classList.add("savings", "dense");
   }
 
   /** A large project shows a sample first, and is measured in full only once per visit. */
@@ -78,7 +79,8 @@ class SavingsView {
       this.#noticeArea,
       figures(model),
     );
-    const parts = [holdoutPart(model, this.#project), thresholdPart(model.acceptance, accept), groupTables(model)];
+    const groups = groupTables(model, this.#expandedTables);
+    const parts = [holdoutPart(model, this.#project), thresholdPart(model.acceptance, accept), groups];
     return [opening, ...parts.filter(Boolean)];
   }
 

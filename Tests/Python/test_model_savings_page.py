@@ -1,0 +1,76 @@
+"""The Model page says what drafts save, warns of too much trust in them, and accepts the confident ones."""
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from browser_support import NARROW, WIDE, faults_of, log_in
+from planning_support import Project, sqlite_team  # noqa: F401
+from savings_support import import_reviews, reviews, work
+
+# ruff: noqa: F811
+
+
+@pytest.fixture(scope="module")
+def project(sqlite_team):
+    """The model is right on four in five reviews, and `ann` keeps every draft."""
+    project, items = Project(sqlite_team, dispatch={"prefill": True, "holdout": 0.3}), reviews(900)
+    import_reviews(project, items, "<b>m1</b>")
+    rows = [{"id": text, "annotator": "ben", "label": item.truth} for text, item in list(items.items())[:400]]
+    project.send(rows, "answers", {"as": "annotations"})
+    work(project, "ann", items, 200, trust=1)
+    return project
+
+
+def open_savings(new_page, project: Project, name: str = "lead", **options):
+    page = new_page(project.site.base, **options)
+    log_in(page, name, f"/projects/{project.id}/model")
+    expect(page.locator("#savings h2")).to_be_visible()
+    return page, page.locator("#savings")
+
+
+def test_the_recommended_threshold_is_accepted_and_undone(project, new_page):
+    page, savings = open_savings(new_page, project, viewport=WIDE)
+    expect(savings.locator("h2")).to_have_text(re.compile(r"A draft saves \W?[3-7]\.\d sec\W? per answer\."))
+    expect(savings).to_contain_text("<b>m1</b>")
+    expect(savings.locator(".notice.warn")).to_contain_text("better where people saw its draft")
+    expect(savings.get_by_text("That covers")).to_be_visible()
+    assert faults_of(page) == []
+
+    advice = project.call("GET", "model/report")["models"][0]["acceptance"]["recommendations"]
+    advice = [entry for entry in advice if entry["max_error_rate"] <= 0.05][-1]
+    savings.locator(".action:not(.quiet)").click()
+    expect(page.locator(".toast")).to_contain_text("have a label now")
+    expect(savings.get_by_text("That covers")).to_have_count(0)
+    [batch] = project.call("GET", "acceptances")["acceptances"]
+    assert (batch["threshold"], batch["accepted"] + batch["checked"]) == (advice["threshold"], advice["tasks"])
+
+    page.get_by_role("button", name="Undo").click()
+    expect(savings.get_by_text("That covers")).to_be_visible()
+    assert project.call("GET", "acceptances")["acceptances"][0]["accepted"] == 0
+
+
+def test_a_viewer_reads_it_in_arabic_on_a_phone_but_cannot_accept(project, new_page):
+    project.call("PUT", f"members/{project.ids['dora']}", {"role": "viewer"}, "application/json", {"If-Match": "*"})
+    page, savings = open_savings(new_page, project, "dora", viewport=NARROW, locale="ar", color_scheme="dark")
+
+    expect(savings.locator("table")).to_have_count(3)
+    expect(savings.locator(".action")).to_have_count(0)
+    assert faults_of(page) == []
+
+
+def test_the_holdout_is_set_in_the_settings_and_versions_are_chosen(sqlite_team, new_page):
+    project = Project(sqlite_team, dispatch={"prefill": True})
+    import_reviews(project, reviews(3), "old")
+    project.send([{"id": "Review 0", "label": "good"}], "new", {"as": "predictions", "model": "new"})
+    page, savings = open_savings(new_page, project)
+    expect(savings).to_contain_text("This model gives no confidence")
+    savings.get_by_label("Model version").select_option("old")
+    expect(savings).to_contain_text("too early to recommend")
+
+    savings.get_by_role("link", name="Open the settings").click()
+    page.get_by_label("Share of tasks without a suggestion").fill("25")
+    with page.expect_response(lambda response: response.request.method == "PATCH") as saving:
+        page.get_by_role("button", name="Save").first.click()
+    assert saving.value.json()["dispatch"]["holdout"] == 0.25
