@@ -208,12 +208,22 @@ def test_a_trainer_hears_once_of_each_batch_of_new_labels(site):
         project.predict("one", "de", "cat", score=0.99)
         project.call("POST", "/acceptances", {"model": "one", "threshold": 0.9, "checked_share": 0})
         assert project.counts() == ("one", 0, 0)
-        project.correct("a", "dog")
+        correction = project.correct("a", "dog")
         project.label("f", "dog")
         assert events_of(receiver, 2)[1] == {"model": "one", "labels": 2, "new_labels": 2, "threshold": 2}
         project.label("ghi", "dog")
         assert events_of(receiver, 3)[2:] == [{"model": "one", "labels": 5, "new_labels": 3, "threshold": 2}]
         assert project.counts() == ("one", 5, 0)
+
+        # Later labels need not make up for one that is undone. Another project's event shows that the server has looked.
+        site.lead.call("DELETE", f"/api/v1/adjudications/{correction['adjudication']['id']}")
+        other = Pets.with_items(site, "a")
+        other.call("PUT", "/model/retraining", {"threshold": 1})
+        other.label("a", "cat")
+        other.subscribe(receiver)
+        receiver.wait(4)
+        project.correct("b", "dog")
+        assert project.counts() == ("one", 5, 1)
 
 
 def test_the_threshold_is_validated_and_copied(site):
@@ -270,7 +280,7 @@ def test_the_model_page_leads_to_the_export_and_the_webhook(site, new_page):
     page = new_page(site.base, viewport=NARROW)
     log_in(page, "lead", f"/projects/{project.id}/model")
     section = page.locator("#retraining")
-    expect(section).to_contain_text(re.compile(r"4 labels since .?two.? first predicted"))
+    expect(section).to_contain_text(re.compile(r"4 labels since the model .?two.? first predicted"))
     section.get_by_label("New labels per webhook message").fill("10")
     section.get_by_role("button", name="Save the threshold").click()
     expect(page.get_by_text("The threshold is saved.")).to_be_visible()
@@ -292,5 +302,5 @@ def test_the_model_page_leads_to_the_export_and_the_webhook(site, new_page):
     page.get_by_role("button", name="Generate CSV").click()
     entry = page.get_by_role("listitem", name="CSV export")
     expect(entry).to_contain_text("Only labels that correct a prediction")
-    expect(entry).to_contain_text("2 examples")
+    expect(entry).to_contain_text("2 rows")
     assert faults_of(page) == []

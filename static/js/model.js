@@ -3,9 +3,10 @@
 import { byId } from "./dom.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { ModelView } from "./model/model-view.js";
+import { showRetraining } from "./model/retraining.js";
 import { showSavings } from "./model/savings.js";
 
 await openProjectPage("model", (page) => {
   const savings = { load: () => showSavings(page.api, page.project, byId("savings")) };
-  page.keepFresh(new ModelView(page), savings);
+  page.keepFresh(new ModelView(page), savings, showRetraining(page.api, page.project, byId("retraining")));
 });

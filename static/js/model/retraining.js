@@ -17,7 +17,7 @@ const MAX_THRESHOLD = 10_000_000;
 export function showRetraining(api, project, container) {
   const path = `/projects/${project.id}/model/retraining`;
   const mayCurate = project.permissions.includes("curate");
-  const summary = element("div", { class: "stack tight" });
+  const summary = element("div", { class: "stack" });
 
   function show(status) {
     if (status.model === null && !status.has_webhook) return container.replaceChildren();

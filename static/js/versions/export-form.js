@@ -149,7 +149,7 @@ function optionFields({ features, dtypes, columns, models }) {
     ),
     element(
       "div",
-      { class: "stack tight", hidden: models.length === 0 },
+      { class: "stack", hidden: models.length === 0 },
       field(t("export.since-model"), select("since_model", [["", t("export.any-time")], ...verbatim(models)])),
       element(
         "label",
