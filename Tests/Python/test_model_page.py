@@ -229,13 +229,9 @@ def test_viewers_and_archived_projects_only_show_the_model(site, new_page, serve
     expect(viewer.locator(own_sections).locator("button, img")).to_have_count(0)
     assert faults_of(viewer) == []
 
-    lead = open_page(site, new_page, model)
-    lead.get_by_role("link", name="Settings", exact=True).click()
-    lead.get_by_label("Prefill answers").uncheck()
-    with lead.expect_response(lambda response: response.request.method == "PATCH"):
-        lead.locator("#settings-save").click()
+    site.lead.call("PATCH", root, {"dispatch": {"prefill": False}}, "application/merge-patch+json", {"If-Match": "*"})
     site.lead.call("PUT", f"{root}/archival", {"archived": True})
-    lead.goto(f"/projects/{model.project['id']}/model")
+    lead = open_page(site, new_page, model)
     expect(lead.locator("#prefill-off")).to_contain_text("prefilling is off")
     expect(lead.locator(own_sections).locator("button")).to_have_count(0)
 
