@@ -158,6 +158,8 @@ class ProjectModel:
         return self.client.call("GET", f"{self.root}/failures")["failures"]
 
     def desk(self, count: int = 10) -> list[dict]:
-        """The tasks that the client is served now, with their suggestions."""
-        served = self.client.call("POST", f"/api/v1/projects/{self.project['id']}/assignments?take={count}")
+        """The tasks that the client is served now, with their suggestions. None is held out."""
+        path, patch = f"/api/v1/projects/{self.project['id']}", {"dispatch": {"holdout": 0}}
+        self.client.call("PATCH", path, patch, "application/merge-patch+json", {"If-Match": "*"})
+        served = self.client.call("POST", f"{path}/assignments?take={count}")
         return [entry["task"] for entry in [served, *served["upcoming"]]]
