@@ -203,10 +203,14 @@ def tokens(*pieces: tuple[bytes, float]) -> list[dict]:
     ("classification", {"label": "cat"}, tokens((b'{"label":"', 0.1), (b"cat", 0.9), (b'"}', 0.5)), 0.45),
     ("multilabel", {"labels": ["cat"]},
      tokens((b'{"labels":', 0.1), (b' ["', 0.9), (b'cat"', 0.5), (b"\n", 0.1), (b"]}", 0.8)), 0.36),
+    ("span", {"spans": [{"text": "Text", "label": "cat"}]},
+     tokens((b'{"spans":[{', 0.9), (b'"text":"', 0.1), (b"Text", 0.5), (b'","label":', 0.1), (b'"cat"}]}', 0.8)), 0.36),
+    ("span", {"spans": [{"text": "Text", "label": "cat"}, {"text": "Other", "label": "cat"}]},
+     tokens((b'{"spans":[{"text":"Text","label":"cat"},{"text":"Other","label":"cat"}]}', 0.9)), None),
     ("classification", {"label": "cat"}, [{"token": '{"label":"cat"}', "logprob": 1e300}], 1),
     ("classification", {"label": "cat"}, tokens((b'{"label":"cats"}', 0.9)), None),
     ("classification", {"label": "cat", "confidence": 0.9}, [{"token": "x", "logprob": None}], None),
-], ids=["split character", "lost bytes", "prefix", "list", "too sure", "other tokens", "damaged"])
+], ids=["split character", "lost bytes", "prefix", "list", "span", "lost quote", "too sure", "other tokens", "damaged"])
 def test_the_score_is_the_probability_of_the_answers_tokens(site, kind, answer, logprobs, score):
     response = completion(answer, logprobs={"content": logprobs})
     chat = Chat.answering(site, {"Text": response}, kind=kind, labels=["é", "cat", "cats"])

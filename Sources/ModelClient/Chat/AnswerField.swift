@@ -4,8 +4,9 @@ import QuorumCore
 struct AnswerField {
     let name: String
     let value: JSONTree
-    /// The bytes of the value, including quotation marks or brackets.
-    let range: Range<Int>
+    /// The offsets of the bytes that the model decided on: strings, numbers, and whether each list goes on. Keys,
+    /// whitespace and other punctuation are left out.
+    let content: RangeSet<Int>
 }
 
 extension AnswerField {
@@ -31,7 +32,13 @@ extension AnswerField {
             }
         }
         guard let found, let value = JSONTree(String(decoding: output[found], as: UTF8.self)) else { return nil }
-        self.init(name: name, value: value, range: found)
+        var content = RangeSet<Int>()
+        output.withUnsafeBufferPointer { bytes in
+            var cursor = JSONCursor(bytes)
+            cursor.position = found.lowerBound
+            try? cursor.addContent(to: &content)
+        }
+        self.init(name: name, value: value, content: content)
     }
 }
 
@@ -46,4 +53,30 @@ extension JSONCursor {
         }
         return range
     }
+
+    /// Consumes the current value. `JSONTree` must have accepted it, which limits the recursion.
+    fileprivate mutating func addContent(to content: inout RangeSet<Int>) throws(JSONError) {
+        let start = position
+        switch peek {
+        case UInt8(ascii: "{"):
+            try forEachMember { (cursor, _) throws(JSONError) in try cursor.addContent(to: &content) }
+        case UInt8(ascii: "["):
+            content.insert(start)
+            try forEachElement { (cursor) throws(JSONError) in
+                content.insert(cursor.position)
+                try cursor.addContent(to: &content)
+                cursor.skipWhitespace()
+                content.insert(cursor.position)
+            }
+            content.insert(position - 1)
+        default:
+            let quote = peek == UInt8(ascii: "\"") ? 1 : 0
+            try skipValue()
+            content.insert(contentsOf: start + quote..<position - quote)
+        }
+    }
+}
+
+extension RangeSet<Int> {
+    mutating func insert(_ offset: Int) { insert(contentsOf: offset..<offset + 1) }
 }

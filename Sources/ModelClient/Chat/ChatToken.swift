@@ -22,16 +22,15 @@ extension [ChatToken] {
         // Some servers replace each part of a split character with U+FFFD, so only ASCII can be compared.
         let ascii = [field, answer].map { $0.value.json.utf8.filter { $0 < 0x80 } }
         guard ascii[0] == ascii[1] else { return nil }
-        let quote = field.value.text == nil ? 0 : 1
-        let (start, end) = (field.range.lowerBound + quote, field.range.upperBound - quote + (endMatters ? 1 : 0))
+        var content = field.content
+        if endMatters, let last = content.ranges.last { content.insert(last.upperBound) }
         var (offset, sum) = (0, 0.0)
         for token in self {
-            let bytes = token.utf8
-            defer { offset += bytes.count }
+            let length = token.utf8.count
             // An empty token is the first part of the character that follows it.
-            guard offset < end, offset + Swift.max(bytes.count, 1) > start else { continue }
-            let isIndentation = field.value.elements != nil && !bytes.isEmpty && bytes.allSatisfy { $0 <= 0x20 }
-            if !isIndentation { sum += Swift.min(token.logprob, 0) }
+            let bytes = offset..<offset + Swift.max(length, 1)
+            if bytes.contains(where: content.contains) { sum += Swift.min(token.logprob, 0) }
+            offset += length
         }
         return exp(sum)
     }
