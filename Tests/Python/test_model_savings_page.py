@@ -74,3 +74,17 @@ def test_the_holdout_is_set_in_the_settings_and_versions_are_chosen(sqlite_team,
     with page.expect_response(lambda response: response.request.method == "PATCH") as saving:
         page.get_by_role("button", name="Save").first.click()
     assert saving.value.json()["dispatch"]["holdout"] == 0.25
+
+
+def test_a_large_project_shows_a_sample_while_all_of_it_is_measured(sqlite_team, new_page):
+    project = Project(sqlite_team)
+    import_reviews(project, reviews(5001))
+    page = new_page(project.site.base)
+    page.route("**/model/report", lambda route: None)  # Holds the request until the route is removed.
+    log_in(page, "lead", f"/projects/{project.id}/model")
+    savings = page.locator("#savings")
+    expect(savings).to_contain_text("This is a sample of 2,000 tasks")
+
+    page.unroute("**/model/report")
+    expect(savings).to_contain_text("too early to recommend")
+    expect(savings).not_to_contain_text("This is a sample")
