@@ -16,9 +16,10 @@ export function summary({ cost_per_task: cost, time }, currency) {
 }
 
 export function figures({ drafts, time, accuracy, holdout }) {
-  const entries = [timeFigure(time), savedFigure(time), editsFigure(drafts), accuracyFigure(accuracy, holdout)];
+  const hasWords = drafts.words !== null;
+  const work = [timeFigure(time), savedFigure(time), editsFigure(drafts)];
   return [
-    element("dl", { class: "figures" }, entries),
+    element("dl", { class: "figures" }, work, accuracyFigure(accuracy, holdout, hasWords)),
     time.basis !== "holdout" && time.saved.value !== null && element("p", { class: "hint" }, t("savings.not-random")),
   ];
 }
@@ -57,17 +58,16 @@ function editsFigure({ shown, kept, words }) {
 }
 
 /** Labels that were made from drafts flatter the model, so the holdout's figure stands beside it. */
-function accuracyFigure(accuracy, holdout) {
-  const { labels, word_error_rate: wordErrorRate } = accuracy;
-  const measure = (of) => (wordErrorRate ? of.word_error_rate : of.labels.share);
+function accuracyFigure(accuracy, holdout, hasWords) {
+  const measure = (of) => (hasWords ? of.word_error_rate : of.labels.share) ?? { value: null, interval: null };
   const { value, interval } = measure(accuracy);
   const heldOut = holdout && measure(holdout.held_out.accuracy);
   const range = heldOut?.interval && formatInterval(heldOut.interval, formatRate);
   return figure(
-    t(wordErrorRate ? "quality.column.word-errors" : "savings.accuracy"),
+    t(hasWords ? "quality.column.word-errors" : "savings.accuracy"),
     value === null ? null : formatRate(value),
     formatInterval(interval, formatRate),
-    t("savings.compared", { labels: labels.compared }),
+    t("savings.compared", { labels: accuracy.labels.compared }),
     range && t("savings.held-out-rate", { rate: formatRate(heldOut.value), range }),
   );
 }
