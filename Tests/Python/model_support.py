@@ -157,9 +157,12 @@ class ProjectModel:
     def failures(self) -> list[dict]:
         return self.client.call("GET", f"{self.root}/failures")["failures"]
 
-    def desk(self, count: int = 10) -> list[dict]:
-        """The tasks that the client is served now, with their suggestions. None is held out."""
+    def turn_off_holdout(self) -> None:
         path, patch = f"/api/v1/projects/{self.project['id']}", {"dispatch": {"holdout": 0}}
         self.client.call("PATCH", path, patch, "application/merge-patch+json", {"If-Match": "*"})
-        served = self.client.call("POST", f"{path}/assignments?take={count}")
+
+    def desk(self, count: int = 10) -> list[dict]:
+        """The tasks that the client is served now, with their suggestions. None is held out."""
+        self.turn_off_holdout()
+        served = self.client.call("POST", f"/api/v1/projects/{self.project['id']}/assignments?take={count}")
         return [entry["task"] for entry in [served, *served["upcoming"]]]

@@ -31,6 +31,7 @@ def open_desk(site, new_page, draft: str, tasks: int = 1, **options):
         model = ProjectModel(site.lead, project)
         model.connect(server.url, limits={"window": 0})
         assert model.run()["predicted"] == tasks
+    model.turn_off_holdout()
     page = new_page(site.base, **options)
     log_in(page, "lead", f"/annotate/{project['id']}")
     expect(page.locator("#transcript")).to_be_focused()
