@@ -215,7 +215,7 @@ def test_a_trainer_hears_once_of_each_batch_of_new_labels(site):
         assert events_of(receiver, 3)[2:] == [{"model": "one", "labels": 5, "new_labels": 3, "threshold": 2}]
         assert project.counts() == ("one", 5, 0)
 
-        # Later labels need not make up for one that is undone. Another project's event shows that the server has looked.
+        # Later labels need not make up for one that is undone. Another project's event marks the next check.
         site.lead.call("DELETE", f"/api/v1/adjudications/{correction['adjudication']['id']}")
         other = Pets.with_items(site, "a")
         other.call("PUT", "/model/retraining", {"threshold": 1})
