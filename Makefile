@@ -11,7 +11,7 @@ demo: ## From recordings to a training run on real speech; then a server to try 
 	@echo "The demo has three steps. Times are for two cores; later runs skip the first two."
 	@echo "  1. Install Debian and Python packages (about 5 minutes)"
 	@echo "  2. Compile Quorum (25 to 35 minutes)"
-	@echo "  3. Chunk, label, measure and export real speech, and train on it (about 1 minute)"
+	@echo "  3. Chunk, label, measure and export real speech, train on it, and correct Whisper's drafts (about 2 minutes)"
 	@scripts/setup.sh
 	@scripts/build.sh release
 	@scripts/demo.sh
@@ -118,4 +118,4 @@ lint: ## Lint Swift, Python, shell and JavaScript, and type-check Python
 	@.venv/bin/mypy --no-error-summary Benchmarks
 	@.venv/bin/mypy --no-error-summary clients/python/quorum_client clients/python/quorum_data scripts/demo scripts/*.py
 	@.venv/bin/mypy --no-error-summary scripts/generate_api
-	@.venv/bin/mypy --no-error-summary packaging examples/training
+	@.venv/bin/mypy --no-error-summary packaging examples/models examples/training

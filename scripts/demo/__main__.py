@@ -1,4 +1,4 @@
-"""The demo: recordings of real speech, seven simulated people, a quorum, a report, shards, a training run, a server."""
+"""The demo: real speech, seven simulated people, a quorum, a report, shards, training, a model's drafts, a server."""
 
 import fcntl
 import os
@@ -8,12 +8,14 @@ import signal
 import sys
 import threading
 from pathlib import Path
+from urllib.parse import urlsplit
 
 import workflow
-from server import Server
+from server import Server, WhisperServer
 from stages import Stages, complain
 
 ROOT = Path(__file__).resolve().parents[2]
+WHISPER_SERVER = "examples/models/whisper_server.py"
 MARK = ".made-by-quorum-demo"
 
 
@@ -48,13 +50,15 @@ def raise_stop(*_: object) -> None:
 
 
 def main() -> int:
-    for number in (signal.SIGINT, signal.SIGTERM):
+    for number in (signal.SIGHUP, signal.SIGINT, signal.SIGTERM):
         signal.signal(number, raise_stop)
     folder = empty_folder(Path.cwd() / "quorum-demo")
     program = Path(os.environ.get("QUORUM_BIN", ROOT / ".build/release/quorum"))
     stages = Stages(workflow.STAGES)
     passwords = {"lead": secrets.token_urlsafe(9), "annotator": secrets.token_urlsafe(9)}
     server: Server | None = None
+    # It downloads and loads its model during the first stages.
+    whisper = WhisperServer(ROOT / WHISPER_SERVER, folder / "whisper.log")
 
     def start() -> Server:
         nonlocal server
@@ -62,11 +66,14 @@ def main() -> int:
         return server
 
     try:
-        demo = workflow.run(stages, folder, start, passwords)
+        demo = workflow.run(stages, folder, start, whisper, passwords)
         demo.show_where_everything_is(stages.seconds)
         if os.environ.get("DEMO_EXIT") == "1":
             print("\nThe server stops now (DEMO_EXIT=1). To start it again:")
-            print(f"  .build/release/quorum serve --data {folder.name}/data")
+            print(f"  .build/release/quorum serve --data {folder.name}/data --private-models")
+            if whisper.url:
+                port = urlsplit(whisper.url).port
+                print(f"  .venv/bin/python {WHISPER_SERVER} --model {whisper.MODEL} --port {port}")
             return 0
         print("\nThe server runs until you press Ctrl-C.", flush=True)
         threading.Event().wait()
@@ -82,6 +89,7 @@ def main() -> int:
     finally:
         if server is not None:
             server.stop()
+        whisper.stop()
 
 
 if __name__ == "__main__":

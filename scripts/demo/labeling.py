@@ -2,6 +2,7 @@
 
 import threading
 import time
+from dataclasses import dataclass, field
 
 from people import Person
 from quorum_client import Client, Task, TimedOut
@@ -29,46 +30,57 @@ class Ears:
         return self._chunks[task]
 
 
+@dataclass
+class Work:
+    """How many answers people gave, and the draft of each task that came with one."""
+
+    answers: int = 0
+    drafts: dict[int, str] = field(default_factory=dict)
+    finished: threading.Event = field(default_factory=threading.Event)
+    failures: list[Exception] = field(default_factory=list)
+
+
 def answer_everything(
     admin: Client, project: int, people: list[tuple[Person, Client]], ears: Ears, seconds: float = 90
-) -> int:
-    """Lets everyone answer until no task is open. Returns the number of answers."""
-    finished = threading.Event()
-    failures: list[Exception] = []
+) -> Work:
+    """Lets everyone answer until no task is open."""
+    work = Work()
     threads = [
-        threading.Thread(target=_work, args=(person, client, project, ears, finished, failures), daemon=True)
+        threading.Thread(target=_work, args=(person, client, project, ears, work), daemon=True)
         for person, client in people
     ]
     for thread in threads:
         thread.start()
     deadline = time.monotonic() + seconds
     try:
-        while not failures:
+        while not work.failures:
             progress = admin.progress(project)
             if progress["tasks"]["open"] == 0:
-                return progress["annotations"]
+                work.answers = progress["annotations"]
+                return work
             if time.monotonic() > deadline:
                 raise TimedOut(f"{progress['tasks']['open']} tasks are still open after {seconds:.0f} s")
             time.sleep(0.1)
     finally:
-        finished.set()
+        work.finished.set()
         for thread in threads:
             thread.join(10)
-    raise failures[0]
+    raise work.failures[0]
 
 
-def _work(
-    person: Person, client: Client, project: int, ears: Ears, finished: threading.Event, failures: list[Exception]
-) -> None:
+def _work(person: Person, client: Client, project: int, ears: Ears, work: Work) -> None:
     """Takes a task, answers it, takes the next. Nothing to take may change: others' answers can differ."""
     try:
-        while not finished.is_set():
+        while not work.finished.is_set():
             served = client.take(project)
             if served is None:
-                finished.wait(0.1)
+                work.finished.wait(0.1)
                 continue
             task = served["task"]["id"]
-            answer = person.answer(ears.words(task), ears.chunk(task))
-            client.answer(served, answer)
+            if draft := served["task"].get("suggestion"):
+                work.drafts[task] = draft
+                client.answer(served, person.correct(draft, ears.words(task), ears.chunk(task)))
+            else:
+                client.answer(served, person.answer(ears.words(task), ears.chunk(task)))
     except Exception as error:
-        failures.append(error)
+        work.failures.append(error)

@@ -1,9 +1,11 @@
 """Seven simulated people. They are no model of anyone; their errors are of the kinds that transcribers make."""
 
+import difflib
 import random
 from dataclasses import dataclass
 
 import vocabulary
+from text import normalised
 
 SEED = 4
 # What the guidelines ask for where nobody speaks.
@@ -28,6 +30,8 @@ class Person:
     tidies: float = 0.1
     # Chance of an answer given without listening to the end.
     slips: float = 0.0
+    # Chance of leaving an error of a draft as it is.
+    overlooks: float = 0.15
 
     def answer(self, words: list[str], chunk: str) -> str:
         """What this person writes for a chunk in which `words` are spoken; the same each time for the same chunk.
@@ -46,6 +50,22 @@ class Person:
         if own.random() < self.tidies:
             text = text[:1].upper() + text[1:] + own.choice([".", "", "!", " "])
         return text
+
+    def correct(self, draft: str, words: list[str], chunk: str) -> str:
+        """What this person makes of a model's draft. An error that sounds right is overlooked by most people."""
+        own = random.Random(f"{SEED}/{self.name}/{chunk}")
+        shared = random.Random(f"{SEED}/{chunk}")
+        if own.random() < self.slips:
+            return draft
+        drafted, said = normalised(draft).split(), normalised(" ".join(words)).split()
+        corrected: list[str] = []
+        for kind, start, end, said_start, said_end in difflib.SequenceMatcher(None, drafted, said).get_opcodes():
+            sounds_right = shared.random() < 0.12
+            if kind == "equal" or own.random() < (0.7 if sounds_right else self.overlooks):
+                corrected += drafted[start:end]
+            else:
+                corrected += [self._write(word, own, hard=False) for word in said[said_start:said_end]]
+        return draft if corrected == drafted else " ".join(corrected) or NOTHING
 
     def _write(self, word: str, own: random.Random, hard: bool) -> str:
         others = vocabulary.heard_instead(word)
@@ -77,5 +97,5 @@ PEOPLE = [
     Person("dora", mishears=0.03, mistypes=0.05),
     Person("emil", mishears=0.08, mistypes=0.02, tidies=0.5),
     Person("fatima", mishears=0.03, mistypes=0.01, respells=0.05),
-    Person("gus", mishears=0.15, mistypes=0.06, slips=0.15),
+    Person("gus", mishears=0.15, mistypes=0.06, slips=0.15, overlooks=0.4),
 ]

@@ -1,17 +1,13 @@
 """What the quorum made of the answers, beside what was really said."""
 
 import collections
-import re
+
+import jiwer
 
 from labeling import Ears
 from people import NOTHING
 from quorum_client import Consensus, Task
-
-
-def normalised(text: str) -> str:
-    """As the server matches transcripts: without case, punctuation and spare white space."""
-    text = re.sub(r"[-‐-―]", " ", text.lower())
-    return " ".join(re.sub(r"[^\w\s']", "", text).split())
+from text import normalised
 
 
 def truth(ears: Ears, task: Task) -> str:
@@ -39,6 +35,27 @@ def show(tasks: list[Task], ears: Ears, most: int) -> None:
     )
     for task in _examples(settled, contested, right):
         _show_votes(task, ears)
+
+
+def show_word_errors(tasks: list[Task], ears: Ears, drafts: dict[int, str]) -> None:
+    """Prints the word error rate of the drafts, and of the labels that people made with and without them."""
+    labels = {task["id"]: _consensus(task)["label"] for task in tasks if task["state"] == "settled"}
+    said = {task["id"]: truth(ears, task) for task in tasks}
+    rows = {
+        "before people: the model's drafts": drafts,
+        "after people: labels from those drafts": {task: labels[task] for task in labels if task in drafts},
+        "labels typed without a draft": {task: labels[task] for task in labels if task not in drafts},
+    }
+    for title, texts in rows.items():
+        if texts:
+            counts = jiwer.process_words([said[task] for task in texts], [normalised(text) for text in texts.values()])
+            errors = counts.substitutions + counts.deletions + counts.insertions
+            words = counts.substitutions + counts.deletions + counts.hits
+            print(f"      {title:40}{100 * counts.wer:5.1f} %  ({errors} of {words} words, {len(texts)} tasks)")
+    if len(labels) < len(tasks):
+        print(f"      without a label, waiting for an expert: {len(tasks) - len(labels)} of {len(tasks)} tasks")
+    for task in [task for task in labels if task in drafts and normalised(drafts[task]) != said[task]][:2]:
+        print(f"      said: {said[task]}\n         draft: {drafts[task]}\n         label: {labels[task]}")
 
 
 def _consensus(task: Task) -> Consensus:

@@ -8,6 +8,7 @@ import numpy
 import soundfile
 
 import vocabulary
+from quorum_client import Client
 
 RATE = 8000
 SEED = 20
@@ -15,13 +16,15 @@ SEED = 20
 GAP_IN_PHRASE = 0.12
 GAP_BETWEEN_PHRASES = (0.7, 1.1)
 NOISE_DBFS = -62
-# Samples, and the word that is spoken in them.
+# The announcements are studio recordings, in which a model leaves people almost nothing to correct.
+LINE_NOISE_DBFS = -35
+# What is said, and its samples.
 Clip = tuple[str, numpy.ndarray]
 
 
 @dataclass(frozen=True)
 class Word:
-    """A word and where it is spoken, in seconds."""
+    """A word, or the whole sentence of an announcement, and where it is spoken, in seconds."""
 
     text: str
     start: float
@@ -39,9 +42,16 @@ class Recording:
         """All recordings have one speaker; what keeps the splits apart is the sitting."""
         return self.path.stem
 
+    def upload(self, client: Client, project: int) -> None:
+        client.upload(
+            project, self.path, group=self.group, language="en", licence="CC BY-SA 3.0",
+            consent="published by the speaker's client under this licence",
+        )
+
     def words_between(self, start: float, end: float) -> list[str]:
         """The words most of which are spoken in this span."""
-        return [word.text for word in self.words if start <= (word.start + word.end) / 2 < end]
+        spoken = (word.text for word in self.words if start <= (word.start + word.end) / 2 < end)
+        return " ".join(spoken).split()
 
 
 def record(folder: Path, count: int = 12, phrases: int = 28) -> list[Recording]:
@@ -54,19 +64,25 @@ def record(folder: Path, count: int = 12, phrases: int = 28) -> list[Recording]:
         name = f"sitting-{number:02}"
         extension = {count - 1: "mp3", count: "mp4"}.get(number, "wav")
         length = phrases // 3 if extension == "mp4" else phrases
-        samples, words = _joined(_phrases(clips, length, random), random)
+        samples, words = _joined(_phrases(clips, length, random), NOISE_DBFS, random)
         path = folder / f"{name}.{extension}"
         _write(path, samples)
         recordings.append(Recording(path, words, len(samples) / RATE))
     return recordings
 
 
-def announcements(path: Path, count: int = 8) -> None:
-    """A recording of whole sentences, for a person to label."""
+def announcements(folder: Path, left_over: int = 10) -> tuple[Recording, Recording]:
+    """Writes whole sentences on a noisy line: a long recording, and one of `left_over` other sentences."""
     random = numpy.random.default_rng(SEED)
-    chosen = random.permutation(len(vocabulary.sentences()))[:count]
-    clips = [[("", _trimmed(vocabulary.sentences()[index]))] for index in chosen]
-    _write(path, _joined(clips, random)[0])
+    clips = [(text, _trimmed(path)) for path, text in vocabulary.sentences().items()]
+    phrases = [[clips[index]] for index in random.permutation(len(clips))]
+
+    def write(name: str, phrases: list[list[Clip]]) -> Recording:
+        samples, sentences = _joined(phrases, LINE_NOISE_DBFS, random)
+        _write(folder / name, samples)
+        return Recording(folder / name, sentences, len(samples) / RATE)
+
+    return write("announcements-1.wav", phrases[left_over:]), write("announcements-2.wav", phrases[:left_over])
 
 
 def _phrases(clips: list[Clip], count: int, random: numpy.random.Generator) -> list[list[Clip]]:
@@ -81,7 +97,9 @@ def _phrases(clips: list[Clip], count: int, random: numpy.random.Generator) -> l
     return phrases
 
 
-def _joined(phrases: list[list[Clip]], random: numpy.random.Generator) -> tuple[numpy.ndarray, list[Word]]:
+def _joined(
+    phrases: list[list[Clip]], noise_dbfs: float, random: numpy.random.Generator
+) -> tuple[numpy.ndarray, list[Word]]:
     parts: list[numpy.ndarray] = []
     words: list[Word] = []
     position = 0
@@ -103,7 +121,7 @@ def _joined(phrases: list[list[Clip]], random: numpy.random.Generator) -> tuple[
             append(samples)
         silence(random.uniform(*GAP_BETWEEN_PHRASES))
     speech = numpy.concatenate(parts)
-    noise = random.normal(0, 10 ** (NOISE_DBFS / 20), len(speech)).astype("float32")
+    noise = random.normal(0, 10 ** (noise_dbfs / 20), len(speech)).astype("float32")
     return numpy.clip(speech + noise, -1, 1), words
 
 

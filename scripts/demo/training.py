@@ -11,7 +11,7 @@ import soundfile
 import torch
 import webdataset
 
-from results import normalised
+from text import normalised
 
 ALPHABET = "abcdefghijklmnopqrstuvwxyz0123456789' "
 RATE = 8000

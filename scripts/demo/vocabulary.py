@@ -47,9 +47,11 @@ def files() -> dict[Path, str]:
     return found
 
 
-def sentences() -> list[Path]:
-    """Recordings of whole sentences: the announcements of a telephone system."""
-    return sorted(path for path in SOUNDS.glob("vm-*.wav") if path.stat().st_size > 24_000)
+def sentences() -> dict[Path, str]:
+    """Recordings of whole sentences, which are the announcements of a telephone system, and what each one says."""
+    lines = Path(__file__).with_name("announcements.txt").read_text().splitlines()
+    entries = (line.split(": ", 1) for line in lines if not line.startswith("#"))
+    return {SOUNDS / f"{name}.wav": text for name, text in entries}
 
 
 def heard_instead(word: str) -> list[str]:

@@ -6,15 +6,16 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
+import announcements
 import labeling
 import results
 import speech
 from people import NOTHING, PEOPLE
 from quorum_client import Client, JobFailed, Project
-from server import Server
+from server import Server, WhisperServer
 from stages import Stages, note
 
-STAGES = 10
+STAGES = 13
 GUIDELINES = f"""Write what you hear, word for word, in small letters.
 Write numbers as words: "seven", not "7". A spelled letter is written alone: "b".
 Where nobody speaks, write {NOTHING}."""
@@ -29,6 +30,8 @@ class Demo:
     project: Project
     digest: str
     passwords: dict[str, str]
+    # The ID of the project that has tasks left to try.
+    open_project: int | None = None
 
     def report(self, extension: str) -> Path:
         return self.server.data / "reports" / self.digest / f"report.{extension}"
@@ -44,7 +47,7 @@ Done in {seconds:.0f} s. All answers came from simulated people; the speech is r
 page        {self.server.address}/projects/{self.project['id']}
   admin     lead          password {self.passwords['lead']}
   annotator {PEOPLE[0].name}           password {self.passwords['annotator']}   (also {people})
-  The project "Announcements" waits for your own answers.
+your turn   {self.server.address}/annotate/{self.open_project}
 report      {_shown(self.report('html'))}
 shards      {_shown(self.export('parquet'))}
             {_shown(self.export('webdataset'))}
@@ -57,7 +60,9 @@ def _shown(path: Path) -> str:
     return os.path.relpath(path)
 
 
-def run(stages: Stages, folder: Path, start: Callable[[], Server], passwords: dict[str, str]) -> Demo:
+def run(
+    stages: Stages, folder: Path, start: Callable[[], Server], whisper: WhisperServer, passwords: dict[str, str]
+) -> Demo:
     with stages.stage("Join real recordings of single words, with gaps of known length and a little room noise"):
         recordings = speech.record(folder / "recordings")
         seconds, words = sum(one.seconds for one in recordings), sum(len(one.words) for one in recordings)
@@ -77,7 +82,7 @@ def run(stages: Stages, folder: Path, start: Callable[[], Server], passwords: di
         })
         people = [(person, _account(admin, person.name, passwords["annotator"], project)) for person in PEOPLE]
         for recording in recordings:
-            _upload(admin, project, recording.path, recording.group)
+            recording.upload(admin, project["id"])
 
     with stages.stage("Cut the recordings at pauses"):
         sources = admin.wait_for_chunks(project["id"])
@@ -86,8 +91,8 @@ def run(stages: Stages, folder: Path, start: Callable[[], Server], passwords: di
 
     with stages.stage("Label: seven SIMULATED people answer at once, with errors from a fixed seed"):
         ears = labeling.Ears(recordings, tasks)
-        count = labeling.answer_everything(admin, project["id"], people, ears)
-        note(f"{count} answers")
+        work = labeling.answer_everything(admin, project["id"], people, ears)
+        note(f"{work.answers} answers")
 
     with stages.stage("What the quorum decided"):
         results.show(list(admin.tasks(project["id"])), ears, most=len(people))
@@ -109,8 +114,7 @@ def run(stages: Stages, folder: Path, start: Callable[[], Server], passwords: di
         note(f"mean loss of each 25 of {len(losses)} steps: " + " -> ".join(f"{loss:.2f}" for loss in means))
         note(f"loss on the validation split: {held_out[0]:.2f} before, {held_out[1]:.2f} after")
 
-    with stages.stage("Leave something for you to label"):
-        _prepare_announcements(admin, folder)
+    demo.open_project = announcements.run(stages, folder / "recordings", admin, people, whisper)
     return demo
 
 
@@ -118,13 +122,6 @@ def _account(admin: Client, name: str, password: str, project: Project) -> Clien
     """Makes an annotator of the project."""
     admin.create_user(name, password, "annotator", [project["id"]])
     return admin.log_in(name, password)
-
-
-def _upload(admin: Client, project: Project, path: Path, group: str) -> None:
-    admin.upload(
-        project["id"], path, group=group, language="en", licence="CC BY-SA 3.0",
-        consent="published by the speaker's client under this licence",
-    )
 
 
 def _freeze(admin: Client, project: Project, server: Server, passwords: dict[str, str]) -> Demo:
@@ -147,17 +144,3 @@ def _freeze(admin: Client, project: Project, server: Server, passwords: dict[str
 def _export(admin: Client, project: Project, version: str, reason: str | None = None) -> None:
     for format in ("parquet", "webdataset"):
         admin.wait_for_jobs(project["id"], [admin.export(project["id"], version, format, reason=reason)])
-
-
-def _prepare_announcements(admin: Client, folder: Path) -> None:
-    project = admin.create_project({
-        "name": "Announcements", "kind": "transcription", "guidelines": GUIDELINES, "labels": [], "policy": "2/3",
-        "chunking": {"min": 1, "max": 8, "pause": 0.3},
-    })
-    path = folder / "recordings" / "announcements.wav"
-    speech.announcements(path)
-    for person in PEOPLE:
-        admin.add_member(project["id"], person.name, "annotator")
-    _upload(admin, project, path, "announcements")
-    admin.wait_for_chunks(project["id"])
-    note("a second project, \"Announcements\" (2 matching of at most 3), with nobody's answers yet")
