@@ -1,6 +1,9 @@
 /// What a column means to an import.
 package enum ImportRole: String, Sendable, CaseIterable {
     case id, task, text, a, b, group, label, annotator, at, prediction, score, scores, model
+    /// These columns of predictions cannot be renamed.
+    case source, start, end, words
+    case sourceSHA256 = "source_sha256"
 }
 
 extension ImportColumns {
@@ -20,6 +23,7 @@ extension ImportColumns {
         case .score: score
         case .scores: scores
         case .model: model
+        case .source, .sourceSHA256, .start, .end, .words: role.rawValue
         }
     }
 }

@@ -24,7 +24,8 @@ package struct Importer: Sendable {
 
     /// Reads only the start of a file.
     package func preview(_ path: String, _ format: ImportFormat? = nil) throws -> ImportPreview {
-        let preview = try reader(of: path, named: path, Self.format(of: path, format), nil).preview()
+        let preview = try Self.reader(of: path, named: path, Self.format(of: path, format), for: project, settings)
+            .preview()
         guard !preview.hasOverlongNames else {
             throw ImportError(
                 "invalid", path,
@@ -80,7 +81,7 @@ package struct Importer: Sendable {
         return ImportOutcome(counts: counts, leftOut: check.leftOut)
     }
 
-    private static func digest(of path: String) throws(ImportError) -> FileSHA256 {
+    static func digest(of path: String) throws(ImportError) -> FileSHA256 {
         do {
             return try FileSHA256(path: path)
         } catch {
@@ -97,7 +98,9 @@ package struct Importer: Sendable {
         if case .labelStudio = format, project.kind.medium == .audio {
             recordings = RecordingIndex(tasks: try await store.recordingTasks(in: project.id))
         }
-        let batches = ItemBatches(try reader(of: path, named: name, format, recordings), of: Self.batchSize)
+        let batches = ItemBatches(
+            try Self.reader(of: path, named: name, format, for: project, settings, recordings: recordings),
+            matcher: SourceMatcher(project: project, store: store), of: Self.batchSize)
         var batch = try await batches.next()
         while let items = batch {
             try Task.checkCancellation()
@@ -110,11 +113,12 @@ package struct Importer: Sendable {
             }
             batch = try await nextBatch
         }
-        return await batches.leftOut
+        return await batches.leftOut()
     }
 
-    private func reader(
-        of path: String, named name: String, _ format: ImportFormat, _ recordings: RecordingIndex?
+    static func reader(
+        of path: String, named name: String, _ format: ImportFormat, for project: Project, _ settings: ImportSettings,
+        recordings: RecordingIndex? = nil
     ) throws -> sending any ItemReader {
         func tableReader(_ format: TableFormat, _ tool: TableItemReader.Tool?) throws -> sending any ItemReader {
             try TableItemReader(path, named: name, format, tool: tool, of: project, settings, batchSize: Self.batchSize)
@@ -132,7 +136,7 @@ package struct Importer: Sendable {
     }
 
     /// Detects the format. A `.json` file is a Label Studio export if its first element has a `data` object.
-    private static func format(of path: String, _ specified: ImportFormat?) throws(ImportError) -> ImportFormat {
+    static func format(of path: String, _ specified: ImportFormat?) throws(ImportError) -> ImportFormat {
         if let specified { return specified }
         let format: TableFormat
         do {
@@ -162,21 +166,23 @@ package struct ImportOutcome: Sendable {
 /// Reads batches of items concurrently with their consumer.
 private actor ItemBatches {
     private let reader: any ItemReader
+    private let matcher: SourceMatcher
     private let batchSize: Int
     private var pending: ArraySlice<ImportedItem> = []
 
-    var leftOut: Omissions { reader.leftOut }
-
-    init(_ reader: sending any ItemReader, of batchSize: Int) {
+    init(_ reader: sending any ItemReader, matcher: SourceMatcher, of batchSize: Int) {
         self.reader = reader
+        self.matcher = matcher
         self.batchSize = batchSize
     }
 
+    func leftOut() async -> Omissions { await reader.leftOut + matcher.leftOut }
+
     /// Returns nil at the end.
-    func next() throws -> [ImportedItem]? {
+    func next() async throws -> [ImportedItem]? {
         while pending.isEmpty {
             guard let more = try reader.next() else { return nil }
-            pending = more[...]
+            pending = try await (more + matcher.items(for: reader.takeSourcePredictions()))[...]
         }
         defer { pending = pending.dropFirst(batchSize) }
         return Array(pending.prefix(batchSize))

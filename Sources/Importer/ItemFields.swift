@@ -46,7 +46,7 @@ struct ItemFields {
             try project.kind.hasTextPair ? validated(text ?? "", row, columns.text) : required(text, row, columns.text)
         let group = try group.map { (value) throws(ImportError) in try validatedName(value, row, columns.group) }
         return ImportedContent(
-            text: text, pair: pair, group: group ?? "item-" + Self.digest(text, pair).prefix(8).hexadecimal,
+            text: text, pair: pair, group: group ?? Self.defaultGroup(text, pair),
             metadata: try metadata.map { (value) throws(ImportError) in try validated(value, row, "the other columns") }
         )
     }
@@ -77,14 +77,10 @@ struct ItemFields {
     ///   - score: a number from 0 to 1.
     ///   - scores: a JSON object with a score for each label.
     func prediction(
-        label: String?, score: String?, scores: String?, model: String?, labelField: String, row: Int
+        label: String?, score: String?, scores: String?, model: String?, words: [WordConfidence] = [],
+        labelField: String, row: Int
     ) throws(ImportError) -> NewPrediction {
-        let columns = settings.columns
-        guard let model = model ?? settings.model else {
-            throw error(
-                row, columns.model,
-                "the prediction has no model name; add the column, or give the model's name with the import")
-        }
+        let model = try modelName(model, row)
         let probabilities = try scores.map { (text) throws(ImportError) in try self.scores(text, row) }
         // The label that sorts first wins a tie.
         let best = probabilities?.max { ($0.value, $1.key) < ($1.value, $0.key) }
@@ -94,9 +90,17 @@ struct ItemFields {
             probabilities.map { PredictionUncertainty(scores: $0.values.sorted()) }
             ?? confidence.map { PredictionUncertainty(score: $0, among: project.answers.choices) }
         return NewPrediction(
-            model: try validatedName(model, row, columns.model), label: answer,
-            score: confidence ?? probabilities?[answer],
-            uncertainty: uncertainty)
+            model: model, label: answer, score: confidence ?? probabilities?[answer], uncertainty: uncertainty,
+            words: words)
+    }
+
+    func modelName(_ cell: String?, _ row: Int) throws(ImportError) -> String {
+        guard let model = cell ?? settings.model else {
+            throw error(
+                row, settings.columns.model,
+                "the prediction has no model name; add the column, or give the model's name with the import")
+        }
+        return try validatedName(model, row, settings.columns.model)
     }
 
     func annotation(
@@ -183,7 +187,11 @@ struct ItemFields {
         ImportError("invalid", path, row: row + 1, field: field, message)
     }
 
-    private static func digest(_ text: String, _ pair: TextPair?) -> SHA256Digest {
+    static func defaultGroup(_ text: String, _ pair: TextPair?) -> String {
+        "item-" + digest(text, pair).prefix(8).hexadecimal
+    }
+
+    static func digest(_ text: String, _ pair: TextPair?) -> SHA256Digest {
         var digest = SHA256()
         for part in [text, pair?.a, pair?.b] {
             guard var part else { continue }

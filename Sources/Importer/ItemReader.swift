@@ -5,9 +5,16 @@ protocol ItemReader {
     /// Returns nil at the end.
     func next() throws(ImportError) -> [ImportedItem]?
 
+    /// Returns the predictions for uploaded files that were read since the last call. `next` leaves them out.
+    func takeSourcePredictions() -> [SourcePrediction]
+
     /// Describes the start of the file. Call it instead of `next`.
     func preview() throws(ImportError) -> ImportPreview
 
     /// The records and answers skipped so far.
     var leftOut: Omissions { get }
+}
+
+extension ItemReader {
+    func takeSourcePredictions() -> [SourcePrediction] { [] }
 }

@@ -1,4 +1,4 @@
-/// Counts the parts of another tool's export that were skipped because they are empty or do not fit the project.
+/// Counts the parts of a file that were skipped because they are empty or do not fit the project.
 package struct Omissions: Sendable, Equatable {
     package enum Part: String, Sendable {
         case record, answer, prediction
@@ -29,6 +29,10 @@ package struct Omissions: Sendable, Equatable {
             reasons.append(Reason(part: part, why: why, count: 1, row: row + 1))
         }
     }
+
+    func only(_ part: Part) -> Omissions { Omissions(reasons: reasons.filter { $0.part == part }) }
+
+    static func + (lhs: Omissions, rhs: Omissions) -> Omissions { Omissions(reasons: lhs.reasons + rhs.reasons) }
 
     /// A line for each reason.
     package var lines: [String] {

@@ -8,12 +8,22 @@ package struct ModelAnswer: Sendable, Hashable {
     package var score: Double?
     /// The confidence in each word of a transcript, if the model gave any.
     package var words: [WordConfidence] = []
+    /// When each word of a transcript is spoken, if the model said so.
+    package var times: [WordTime] = []
 
     package init(label: String, score: Double? = nil, words: [WordConfidence] = []) {
         self.label = label
         self.score = score
         self.words = words
     }
+}
+
+/// When one word of a transcript is spoken.
+package struct WordTime: Sendable, Hashable {
+    /// The word's Unicode scalars in the transcript.
+    package let range: Range<Int>
+    /// The middle of the word, from the start of its chunk.
+    package let seconds: Double
 }
 
 package enum ModelOutcome: Sendable, Hashable {

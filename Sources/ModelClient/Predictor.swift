@@ -1,3 +1,4 @@
+import OutboundHTTP
 package import QuorumCore
 
 /// A client for one protocol of model servers. `PredictionLoop` adds retries and limits.
@@ -31,6 +32,9 @@ package protocol ModelAudio: Sendable {
 }
 
 extension ModelSettings {
+    /// The host of `url`; nil unless that is an HTTP or HTTPS address without credentials.
+    package var host: String? { try? OutboundURL(url, allowsPrivate: true).host }
+
     /// Creates the client for these settings.
     ///
     /// - Parameter allowsPrivate: Whether plain HTTP and private addresses are allowed.

@@ -15,7 +15,7 @@ struct Quorum: AsyncParsableCommand {
             ConsensusCommand.self, ExportCommand.self, LineageCommand.self, ImportCommand.self, AuditCommand.self,
             GenerateCommand.self, BackupCommand.self,
             RestoreCommand.self, EraseCommand.self, PersonCommand.self, MediaCommand.self, RecutCommand.self,
-            JoinChunksCommand.self,
+            PredictCommand.self, JoinChunksCommand.self,
         ]
     )
 

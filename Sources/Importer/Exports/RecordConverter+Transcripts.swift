@@ -43,7 +43,7 @@ extension RecordConverter {
     }
 
     /// How far a segment may extend beyond a task's boundaries, in seconds.
-    private static let tolerance = 0.3
+    static let tolerance = 0.3
 
     /// The part of a transcript that falls within one task. Nil if there is none, or it cannot be cut out cleanly.
     private mutating func text(

@@ -4,13 +4,14 @@ internal import TableIO
 /// The columns that an import reads; nil for those the table lacks.
 struct ItemColumns {
     let id, task, text, a, b, group, label, annotator, at, prediction, score, scores, model: Column?
+    let source, sourceSHA256, start, end, words: Column?
 
     /// The names of the columns that are read for `subject`.
     func names(of subject: ImportSubject) -> Set<String> {
         let subjectColumns: [Column?] =
             switch subject {
             case .items: [prediction, score, scores, model]
-            case .predictions: [label, score, scores, model]
+            case .predictions: [label, score, scores, model] + (sourceSHA256 == nil ? [] : [source, sourceSHA256])
             case .annotations: [label, annotator, at]
             case .gold: [label]
             }
@@ -49,5 +50,10 @@ struct ItemColumns {
         score = column(.score)
         scores = column(.scores)
         model = column(.model)
+        source = column(.source)
+        sourceSHA256 = column(.sourceSHA256)
+        start = column(.start)
+        end = column(.end)
+        words = column(.words)
     }
 }

@@ -23,6 +23,7 @@ final class TableItemReader: ItemReader {
     /// The zero-based row in the whole file. An `index` is a row of the current batch.
     private var row = 0
     private var batch: Batch?
+    private var sourcePredictions: [SourcePrediction] = []
 
     /// Tools with their own table layout.
     enum Tool: String {
@@ -77,6 +78,11 @@ final class TableItemReader: ItemReader {
         return items
     }
 
+    func takeSourcePredictions() -> [SourcePrediction] {
+        defer { sourcePredictions = [] }
+        return sourcePredictions
+    }
+
     func preview() throws(ImportError) -> ImportPreview {
         guard let table = try nextTable() else {
             throw ImportError("empty", fields.path, "there are no rows to import")
@@ -94,7 +100,15 @@ final class TableItemReader: ItemReader {
 
     private func item(_ batch: Batch, _ index: Int) throws(ImportError) -> ImportedItem? {
         switch tool {
-        case nil: return try item(batch.columns, batch.metadata, index)
+        case nil:
+            let columns = batch.columns
+            guard fields.settings.subject == .predictions, let file = columns.file(at: index) else {
+                return try item(columns, batch.metadata, index)
+            }
+            let isItem = columns.id?.cell(index) != nil && fields.project.kind.medium != .audio
+            let item = isItem ? try item(columns, batch.metadata, index) : nil
+            sourcePredictions.append(try fields.sourcePrediction(for: file, columns, index, item: item, row: row))
+            return nil
         case .prodigy:
             guard let record = ProdigyRecord(batch.table, row: index) else {
                 converter.leaveOut(.record, row: row, "not written by Prodigy")
@@ -186,6 +200,7 @@ final class TableItemReader: ItemReader {
     ) throws(ImportError) -> NewPrediction {
         try fields.prediction(
             label: label, score: columns.score?.cell(index), scores: scores, model: columns.model?.cell(index),
+            words: fields.words(columns.words?.cell(index), of: label ?? "", row: row).confidences(),
             labelField: field, row: row)
     }
 

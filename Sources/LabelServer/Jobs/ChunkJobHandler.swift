@@ -1,8 +1,8 @@
-import AudioChunker
+package import AudioChunker
 import LabelStore
 import Logging
 import MediaStorage
-import QuorumCore
+package import QuorumCore
 
 /// Cuts an uploaded file into chunks and creates a task for each.
 struct ChunkJobHandler: Sendable {
@@ -100,14 +100,15 @@ struct ChunkJobHandler: Sendable {
 }
 
 extension ChunkRecord {
-    fileprivate func content(in attemptPrefix: String) -> ChunkContent {
+    /// - Parameter folder: What the chunk's media key starts with.
+    package func content(in folder: String) -> ChunkContent {
         switch self {
         case .audio(let record):
             .audio(
                 AudioSpan(
                     sampleRate: record.sampleRate, startSample: record.startSample, endSample: record.endSample,
                     start: record.start, end: record.end, cut: record.cut, confidence: record.confidence,
-                    mediaKey: "\(attemptPrefix)/\(record.path)", peakDBFS: record.peakDBFS, rmsDBFS: record.rmsDBFS))
+                    mediaKey: "\(folder)/\(record.path)", peakDBFS: record.peakDBFS, rmsDBFS: record.rmsDBFS))
         case .text(let record):
             .text(
                 TextSpan(

@@ -87,5 +87,5 @@ extension ModelProblem {
     }
 
     /// Whether the model may have done the work, so that its provider charges for it.
-    var mayBeBilled: Bool { cause == .lostResponse || cause == .unusableResponse }
+    package var mayBeBilled: Bool { cause == .lostResponse || cause == .unusableResponse }
 }

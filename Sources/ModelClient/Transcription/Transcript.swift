@@ -22,17 +22,19 @@ struct Transcript {
 
     var isTimed: Bool { words.isEmpty || words.contains { $0.time != nil } }
 
-    /// Deals the words out to the adjacent chunks that make up the audio. Each word goes to one chunk, in order.
+    /// Deals the words out to the adjacent chunks that make up the audio. Each word goes to one chunk, in order,
+    /// and its time then counts from the start of that chunk.
     ///
     /// - Parameter durations: The lengths of the chunks in seconds.
     func divided(amongChunksOf durations: [Double]) -> [Transcript] {
         var chunks = [[Word]](repeating: [], count: durations.count)
-        var (chunk, end) = (0, durations.first ?? 0)
-        for word in words {
+        var (chunk, start, end) = (0, 0.0, durations.first ?? 0)
+        for var word in words {
             while chunk + 1 < durations.count, let time = word.time, time >= end {
                 chunk += 1
-                end += durations[chunk]
+                (start, end) = (end, end + durations[chunk])
             }
+            word.time = word.time.map { min(max($0, start), end) - start }
             chunks[chunk].append(word)
         }
         return chunks.map(Transcript.init(words:))
@@ -43,10 +45,12 @@ struct Transcript {
         guard words.contains(where: { $0.scalars.contains(where: \.isSpoken) }) else { return .empty }
         var text: [Unicode.Scalar] = []
         var confidences: [WordConfidence] = []
+        var times: [WordTime] = []
         for word in words {
             if word.followsSpace, !text.isEmpty { text.append(" ") }
             let start = text.count
             text += word.scalars
+            if let time = word.time { times.append(WordTime(range: start..<text.count, seconds: time)) }
             guard let confidence = word.confidence else { continue }
             let rounded = (min(max(confidence, 0), 1) * 1000).rounded() / 1000
             confidences.append(WordConfidence(start: start, end: text.count, confidence: rounded))
@@ -54,10 +58,11 @@ struct Transcript {
         guard text.count <= AnswerSchema.maxTranscriptLength else {
             return .failed(ModelProblem(.invalidResponse, detail: "the transcript has \(text.count) characters"))
         }
-        return .answer(
-            ModelAnswer(
-                label: String(String.UnicodeScalarView(text)), score: confidences.map(\.confidence).min(),
-                words: confidences))
+        var answer = ModelAnswer(
+            label: String(String.UnicodeScalarView(text)), score: confidences.map(\.confidence).min(),
+            words: confidences)
+        answer.times = times
+        return .answer(answer)
     }
 }
 

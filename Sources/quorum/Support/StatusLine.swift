@@ -21,6 +21,12 @@ struct StatusLine {
         write("\r" + TerminalText.truncated(TerminalText.plain(text), to: width - 1) + "\u{1B}[K")
     }
 
+    /// Writes a line that stays, on any device.
+    func print(_ line: String) {
+        clear()
+        write(TerminalText.plain(line) + "\n")
+    }
+
     func finish() {
         clear()
         if printsLines { write("progress 1.0\n") }

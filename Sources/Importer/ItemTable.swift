@@ -1,0 +1,33 @@
+internal import FileHashing
+package import LabelStore
+package import QuorumCore
+package import TableIO
+
+/// Reads a file's items without a project, with the identities and the validation that an import would give them.
+package final class ItemTable {
+    package let sha256: String
+    private let reader: any ItemReader
+
+    package init(_ path: String, schema: AnswerSchema, columns: ImportColumns, tables: TableOptions) throws {
+        var columns = columns
+        columns.ignored.formUnion([.prediction, .scores])
+        let project = Project(
+            id: ProjectID(0), name: "", kind: schema.kind, guidelines: "", labels: schema.labels, scale: schema.scale,
+            policy: try QuorumPolicy(agree: 1, max: 1), chunking: .default, createdAt: Timestamp(milliseconds: 0))
+        reader = try Importer.reader(
+            of: path, named: path, Importer.format(of: path, nil), for: project,
+            ImportSettings(.items, columns: columns, tables: tables))
+        sha256 = try Importer.digest(of: path).hexadecimal
+    }
+
+    /// The records of another tool's export that were skipped so far because they are no items, a line per reason.
+    package var skippedRecords: [String] { reader.leftOut.only(.record).lines }
+
+    /// Returns the next batch, or nil at the end.
+    package func next() throws(ImportError) -> [ImportedItem]? { try reader.next() }
+}
+
+extension ImportedContent {
+    /// Whether the row named a group. Otherwise, `group` is derived from the text.
+    package var hasOwnGroup: Bool { group != ItemFields.defaultGroup(text, pair) }
+}

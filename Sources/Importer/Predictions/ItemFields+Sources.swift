@@ -1,0 +1,51 @@
+internal import LabelStore
+internal import QuorumCore
+internal import TableIO
+
+extension ItemColumns {
+    /// The uploaded file that a prediction is about, if the row names one instead of a task.
+    func file(at index: Int) -> SourcePrediction.File? {
+        guard task?.cell(index) == nil else { return nil }
+        if let sha256 = sourceSHA256?.cell(index) { return .sha256(sha256.lowercased()) }
+        // Items often have a `source` of their own, so it counts only if nothing else identifies the row.
+        guard [id, text, a].allSatisfy({ $0?.cell(index) == nil }), let name = source?.cell(index) else { return nil }
+        return .name(String(name.split { $0 == "/" || $0 == "\\" }.last ?? ""))
+    }
+}
+
+extension ItemFields {
+    /// - Parameter item: The row as a prediction for an imported item, if it has an ID.
+    func sourcePrediction(
+        for file: SourcePrediction.File, _ columns: ItemColumns, _ index: Int, item: ImportedItem?, row: Int
+    ) throws(ImportError) -> SourcePrediction {
+        let (start, end) = (try offset(columns.start, index, row), try offset(columns.end, index, row))
+        if let start, let end, end < start {
+            throw error(row, ImportRole.end.rawValue, "\(end) is before the start, \(start); swap them")
+        }
+        let (label, scores) = (columns.label?.cell(index), columns.scores?.cell(index))
+        let model = columns.model?.cell(index)
+        let words = try words(columns.words?.cell(index), of: label ?? "", row: row)
+        let prediction =
+            if label?.trimmed.isEmpty ?? true, scores == nil {
+                NewPrediction(model: try modelName(model, row), label: "", score: nil, uncertainty: nil)
+            } else {
+                try prediction(
+                    label: label, score: columns.score?.cell(index), scores: scores, model: model,
+                    words: words.confidences(), labelField: settings.columns.label, row: row)
+            }
+        let pair = columns.a?.cell(index).flatMap { a in columns.b?.cell(index).map { TextPair(a: a, b: $0) } }
+        let text = columns.text?.cell(index)
+        return SourcePrediction(
+            row: row, file: file, start: start, end: end,
+            text: text == nil && pair == nil ? nil : PassageKey(text ?? "", pair: pair), prediction: prediction,
+            words: words, item: item)
+    }
+
+    private func offset(_ column: Column?, _ index: Int, _ row: Int) throws(ImportError) -> Double? {
+        guard let column, let text = column.cell(index) else { return nil }
+        guard let offset = Double(text.replacing(",", with: ".")), offset >= 0, offset.isFinite else {
+            throw error(row, column.name, "\"\(text.prefix(60))\" is not a position; give seconds, or bytes of a text")
+        }
+        return offset
+    }
+}

@@ -1,0 +1,41 @@
+import Foundation
+import LabelServer
+import MediaStorage
+import ModelClient
+import QuorumCore
+
+/// Gives a model the audio of chunks, from files or from a project's storage.
+struct ChunkAudio: ModelAudio {
+    /// Where a version's chunks are. If nil, a chunk's media key is the path of its file.
+    let store: (any MediaStore)?
+    /// A folder for downloads.
+    let scratch: String
+    /// For models that download their audio.
+    let server: LoopbackAudioServer?
+
+    func wav(of chunks: [AudioSpan]) async throws -> [UInt8] {
+        try await withFiles(of: chunks) { try AudioWindow.wav(joining: $0) }
+    }
+
+    func url(of item: ModelItem) throws -> String {
+        guard let server, let chunk = item.audio else { throw ModelError(.unreadableAudio, detail: "it has no URL") }
+        return server.offer(item.id) {
+            try await withFiles(of: [chunk]) { try [UInt8](Data(contentsOf: URL(filePath: $0[0]))) }
+        }
+    }
+
+    private func withFiles(of chunks: [AudioSpan], _ read: ([String]) throws -> [UInt8]) async throws -> [UInt8] {
+        guard let store else { return try read(chunks.map(\.mediaKey)) }
+        let downloads = try ScratchFolder(in: scratch)
+        defer { withExtendedLifetime(downloads) {} }
+        var paths: [String] = []
+        for (index, chunk) in chunks.enumerated() {
+            do {
+                paths.append(try await store.localPath(of: chunk, downloadingTo: "\(downloads.path)/\(index).flac"))
+            } catch let error as MediaError where error.code == .missing {
+                throw ModelError(.unreadableAudio, detail: "its file is missing")
+            }
+        }
+        return try read(paths)
+    }
+}

@@ -1,0 +1,35 @@
+import Importer
+import LabelStore
+
+/// The IDs of table rows with a hash of each one's text. An import refuses one ID for two texts, so this is checked
+/// before anything is paid for.
+struct ItemIDs {
+    private var keys: [UInt64: UInt64] = [:]
+
+    /// Reads and validates a whole table.
+    ///
+    /// - Returns: The number of its rows.
+    mutating func add(_ table: ItemTable, at path: String) throws -> Int {
+        var count = 0
+        while let rows = try table.next() {
+            try Task.checkCancellation()
+            for row in rows {
+                guard let subject = InputItem(row, ofTable: path, sha256: table.sha256)?.subject, let id = subject.id
+                else { continue }
+                guard !contradicts(subject) else {
+                    throw ImportError(
+                        "conflict", path, row: row.row + 1, field: "id",
+                        "item \"\(id)\" came before with a different text; give each item a unique ID, or --ignore id")
+                }
+                keys[[id].stableHash] = subject.key
+                count += 1
+            }
+        }
+        guard count > 0 else { throw ImportError("empty", path, "there are no rows in it; check the file") }
+        return count
+    }
+
+    func contradicts(_ subject: PredictionSubject) -> Bool {
+        subject.id.flatMap { keys[[$0].stableHash] }.map { $0 != subject.key } ?? false
+    }
+}

@@ -1,0 +1,86 @@
+import ArgumentParser
+import Foundation
+import ModelClient
+import QuorumCore
+
+/// Options that name a model and its server.
+struct ModelOptions: ParsableArguments {
+    private static let defaultKeyVariable = "QUORUM_MODEL_KEY"
+
+    @Option(help: ArgumentHelp("The server's address, such as http://localhost:8000/v1.", valueName: "url"))
+    var endpoint: String
+
+    @Option(help: ArgumentHelp("The name by which the server knows the model.", valueName: "name"))
+    var model: String
+
+    @Option(help: ArgumentHelp("Tells models with one name apart; predictions get NAME@VERSION.", valueName: "version"))
+    var modelVersion: String?
+
+    @Option(help: ArgumentHelp("The protocol (default: transcriptions for transcripts, else chat).", valueName: "api"))
+    var api: ModelAPI?
+
+    @Option(help: ArgumentHelp("The environment variable with the key (default: QUORUM_MODEL_KEY).", valueName: "name"))
+    var keyVariable: String?
+
+    @Option(help: ArgumentHelp("Whisper's prompt, or further instructions for a chat model.", valueName: "text"))
+    var prompt: String?
+
+    @Option(help: ArgumentHelp("The labeling configuration for a Label Studio backend.", valueName: "file"))
+    var labelConfig: String?
+
+    func validate() throws {
+        guard ModelSettings(api: .chat, url: endpoint, name: model).host != nil else {
+            throw ValidationError(
+                "--endpoint must be an address such as http://localhost:8000/v1, without a user name or password.")
+        }
+        for (option, name, maxBytes) in [("--model", model, 130), ("--model-version", modelVersion, 60)] {
+            guard let name else { continue }
+            guard !name.allSatisfy(\.isWhitespace), name.utf8.count <= maxBytes, name == name.escapingControlCharacters
+            else { throw ValidationError("\(option) must be a name of 1 to \(maxBytes) bytes on one line.") }
+        }
+        if labelConfig != nil, api != .labelStudio {
+            throw ValidationError("--label-config requires --api label-studio.")
+        }
+    }
+
+    func settings(for kind: TaskKind) throws -> ModelSettings {
+        let api = api ?? (kind == .transcription ? .transcriptions : .chat)
+        guard api.supports(kind) else {
+            throw CommandFailure(
+                "usage",
+                "--api \(api.rawValue) cannot answer a question of the kind \(kind.rawValue); choose another protocol, "
+                    + "or give the question with --project, --labels, --scale or --kind")
+        }
+        var settings = ModelSettings(api: api, url: endpoint, name: model)
+        settings.version = modelVersion
+        settings.prompt = prompt
+        settings.labelConfig = try labelConfig.map(String.init(textOfFile:))
+        return settings
+    }
+
+    /// Reads the key from the environment, because other users can see a command line.
+    func key() throws -> String? {
+        let name = keyVariable ?? Self.defaultKeyVariable
+        let key = ProcessInfo.processInfo.environment[name]?.trimmingCharacters(in: .whitespacesAndNewlines) ?? ""
+        guard !key.isEmpty || keyVariable == nil else {
+            // The value is not repeated, in case it is the key itself.
+            throw CommandFailure("usage", "--key-variable: that variable is not set; export it, and give only its name")
+        }
+        guard key.utf8.allSatisfy({ (0x20...0x7E).contains($0) }) else {
+            throw CommandFailure("usage", "\(name): the key has a line break or a character outside ASCII; check it")
+        }
+        return key.isEmpty ? nil : key
+    }
+}
+
+extension ModelAPI: ExpressibleByArgument {}
+
+extension String {
+    /// Reads a short UTF-8 file that an option names.
+    init(textOfFile path: String) throws {
+        guard let text = try? String(contentsOfFile: path, encoding: .utf8) else {
+            throw CommandFailure("unreadable", "\(path): it cannot be read; name a text file in UTF-8", path: path)
+        }
+        self = text
+    }
+}

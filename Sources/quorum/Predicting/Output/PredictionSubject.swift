@@ -1,0 +1,94 @@
+import DatasetReader
+import ModelClient
+import QuorumCore
+
+/// What a row of predictions is about, in the terms that `quorum import` resolves to tasks.
+struct PredictionSubject: Sendable {
+    /// Of a table's row or an imported item; nil for a chunk or passage.
+    var id: String?
+    var source: String
+    var sha256: String
+    /// Seconds of a recording, or bytes of a text.
+    var start: Double?
+    var end: Double?
+    var text: String?
+    var pair: TextPair?
+    /// Keeps a row's group if the import of its prediction creates the item.
+    var group: String?
+
+    /// Identifies it across runs, also if its file is renamed or its table has grown.
+    var key: UInt64 {
+        let position = id.map { [$0] } ?? [sha256, "\(start ?? 0)", "\(end ?? 0)"]
+        return (position + [text ?? "", pair?.a ?? "", pair?.b ?? ""]).stableHash
+    }
+
+    var isRecording: Bool { id == nil && text == nil && pair == nil }
+
+    /// Tells a person where to look.
+    var location: String {
+        if let id { return "\(source), item \(id)" }
+        return isRecording
+            ? "\(source) at \(((start ?? 0) * 10).rounded() / 10) s" : "\(source) at byte \(Int64(start ?? 0))"
+    }
+
+    /// One line of the output.
+    ///
+    /// - Parameter answer: nil for silence. The row tells the import that this time is covered.
+    func row(_ answer: ModelAnswer?, by model: String, kind: TaskKind) -> String {
+        let strings = [
+            "id": id, "source": source, "source_sha256": sha256, "text": text?.isEmpty == true ? nil : text,
+            "a": pair?.a, "b": pair?.b, "group": group, "model": model,
+        ]
+        var members = strings.compactMapValues { $0.map(JSONTree.string) }
+        for (name, value) in ["start": start, "end": end, "score": answer?.score] {
+            members[name] = value.map(JSONTree.init(number:))
+        }
+        let isJSON = [.labels, .spans, .number].contains(kind.answerShape)
+        members["label"] = answer.flatMap { isJSON ? JSONTree($0.label) : nil } ?? .string(answer?.label ?? "")
+        members["words"] = answer.flatMap(words)
+        return JSONTree.object(members).json
+    }
+
+    private func words(of answer: ModelAnswer) -> JSONTree? {
+        var words: [Range<Int>: [String: JSONTree]] = [:]
+        for word in answer.words {
+            words[word.start..<word.end, default: [:]]["confidence"] = JSONTree(number: word.confidence)
+        }
+        for word in answer.times {
+            let milliseconds = (((start ?? 0) + word.seconds) * 1000).rounded()
+            words[word.range, default: [:]]["time"] = JSONTree(number: milliseconds / 1000)
+        }
+        guard !words.isEmpty else { return nil }
+        let scalars = Array(answer.label.unicodeScalars)
+        return .array(
+            words.sorted { $0.key.lowerBound < $1.key.lowerBound }.map { range, members in
+                let word = String(String.UnicodeScalarView(scalars[range]))
+                return .object(members.merging(["word": .string(word)]) { first, _ in first })
+            })
+    }
+}
+
+extension PredictionSubject {
+    /// Reads a row of the output again.
+    init?(row: JSONTree) {
+        guard let source = row["source"]?.text, let sha256 = row["source_sha256"]?.text else { return nil }
+        self.init(
+            id: row["id"]?.text, source: source, sha256: sha256, start: row["start"]?.numeral.flatMap(Double.init),
+            end: row["end"]?.numeral.flatMap(Double.init), text: row["text"]?.text,
+            pair: row["a"]?.text.flatMap { a in row["b"]?.text.map { TextPair(a: a, b: $0) } })
+    }
+}
+
+extension JSONTree {
+    fileprivate init(number: Double) { self = .number(Int64(exactly: number).map { "\($0)" } ?? "\(number)") }
+}
+
+extension [String] {
+    /// Is the same in every process, unlike `hashValue`.
+    var stableHash: UInt64 {
+        reduce(0) { seed, part in
+            var part = part
+            return part.withUTF8 { ByteHash.hash(UnsafeRawBufferPointer($0), seed: seed) }
+        }
+    }
+}

@@ -1,0 +1,116 @@
+import ArgumentParser
+import Foundation
+import LabelStore
+import ModelClient
+import QuorumCore
+
+/// `quorum predict`: runs a model over files or a version, and writes predictions for `quorum import`.
+struct PredictCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "predict",
+        abstract: "Run a model over recordings, texts, tables or a frozen version.",
+        discussion: """
+            Recordings and videos are cut at pauses and transcribed. For texts and tables, give the question with \
+            --project, or with --labels, --scale or --kind. A folder stands for the files in it, or for its chunks if \
+            quorum chunk wrote it. Add the result to a project with quorum import FILE --as predictions.
+
+            Each answer is saved as it arrives. After an interruption, the same command continues where it ended, \
+            with the help of FILE.journal. The model's key is read from QUORUM_MODEL_KEY.
+
+            Exits with 0 if everything is predicted, 1 if something failed or the run stopped, and 2 for bad input.
+            """)
+
+    @Argument(help: ArgumentHelp("Recordings, videos, texts, tables or folders.", valueName: "file"))
+    var files: [String] = []
+
+    @Option(help: ArgumentHelp("The JSON Lines file to write, or to continue.", valueName: "file"))
+    var out: String
+
+    @OptionGroup(title: "Model") var model: ModelOptions
+
+    @OptionGroup(title: "Limits and prices") var limits: ModelLimitOptions
+
+    @OptionGroup(title: "Question") var question: QuestionOptions
+
+    @OptionGroup(title: "Project or version") var source: FrozenVersionOptions
+
+    @OptionGroup(title: "Inputs") var reading: PredictionInputOptions
+
+    @Flag(help: "Also send what failed in an earlier run and may have been billed.")
+    var retryFailed = false
+
+    @Flag(help: "Write lines such as \"progress 0.25\" to standard error.")
+    var progress = false
+
+    @Flag(help: "Print the result, or the error, as JSON.")
+    var json = false
+
+    func validate() throws {
+        guard files.isEmpty != (source.version == nil) else {
+            throw ValidationError("Give either files, or a version with --data, --project and --version.")
+        }
+        if source.isSpecified, source.data == nil || source.project == nil {
+            throw ValidationError("Give --data and --project together.")
+        }
+        if source.project != nil, question.describesAnswers {
+            throw ValidationError("The project has its own question; leave out --kind, --labels and --scale.")
+        }
+        if reading.split != nil, source.version == nil { throw ValidationError("--split requires --version.") }
+        guard out.hasSuffix(".jsonl") || out.hasSuffix(".ndjson") else {
+            throw ValidationError("--out must be a file whose name ends in .jsonl, such as predictions.jsonl.")
+        }
+    }
+
+    func run() async throws {
+        let status = StatusLine(isShown: !json, printsLines: progress)
+        let work = Task { try await predict(status) }
+        let signals = SignalWatch([SIGINT, SIGTERM]) {
+            // The first signal waits for responses that are on their way, since they are billed either way.
+            if work.isCancelled { _exit(128 + SIGINT) }
+            work.cancel()
+        }
+        defer { signals.stop() }
+        let summary: PredictionSummary
+        do {
+            summary = try await work.value
+        } catch {
+            status.clear()
+            let interruption = CommandFailure("cancelled", PredictionSummary.Stop.cancelled.message)
+            guard let failure = work.isCancelled ? interruption : CommandFailure(error) else { throw error }
+            try failure.stopped(by: signals.received).report(json: json)
+        }
+        status.finish()
+        print(json ? try CommandOutput.json(summary, keys: .convertToSnakeCase) : summary.text)
+        if let stop = summary.stopped { status.print("error: " + stop.message) }
+        if summary.stopped == .cancelled { throw ExitCode(128 + (signals.received ?? SIGINT)) }
+        guard summary.isComplete else { throw ExitCode(1) }
+    }
+
+    private func predict(_ status: StatusLine) async throws -> PredictionSummary {
+        guard let data = source.data, let name = source.project else {
+            return try await makeRun(for: nil, status).perform(on: files)
+        }
+        let folder = DataFolder(path: data, database: source.database)
+        guard let version = source.version else {
+            let project = try await folder.withStore { try await $0.project(idOrName: name) }
+            return try await makeRun(for: project, status).perform(on: files)
+        }
+        return try await folder.withStore { store in
+            let frozen = try await store.version(version, ofProject: name)
+            let run = try makeRun(for: await store.project(of: frozen.id), status)
+            // Without recordings, the storage's credentials are not needed.
+            guard run.media.contains(.audio) else { return try await run.perform(on: frozen, in: store, media: nil) }
+            return try await folder.withStoreAndMedia { try await run.perform(on: frozen, in: $0, media: $1) }
+        }
+    }
+
+    private func makeRun(for project: Project?, _ status: StatusLine) throws -> PredictionRun {
+        let question = try question.question(of: project)
+        var settings = try model.settings(for: question.schema.kind)
+        (settings.limits, settings.prices) = (limits.limits, limits.prices)
+        return PredictionRun(
+            settings: settings, question: question, key: try model.key(), chunking: project?.chunking ?? .default,
+            reading: reading, policy: RetryPolicy(patience: .seconds(limits.patience)), out: out,
+            retriesFailed: retryFailed, status: status)
+    }
+}

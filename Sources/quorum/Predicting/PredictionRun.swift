@@ -1,0 +1,123 @@
+import Importer
+import LabelServer
+import LabelStore
+import MediaStorage
+import ModelClient
+import QuorumCore
+
+/// One run of `quorum predict`: checks the inputs, opens the output, and sends what it does not have yet.
+struct PredictionRun: Sendable {
+    let settings: ModelSettings
+    let question: ModelQuestion
+    let key: String?
+    let chunking: ChunkingSettings
+    let reading: PredictionInputOptions
+    let policy: RetryPolicy
+    let out: String
+    let retriesFailed: Bool
+    let status: StatusLine
+
+    /// What both the question and the protocol can take.
+    var media: Set<MediaKind> {
+        settings.api == .chat ? [.text] : question.schema.kind.medium.map { [$0] } ?? [.audio, .text]
+    }
+
+    var finder: InputFinder { InputFinder(kind: question.schema.kind, media: media, out: out, status: status) }
+
+    /// - Throws: `CommandFailure` if the model cannot take the item.
+    func check(_ item: InputItem, of input: String) throws {
+        guard media.contains(item.medium), !question.schema.kind.hasTextPair || item.subject.pair != nil else {
+            throw finder.unsuitable(input)
+        }
+        guard item.medium == .audio, settings.api == .labelStudio, !settings.isOnThisMachine else { return }
+        throw CommandFailure(
+            "usage",
+            "a Label Studio backend downloads the audio, which this command serves only to its own machine; run it "
+                + "there with --endpoint http://localhost:PORT, or connect the backend to a project")
+    }
+
+    func perform(on paths: [String]) async throws -> PredictionSummary {
+        var ids = ItemIDs()
+        let inputs = try paths.flatMap(finder.inputs).map { input -> PredictionInput in
+            guard case .table(let path, _) = input else { return input }
+            status.show("Checking \(path)", fraction: 0)
+            let table = try reading.table(path, schema: question.schema)
+            let rows = try ids.add(table, at: path)
+            for line in table.skippedRecords { status.print("warning: \(path): \(line)") }
+            return .table(path, rows: rows)
+        }
+        return try await perform(inputs, ids, store: nil)
+    }
+
+    func perform(
+        on version: DatasetVersion, in store: LabelStore, media: (any MediaStore)?
+    ) async throws -> PredictionSummary {
+        try await perform([.version(version, store)], ItemIDs(), store: media)
+    }
+
+    private func perform(
+        _ inputs: [PredictionInput], _ ids: ItemIDs, store: (any MediaStore)?
+    ) async throws -> PredictionSummary {
+        let scratch = PredictionFile.scratchPath(of: out)
+        guard settings.api == .labelStudio, media.contains(.audio), settings.isOnThisMachine else {
+            return try await send(inputs, ids, audio: ChunkAudio(store: store, scratch: scratch, server: nil))
+        }
+        return try await LoopbackAudioServer.run { server in
+            try await send(inputs, ids, audio: ChunkAudio(store: store, scratch: scratch, server: server))
+        }
+    }
+
+    private func send(_ inputs: [PredictionInput], _ ids: ItemIDs, audio: ChunkAudio) async throws -> PredictionSummary
+    {
+        let predictor = settings.predictor(for: question, key: key, audio: audio, allowsPrivate: true)
+        let retries = RetryNotices(status)
+        let version: String?
+        do {
+            version = try await PredictionLoop.prepare(predictor, policy: policy, onRetry: retries.report)
+        } catch let error as ModelError {
+            var summary = PredictionSummary(out: out, model: settings.predictionName())
+            summary.stopped = PredictionSummary.Stop(error.problem)
+            return summary
+        }
+        let model = settings.predictionName(reportedVersion: version)
+        let file = try PredictionFile(out, for: header(model), kind: question.schema.kind, ids: ids)
+        let spent = file.spending.cost
+        let queue = FileQueue(
+            InputReader(inputs, for: self, scratch: audio.scratch), into: file,
+            summary: PredictionSummary(out: out, model: model), prices: settings.prices,
+            retriesFailed: retriesFailed, status: status, retries: retries)
+        do {
+            let problem = try await PredictionLoop(
+                predictor, settings: settings, policy: policy, queue: queue, spent: spent
+            ).run()
+            return await queue.close(problem.map(PredictionSummary.Stop.init))
+        } catch {
+            let summary = await queue.close(.cancelled)
+            guard Task.isCancelled else { throw error }
+            return summary
+        }
+    }
+
+    /// The address, the limits and the inputs may change between the runs that write one file.
+    private func header(_ model: String) -> PredictionJournal.Header {
+        let schema = question.schema
+        return PredictionJournal.Header(
+            model: model,
+            settings: [
+                "protocol": [settings.api.rawValue],
+                "question": [schema.kind.rawValue, schema.scale.map { "\($0.points)" } ?? ""] + schema.labels,
+                // Only a chat model sees the guidelines.
+                "guidelines": [settings.api == .chat ? question.guidelines : ""],
+                "prompt": [settings.prompt ?? ""], "labeling configuration": [settings.labelConfig ?? ""],
+                "language": [reading.language ?? ""],
+                "chunking": media.contains(.audio)
+                    ? [chunking.minimum, chunking.maximum, chunking.pause].map { "\($0)" } : [],
+            ])
+    }
+}
+
+extension ModelSettings {
+    fileprivate var isOnThisMachine: Bool {
+        host?.lowercased().wholeMatch(of: /localhost|::1|0\.0\.0\.0|127(\.\d+){3}/) != nil
+    }
+}

@@ -1,0 +1,15 @@
+import QuorumCore
+import Synchronization
+
+/// Says why a run is waiting, once for each reason.
+final class RetryNotices: Sendable {
+    private let status: StatusLine
+    private let reported = Mutex<Set<ModelProblem.Code>>([])
+
+    init(_ status: StatusLine) { self.status = status }
+
+    func report(_ problem: ModelProblem, retryingIn delay: Duration) {
+        guard reported.withLock({ $0.insert(problem.code).inserted }) else { return }
+        status.print("warning: \(problem.message) Trying again in \(Int((delay / .seconds(1)).rounded(.up))) s.")
+    }
+}
