@@ -11,6 +11,7 @@ import pytest
 from playwright.sync_api import expect
 
 from export_support import REPOSITORY, SOUNDS
+from model_support import ModelServer
 from python_support import PACKAGES, TEST, TRAIN, quorum_data
 
 
@@ -24,12 +25,18 @@ def public_objects() -> dict:
     return found
 
 
+@pytest.fixture(scope="module")
+def endpoint():
+    with ModelServer(lambda _: {"text": "Hello."}) as server:
+        yield server.url
+
+
 @pytest.mark.parametrize("name", public_objects())
-def test_docstring_example(name, tmp_path, monkeypatch):
+def test_docstring_example(name, endpoint, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     shutil.copy(SOUNDS / "vm-intro.wav", "talk.wav")
     train, test = pd.DataFrame(TRAIN, index=list("abcd")), pd.DataFrame(TEST, index=list("ef"))
-    names = {"pd": pd, "quorum_data": quorum_data, "train": train, "test": test}
+    names = {"pd": pd, "quorum_data": quorum_data, "train": train, "test": test, "endpoint": endpoint}
     examples = doctest.DocTestParser().get_doctest(inspect.getdoc(public_objects()[name]), names, name, None, None)
     result = doctest.DocTestRunner(verbose=False, optionflags=doctest.ELLIPSIS).run(examples)
     assert result.attempted and not result.failed

@@ -5,6 +5,8 @@ package struct UploadedFile: Sendable {
     package let source: SourceID
     package let name: String
     package let sha256: String
+    /// nil until the file is cut.
+    package let kind: MediaKind?
 }
 
 /// A task and the part of an uploaded file that it covers.
@@ -17,10 +19,11 @@ extension LabelStore {
     package func uploadedFiles(in project: ProjectID) async throws(StoreError) -> [UploadedFile] {
         try await read { (db) throws(StoreError) in
             try db.all(
-                "SELECT id, filename, sha256 FROM source WHERE project = $1 AND origin = 'upload'", project
+                "SELECT id, filename, sha256, kind FROM source WHERE project = $1 AND origin = 'upload'", project
             ).map { (row) throws(StoreError) in
-                let (source, name, sha256) = try row.decode(SourceID.self, String.self, String.self)
-                return UploadedFile(source: source, name: name, sha256: sha256)
+                let (source, name, sha256, kind) = try row.decode(
+                    SourceID.self, String.self, String.self, MediaKind?.self)
+                return UploadedFile(source: source, name: name, sha256: sha256, kind: kind)
             }
         }
     }

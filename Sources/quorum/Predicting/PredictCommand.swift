@@ -97,9 +97,12 @@ struct PredictCommand: AsyncParsableCommand {
         }
         return try await folder.withStore { store in
             let frozen = try await store.version(version, ofProject: name)
-            let run = try makeRun(for: await store.project(of: frozen.id), status)
+            let project = try await store.project(of: frozen.id)
+            let run = try makeRun(for: project, status)
             // Without recordings, the storage's credentials are not needed.
-            guard run.media.contains(.audio) else { return try await run.perform(on: frozen, in: store, media: nil) }
+            guard try await store.uploadedFiles(in: project.id).contains(where: { $0.kind == .audio }) else {
+                return try await run.perform(on: frozen, in: store, media: nil)
+            }
             return try await folder.withStoreAndMedia { try await run.perform(on: frozen, in: $0, media: $1) }
         }
     }

@@ -17,10 +17,8 @@ struct PredictionRun: Sendable {
     let retriesFailed: Bool
     let status: StatusLine
 
-    /// What both the question and the protocol can take.
-    var media: Set<MediaKind> {
-        settings.api == .chat ? [.text] : question.schema.kind.medium.map { [$0] } ?? [.audio, .text]
-    }
+    /// What the question applies to.
+    var media: Set<MediaKind> { question.schema.kind.medium.map { [$0] } ?? [.audio, .text] }
 
     var finder: InputFinder { InputFinder(kind: question.schema.kind, media: media, out: out, status: status) }
 

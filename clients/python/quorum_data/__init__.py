@@ -1,4 +1,4 @@
-"""Measure, clean, search and generate datasets, aggregate votes and chunk recordings.
+"""Measure, clean, search and generate datasets, aggregate votes, chunk recordings and run models.
 
 Example:
     >>> import pandas as pd
@@ -23,6 +23,7 @@ from ._consensus import ConsensusResult, consensus
 from ._errors import AmbiguousIndexWarning, CommandError, QuorumWarning
 from ._generate import GeneratedData, generate
 from ._measure import measure
+from ._predict import predict
 from ._report import Report
 from ._search import search
 
@@ -46,6 +47,7 @@ __all__ = [
     "consensus",
     "generate",
     "measure",
+    "predict",
     "search",
     "testing",
 ]

@@ -52,7 +52,7 @@ struct InputFinder {
             } else if kind.hasTextPair {
                 "a comparison needs pairs of texts; give a table with the columns a and b"
             } else {
-                "this question and protocol need texts or tables; for a transcript, leave out the question"
+                "this question needs texts or tables; for a transcript, leave out the question"
             }
         return CommandFailure("usage", "\(path): \(problem)", path: path)
     }
@@ -83,7 +83,7 @@ struct InputFinder {
         guard !inputs.isEmpty else { throw unsuitable(folder) }
         if inputs.count < candidates.count {
             let skipped = candidates.count - inputs.count
-            status.print("warning: \(folder): files skipped because the model cannot take them: \(skipped)")
+            status.print("warning: \(folder): files skipped because the question does not apply: \(skipped)")
         }
         return inputs
     }

@@ -1,0 +1,92 @@
+"""`predict`: run a model over recordings, texts and tables."""
+
+import json
+import warnings
+from collections.abc import Iterable
+from typing import Any, Literal
+
+from ._command import Command, comma_separated, expand
+from ._errors import CommandError, QuorumWarning
+from ._frames import default_adapter
+from ._source import Source
+from ._types import StrPath
+
+_LEADING_COLUMNS = ("id", "source", "start", "end", "text", "a", "b", "label", "score")
+#: JSON writes 0.0 as 0, which would make a column's type depend on its values.
+_FLOAT_COLUMNS = {"start", "end", "score"}
+
+
+def predict(
+    data: object,
+    *,
+    endpoint: str,
+    model: str,
+    out: StrPath,
+    api: Literal["transcriptions", "chat", "label-studio"] | None = None,
+    kind: Literal["transcription", "classification", "multilabel", "rating", "span", "pairwise"] | None = None,
+    labels: Iterable[str] | None = None,
+    scale: tuple[int, int] | None = None,
+    guidelines: StrPath | None = None,
+    retry_failed: bool = False,
+    progress: bool | None = None,
+    **options: str | float,
+) -> Any:
+    """Run a model over recordings, texts or a table. Calling it again with the same `out` sends only what is missing.
+
+    Args:
+        data: A data frame, or the paths of recordings, texts, tables or folders.
+        endpoint: The address of the model's server. Its key is read from `QUORUM_MODEL_KEY`.
+        model: The name by which the server knows the model.
+        out: The `.jsonl` file that keeps the predictions, for `quorum import --as predictions`.
+        api: The protocol. The default is `transcriptions` for transcripts, and `chat` for other questions.
+        kind: The question. The default is a classification with `labels`, a rating with `scale`, or a transcript.
+        labels: The labels to choose from.
+        scale: The lowest and the highest rating.
+        guidelines: A file with guidelines for a chat model.
+        retry_failed: Also send what failed earlier and may have been billed.
+        progress: Whether to show a tqdm bar. By default, long runs show one in terminals and notebooks.
+        **options: Other options of `quorum predict`, such as `text="review"`, `concurrency=4` or `spending_limit=5`.
+
+    Returns:
+        The rows of `out`, in the order of the answers, with the `label` and `score` of each chunk, passage or row.
+
+    Raises:
+        CommandError: An input cannot be read, or the run stopped. What was answered until then is in `out`.
+
+    Warns:
+        QuorumWarning: Some items failed, and have no row.
+
+    Example:
+        >>> drafts = quorum_data.predict("talk.wav", endpoint=endpoint, model="whisper-1", out="drafts.jsonl")
+        >>> drafts["source"][0], drafts["model"][0]
+        ('talk.wav', 'whisper-1')
+    """
+    source = Source("data", data)
+    if labels is not None and not isinstance(labels, str):
+        labels = list(labels)
+        if any("," in label for label in labels):
+            raise ValueError("a label cannot contain a comma; rename it")
+    with Command("predict") as command:
+        command.add_operands([source.file(command)] if source.adapter else source.paths)
+        command.add_options(endpoint=endpoint, model=model, api=api, kind=kind, labels=comma_separated(labels))
+        command.add_options(scale=scale and f"{scale[0]}-{scale[1]}", **options)
+        command.add_paths(out=out, guidelines=guidelines)
+        command.add_flags(retry_failed=retry_failed, json=True, progress=True)
+        summary = command.run(progress)
+
+    if stop := summary.get("stopped"):
+        raise CommandError(stop["message"], stop["code"])
+    for failure in summary["failures"]:
+        message = f"{failure['count']} failed, first {failure['first']}: {failure['message']}"
+        warnings.warn(message, QuorumWarning, stacklevel=2)
+    records = _read_records(expand(out)) if summary["predicted"] else []
+    leading = [name for name in _LEADING_COLUMNS if not records or any(name in record for record in records)]
+    return (source.adapter or default_adapter()).from_records(records, first=leading)
+
+
+def _read_records(path: str) -> list[dict[str, Any]]:
+    with open(path, "rb") as lines:
+        return [
+            {name: float(value) if name in _FLOAT_COLUMNS else value for name, value in json.loads(line).items()}
+            for line in lines
+        ]
