@@ -23,7 +23,8 @@ class Predict:
 
     def run(self, *arguments, **environment: str) -> subprocess.CompletedProcess:
         return subprocess.run(
-            self.command(*arguments), capture_output=True, text=True, env=os.environ | environment, timeout=90)
+            self.command(*arguments), capture_output=True, text=True, env=os.environ | environment, timeout=90,
+            check=False)
 
     def __call__(self, *arguments, status: int = 0, **environment: str) -> dict:
         """Returns the summary."""
@@ -49,7 +50,7 @@ def project_options(site, project: dict) -> list[str]:
 
 def import_file(site, project: dict, path: Path, *options: str) -> dict:
     command = [quorum_binary(), "import", str(path), *project_options(site, project), "--json", *options]
-    return json.loads(subprocess.run(command, capture_output=True, text=True).stdout)
+    return json.loads(subprocess.run(command, capture_output=True, text=True, check=False).stdout)
 
 
 def import_predictions(site, project: dict, path: Path, *options: str) -> dict:

@@ -16,7 +16,16 @@ from cut_support import bursts
 from export_support import PASSWORD, Client, Server, quorum_binary
 from model_support import ModelServer, transcribe_tones
 from predict_support import (
-    MOODS, Predict, asked, chat_answer, counts, desk, import_file, import_predictions, judge_mood, prefilled_project,
+    MOODS,
+    Predict,
+    asked,
+    chat_answer,
+    counts,
+    desk,
+    import_file,
+    import_predictions,
+    judge_mood,
+    prefilled_project,
     project_options,
 )
 from python_support import quorum_data
@@ -157,11 +166,12 @@ def test_words_can_come_with_a_task_number(site, tones, tmp_path):
     assert desk(site, project)[0]["suggestion_words"] == [{"start": 3, "end": 5, "confidence": 0}]
 
 
-@pytest.mark.parametrize(("name", "ids"), [("a.csv", None), ("a.parquet", [1, 2, 3, 4]), ("a.xlsx", ["007", "7", "x", "y"])])
+@pytest.mark.parametrize(
+    ("name", "ids"), [("a.csv", None), ("a.parquet", [1, 2, 3, 4]), ("a.feather", ["007", "7", "x", "y"])])
 def test_a_table_is_predicted_for_the_items_that_its_import_made(site, predict, tmp_path, name, ids):
     predict.server.respond = judge_mood
     table, frame = tmp_path / name, pd.DataFrame({"Review": TEXTS, "prediction": "old"} | ({"id": ids} if ids else {}))
-    {".csv": frame.to_csv, ".parquet": frame.to_parquet, ".xlsx": frame.to_excel}[table.suffix](table, index=False)
+    getattr(frame, f"to_{table.suffix[1:]}")(table)
     project = mood_project(site)
     items = import_file(site, project, table, "--ignore=prediction")["items"]
     summary = predict(table, *project_options(site, project), "--price-input=1000")
@@ -244,7 +254,7 @@ def test_a_version_of_imported_items_measures_the_model(site, predict, tmp_path)
     assert sorted(map(asked, predict.server.requests)) == sorted(TEXTS)
     assert import_predictions(site, project, predict.out)["predictions"] == 4
     (model,) = site.lead.call("GET", f"/api/v1/projects/{project['id']}/quality")["models"]
-    assert (model["model"], model["accuracy"]) == ("tiny", 0.5)
+    assert (model["model"], model["labels"]["share"]["value"]) == ("tiny", 0.5)
 
 
 def test_a_label_studio_backend_downloads_the_audio_from_the_command(predict, tones):
@@ -272,12 +282,13 @@ def test_a_label_studio_backend_downloads_the_audio_from_the_command(predict, to
 
 
 def test_python_predicts_a_frame(predict):
-    predict.server.respond = judge_mood
-    predict.server.faults = [None, (400, {"error": {"message": "Too wet."}})]
+    refusal = (400, {"error": {"message": "Too wet."}})
+    predict.server.respond = lambda request: refusal if asked(request) == TEXTS[1] else judge_mood(request)
     frame = pd.DataFrame({"id": ["a", "b", "c"], "text": TEXTS[:3]})
     options = {"endpoint": predict.server.url, "model": "tiny", "out": predict.out, "labels": MOODS}
     with pytest.warns(quorum_data.QuorumWarning, match="Too wet"):
         assert list(quorum_data.predict(frame, **options)["id"]) == ["a", "c"]
+    predict.server.respond = judge_mood
     rows = quorum_data.predict(frame, **options)
     assert dict(zip(rows["id"], rows["label"], strict=True)) == {"a": "happy", "b": "sad", "c": "sad"}
 

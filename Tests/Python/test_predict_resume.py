@@ -96,7 +96,8 @@ def test_other_content_is_never_overwritten_or_mixed_in(predict, days):
     predict(*days, OPENAI_API_KEY="sk-other")
     assert "Authorization" not in predict.server.requests[0].headers
     written = predict.out.read_bytes()
-    for option, difference in [("--model=big", "model (tiny)"), ("--labels=a,b", "question"), ("--prompt=Hi", "prompt")]:
+    changes = {"--model=big": "model (tiny)", "--labels=a,b": "question", "--prompt=Hi": "prompt"}
+    for option, difference in changes.items():
         assert f"written with a different {difference}" in predict(*days, option, status=2)["error"]["message"]
     assert predict.out.read_bytes() == written
 
