@@ -51,7 +51,7 @@ def test_a_preview_shows_the_columns_and_their_inferred_roles(site, root, extens
 
 
 def test_overlong_column_names_are_refused(site, root):
-    header = ",".join(f"{number}{'x' * 11_000}" for number in range(15))
+    header = ",".join(f"{number}{'x' * 75_000}" for number in range(15))
     with pytest.raises(AssertionError, match=r"422.*column names are too long"):
         preview(site, root, "wide.csv", f"text,{header}\nFine{',1' * 15}\n".encode())
 
