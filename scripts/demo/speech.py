@@ -7,6 +7,7 @@ from pathlib import Path
 import numpy
 import soundfile
 
+import sentences
 import vocabulary
 from quorum_client import Client
 
@@ -74,13 +75,13 @@ def record(folder: Path, count: int = 12, phrases: int = 28) -> list[Recording]:
 def announcements(folder: Path, left_over: int = 10) -> tuple[Recording, Recording]:
     """Writes whole sentences on a noisy line: a long recording, and one of `left_over` other sentences."""
     random = numpy.random.default_rng(SEED)
-    clips = [(text, _trimmed(path)) for path, text in vocabulary.sentences().items()]
+    clips = [(text, _trimmed(path)) for path, text in sentences.spoken().items()]
     phrases = [[clips[index]] for index in random.permutation(len(clips))]
 
     def write(name: str, phrases: list[list[Clip]]) -> Recording:
-        samples, sentences = _joined(phrases, LINE_NOISE_DBFS, random)
+        samples, words = _joined(phrases, LINE_NOISE_DBFS, random)
         _write(folder / name, samples)
-        return Recording(folder / name, sentences, len(samples) / RATE)
+        return Recording(folder / name, words, len(samples) / RATE)
 
     return write("announcements-1.wav", phrases[left_over:]), write("announcements-2.wav", phrases[:left_over])
 

@@ -47,13 +47,6 @@ def files() -> dict[Path, str]:
     return found
 
 
-def sentences() -> dict[Path, str]:
-    """Recordings of whole sentences, which are the announcements of a telephone system, and what each one says."""
-    lines = Path(__file__).with_name("announcements.txt").read_text().splitlines()
-    entries = (line.split(": ", 1) for line in lines if not line.startswith("#"))
-    return {SOUNDS / f"{name}.wav": text for name, text in entries}
-
-
 def heard_instead(word: str) -> list[str]:
     """Words that `word` is mistaken for; empty when there is none like it."""
     return [other for group in _CONFUSABLE if word in group.split() for other in group.split() if other != word]
