@@ -122,6 +122,7 @@ import Testing
         PATCH /api/v1/projects/:project: curate, manage
         POST /api/v1/assignments/:assignment/annotation: label, annotate
         POST /api/v1/assignments/:assignment/heartbeat: label, annotate
+        POST /api/v1/assignments/:assignment/suggestion: label, annotate
         POST /api/v1/deleted-projects/:project/purge: user, manage
         POST /api/v1/deleted-projects/:project/restoration: user, manage
         POST /api/v1/identities: user

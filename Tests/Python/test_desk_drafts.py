@@ -50,6 +50,34 @@ def put_caret(page, before: str) -> None:
         "(field, text) => field.setSelectionRange(field.value.indexOf(text), field.value.indexOf(text))", before)
 
 
+def test_drafts_reach_a_desk_that_was_opened_before_them_unless_the_answer_is_begun(site, new_page):
+    project = site.create_project(next(names), policy="1/1", chunking={"min": 0.5, "max": 2.5, "pause": 0.2})
+    with ModelServer(transcribe_as(DRAFT)) as server:
+        model = ProjectModel(site.lead, project)
+        model.connect(server.url, limits={"window": 0})
+        model.turn_off_holdout()
+        server.faults = ["slow"]
+        site.upload(project, "tones.wav", bursts(3))
+        page = new_page(site.base)
+        log_in(page, "lead", f"/annotate/{project['id']}")
+        pending = page.get_by_text("The model is writing a draft")
+        expect(pending).to_be_visible()
+        page.keyboard.type("my own words")
+        expect(pending).to_be_hidden()
+        page.keyboard.press("Enter")
+        expect(pending).to_be_visible()
+        server.release()
+        expect_underlined(page, DRAFT)
+        expect(pending).to_be_hidden()
+        expect(page.locator("#transcript")).to_be_focused()
+        model.wait()
+    with page.expect_response("**/annotation"):
+        page.keyboard.press("Enter")
+    expect_underlined(page, DRAFT)
+    tasks = site.lead.call("GET", f"/api/v1/projects/{project['id']}/tasks")["tasks"]
+    assert [[answer["suggestion"] for answer in task["annotations"]] for task in tasks] == [[None], ["kept"], []]
+
+
 def test_underlines_follow_edits_and_the_key_visits_them(site, new_page):
     page = open_desk(site, new_page, DRAFT)
     field = page.locator("#transcript")

@@ -3,6 +3,7 @@
 import { Desk } from "./annotate/desk.js";
 import { Drafts } from "./annotate/drafts.js";
 import { AnswerHistory } from "./annotate/history.js";
+import { LateSuggestions } from "./annotate/late-suggestions.js";
 import { NoTaskView } from "./annotate/no-task-view.js";
 import { OutboxView } from "./annotate/outbox-view.js";
 import { Outbox } from "./annotate/outbox.js";
@@ -50,7 +51,10 @@ function start() {
   const textContext = new TextContext(api, byId("text-context"));
   const taskView = new TaskView({ project, player, textContext, input, flags });
   const noTaskView = new NoTaskView(api, project, () => outbox.flush());
-  const desk = new Desk({ project, outbox, queue, history, drafts, input, player, notice, taskView, noTaskView });
+  const suggestions = new LateSuggestions(api);
+  const desk = new Desk({
+    project, outbox, queue, history, drafts, suggestions, input, player, notice, taskView, noTaskView,
+  });
   new OutboxView(project, outbox, history);
   bindActions(desk, flags, input);
   synchronize(outbox, queue, history);

@@ -78,6 +78,15 @@ struct AssignmentController: Controller {
         }
 
         Endpoint(
+            .post, "assignments/:assignment/suggestion", name: "claim_suggestion",
+            summary: "Get the suggestion that a model has written since the task was leased",
+            access: .member(.label, via: .assignment, scopes: [.annotate]),
+            response: .json(LateSuggestionJSON.self)
+        ) { _, context in
+            LateSuggestionJSON(try await labeling.claimSuggestion(for: context.id("assignment"), by: context.user))
+        }
+
+        Endpoint(
             .delete, "assignments/:assignment", name: "skip_task",
             summary: "Skip a task",
             access: .member(.label, via: .assignment, scopes: [.annotate]),

@@ -36,6 +36,8 @@ struct ServedTaskJSON: Codable, Sendable {
         let suggestion: String?
         /// The model's confidence in each word of a suggested transcript. Omitted if it gave none.
         let suggestionWords: [WordConfidence]?
+        /// Whether to ask for a suggestion, because the project's model had none yet. Omitted unless it is true.
+        var mayGetSuggestion: Bool?
         /// Only for comparisons: whether to show `b` first.
         let swapped: Bool?
         /// The language of a recording, if its source states one.
@@ -46,7 +48,7 @@ struct ServedTaskJSON: Codable, Sendable {
         ) {
             swapped = kind.hasTextPair ? PairSides.areSwapped(in: task.id, for: annotator) : nil
             self.suggestion = suggestion?.label
-            suggestionWords = suggestion.flatMap { $0.words.isEmpty ? nil : $0.words }
+            suggestionWords = suggestion?.wordsIfAny
             id = task.id
             self.kind = kind
             answerShape = kind.answerShape
@@ -71,8 +73,29 @@ struct ServedTaskJSON: Codable, Sendable {
             for: served.assignment.annotator)
         // Gold texts may have a source of their own, which its language would give away.
         if task.audio != nil { task.language = served.source.details.language }
+        if served.mayGetSuggestion { task.mayGetSuggestion = true }
         self.task = task
     }
+}
+
+struct LateSuggestionJSON: Codable, Sendable, NamedSchema {
+    static let schemaName = "LateSuggestion"
+
+    /// As in a served task.
+    let suggestion: String?
+    let suggestionWords: [WordConfidence]?
+    /// Whether the model may still write one, so that it is worth asking again.
+    let pending: Bool
+
+    init(_ late: LateSuggestion) {
+        suggestion = late.suggestion?.label
+        suggestionWords = late.suggestion?.wordsIfAny
+        pending = late.isPending
+    }
+}
+
+extension Suggestion {
+    fileprivate var wordsIfAny: [WordConfidence]? { words.isEmpty ? nil : words }
 }
 
 /// The task to answer now and, if requested, those after it.

@@ -18,6 +18,10 @@ struct LabelingService: Sendable {
         try await store.renew(assignment, by: user.id, lease: lease, at: .now)
     }
 
+    func claimSuggestion(for assignment: AssignmentID, by user: User) async throws -> LateSuggestion {
+        try await store.claimSuggestion(for: assignment, by: user.id)
+    }
+
     /// Releases the task. It is not served to this user again.
     func skip(_ assignment: AssignmentID, by user: User) async throws {
         try await store.skip(assignment, by: user.id, at: .now)

@@ -100,8 +100,11 @@ extension Connection {
             FROM task t JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source WHERE t.id = $1
             """, assignment.task)
         let (task, chunk, source) = try row.decode(LabelingTask.self, Chunk.self, Source.self)
+        let suggestion = try annotator.seesPredictions ? self.suggestion(with: assignment.id) : nil
+        let isWithoutSuggestion = annotator.seesPredictions && suggestion == nil
         return ServedTask(
             assignment: assignment, kind: annotator.kind, task: task, chunk: chunk, source: source,
-            suggestion: try annotator.seesPredictions ? suggestion(with: assignment.id) : nil, returned: returned)
+            suggestion: suggestion, mayGetSuggestion: try isWithoutSuggestion ? mayGetSuggestion(assignment.id) : false,
+            returned: returned)
     }
 }

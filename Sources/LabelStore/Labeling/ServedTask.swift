@@ -9,6 +9,8 @@ package struct ServedTask: Sendable, Hashable {
     package let source: Source
     /// A model's prediction to prefill the answer with, if the project enables that.
     package let suggestion: Suggestion?
+    /// Whether the project's model has not answered the task yet; see `claimSuggestion`.
+    package let mayGetSuggestion: Bool
     /// The annotator's earlier answer and an expert's remark, if it was sent back.
     package let returned: AnswerReturn?
 }

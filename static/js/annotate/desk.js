@@ -16,7 +16,10 @@ export class Desk {
   /** The task that was skipped since the last answer, or null. */
   #skipped = null;
 
-  /** @param {object} parts `project`, `outbox`, `queue`, `history`, `drafts`, `input`, `player`, `notice`, views */
+  /**
+   * @param {object} parts `project`, `outbox`, `queue`, `history`, `drafts`, `suggestions`, `input`, `player`, `notice`
+   *   and the views
+   */
   constructor(parts) {
     this.#parts = parts;
     const { project, outbox, queue, history } = parts;
@@ -44,6 +47,7 @@ export class Desk {
 
   saveDraft(answer) {
     if (!this.isEditable) return;
+    this.#parts.suggestions.stop();
     this.#parts.drafts.save(this.task.id, answer);
     this.#parts.taskView.showProblem("");
   }
@@ -166,13 +170,14 @@ export class Desk {
   }
 
   #render() {
-    const { queue, drafts, player, notice, taskView, noTaskView } = this.#parts;
+    const { queue, drafts, suggestions, player, notice, taskView, noTaskView } = this.#parts;
     const next = this.#opened ?? queue.tasks[0] ?? null;
     if (next !== this.#shown) {
       this.#shown = next;
+      suggestions.stop();
       if (!next) taskView.hide();
       else if (this.#opened) taskView.showOwn(next, drafts.read(next.task.id));
-      else taskView.showHeld(next, drafts.read(next.task.id));
+      else this.#showHeld(next);
     }
     if (next) noTaskView.hide();
     else this.#explainNoTask();
@@ -181,6 +186,13 @@ export class Desk {
     } else notice.clear();
     player.prefetch(queue.tasks.map(({ task }) => task));
     this.#historyView.render(this.#opened);
+  }
+
+  #showHeld(held) {
+    const { drafts, suggestions, taskView } = this.#parts;
+    const draft = drafts.read(held.task.id);
+    taskView.showHeld(held, draft);
+    if (!draft && !held.returned) suggestions.waitFor(held, () => taskView.showSuggestion(held.task));
   }
 
   #explainNoTask() {

@@ -29,6 +29,15 @@ export class TaskView {
     setButtons(t("desk.submit"), t("desk.skip"));
   }
 
+  /** Fills in a suggestion that arrived after its task, without interrupting the recording or a dialog. */
+  showSuggestion(task) {
+    const hadFocus = byId("answer").contains(document.activeElement);
+    this.#input.show(task, task.suggestion);
+    if (hadFocus) this.#input.focus();
+    byId("suggested").hidden = false;
+    this.announce(t("desk.suggested"));
+  }
+
   /** Shows an earlier answer, to correct it if that is possible. */
   showOwn({ task, answer, counted, changeable }, draft) {
     const closed = counted ? t("desk.own.closed") : t("desk.refused.kept");
