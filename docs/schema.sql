@@ -188,6 +188,8 @@ CREATE TABLE assignment (
     swapped INTEGER NOT NULL DEFAULT 0 CHECK (swapped IN (0, 1)),
     place INTEGER CHECK (place >= 0 AND place < 10),
     released INTEGER NOT NULL DEFAULT 0 CHECK (released IN (0, 1)),
+    holdout REAL CHECK (holdout >= 0 AND holdout <= 1),
+    withheld INTEGER REFERENCES prediction (id) CHECK (withheld IS NULL OR (prediction IS NULL AND holdout IS NOT NULL)),
     UNIQUE (task, annotator)
 );
 CREATE INDEX assignment_annotator ON assignment (annotator, project, state);
@@ -196,6 +198,7 @@ CREATE INDEX assignment_expiry ON assignment (project, expires_at) WHERE state =
 CREATE UNIQUE INDEX assignment_live ON assignment (project, annotator, place) WHERE state = 'live';
 CREATE INDEX assignment_prediction ON assignment (prediction) WHERE prediction IS NOT NULL;
 CREATE INDEX assignment_released ON assignment (project, annotator, created_at) WHERE released = 1;
+CREATE INDEX assignment_withheld ON assignment (withheld) WHERE withheld IS NOT NULL;
 
 CREATE TABLE audit_event (
     sequence INTEGER PRIMARY KEY,
@@ -244,6 +247,9 @@ CREATE INDEX chunk_replacement ON chunk (source, original_ordinal) WHERE origina
 CREATE TRIGGER label_tally_delete AFTER DELETE ON consensus BEGIN INSERT INTO label_tally (project, period, writer, labels, bulk) SELECT t.project, OLD.decided_at / 900000, 0, -(1), -(CASE WHEN OLD.method = 'prediction' OR (OLD.method <> 'adjudicated' AND NOT EXISTS (SELECT 1 FROM annotation a WHERE a.task = OLD.task AND a.knew_others = 0)) THEN 1 ELSE 0 END) FROM task t WHERE t.id = OLD.task AND OLD.method <> 'gold' ON CONFLICT (project, period, writer) DO UPDATE SET labels = label_tally.labels + excluded.labels, bulk = label_tally.bulk + excluded.bulk; END;
 CREATE TRIGGER label_tally_insert AFTER INSERT ON consensus BEGIN INSERT INTO label_tally (project, period, writer, labels, bulk) SELECT t.project, NEW.decided_at / 900000, 0, +(1), +(CASE WHEN NEW.method = 'prediction' OR (NEW.method <> 'adjudicated' AND NOT EXISTS (SELECT 1 FROM annotation a WHERE a.task = NEW.task AND a.knew_others = 0)) THEN 1 ELSE 0 END) FROM task t WHERE t.id = NEW.task AND NEW.method <> 'gold' ON CONFLICT (project, period, writer) DO UPDATE SET labels = label_tally.labels + excluded.labels, bulk = label_tally.bulk + excluded.bulk; END;
 CREATE TRIGGER label_tally_update AFTER UPDATE OF task, method, decided_at ON consensus BEGIN INSERT INTO label_tally (project, period, writer, labels, bulk) SELECT t.project, OLD.decided_at / 900000, 0, -(1), -(CASE WHEN OLD.method = 'prediction' OR (OLD.method <> 'adjudicated' AND NOT EXISTS (SELECT 1 FROM annotation a WHERE a.task = OLD.task AND a.knew_others = 0)) THEN 1 ELSE 0 END) FROM task t WHERE t.id = OLD.task AND OLD.method <> 'gold' ON CONFLICT (project, period, writer) DO UPDATE SET labels = label_tally.labels + excluded.labels, bulk = label_tally.bulk + excluded.bulk; INSERT INTO label_tally (project, period, writer, labels, bulk) SELECT t.project, NEW.decided_at / 900000, 0, +(1), +(CASE WHEN NEW.method = 'prediction' OR (NEW.method <> 'adjudicated' AND NOT EXISTS (SELECT 1 FROM annotation a WHERE a.task = NEW.task AND a.knew_others = 0)) THEN 1 ELSE 0 END) FROM task t WHERE t.id = NEW.task AND NEW.method <> 'gold' ON CONFLICT (project, period, writer) DO UPDATE SET labels = label_tally.labels + excluded.labels, bulk = label_tally.bulk + excluded.bulk; END;
+CREATE TRIGGER training_tally_delete AFTER DELETE ON consensus BEGIN INSERT INTO training_tally (project, model, writer, labels) SELECT t.project, COALESCE((SELECT m.id FROM model_debut m WHERE m.project = t.project AND m.predicted_at <= OLD.decided_at ORDER BY m.predicted_at DESC, m.id DESC LIMIT 1), 0), 0, -(1) FROM task t WHERE t.id = OLD.task AND OLD.method NOT IN ('gold', 'prediction') ON CONFLICT (project, model, writer) DO UPDATE SET labels = training_tally.labels + excluded.labels; END;
+CREATE TRIGGER training_tally_insert AFTER INSERT ON consensus BEGIN INSERT INTO training_tally (project, model, writer, labels) SELECT t.project, COALESCE((SELECT m.id FROM model_debut m WHERE m.project = t.project AND m.predicted_at <= NEW.decided_at ORDER BY m.predicted_at DESC, m.id DESC LIMIT 1), 0), 0, +(1) FROM task t WHERE t.id = NEW.task AND NEW.method NOT IN ('gold', 'prediction') ON CONFLICT (project, model, writer) DO UPDATE SET labels = training_tally.labels + excluded.labels; END;
+CREATE TRIGGER training_tally_update AFTER UPDATE OF task, method, decided_at ON consensus BEGIN INSERT INTO training_tally (project, model, writer, labels) SELECT t.project, COALESCE((SELECT m.id FROM model_debut m WHERE m.project = t.project AND m.predicted_at <= OLD.decided_at ORDER BY m.predicted_at DESC, m.id DESC LIMIT 1), 0), 0, -(1) FROM task t WHERE t.id = OLD.task AND OLD.method NOT IN ('gold', 'prediction') ON CONFLICT (project, model, writer) DO UPDATE SET labels = training_tally.labels + excluded.labels; INSERT INTO training_tally (project, model, writer, labels) SELECT t.project, COALESCE((SELECT m.id FROM model_debut m WHERE m.project = t.project AND m.predicted_at <= NEW.decided_at ORDER BY m.predicted_at DESC, m.id DESC LIMIT 1), 0), 0, +(1) FROM task t WHERE t.id = NEW.task AND NEW.method NOT IN ('gold', 'prediction') ON CONFLICT (project, model, writer) DO UPDATE SET labels = training_tally.labels + excluded.labels; END;
 
 CREATE TABLE consensus (
     task INTEGER PRIMARY KEY REFERENCES task (id),
@@ -521,6 +527,15 @@ CREATE TABLE model (
     CHECK (sealed_key IS NULL OR key_variable IS NULL)
 );
 
+CREATE TABLE model_debut (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    project INTEGER NOT NULL REFERENCES project (id),
+    name TEXT NOT NULL,
+    predicted_at INTEGER NOT NULL,
+    UNIQUE (project, name)
+);
+CREATE INDEX model_debut_order ON model_debut (project, predicted_at, id);
+
 CREATE TABLE model_run (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -638,6 +653,7 @@ CREATE TABLE project (
     deleted_at INTEGER,
     deleted_name TEXT CHECK ((deleted_name IS NULL) = (deleted_at IS NULL)),
     purge_stage TEXT CHECK (purge_stage IS NULL OR (purge_stage IN ('begun', 'done') AND deleted_at IS NOT NULL)),
+    holdout REAL CHECK (holdout >= 0 AND holdout <= 1) NOT NULL DEFAULT 0,
     CHECK (agree >= 1 AND agree <= max_answers)
 );
 
@@ -655,6 +671,13 @@ CREATE TABLE project_label (
     label TEXT NOT NULL,
     PRIMARY KEY (project, ordinal),
     UNIQUE (project, label)
+);
+
+CREATE TABLE relabeled_prediction (
+    prediction INTEGER NOT NULL REFERENCES prediction (id) ON DELETE CASCADE,
+    version INTEGER NOT NULL REFERENCES version (id) ON DELETE CASCADE,
+    answer_key TEXT NOT NULL,
+    PRIMARY KEY (prediction, version)
 );
 
 CREATE TABLE relabeling (
@@ -687,6 +710,13 @@ CREATE TABLE reset_link (
     created_at INTEGER NOT NULL,
     expires_at INTEGER NOT NULL,
     CHECK (created_by <> account)
+);
+
+CREATE TABLE retraining (
+    project INTEGER PRIMARY KEY REFERENCES project (id),
+    threshold INTEGER CHECK (threshold > 0),
+    model INTEGER NOT NULL DEFAULT 0,
+    announced INTEGER NOT NULL DEFAULT 0 CHECK (announced >= 0)
 );
 
 CREATE TABLE revocation (
@@ -825,6 +855,14 @@ CREATE TABLE task_group_member (
     task_group INTEGER NOT NULL REFERENCES task_group (id)
 );
 CREATE INDEX task_group_member_group ON task_group_member (task_group, task);
+
+CREATE TABLE training_tally (
+    project INTEGER NOT NULL REFERENCES project (id) ON DELETE CASCADE,
+    model INTEGER NOT NULL,
+    writer INTEGER NOT NULL,
+    labels INTEGER NOT NULL,
+    PRIMARY KEY (project, model, writer)
+);
 
 CREATE TABLE transcription_aid (
     project INTEGER PRIMARY KEY REFERENCES project (id) ON DELETE CASCADE,
@@ -984,7 +1022,8 @@ CREATE TABLE version_project (
     gold_rate REAL NOT NULL,
     gold_feedback INTEGER NOT NULL,
     gold_accuracy REAL,
-    gold_answers INTEGER NOT NULL
+    gold_answers INTEGER NOT NULL,
+    holdout REAL CHECK (holdout >= 0 AND holdout <= 1) NOT NULL DEFAULT 0
 );
 
 CREATE TABLE version_reader (

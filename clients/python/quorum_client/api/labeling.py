@@ -12,6 +12,7 @@ from .schemas import (
     Flag,
     FlagComment,
     FlagReason,
+    LateSuggestion,
     Lookup,
     PendingWork,
     Served,
@@ -225,6 +226,16 @@ class LabelingAPI(Resource):
         """
         response = self._transport.request("POST", f"/api/v1/assignments/{assignment}/heartbeat")
         return cast(RenewLeaseResponse, response.body)
+
+    def claim_suggestion(self, assignment: int) -> LateSuggestion:
+        """Get the suggestion that a model has written since the task was leased.
+
+        `POST /api/v1/assignments/{assignment}/suggestion`
+        Project members with one of these roles: annotator, reviewer, manager, owner. API tokens need the scope
+        annotate.
+        """
+        response = self._transport.request("POST", f"/api/v1/assignments/{assignment}/suggestion")
+        return cast(LateSuggestion, response.body)
 
     def return_answer(self, project: int, annotation: int, body: ReturnAnswerRequest) -> AnswerReturn:
         """Send an answer back to its author with a remark.

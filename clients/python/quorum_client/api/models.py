@@ -2,14 +2,16 @@
 """The Models API: methods, with their request and response types."""
 
 from collections.abc import Iterator
-from typing import TypedDict, cast
+from typing import Literal, TypedDict, cast
 
 from ..transport import Headers, Resource
 from .schemas import (
     ModelApi,
     ModelFailure,
+    ModelReport,
     ModelRun,
     ModelStatus,
+    Retraining,
 )
 
 
@@ -52,6 +54,10 @@ class ListModelFailuresResponse(TypedDict):
     failures: list[ModelFailure]
     next: int | None
     total: int
+
+
+class SetRetrainingThresholdRequest(TypedDict):
+    threshold: int
 
 
 class ListModelRunsResponse(TypedDict):
@@ -111,6 +117,33 @@ class ModelsAPI(Resource):
             "GET", f"/api/v1/projects/{project}/model/failures", query={"after": after, "limit": limit}
         )
         return cast(ListModelFailuresResponse, response.body)
+
+    def get_model_report(self, project: int, *, extent: Literal["all", "sample"] | None = None) -> ModelReport:
+        """Get each model's accuracy, the time that it saves and a threshold for accepting.
+
+        `GET /api/v1/projects/{project}/model/report`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/model/report", query={"extent": extent})
+        return cast(ModelReport, response.body)
+
+    def get_retraining(self, project: int) -> Retraining:
+        """Count the labels that are new since the latest model.
+
+        `GET /api/v1/projects/{project}/model/retraining`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/model/retraining")
+        return cast(Retraining, response.body)
+
+    def set_retraining_threshold(self, project: int, body: SetRetrainingThresholdRequest) -> Retraining:
+        """Set how many new labels cause a training.ready event.
+
+        `PUT /api/v1/projects/{project}/model/retraining`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        response = self._transport.request("PUT", f"/api/v1/projects/{project}/model/retraining", body)
+        return cast(Retraining, response.body)
 
     def list_model_runs(
         self, project: int, *, before: int | None = None, limit: int | None = None

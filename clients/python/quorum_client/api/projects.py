@@ -53,6 +53,7 @@ class CreateProjectRequestChunking(TypedDict, total=False):
 
 
 class CreateProjectRequestDispatch(TypedDict, total=False):
+    holdout: float | None
     order: Literal["sequential", "random", "entropy", "margin"] | None
     own_uploads: bool | None
     prefill: bool | None
@@ -103,6 +104,7 @@ class UpdateProjectRequestChunking(TypedDict, total=False):
 
 
 class UpdateProjectRequestDispatch(TypedDict, total=False):
+    holdout: float | None
     order: Literal["sequential", "random", "entropy", "margin"] | None
     own_uploads: bool | None
     prefill: bool | None

@@ -72,6 +72,7 @@ ModelProblemCode = Literal[
     "unreadable_audio",
     "internal_error",
 ]
+ModelTimeBasis = Literal["holdout", "no_draft", "all"]
 TaskState = Literal["open", "settled", "contested", "discarded"]
 ProjectAnswerShape = Literal["text", "label", "labels", "number", "spans"]
 ProjectKind = Literal["transcription", "classification", "multilabel", "rating", "span", "pairwise"]
@@ -303,6 +304,7 @@ class _ServedTaskRequired(TypedDict):
 
 class ServedTask(_ServedTaskRequired, total=False):
     language: str | None
+    may_get_suggestion: bool | None
     suggestion: str | None
     suggestion_words: list[ServedTaskSuggestionWordsItem] | None
     swapped: bool | None
@@ -386,6 +388,7 @@ class ExportOptions(TypedDict):
     dtypes: list[Literal["float32", "float16"]]
     features: list[Literal["whisper-80", "whisper-128", "wav2vec2"]]
     formats: list[ExportOptionsFormatsItem]
+    models: list[str]
 
 
 class _ExportVersionRequestRequired(TypedDict):
@@ -394,6 +397,7 @@ class _ExportVersionRequestRequired(TypedDict):
 
 class ExportVersionRequest(_ExportVersionRequestRequired, total=False):
     columns: list[Literal["soft-labels", "weight", "annotators", "normalized", "speaker", "imported", "all"]] | None
+    corrected: bool | None
     dtype: Literal["float32", "float16"] | None
     fail_on: str | None
     features: Literal["whisper-80", "whisper-128", "wav2vec2"] | None
@@ -402,6 +406,7 @@ class ExportVersionRequest(_ExportVersionRequestRequired, total=False):
     min_agreement: float | None
     min_support: int | None
     reason: str | None
+    since_model: str | None
 
 
 class FlagComment(TypedDict):
@@ -564,6 +569,21 @@ class LabelHistory(TypedDict):
     spot_check: SpotCheck | None
 
 
+class LateSuggestionSuggestionWordsItem(TypedDict):
+    confidence: float
+    end: int
+    start: int
+
+
+class _LateSuggestionRequired(TypedDict):
+    pending: bool
+
+
+class LateSuggestion(_LateSuggestionRequired, total=False):
+    suggestion: str | None
+    suggestion_words: list[LateSuggestionSuggestionWordsItem] | None
+
+
 class _TaskAnnotationsItemRequired(TypedDict):
     id: int
     annotator: str
@@ -705,6 +725,40 @@ class Model(TypedDict):
     version: str | None
 
 
+class ModelAcceptanceRecommendationsItem(TypedDict):
+    error_rate: Estimate
+    errors: Estimate
+    labels: int
+    max_error_rate: float
+    share: float
+    tasks: int
+    threshold: float
+
+
+class ModelAcceptance(TypedDict):
+    basis: ModelTimeBasis | None
+    labels: int
+    min_labels: int
+    recommendations: list[ModelAcceptanceRecommendationsItem]
+    scored: int
+    waiting: int
+
+
+class ModelAccuracy(TypedDict):
+    labels: Share
+    word_error_rate: Estimate | None
+
+
+class ModelAccuracyGroupsLargestItem(TypedDict):
+    accuracy: ModelAccuracy
+    name: str
+
+
+class ModelAccuracyGroups(TypedDict):
+    largest: list[ModelAccuracyGroupsLargestItem]
+    total: int
+
+
 class ModelProblem(TypedDict):
     code: ModelProblemCode
     detail: str | None
@@ -715,6 +769,73 @@ class ModelProblem(TypedDict):
 class ModelFailure(TypedDict):
     problem: ModelProblem
     task: int
+
+
+class ModelHoldoutDifference(TypedDict):
+    accuracy: Estimate
+    agreement: Estimate
+    word_error_rate: Estimate | None
+
+
+class ModelHoldoutArm(TypedDict):
+    accuracy: ModelAccuracy
+    agreement: Share
+    tasks: int
+
+
+class ModelHoldout(TypedDict):
+    difference: ModelHoldoutDifference
+    held_out: ModelHoldoutArm
+    share: float
+    suggested: ModelHoldoutArm
+
+
+class ModelPace(TypedDict):
+    answers: int
+    pace: Estimate
+    seconds: float | None
+    tasks: int
+
+
+class ModelSavingsDraftsWords(TypedDict):
+    deleted: int
+    inserted: int
+    replaced: int
+    total: int
+
+
+class ModelSavingsDrafts(TypedDict):
+    kept: int
+    shown: int
+    words: ModelSavingsDraftsWords | None
+
+
+class ModelTime(TypedDict):
+    basis: ModelTimeBasis
+    is_per_audio_second: bool
+    saved: Estimate
+    saved_in_total: Estimate
+    with_draft: ModelPace
+    without_draft: ModelPace
+
+
+class ModelSavings(TypedDict):
+    acceptance: ModelAcceptance | None
+    accuracy: ModelAccuracy
+    cost_per_task: float | None
+    drafts: ModelSavingsDrafts
+    holdout: ModelHoldout | None
+    languages: ModelAccuracyGroups
+    model: str
+    predictions: int
+    speakers: ModelAccuracyGroups
+    time: ModelTime
+
+
+class ModelReport(TypedDict):
+    is_sample: bool
+    models: list[ModelSavings]
+    tasks: int
 
 
 class ModelUsage(TypedDict):
@@ -732,6 +853,7 @@ class ModelRun(TypedDict):
     empty: int
     failed: int
     finished_at: str | None
+    max_tasks: int | None
     model: str | None
     predicted: int
     problem: ModelProblem | None
@@ -806,6 +928,7 @@ class ProjectChunking(TypedDict):
 
 
 class _ProjectDispatchRequired(TypedDict):
+    holdout: float
     order: Literal["sequential", "random", "entropy", "margin"]
     own_uploads: bool
     prefill: bool
@@ -929,6 +1052,15 @@ class _ResetLinkRequired(TypedDict):
 
 class ResetLink(_ResetLinkRequired, total=False):
     token: str | None
+
+
+class Retraining(TypedDict):
+    has_webhook: bool
+    labels: int
+    model: str | None
+    new_labels: int
+    since: str | None
+    threshold: int
 
 
 class ServedNextReturned(TypedDict):
