@@ -129,6 +129,7 @@ def test_a_wrong_key_stops_a_trial_which_continues_with_the_right_one(site, new_
     page.keyboard.type("sk-right")
     press(page.get_by_role("dialog"), "Save and continue")
     expect(page.locator("h1")).to_have_text("10 drafts have been written. Other tasks may still need one.")
+    expect(page.locator("#savings")).to_be_visible()
     assert server.requests[-1].headers["Authorization"] == "Bearer sk-right"
     press(page, "Write drafts for all waiting tasks")
     expect(page.locator("h1")).to_have_text("12 drafts have been written. New tasks get drafts as they arrive.")

@@ -8,5 +8,6 @@ import { showSavings } from "./model/savings.js";
 
 await openProjectPage("model", (page) => {
   const savings = { load: () => showSavings(page.api, page.project, byId("savings")) };
-  page.keepFresh(new ModelView(page), savings, showRetraining(page.api, page.project, byId("retraining")));
+  const retraining = showRetraining(page.api, page.project, byId("retraining"));
+  const refresher = page.keepFresh(new ModelView(page, () => refresher.soon()), savings, retraining);
 });

@@ -12,17 +12,24 @@ const POLL_INTERVAL_MS = 1_000;
 /** Loads a project's model and its runs, and shows them. Runs raise no live events, so it polls during one. */
 export class ModelView {
   #page;
+  #onNewDrafts;
   #actions = null;
   #standing;
   #runs;
   #failures;
+  /** The number of drafts that the rest of the page knows of. */
+  #drafts = null;
   #timer = 0;
   #latestLoad = 0;
   #isUnreachable = false;
 
-  /** @param {import("../frame/project-page.js").ProjectPage} page */
-  constructor(page) {
+  /**
+   * @param {import("../frame/project-page.js").ProjectPage} page
+   * @param {() => void} onNewDrafts called once the runs that wrote them have ended
+   */
+  constructor(page, onNewDrafts) {
     this.#page = page;
+    this.#onNewDrafts = onNewDrafts;
     if (page.may("curate") && !page.project.archived_at) this.#actions = new ModelActions(page, () => this.#poll());
     this.#standing = new StandingView(page.project, this.#actions);
     this.#runs = new RunList(page);
@@ -50,6 +57,11 @@ export class ModelView {
     renderIfChanged(byId("connect"), model === null, () => (model === null ? this.#connectSection() : []));
     renderIfChanged(byId("cost"), status, costSection);
     renderIfChanged(byId("connection"), model, () => connectionSection(model, this.#actions));
+    this.#drafts ??= status.predictions;
+    if (!isBusy && this.#drafts !== status.predictions) {
+      this.#drafts = status.predictions;
+      this.#onNewDrafts();
+    }
     if (isBusy && !project.archived_at) this.#pollSoon();
     return false;
   }
