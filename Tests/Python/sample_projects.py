@@ -66,6 +66,7 @@ def create_model_project(site) -> int:
         model = ProjectModel(site.lead, project)
         model.connect(server.url, key="sk-sample", prices={"request": 0.25}, limits={"window": 0, "spending": 1})
         model.run()
+    model.turn_off_holdout()
     return project["id"]
 
 

@@ -72,6 +72,13 @@ def test_a_model_is_connected_and_an_upload_reaches_the_desk_with_drafts(site, n
     expect(page.locator("h1")).to_contain_text("6 drafts have been written.")
     assert server.requests[0].headers["Authorization"] == "Bearer sk-secret"
 
+    # Otherwise, a random tenth of the tasks would come without a draft.
+    page.get_by_role("link", name="Settings", exact=True).click()
+    expect(page.locator("[name=holdout]")).to_have_value("10")
+    page.locator("[name=holdout]").fill("0")
+    page.locator("#settings-save").click()
+    expect(page.locator("#settings-unsaved")).to_be_hidden()
+
     desk = new_page(site.base)
     log_in(desk, "ada", f"/annotate/{model.project['id']}")
     for pitch in range(300, 900, 100):

@@ -6,7 +6,7 @@ import { t } from "../i18n/messages.js";
 import { actionButton } from "./actions.js";
 
 /** What all runs have used, against the spending limit. */
-export function costSection({ model, usage, predictions }) {
+export function costSection({ model, usage }) {
   if (model === null || usage.requests === 0) return [];
   const money = (amount) => formatMoney(amount, model.prices.currency);
   const limit = model.limits.spending;
@@ -22,7 +22,6 @@ export function costSection({ model, usage, predictions }) {
       usage.audio_seconds > 0 && [t("model.cost.audio"), formatLength(usage.audio_seconds)],
       usage.input_tokens > 0 && [t("model.cost.input"), formatCount(usage.input_tokens)],
       usage.output_tokens > 0 && [t("model.cost.output"), formatCount(usage.output_tokens)],
-      usage.cost > 0 && predictions > 0 && [t("model.cost.per-draft"), money(usage.cost / predictions)],
     ]),
     element("p", { class: "hint" }, isPriced ? t("model.cost.own-calculation") : t("model.cost.no-prices")),
   ].filter(Boolean);
