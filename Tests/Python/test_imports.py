@@ -184,6 +184,19 @@ def test_other_columns_stay_with_their_item(site, new_page, tmp_path):
         assert "the other columns of the imported table" in (tmp_path / format / "README.md").read_text()
 
 
+def test_the_page_takes_the_output_of_predict_for_predictions(site, reviews, new_page, tmp_path):
+    table = tmp_path / "predictions.jsonl"
+    row = {"id": "r1", "source": "a.csv", "source_sha256": "ab" * 32, "text": "Dull.", "model": "m", "label": "bad"}
+    table.write_text(json.dumps(row) + "\n")
+    page = new_page(site.base)
+    log_in(page, "lead", f"/projects/{reviews['id']}/sources")
+    with page.expect_file_chooser() as chooser:
+        page.get_by_role("button", name="Import a table").click()
+    chooser.value.set_files(table)
+    page.get_by_role("button", name="Import", exact=True).click()
+    expect(page.locator("#import-outcome")).to_contain_text("1 prediction")
+
+
 def test_a_lead_chooses_the_columns_of_a_table_on_the_page(site, reviews, new_page, tmp_path):
     table = tmp_path / "items.csv"
     table.write_text("id,text,body,shop\n1,Title,<b>First</b>,north\n1,Title,Second,south\n")

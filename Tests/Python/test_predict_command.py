@@ -1,5 +1,6 @@
 """`quorum predict` over recordings, texts, tables and versions, and the import of what it writes."""
 
+import hashlib
 import io
 import itertools
 import json
@@ -164,6 +165,38 @@ def test_words_can_come_with_a_task_number(site, tones, tmp_path):
     pd.DataFrame([row]).to_csv(tmp_path / "words.csv", index=False)
     import_predictions(site, project, tmp_path / "words.csv", "--model=m")
     assert desk(site, project)[0]["suggestion_words"] == [{"start": 3, "end": 5, "confidence": 0}]
+
+
+@pytest.mark.parametrize("words", ["[noise]", '["hello", "world"]', '[{"token": "Hello"}]'])
+def test_words_of_another_kind_do_not_stop_a_prediction_for_a_task_number(site, tones, tmp_path, words):
+    project = project_of(site, tones, ONE_CHUNK)
+    (task,) = site.lead.call("GET", f"/api/v1/projects/{project['id']}/tasks")["tasks"]
+    pd.DataFrame([{"task": task["id"], "label": "Hello, world.", "words": words}]).to_csv(tmp_path / "a.csv")
+    assert import_predictions(site, project, tmp_path / "a.csv", "--model=m")["predictions"] == 1
+    assert drafts(site, project) == ["Hello, world."]
+
+
+@pytest.mark.parametrize(
+    "own", [{}, {"id": "a", "start": "2024-05-01"}, {"start": 9, "end": 2}], ids=["text", "dates", "numbers"])
+def test_items_keep_their_own_columns_about_a_source(site, tmp_path, own):
+    origin = {"source": "crawl.warc", "source_sha256": "ab" * 32}
+    path, project = tmp_path / "a.jsonl", mood_project(site)
+    path.write_text(json.dumps({"text": "Sun.", "label": "happy"} | origin | own) + "\n")
+    done = import_predictions(site, project, path, "--model=m")
+    assert (done["items"], done["predictions"]) == (1, 1)
+    (task,) = site.lead.call("GET", f"/api/v1/projects/{project['id']}/tasks")["tasks"]
+    assert task["chunk"]["metadata"] == origin | {name: value for name, value in own.items() if name != "id"}
+
+
+def test_an_id_names_its_item_although_the_items_source_is_uploaded_too(site, tmp_path):
+    path, project = tmp_path / "a.jsonl", mood_project(site)
+    path.write_text(json.dumps({"id": "a", "text": "Sun."}) + "\n")
+    import_file(site, project, path)
+    site.upload(project, "diary.txt", b"Sun. Then rain.")
+    row = {"id": "a", "label": "happy", "source_sha256": hashlib.sha256(b"Sun. Then rain.").hexdigest()}
+    path.write_text(json.dumps(row) + "\n")
+    import_predictions(site, project, path, "--model=m")
+    assert drafts(site, project) == ["happy", None]
 
 
 @pytest.mark.parametrize(

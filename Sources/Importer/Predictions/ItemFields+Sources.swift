@@ -14,7 +14,7 @@ extension ItemColumns {
 }
 
 extension ItemFields {
-    /// - Parameter item: The row as a prediction for an imported item, if it has an ID.
+    /// - Parameter item: The row as a prediction for an imported item, if it has an ID or a text.
     func sourcePrediction(
         for file: SourcePrediction.File, _ columns: ItemColumns, _ index: Int, item: ImportedItem?, row: Int
     ) throws(ImportError) -> SourcePrediction {

@@ -17,6 +17,7 @@ actor SourceMatcher {
     private var files: [SourcePrediction.File: [UploadedFile]]?
     private var tasks: [SourceID: SourceTasks] = [:]
     private var incomplete: [Target: [TranscriptPart]] = [:]
+    /// The first task of each set of equal passages that has its prediction.
     private var predictedPassages: Set<Target> = []
     private var omissions = Omissions()
 
@@ -120,13 +121,15 @@ actor SourceMatcher {
 
     /// Of several rows with equal texts, the first is the prediction for all tasks with that text.
     private func passages(_ row: SourcePrediction, _ tasks: [TaskID]) -> [ImportedItem] {
-        guard !tasks.isEmpty, !row.prediction.label.isEmpty else {
+        // Without a text, such a row can only refer to an item that exists.
+        if tasks.isEmpty, row.text == nil, let item = row.item { return [item] }
+        guard let first = tasks.first, !row.prediction.label.isEmpty else {
             leaveOut(row, "the project split its text differently; predict the passages from quorum chunk")
             return []
         }
-        return tasks.filter { task in
-            predictedPassages.insert(Target(task: task, model: row.prediction.model)).inserted || tasks.count == 1
-        }.map { item(row.prediction, for: $0, row) }
+        let target = Target(task: first, model: row.prediction.model)
+        guard tasks.count == 1 || predictedPassages.insert(target).inserted else { return [] }
+        return tasks.map { item(row.prediction, for: $0, row) }
     }
 
     private func item(_ prediction: NewPrediction, for task: TaskID, _ row: SourcePrediction) -> ImportedItem {

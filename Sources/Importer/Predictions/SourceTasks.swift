@@ -5,13 +5,13 @@ internal import QuorumCore
 struct SourceTasks {
     struct Chunk {
         let task: TaskID
-        /// Seconds of a recording, or bytes of a text.
+        /// In seconds.
         let range: Range<Double>
     }
 
     private var recording: [Chunk] = []
-    private var passages: [PassageKey: [Chunk]] = [:]
-    private var passagesByRange: [Range<Double>: Chunk] = [:]
+    private var passages: [PassageKey: [TaskID]] = [:]
+    private var passagesByRange: [Range<Double>: (task: TaskID, text: PassageKey)] = [:]
 
     init(_ tasks: [UploadedTask]) {
         for task in tasks {
@@ -19,9 +19,9 @@ struct SourceTasks {
             case .audio(let span):
                 recording.append(Chunk(task: task.task, range: span.start..<max(span.start, span.end)))
             case .text(let span):
-                let chunk = Chunk(task: task.task, range: Double(span.startByte)..<Double(span.endByte))
-                passages[PassageKey(span.text, pair: span.pair), default: []].append(chunk)
-                passagesByRange[chunk.range] = chunk
+                let text = PassageKey(span.text, pair: span.pair)
+                passages[text, default: []].append(task.task)
+                passagesByRange[Double(span.startByte)..<Double(span.endByte)] = (task.task, text)
             }
         }
     }
@@ -49,9 +49,8 @@ struct SourceTasks {
 
     /// The passages that a row is about: those with its text, narrowed down by its bytes.
     func passages(of row: SourcePrediction) -> [TaskID] {
-        let exact = row.start.flatMap { start in row.end.flatMap { passagesByRange[start..<$0] } }?.task
-        guard let text = row.text else { return exact.map { [$0] } ?? [] }
-        let equal = passages[text]?.map(\.task) ?? []
-        return equal.first { $0 == exact }.map { [$0] } ?? equal
+        let exact = row.start.flatMap { start in row.end.flatMap { passagesByRange[start..<$0] } }
+        if let exact, row.text == nil || row.text == exact.text { return [exact.task] }
+        return row.text.flatMap { passages[$0] } ?? []
     }
 }

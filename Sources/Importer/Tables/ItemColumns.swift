@@ -11,7 +11,7 @@ struct ItemColumns {
         let subjectColumns: [Column?] =
             switch subject {
             case .items: [prediction, score, scores, model]
-            case .predictions: [label, score, scores, model] + (sourceSHA256 == nil ? [] : [source, sourceSHA256])
+            case .predictions: [label, score, scores, model]
             case .annotations: [label, annotator, at]
             case .gold: [label]
             }

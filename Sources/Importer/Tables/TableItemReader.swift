@@ -105,10 +105,18 @@ final class TableItemReader: ItemReader {
             guard fields.settings.subject == .predictions, let file = columns.file(at: index) else {
                 return try item(columns, batch.metadata, index)
             }
-            let isItem = columns.id?.cell(index) != nil && fields.project.kind.medium != .audio
+            let kind = fields.project.kind
+            let text = kind.hasTextPair ? columns.a : columns.text
+            let isItem = kind.medium != .audio && (columns.id?.cell(index) ?? text?.cell(index)) != nil
             let item = isItem ? try item(columns, batch.metadata, index) : nil
-            sourcePredictions.append(try fields.sourcePrediction(for: file, columns, index, item: item, row: row))
-            return nil
+            do {
+                sourcePredictions.append(try fields.sourcePrediction(for: file, columns, index, item: item, row: row))
+                return nil
+            } catch {
+                // An item's `start` and `end` may mean something else, such as dates.
+                guard let item else { throw error }
+                return item
+            }
         case .prodigy:
             guard let record = ProdigyRecord(batch.table, row: index) else {
                 converter.leaveOut(.record, row: row, "not written by Prodigy")
@@ -198,10 +206,11 @@ final class TableItemReader: ItemReader {
     private func prediction(
         _ label: String?, _ scores: String?, _ field: String, _ columns: ItemColumns, _ index: Int
     ) throws(ImportError) -> NewPrediction {
-        try fields.prediction(
+        // The row's task is known without its words, so a list of another kind is no reason to refuse it.
+        let words = try? fields.words(columns.words?.cell(index), of: label ?? "", row: row)
+        return try fields.prediction(
             label: label, score: columns.score?.cell(index), scores: scores, model: columns.model?.cell(index),
-            words: fields.words(columns.words?.cell(index), of: label ?? "", row: row).confidences(),
-            labelField: field, row: row)
+            words: words?.confidences() ?? [], labelField: field, row: row)
     }
 
     private func timestamp(_ text: String?) throws(ImportError) -> Timestamp? {

@@ -65,8 +65,10 @@ export class ColumnRoles {
   }
 
   #likelyContent() {
-    const { format, roles } = this.#preview;
+    const { format, roles, columns } = this.#preview;
     if (format !== null) return "items";
+    // What `quorum predict` writes repeats the texts, so it would pass for items.
+    if (roles.model && roles.label && columns.includes("source_sha256")) return "predictions";
     if (roles.annotator && roles.label) return "annotations";
     const hasContent = CONTENT_ROLES.some((role) => role in roles);
     return this.#isAudio || (!hasContent && (roles.scores || (roles.label && roles.score))) ? "predictions" : "items";
