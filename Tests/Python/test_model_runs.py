@@ -2,7 +2,9 @@
 
 import io
 import itertools
+import json
 import signal
+import time
 from datetime import datetime
 
 import pytest
@@ -119,6 +121,21 @@ def test_a_model_without_word_times_gets_one_chunk_at_a_time(site):
     assert drafts(model) == TONES and model.desk()[0]["suggestion_words"][0]["confidence"] == 0.5
 
 
+def test_music_is_not_mistaken_for_a_response_without_word_times(site, server):
+    model = project_of_tones(site)
+    model.connect(server.url, prices=PRICED["prices"], limits={"window": 4})
+    server.faults = [None, (200, {"text": " ♪ ...", "words": [{"word": " ♪", "start": 0, "end": 3}]})]
+    run = model.run()
+    assert counts(run) == ("done", 4, 0, 4) and run["empty"] == 2
+
+
+def test_tokens_that_the_server_does_not_report_count_towards_the_spending_limit(site, server):
+    model = project_of_tones(site)
+    model.connect(server.url, prices={"million_input_tokens": 1000}, limits={"window": 0, "spending": 0.2})
+    run = model.run()
+    assert run["problem"]["code"] == "spending_limit" and 0 < run["usage"]["cost"] <= 0.2
+
+
 def test_a_moved_cut_gets_new_drafts(site, server):
     model = project_of_tones(site, 2)
     model.connect(server.url)
@@ -138,6 +155,31 @@ def test_a_busy_server_is_waited_for_and_costs_nothing(site, server):
     run = model.wait()
     assert counts(run) == ("done", 2, 0, 2) and (run["usage"]["cost"], run["problem"]) == (0.2, None)
     assert server.requests[1].arrived - server.requests[0].arrived >= 2
+
+
+def test_a_late_response_does_not_hide_why_the_run_waits(site, server):
+    model = project_of_tones(site, 2)
+    model.connect(server.url, limits=ONE_CHUNK_A_REQUEST | {"concurrency": 2})
+    server.faults = ["slow", (429, {}, {"Retry-After": "600"})]
+    model.start()
+    model.wait(lambda run: run["problem"])
+    server.release()
+    run = model.wait(lambda run: run["predicted"])
+    assert run["problem"]["code"] == "rate_limited"
+    site.lead.call("DELETE", f"{model.root}/runs/{run['id']}")
+
+
+@pytest.mark.parametrize(("version", "predicted"), [("1", 4), ("2", 2)])
+def test_an_automatic_run_takes_up_what_failed_ones_left_of_its_model(tmp_path, database, server, version, predicted):
+    with running_site(tmp_path / "data", ["--private-models", *database]) as site:
+        model = ProjectModel(site.lead, site.create_project("Tones", policy="1/1", chunking=ONE_TONE_A_CHUNK))
+        model.connect(server.url, version="1")
+        server.faults = [(402, {})]
+        site.upload(model.project, "first.wav", bursts(2, rate=44_100))
+        assert counts(model.wait()) == ("failed", 0, 0, 0)
+        model.connect(server.url, version=version)
+        site.upload(model.project, "second.wav", bursts(2, rate=48_000))
+        assert counts(model.wait())[:3] == ("done", predicted, 0)
 
 
 def test_a_server_that_goes_away_is_waited_for(site):
@@ -248,6 +290,42 @@ def test_corrected_settings_reach_a_waiting_run(site, server):
     model.connect(server.url)
     finished = model.wait()
     assert (finished["id"], *counts(finished)) == (run["id"], "done", 2, 0, 1)
+
+
+def test_new_settings_wait_for_a_slow_response_that_is_paid_for(tmp_path, database):
+    def respond(request):
+        if request is server.requests[0]:
+            time.sleep(13)  # Longer than a cancelled request is given.
+        return transcribe_tones(request)
+
+    with running_site(tmp_path / "data", ["--private-models", *database]) as site, ModelServer(respond) as server:
+        model = project_of_tones(site, 3)
+        limits = ONE_CHUNK_A_REQUEST | {"concurrency": 2, "requests_per_minute": 60}
+        model.connect(server.url, prices=PRICED["prices"], limits=limits)
+        model.start()
+        server.wait(1)
+        model.connect(server.url, **PRICED)
+        assert counts(model.wait()) == ("done", 3, 0, 3)
+
+
+def test_a_run_goes_on_with_the_labels_that_were_changed_during_it(site):
+    def respond(request):
+        ((name, member),) = request.json["response_format"]["json_schema"]["schema"]["properties"].items()
+        content = json.dumps({name: member["enum"][0]})
+        return {"choices": [{"message": {"content": content}, "finish_reason": "stop"}]}
+
+    project = site.create_project(next(names), kind="classification", labels=["happy", "sad", "calm"], policy="1/1")
+    model, path = ProjectModel(site.lead, project), f"/api/v1/projects/{project['id']}"
+    site.lead.call("POST", f"{path}/imports?filename=a.csv", b"text\none\ntwo\nthree\n", "application/octet-stream")
+    with ModelServer(respond) as server:
+        model.connect(server.url, "chat", prices=PRICED["prices"])
+        server.faults = ["slow"]
+        model.start()
+        server.wait(1)
+        site.lead.call("POST", f"{path}/label-changes", {"action": "retire", "labels": ["happy"], "confirm": True})
+        server.release()
+        assert counts(model.wait()) == ("done", 3, 0, 3)
+    assert [b"happy" in request.body for request in server.requests] == [True, False, False]
 
 
 @pytest.mark.parametrize(("settings", "expected"), [

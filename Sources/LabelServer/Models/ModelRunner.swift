@@ -50,7 +50,7 @@ final class ModelRunner: Service {
         let lease = JobLease(duration: settings.jobLease, logger: logger) { [store, settings] _, _ in
             try await store.renew(claim, for: settings.jobLease, at: .now)
         } isValid: { [store] in
-            try await store.isValid(claim)
+            try await store.holdsLease(claim)
         }
         let outcome = await lease.hold { _ in
             let problem: ModelProblem?
@@ -76,8 +76,7 @@ final class ModelRunner: Service {
 
     /// - Returns: The problem that stopped the run, or nil if it is done.
     private func perform(_ claim: ModelRunClaim, token: Secret) async throws -> ModelProblem? {
-        let model = claim.model
-        let project = try await store.project(claim.run.project)
+        let (model, project) = (claim.model, claim.project)
         var key: String?
         if let stored = model.key {
             let origin = try OutboundURL(model.settings.url, allowsPrivate: true).origin

@@ -19,7 +19,7 @@ actor WaitingTasks: PredictionQueue {
         self.store = store
         self.claim = claim
         self.model = model
-        cursor = TaskID(run.firstTask.value - 1)
+        cursor = TaskID(try await store.includeLeftoverTasks(in: claim, model: model).value - 1)
         let waiting = try await store.countUnpredictedTasks(in: run.project, by: model, after: cursor)
         // Tasks that arrive later are left to the next run.
         remaining = min(waiting, run.maxTasks.map { max(0, $0 - run.finishedTasks) } ?? waiting)

@@ -5,6 +5,8 @@ package import QuorumCore
 package struct ModelRunClaim: Sendable {
     package let run: ModelRun
     package let model: ConnectedModel
+    /// As it was when the run was claimed. No more tasks are sent under this claim once its answers have changed.
+    package let project: Project
     let attempt: Int
     /// Identifies the holder of the lease, who may outlast the claim to collect responses.
     let audioTokenHash: String
@@ -18,7 +20,8 @@ extension LabelStore {
         audioTokenHash: String, for lease: Duration, at: Timestamp
     ) async throws(StoreError) -> ModelRunClaim? {
         try await write { (db) throws(StoreError) in
-            // A lease that ends more than `maxDelay` ahead means that the clock was set back.
+            // A lease that ends more than `maxDelay` ahead means that the clock was set back. Ordering by an
+            // expression keeps SQLite from scanning all past runs in ID order.
             let due = try db.first(
                 """
                 SELECT r.id, r.project FROM model_run r
@@ -30,7 +33,7 @@ extension LabelStore {
                     AND (r.state = 'running' OR NOT EXISTS (
                         SELECT 1 FROM model_run o WHERE o.project = r.project AND o.state IN ('queued', 'running')
                             AND (o.state = 'running' OR o.id < r.id)))
-                ORDER BY r.id LIMIT 1 \(db.dialect.forUpdateSkippingLocked)
+                ORDER BY r.id + 0 LIMIT 1 \(db.dialect.forUpdateSkippingLocked)
                 """, at, at.advanced(by: JobRules.maxDelay))
             guard let (id, project) = try due?.decode(ModelRunID.self, ProjectID.self) else { return nil }
             guard let model = try db.model(of: project) else {
@@ -45,21 +48,48 @@ extension LabelStore {
                 """, id, at.advanced(by: lease), audioTokenHash
             ).decode()
             return ModelRunClaim(
-                run: try db.modelRun(id, in: project), model: model, attempt: attempt, audioTokenHash: audioTokenHash)
+                run: try db.modelRun(id, in: project), model: model, project: try db.project(project),
+                attempt: attempt, audioTokenHash: audioTokenHash)
         }
     }
 
-    /// - Returns: Whether the claim is still valid.
+    /// - Returns: Whether the lease is still held.
     package func renew(_ claim: ModelRunClaim, for lease: Duration, at: Timestamp) async throws(StoreError) -> Bool {
         try await write { (db) throws(StoreError) in
             try db.run(
-                "UPDATE model_run SET leased_until = $3 WHERE \(ModelRun.isClaimed)", claim.run.id, claim.attempt,
-                at.advanced(by: lease)) == 1
+                "UPDATE model_run SET leased_until = $4 WHERE \(ModelRun.isLeased)", claim.run.id, claim.attempt,
+                claim.audioTokenHash, at.advanced(by: lease)) == 1
         }
     }
 
-    package func isValid(_ claim: ModelRunClaim) async throws(StoreError) -> Bool {
-        try await read { (db) throws(StoreError) in try db.isValid(claim) }
+    package func holdsLease(_ claim: ModelRunClaim) async throws(StoreError) -> Bool {
+        try await read { (db) throws(StoreError) in
+            try db.first(
+                "SELECT 1 FROM model_run WHERE \(ModelRun.isLeased)", claim.run.id, claim.attempt, claim.audioTokenHash)
+                != nil
+        }
+    }
+
+    /// Extends an automatic run over the tasks that the failed ones before it left unsent. Otherwise its success would
+    /// hide that they have no prediction.
+    ///
+    /// - Parameter model: The name of the run's predictions. Only a person sends earlier tasks to another model.
+    /// - Returns: The run's first task.
+    package func includeLeftoverTasks(in claim: ModelRunClaim, model: String) async throws(StoreError) -> TaskID {
+        let run = claim.run
+        guard run.isAutomatic else { return run.firstTask }
+        return try await write { (db) throws(StoreError) in
+            let earlierRuns = "FROM model_run WHERE project = $1 AND id < $2 AND automatic = 1"
+            let leftover = try db.one(
+                """
+                SELECT MIN(first_task) \(earlierRuns) AND (model IS NULL OR model = $3)
+                    AND id > COALESCE((SELECT id \(earlierRuns) AND state <> 'failed' ORDER BY id DESC LIMIT 1), 0)
+                """, run.project, run.id, model
+            ).decode(TaskID?.self)
+            guard let leftover, leftover < run.firstTask else { return run.firstTask }
+            try db.run("UPDATE model_run SET first_task = $2 WHERE id = $1", run.id, leftover)
+            return leftover
+        }
     }
 
     /// Records the name of the run's predictions, and how many tasks it has in all.
@@ -108,6 +138,12 @@ extension LabelStore {
 extension ModelRun {
     /// A condition on `model_run`: attempt `$2` of run `$1` is the current one, and may go on.
     static let isClaimed = "id = $1 AND attempt = $2 AND state = 'running' AND \(isProjectActive("model_run"))"
+
+    /// Like `isClaimed`, but the holder of token hash `$3` keeps the lease until the responses that it pays for are in.
+    fileprivate static let isLeased = """
+        id = $1 AND audio_token_hash = $3 AND (\(isClaimed) OR cost > 0 AND EXISTS (
+            SELECT 1 FROM model_task m WHERE m.project = model_run.project AND m.outcome = 'sent'))
+        """
 
     fileprivate static func isProjectActive(_ run: String) -> String {
         """

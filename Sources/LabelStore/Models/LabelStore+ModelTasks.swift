@@ -68,12 +68,14 @@ extension LabelStore {
     /// Records that tasks are about to be sent, and adds the request's estimate to the run.
     ///
     /// - Returns: The tasks that no longer wait. Unless it is empty, nothing was recorded.
-    /// - Throws: `.stale` if the claim is no longer valid.
+    /// - Throws: `.stale` if the claim is no longer valid, or if the project's possible answers have changed.
     package func willSend(
         _ tasks: [TaskID], to model: String, charging estimate: ModelUsage, under claim: ModelRunClaim
     ) async throws(StoreError) -> Set<TaskID> {
         try await write { (db) throws(StoreError) in
-            guard try db.isValid(claim) else { throw StoreError(.stale, "Run \(claim.run.id) has been stopped.") }
+            // Lock order: project, tasks, run. Predictions among outdated labels would be paid for in vain.
+            guard try db.isValid(claim), try db.lockProjectSettings(claim.run.project).answers == claim.project.answers
+            else { throw StoreError(.stale, "Run \(claim.run.id) has been stopped.") }
             let waiting = try db.query(tasks, after: []) {
                 "SELECT t.id FROM task t WHERE t.id IN \($0) AND \(LabelingTask.awaitsAnswers) \(db.dialect.forKeyShare)"
             }.decodeAll(TaskID.self)
@@ -183,9 +185,9 @@ extension Connection {
             ["task", "model", "project", "run", "outcome", "problem", "problem_status", "problem_detail"])
         try run(
             """
-            UPDATE model_run SET predicted = predicted + $2, empty = empty + $3, failed = failed + $4,
-                \(ModelRun.noProblem)
-            WHERE id = $1
+            UPDATE model_run SET predicted = predicted + $2, empty = empty + $3, failed = failed + $4 WHERE id = $1
             """, id, items.count, rows.count - items.count - failed, failed)
+        // A response that was already on its way does not end the wait that another request was told to keep.
+        try run("UPDATE model_run SET \(ModelRun.noProblem) WHERE id = $1 AND retry_at <= $2", id, at)
     }
 }

@@ -69,15 +69,20 @@ package struct PredictionLoop: Sendable {
                     pending = (Array(pending) + page)[...]
                     isExhausted = page.isEmpty
                 }
-                guard state.stop == nil, !pending.isEmpty else { break }
+                guard state.stop == nil, !state.isCancelled, !pending.isEmpty else { break }
                 let batch = nextBatch(of: &pending)
                 group.addTask {
                     defer { freeSlot.yield() }
-                    try await send(batch)
+                    do {
+                        try await send(batch)
+                    } catch is CancellationError {
+                        // Rethrowing would cancel the other requests, which may be billed.
+                        state.cancel()
+                    }
                 }
             }
         }
-        try Task.checkCancellation()
+        if Task.isCancelled || state.isCancelled { throw CancellationError() }
         return state.stop
     }
 

@@ -10,6 +10,7 @@ package protocol PredictionQueue: Sendable {
     /// Records that items are about to be sent, and charges the estimate, so that a crash loses neither fact.
     ///
     /// - Returns: The IDs of items that no longer need a prediction. Unless it is empty, nothing was recorded.
+    /// - Throws: `CancellationError` to end the run once the requests in flight have finished.
     func willSend(_ items: [ModelItem], charging estimate: ModelUsage) async throws -> Set<Int64>
 
     /// Records the end of a request.
@@ -19,6 +20,6 @@ package protocol PredictionQueue: Sendable {
     ///   - correction: What the request used, minus the estimate.
     func didSend(_ items: [ModelItem], outcomes: [ModelOutcome]?, correction: ModelUsage) async throws
 
-    /// Reports the problem that holds up the run. It lasts until the next outcomes are recorded.
+    /// Reports the problem that holds up the run. It lasts until outcomes are recorded after the delay.
     func isRetrying(after problem: ModelProblem, in delay: Duration) async throws
 }

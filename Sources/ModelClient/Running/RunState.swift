@@ -10,6 +10,7 @@ final class RunState: Sendable {
         var requestsInFlight = 0
         var consecutiveFailures = 0
         var stop: ModelProblem?
+        var isCancelled = false
     }
 
     private enum Admission {
@@ -35,6 +36,13 @@ final class RunState: Sendable {
 
     func stop(because problem: ModelProblem) {
         state.withLock { $0.stop = $0.stop ?? problem }
+    }
+
+    var isCancelled: Bool { state.withLock { $0.isCancelled } }
+
+    /// Starts no more requests, but leaves those in flight alone.
+    func cancel() {
+        state.withLock { $0.isCancelled = true }
     }
 
     /// Waits until the limits allow a request, and reserves its estimated cost.
@@ -78,7 +86,7 @@ final class RunState: Sendable {
 
     private func admission(costing estimate: Double) -> Admission {
         state.withLock { state in
-            guard state.stop == nil else { return .denied }
+            guard state.stop == nil, !state.isCancelled else { return .denied }
             let now = ContinuousClock.now
             guard state.nextStart <= now else { return .wait(state.nextStart - now) }
             // The tolerance absorbs rounding: three requests at 0.1 fit a limit of 0.3.

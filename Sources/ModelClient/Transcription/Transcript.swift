@@ -20,7 +20,10 @@ struct Transcript {
 
     let words: [Word]
 
-    var isTimed: Bool { words.isEmpty || words.contains { $0.time != nil } }
+    /// False for silence, and for the marks such as "♪" or "..." that Whisper writes where nobody speaks.
+    var hasSpeech: Bool { words.contains { $0.scalars.contains(where: \.isSpoken) } }
+
+    var isTimed: Bool { !hasSpeech || words.contains { $0.time != nil } }
 
     /// Deals the words out to the adjacent chunks that make up the audio. Each word goes to one chunk, in order,
     /// and its time then counts from the start of that chunk.
@@ -42,7 +45,7 @@ struct Transcript {
 
     /// The transcript as an answer. Its score is that of its least certain word, because one wrong word makes it wrong.
     var outcome: ModelOutcome {
-        guard words.contains(where: { $0.scalars.contains(where: \.isSpoken) }) else { return .empty }
+        guard hasSpeech else { return .empty }
         var text: [Unicode.Scalar] = []
         var confidences: [WordConfidence] = []
         var times: [WordTime] = []

@@ -71,10 +71,10 @@ final class TranscriptionClient: Predictor {
         let (response, style) = try await transcribe(
             audio.wav(of: chunks), language: items[0].language, isWindow: items.count > 1)
         let transcript = response.transcript
-        let usage = response.usage(ofAudio: items.audioSeconds)
+        let usage = response.usage(estimate: estimatedUsage(of: items))
         capabilities.withLock {
             $0.style = style
-            if !transcript.words.isEmpty { $0.hasWordTimes = transcript.isTimed }
+            if transcript.hasSpeech { $0.hasWordTimes = transcript.isTimed }
         }
         guard items.count == 1 || transcript.isTimed else {
             throw ModelError(.incompleteResponse, detail: "it has no word times", usage: usage)

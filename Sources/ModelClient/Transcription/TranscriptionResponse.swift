@@ -59,10 +59,15 @@ struct TranscriptionResponse: Decodable {
         return Transcript(text, pieces: pieces)
     }
 
-    /// - Parameter seconds: The length of the audio that was sent. Providers round it up, but not by minutes.
-    func usage(ofAudio seconds: Double) -> ModelUsage {
-        ModelUsage(
-            requests: 1, audioSeconds: min(max(usage?.seconds ?? seconds, 0), seconds + 60),
-            inputTokens: Int(max(usage?.inputTokens ?? 0, 0)), outputTokens: Int(max(usage?.outputTokens ?? 0, 0)))
+    /// - Parameter estimate: Stands for what the server does not report, so that the spending limit still holds.
+    func usage(estimate: ModelUsage) -> ModelUsage {
+        var used = estimate
+        // Providers round the length up, but not by minutes.
+        if let seconds = usage?.seconds { used.audioSeconds = min(max(seconds, 0), estimate.audioSeconds + 60) }
+        if let usage, usage.inputTokens != nil || usage.outputTokens != nil {
+            used.inputTokens = Int(max(usage.inputTokens ?? 0, 0))
+            used.outputTokens = Int(max(usage.outputTokens ?? 0, 0))
+        }
+        return used
     }
 }
