@@ -47,6 +47,17 @@ import Testing
         #expect(try answers(json, chunks: [1])[0]?.words.map(\.confidence) == [1, 0.5])
     }
 
+    @Test func aProbabilityThatIsNotANumberCostsOnlyItself() throws {
+        let json = """
+            {"text": "NaN bread", "words": [{"word": "NaN", "start": 0, "end": 1, "probability": NaN},
+                {"word": "bread", "start": 1, "end": 2, "probability": 0.8}], "segments": [{"avg_logprob": -Infinity}]}
+            """
+        let words = [WordConfidence(start: 4, end: 9, confidence: 0.8)]
+        let answer = try #require(try answers(json, chunks: [2])[0])
+        #expect(answer.label == "NaN bread")
+        #expect(answer.words == words)
+    }
+
     @Test func textWithoutSpacesIsDividedBetweenItsWords() throws {
         let json = """
             {"text": "今日は晴れ。明日は雨。", "words": [{"word": "今日は", "start": 0, "end": 1},

@@ -12,7 +12,7 @@ import soundfile
 
 from conftest import Site, running_site, set_up_token
 from cut_support import bursts, current_tasks, move_end
-from export_support import PASSWORD, Client, Server
+from export_support import PASSWORD, Client, Server, wait_for
 from lifecycle_support import refusal
 from model_support import ModelServer, ProjectModel, transcribe_tones
 
@@ -134,6 +134,25 @@ def test_tokens_that_the_server_does_not_report_count_towards_the_spending_limit
     model.connect(server.url, prices={"million_input_tokens": 1000}, limits={"window": 0, "spending": 0.2})
     run = model.run()
     assert run["problem"]["code"] == "spending_limit" and 0 < run["usage"]["cost"] <= 0.2
+
+
+def test_a_language_that_the_model_rejects_does_not_cost_the_others_their_confidences(site):
+    def respond(request):
+        if request.form.get("language") == ["lb"]:
+            return 400, {"error": {"message": "Unknown language."}}
+        heard = transcribe_tones(request)
+        return heard if request.form["response_format"] == ["verbose_json"] else {"text": heard["text"]}
+
+    project = site.create_project(next(names), policy="1/1", chunking=ONE_TONE_A_CHUNK)
+    sources = f"/api/v1/projects/{project['id']}/sources"
+    for count, language in enumerate(("lb", "en"), 2):
+        site.lead.call("POST", f"{sources}?filename={language}.wav&language={language}", bursts(count), "audio/wav")
+        wait_for(lambda: all(each["state"] == "ready" for each in site.lead.call("GET", sources)["sources"]), "chunks")
+    with ModelServer(respond) as server:
+        model = ProjectModel(site.lead, project)
+        model.connect(server.url)
+        assert counts(model.run()) == ("done", 5, 0, 3)
+    assert ["suggestion_words" in task for task in model.desk()] == [False, False, True, True, True]
 
 
 def test_a_moved_cut_gets_new_drafts(site, server):

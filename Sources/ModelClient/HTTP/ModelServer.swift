@@ -104,22 +104,3 @@ private final class RequestProgress: Sendable {
         AsyncStream { self.hasStarted.exchange(true, ordering: .relaxed) ? nil : body }
     }
 }
-
-extension JSONDecoder {
-    /// Decodes a model's response, whose keys are in `snake_case`.
-    static func response<Body: Decodable>(_ type: Body.Type, from data: Data) throws(ModelError) -> Body {
-        let decoder = JSONDecoder()
-        decoder.keyDecodingStrategy = .convertFromSnakeCase
-        do {
-            return try decoder.decode(type, from: data)
-        } catch DecodingError.keyNotFound(let key, _) {
-            throw ModelError(.invalidResponse, detail: "\"\(key.stringValue)\" is missing")
-        } catch DecodingError.typeMismatch(_, let context), DecodingError.valueNotFound(_, let context) {
-            let path = context.codingPath.map { $0.intValue.map(String.init) ?? $0.stringValue }.joined(separator: ".")
-            throw ModelError(.invalidResponse, detail: "\(path.isEmpty ? "it" : "\"\(path)\"") has the wrong type")
-        } catch {
-            guard data.first == UInt8(ascii: "{") else { throw ModelError(.invalidResponse, detail: "it is not JSON") }
-            throw ModelError(.incompleteResponse, detail: "its JSON is cut off or damaged")
-        }
-    }
-}

@@ -9,7 +9,7 @@ struct LabelStudioResponse {
     private let body: JSONTree
 
     init(_ data: Data) throws(ModelError) {
-        guard let body = JSONTree(Self.standardJSON(data)) else {
+        guard let body = JSONTree(String(decoding: data.standardJSON, as: UTF8.self)) else {
             guard data.first == UInt8(ascii: "{") else { throw ModelError(.invalidResponse, detail: "it is not JSON") }
             throw ModelError(.incompleteResponse, detail: "its JSON is cut off or damaged")
         }
@@ -37,23 +37,4 @@ struct LabelStudioResponse {
 
     /// Some backends pass on the `ModelResponse` of label-studio-ml 2, whose `predictions` hold the list.
     private static func unwrapped(_ value: JSONTree) -> JSONTree { value["predictions"] ?? value }
-
-    /// Replaces `NaN` and `Infinity` with null. Python writes them, for example as the mean score of no spans.
-    private static func standardJSON(_ data: Data) -> String {
-        let constants = ["NaN", "Infinity", "-Infinity"].map { Array($0.utf8) }
-        var rest = [UInt8](data)[...]
-        var json: [UInt8] = []
-        var (isInString, isEscaped) = (false, false)
-        while let byte = rest.first {
-            if !isInString, let constant = constants.first(where: { $0[0] == byte && rest.starts(with: $0) }) {
-                json += "null".utf8
-                rest.removeFirst(constant.count)
-                continue
-            }
-            if byte == UInt8(ascii: "\""), !isEscaped { isInString.toggle() }
-            isEscaped = byte == UInt8(ascii: "\\") && !isEscaped
-            json.append(rest.removeFirst())
-        }
-        return String(decoding: json, as: UTF8.self)
-    }
 }

@@ -28,7 +28,8 @@ final class TranscriptionClient: Predictor {
     private let settings: ModelSettings
     private let server: ModelServer
     private let audio: any ModelAudio
-    private let capabilities = Mutex(Capabilities())
+    /// By language, because a language that the server rejects must not cost the others their word times.
+    private let capabilities = Mutex<[String?: Capabilities]>([:])
 
     init(_ settings: ModelSettings, server: ModelServer, audio: any ModelAudio) {
         self.settings = settings
@@ -40,7 +41,8 @@ final class TranscriptionClient: Predictor {
 
     func batchLength(of items: ArraySlice<ModelItem>) -> Int {
         // A window that comes back without word times must be sent again, so only a free model is tried with one.
-        guard capabilities.withLock({ $0.hasWordTimes }) ?? settings.prices.isFree else { return 1 }
+        let hasWordTimes = capabilities.withLock { $0[items.first?.language]?.hasWordTimes }
+        guard hasWordTimes ?? settings.prices.isFree else { return 1 }
         var (length, lengthAtPause, seconds) = (0, 0, 0.0)
         for index in items.indices {
             guard let span = items[index].audio else { break }
@@ -68,13 +70,14 @@ final class TranscriptionClient: Predictor {
     func predict(_ items: [ModelItem]) async throws -> ModelResponse {
         let chunks = items.compactMap(\.audio)
         guard chunks.count == items.count else { throw ModelError(.unreadableAudio, detail: "the item is a text") }
+        let language = items[0].language
         let (response, style) = try await transcribe(
-            audio.wav(of: chunks), language: items[0].language, isWindow: items.count > 1)
+            audio.wav(of: chunks), language: language, isWindow: items.count > 1)
         let transcript = response.transcript
         let usage = response.usage(estimate: estimatedUsage(of: items))
         capabilities.withLock {
-            $0.style = style
-            if transcript.hasSpeech { $0.hasWordTimes = transcript.isTimed }
+            $0[language, default: Capabilities()].style = style
+            if transcript.hasSpeech { $0[language]?.hasWordTimes = transcript.isTimed }
         }
         guard items.count == 1 || transcript.isTimed else {
             throw ModelError(.incompleteResponse, detail: "it has no word times", usage: usage)
@@ -87,7 +90,7 @@ final class TranscriptionClient: Predictor {
     private func transcribe(
         _ wav: [UInt8], language: String?, isWindow: Bool
     ) async throws -> (TranscriptionResponse, Style) {
-        var styles = isWindow ? [.timed] : capabilities.withLock { $0.style.map { [$0] } } ?? Style.allCases
+        var styles = isWindow ? [.timed] : capabilities.withLock { $0[language]?.style.map { [$0] } } ?? Style.allCases
         while true {
             let style = styles.removeFirst()
             let form = form(wav, language: language, style: style)
