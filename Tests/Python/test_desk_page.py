@@ -104,6 +104,8 @@ def test_unsent_answers_survive_an_expired_session_and_are_sent_once_by_two_tabs
     team = Team(site, ["ada"], tasks=4)
     page = open_desk(new_page, team, "ada")
     page.expected.append("401")
+    # Otherwise a request for the task's context could notice the expiry before the answer is given.
+    page.wait_for_load_state("networkidle")
     page.context.clear_cookies()
     page.keyboard.press("2")
     page.wait_for_url("**/login*")
@@ -112,6 +114,17 @@ def test_unsent_answers_survive_an_expired_session_and_are_sent_once_by_two_tabs
     page.context.new_page().goto(f"/annotate/{team.id}")
     expect(page.locator("#counter")).to_have_text("1 answer today")
     assert team.votes() == [["dog"], [], [], []]
+
+
+def test_several_requests_that_find_the_session_expired_lead_to_the_login_page(site, new_page):
+    team = Team(site, ["ada"], tasks=4)
+    page = open_desk(new_page, team, "ada")
+    page.expected.append("401")
+    page.wait_for_load_state("networkidle")
+    page.context.clear_cookies()
+    # Showing the next task makes two requests of its own.
+    page.keyboard.press("Escape")
+    expect(page.get_by_role("button", name="Log in")).to_be_visible()
 
 
 def test_of_two_people_on_one_task_the_late_one_is_told(site, new_page):

@@ -7,6 +7,10 @@ import { showToast } from "../ui/toast.js";
 import { accountLinks, showHeader } from "./header.js";
 import { claimTab, clearLeftovers } from "./leftovers.js";
 
+const REDIRECT_GUARD_MS = 5000;
+
+let nextRedirectAt = 0;
+
 /** The current user, for pages that require a login. */
 export class Session {
   /** What the page has to do while it still has a session. */
@@ -59,6 +63,10 @@ async function fetchSession(api) {
   }
 }
 
+/** Several requests can get 401 at once, and Chromium never finishes a navigation that is started twice. */
 function goToLogin() {
+  // The guard expires, because the user may choose to stay for an unsaved form.
+  if (performance.now() < nextRedirectAt) return;
+  nextRedirectAt = performance.now() + REDIRECT_GUARD_MS;
   location.replace(`/login?next=${encodeURIComponent(location.pathname + location.search + location.hash)}`);
 }
