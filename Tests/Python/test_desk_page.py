@@ -261,7 +261,8 @@ def test_an_answer_on_which_the_server_keeps_failing_holds_up_only_its_own_task(
     expect(shown_text(page)).to_have_text("Text 0")
     page.keyboard.type("212")
     expect(page.get_by_text("The server keeps failing")).to_be_visible()
-    assert team.votes() == [[], ["cat"], ["dog"]]
+    # The notice can appear while the other answers are still on their way.
+    wait_for(lambda: team.votes() == [[], ["cat"], ["dog"]], "the answers to the other tasks")
     assert set(methods) == {"POST"}
     page.unroute(failing)
     page.get_by_role("button", name="Try now").click()
