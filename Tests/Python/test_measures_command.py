@@ -86,6 +86,13 @@ def test_quiet_leaves_files_and_the_exit_code(tmp_path):
     run("--train", path, "--quiet", "--fail-on", "leakage", expect=(0,))
 
 
+def test_a_gate_on_a_family_that_was_not_measured_gets_a_warning(tmp_path):
+    path = write(frame(3, 50), tmp_path / "t.csv")
+    gated = ["--train", path, "--test", path, "--quiet", "--fail-on", "leakage"]
+    assert "names leakage, but none of its checks ran" in run(*gated, "--checks", "duplicates", expect=(0,)).stderr
+    assert run(*gated, "--checks", "leakage.exact_overlap", expect=(1,)).stderr == ""
+
+
 def test_only_what_is_new_fails(tmp_path):
     train, old = write(frame(3, 200), tmp_path / "train.csv"), tmp_path / "old.json"
     tests = {rows: write(frame(3, 200).tail(rows), tmp_path / f"{rows}.csv") for rows in (20, 40)}

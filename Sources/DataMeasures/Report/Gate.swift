@@ -77,6 +77,13 @@ public struct Gate: Equatable, Sendable {
     /// The ids of the checks that are named individually, and so must run.
     package var requiredChecks: Set<String> { Set(rules.filter(\.namesCheck).flatMap { $0.checks ?? [] }) }
 
+    /// The families that the rules name, but none of whose checks were chosen for a report.
+    package func familiesLeftOut(of report: Report) -> [String] {
+        let leftOut = rules.filter { !$0.namesCheck }.compactMap(\.checks)
+            .filter { $0.allSatisfy { report[check: $0] == nil } }
+        return Set(leftOut.joined().map { String($0.prefix { $0 != "." }) }).sorted()
+    }
+
     /// Returns the failures in report order.
     public func failures(in report: Report) -> [Failure] {
         let named = requiredChecks

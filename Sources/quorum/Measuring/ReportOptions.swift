@@ -75,6 +75,10 @@ struct ReportOptions: ParsableArguments {
 
     /// Exits with 1 if the report fails `--fail-on`, and prints the reasons that the report itself does not show.
     func enforceGate(_ report: Report, _ gate: Gate) throws {
+        for family in gate.familiesLeftOut(of: report) {
+            let warning = "warning: --fail-on names \(family), but none of its checks ran; add it to --checks\n"
+            FileHandle.standardError.write(Data(warning.utf8))
+        }
         let failures = gate.failures(in: report)
         for failure in failures where !failure.couldRun || (gate.needsComparison && !quiet) {
             let message =
