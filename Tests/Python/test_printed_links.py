@@ -33,6 +33,12 @@ def test_the_setup_link_uses_the_public_url(tmp_path):
         assert link == f"https://quorum.example.org/setup?token={token}"
 
 
+def test_a_public_url_that_cannot_be_used_gets_a_warning(tmp_path, capfd):
+    with setup_link(tmp_path, "--public-url", "quorum.example.org") as link:
+        assert link.startswith("http://127.0.0.1:")
+    assert "--public-url is ignored" in capfd.readouterr().err
+
+
 def test_an_invitation_uses_the_public_url(site):
     site.create_project("Calls")
     invite = [quorum_binary(), "user", "invite", "--data", site.data, "--project", "Calls", "--role", "annotator"]

@@ -73,6 +73,9 @@ struct ServeCommand: AsyncParsableCommand {
         let publicURL = configuration.login.publicURL.value.flatMap(PublicURL.init(argument:))
         let traces = configuration.work.traces.settings
         let logger = WorkOptions.logger(configuration.work.logLevel.value, isTraced: traces != nil)
+        if publicURL == nil, configuration.login.publicURL.value != nil {
+            logger.warning("--public-url is ignored; give a URL such as https://quorum.example.org")
+        }
         do {
             try await TraceExport.withTracing(traces, logger: logger) { spans in
                 try await Server.run(settings(configuration), spans: spans, logger: logger) { address in
@@ -106,7 +109,7 @@ struct ServeCommand: AsyncParsableCommand {
         settings.trustedProxies = configuration.trustedProxies.value.flatMap(TrustedProxies.init) ?? .none
         settings.maxUploadBytes = configuration.maxUpload.value
         settings.uploadLifetime = .seconds(3600 * configuration.uploadLife.value)
-        settings.publicURL = configuration.login.publicURL.value
+        settings.publicURL = configuration.login.publicURL.value.flatMap(PublicURL.init(argument:))?.url(of: "")
         settings.openID = configuration.login.provider
         settings.allowsPasswords = !configuration.login.noPasswords.value
         return settings
