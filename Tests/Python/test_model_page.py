@@ -118,6 +118,20 @@ def test_errors_appear_at_their_fields_and_the_key_is_kept_replaced_and_removed(
     expect(page.locator("h1")).to_have_text("No model is connected.")
 
 
+def test_an_edit_does_not_undo_a_version_that_a_trainer_set_meanwhile(site, new_page, server):
+    model = project_of_tones(site, 1)
+    model.connect(server.url, version="1")
+    page = open_page(site, new_page, model)
+    page.expected.append("412")
+    press(page, "Edit the settings")
+    page.get_by_label("API key").fill("sk-new")
+    model.connect(server.url, version="2")
+    press(page.get_by_role("dialog"), "Save")
+    expect(page.get_by_role("dialog")).to_contain_text("Someone else changed the settings")
+    saved = site.lead.call("GET", model.root)["model"]
+    assert (saved["version"], saved["has_key"]) == ("2", False)
+
+
 def test_a_wrong_key_stops_a_trial_which_continues_with_the_right_one(site, new_page, server):
     model = project_of_tones(site, 12)
     model.connect(server.url, key="sk-wrong")

@@ -14,13 +14,16 @@ struct ModelController: Controller {
     private let after = QueryParameter.after(TaskID.self, noun: "task")
     private let limit = QueryParameter.limit(max: 200, default: 25)
     private let token = QueryParameter.string("token")
+    private let ifMatch = Parameter(
+        name: "If-Match", schema: .nonEmptyString, isRequired: false,
+        description: "The ETag of the settings that are replaced. The response is 412 if it is out of date.")
 
     var endpoints: [Endpoint] {
         Endpoint(
             .get, "projects/:project/model", name: "get_model",
             summary: "Get a project's model and what it has cost",
             access: .member(.results, scopes: [.read]),
-            response: .json(ModelStatusJSON.self)
+            response: .jsonWithETag(ModelStatusJSON.self)
         ) { _, context in
             try await status(for: context)
         }
@@ -29,10 +32,16 @@ struct ModelController: Controller {
             .put, "projects/:project/model", name: "connect_model",
             summary: "Connect a model, or replace its settings",
             access: .member(.curate, scopes: [.manage]),
+            headers: [ifMatch],
             body: .json(ModelDraft.self),
-            response: .json(ModelStatusJSON.self)
+            response: .jsonWithETag(ModelStatusJSON.self)
         ) { request, context, draft in
-            try await models.connect(draft, requestOrigin: request.head.authority.map { "http://\($0)" }, by: context)
+            let current = try await models.store.model(of: context.project)
+            guard try etag(of: current, for: context).isListed(in: request.headers[.ifMatch] ?? "*") else {
+                throw StoreError.staleModel
+            }
+            try await models.connect(
+                draft, replacing: current, requestOrigin: request.head.authority.map { "http://\($0)" }, by: context)
             return try await status(for: context)
         }
 
@@ -117,10 +126,16 @@ struct ModelController: Controller {
         }
     }
 
-    private func status(for member: MemberContext) async throws -> ModelStatusJSON {
+    private func status(for member: MemberContext) async throws -> (ModelStatusJSON, EntityTag) {
         let model = try await models.store.model(of: member.project)
-        return try await ModelStatusJSON(
-            model.map { ModelJSON($0, for: member.role) }, spending: models.store.modelSpending(in: member.project))
+        let spending = try await models.store.modelSpending(in: member.project)
+        let status = ModelStatusJSON(model.map { ModelJSON($0, for: member.role) }, spending: spending)
+        return (status, try etag(of: model, for: member))
+    }
+
+    /// Covers only the settings, so that a run's spending does not make an edit stale.
+    private func etag(of model: ConnectedModel?, for member: MemberContext) throws -> EntityTag {
+        try EntityTag(of: model.map { ModelJSON($0, for: member.role) })
     }
 }
 

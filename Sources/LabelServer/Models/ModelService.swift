@@ -23,15 +23,17 @@ struct ModelService: Sendable {
 
     /// - Parameter requestOrigin: The address at which the caller reached this server.
     /// - Throws: `DomainError` that names the invalid field.
-    func connect(_ draft: ModelDraft, requestOrigin: String?, by manager: MemberContext) async throws {
+    func connect(
+        _ draft: ModelDraft, replacing current: ConnectedModel?, requestOrigin: String?, by manager: MemberContext
+    ) async throws {
         let project = try await store.project(manager.project)
         let settings = try draft.settings(for: project.answers)
         let url = try await OutboundURL.validated(settings.url, for: .model, allowsPrivate: allowsPrivate)
         let model = try await ConnectedModel(
-            settings: settings, key: key(of: draft, for: url, by: manager),
+            settings: settings, key: key(of: draft, replacing: current, for: url, by: manager),
             quorumURL: settings.api == .labelStudio ? quorumURL(draft.quorumUrl ?? publicURL ?? requestOrigin) : nil,
             isAutomatic: draft.automatic ?? true)
-        try await store.connect(model, to: project.id, by: manager.user.id, at: .now)
+        try await store.connect(model, replacing: current, to: project.id, by: manager.user.id, at: .now)
     }
 
     func startRun(maxTasks: Int?, retriesFailed: Bool, by manager: MemberContext) async throws -> ModelRun {
@@ -47,9 +49,8 @@ struct ModelService: Sendable {
     /// Whoever sets the address receives the key. So a stored key never follows the model to another server, and only an
     /// admin can send a variable of the environment to one.
     private func key(
-        of draft: ModelDraft, for url: OutboundURL, by manager: MemberContext
+        of draft: ModelDraft, replacing current: ConnectedModel?, for url: OutboundURL, by manager: MemberContext
     ) async throws -> ConnectedModel.Key? {
-        let current = try await store.model(of: manager.project)
         let isSameServer =
             current.flatMap { try? OutboundURL($0.settings.url, allowsPrivate: true) }?.origin == url.origin
         let key = draft.key.map(FieldRules.trimmed)

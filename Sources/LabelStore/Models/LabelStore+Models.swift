@@ -9,12 +9,15 @@ extension LabelStore {
     ///
     /// A project's first model also turns on prefilling, since its predictions would otherwise reach nobody, and
     /// holds out a tenth of the tasks to measure their effect.
+    ///
+    /// - Throws: `.stale` unless the project's model is still `previous`.
     package func connect(
-        _ model: ConnectedModel, to project: ProjectID, by manager: UserID, at: Timestamp
+        _ model: ConnectedModel, replacing previous: ConnectedModel?, to project: ProjectID, by manager: UserID,
+        at: Timestamp
     ) async throws(StoreError) {
         try await write { (db) throws(StoreError) in
             try db.lockProject(project)
-            let previous = try db.model(of: project)
+            guard try db.model(of: project) == previous else { throw .staleModel }
             guard model != previous else { return }
             try db.run("DELETE FROM model WHERE project = $1", project)
             let values = [project] + model.values
@@ -54,6 +57,9 @@ extension LabelStore {
 
 extension StoreError {
     static var noModel: StoreError { StoreError(.notFound, "The project has no model; connect one first.") }
+    package static var staleModel: StoreError {
+        StoreError(.stale, "Someone else changed the settings in the meantime; reload and try again.")
+    }
 }
 
 extension Connection {

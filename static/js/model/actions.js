@@ -51,7 +51,7 @@ export class ModelActions {
    */
   async edit({ field, thenStart } = {}) {
     const { api } = this.#page;
-    const { model } = await api.get(this.#path);
+    const { body: { model }, etag } = await api.getWithETag(this.#path);
     if (model === null) return this.#refresh();
     const fields = settingsFields(this.#page, model);
     const saving = openFormDialog({
@@ -59,7 +59,7 @@ export class ModelActions {
       content: [fields],
       action: thenStart ? t("model.save-and-continue") : t("common.save"),
       draftName: "settings",
-      submit: (form) => api.put(this.#path, readSettings(form)),
+      submit: (form) => api.put(this.#path, readSettings(form), etag),
     });
     const input = field && fields.closest("form").elements.namedItem(field);
     input?.closest("details")?.setAttribute("open", "");

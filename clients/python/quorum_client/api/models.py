@@ -4,7 +4,7 @@
 from collections.abc import Iterator
 from typing import Literal, TypedDict, cast
 
-from ..transport import Headers, Resource
+from ..transport import Headers, Resource, Tagged
 from .schemas import (
     ModelApi,
     ModelFailure,
@@ -79,23 +79,27 @@ class ModelsAPI(Resource):
         """
         return self._transport.stream("GET", f"/api/v1/model-audio/{task}/audio.flac", query={"token": token})
 
-    def get_model(self, project: int) -> ModelStatus:
+    def get_model(self, project: int) -> Tagged[ModelStatus]:
         """Get a project's model and what it has cost.
 
         `GET /api/v1/projects/{project}/model`
         Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
         """
         response = self._transport.request("GET", f"/api/v1/projects/{project}/model")
-        return cast(ModelStatus, response.body)
+        return Tagged(response.body, response.headers["ETag"])
 
-    def connect_model(self, project: int, body: ConnectModelRequest) -> ModelStatus:
+    def connect_model(
+        self, project: int, body: ConnectModelRequest, *, if_match: str | None = None
+    ) -> Tagged[ModelStatus]:
         """Connect a model, or replace its settings.
 
         `PUT /api/v1/projects/{project}/model`
         Project members with one of these roles: manager, owner. API tokens need the scope manage.
         """
-        response = self._transport.request("PUT", f"/api/v1/projects/{project}/model", body)
-        return cast(ModelStatus, response.body)
+        response = self._transport.request(
+            "PUT", f"/api/v1/projects/{project}/model", body, headers={"If-Match": if_match}
+        )
+        return Tagged(response.body, response.headers["ETag"])
 
     def disconnect_model(self, project: int) -> Headers:
         """Disconnect the model and delete its key.
