@@ -541,6 +541,7 @@ CREATE TABLE model_run (
     project INTEGER NOT NULL REFERENCES project (id),
     state TEXT NOT NULL CHECK (state IN ('queued', 'running', 'done', 'failed', 'cancelled')),
     automatic INTEGER NOT NULL CHECK (automatic IN (0, 1)),
+    paid INTEGER NOT NULL DEFAULT 0 CHECK (paid IN (0, 1)),
     first_task INTEGER NOT NULL,
     max_tasks INTEGER CHECK (max_tasks > 0),
     model TEXT,

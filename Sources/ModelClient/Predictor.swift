@@ -3,6 +3,9 @@ package import QuorumCore
 
 /// A client for one protocol of model servers. `PredictionLoop` adds retries and limits.
 package protocol Predictor: Sendable {
+    /// Whether a request that the model works on may cost money.
+    var isPaid: Bool { get }
+
     /// Prepares the server for a run. Nothing is billed for this.
     ///
     /// - Returns: The version of the model, if the server reports one.

@@ -4,10 +4,13 @@ import io
 import itertools
 import json
 import signal
+import sqlite3
 import time
+from contextlib import closing
 from datetime import datetime
 
 import pytest
+import requests
 import soundfile
 
 from conftest import Site, running_site, set_up_token
@@ -53,7 +56,7 @@ def counts(run: dict) -> tuple:
 def test_an_upload_gets_drafts_from_windows_of_its_recording(tmp_path, database, server):
     with running_site(tmp_path / "data", ["--private-models", *database]) as site:
         model = ProjectModel(site.lead, site.create_project("Tones", policy="1/1", chunking=ONE_TONE_A_CHUNK))
-        model.connect(server.url, key="sk-secret", prompt="Tones.", limits={"window": 6})
+        model.connect(server.url, prompt="Tones.", limits={"window": 6})
         site.lead.call(
             "POST", f"/api/v1/projects/{model.project['id']}/sources?filename=a.wav&language=de-CH",
             bursts(6, rate=44_100), "audio/wav")
@@ -64,7 +67,7 @@ def test_an_upload_gets_drafts_from_windows_of_its_recording(tmp_path, database,
         assert drafts(model) == TONES
         assert model.desk()[5]["suggestion_words"] == [{"start": 0, "end": 7, "confidence": 0.45}]
         request = server.requests[0]
-        assert (request.path, request.headers["Authorization"]) == ("/v1/audio/transcriptions", "Bearer sk-secret")
+        assert request.path == "/v1/audio/transcriptions"
         form = request.form
         assert soundfile.info(io.BytesIO(form.pop("file")[0])).samplerate == 16_000
         assert form == {
@@ -185,6 +188,8 @@ def test_a_late_response_does_not_hide_why_the_run_waits(site, server):
     server.release()
     run = model.wait(lambda run: run["predicted"])
     assert run["problem"]["code"] == "rate_limited"
+    metrics = requests.get(f"{site.base}/metrics", headers={"Authorization": f"Bearer {site.lead.token}"}, timeout=60)
+    assert 'quorum_model_runs{state="retrying"} 1\n' in metrics.text
     site.lead.call("DELETE", f"{model.root}/runs/{run['id']}")
 
 
@@ -224,6 +229,13 @@ def test_a_lost_response_with_a_price_is_asked_for_again_only_on_request(site, s
     model.connect(server.url, **PRICED)
     assert counts(model.run(retry_failed=True)) == ("done", 5, 0, 5)
     assert drafts(model) == TONES and model.failures() == []
+
+
+def test_a_model_with_a_key_counts_as_paid_even_without_a_price(site, server):
+    model = project_of_tones(site, 3)
+    model.connect(server.url, key="sk-secret")
+    server.faults = ["half"]
+    assert counts(model.run()) == ("done", 2, 1, 3) and len(server.requests) == 3
 
 
 def test_a_free_model_is_asked_again(site, server):
@@ -347,23 +359,39 @@ def test_a_run_goes_on_with_the_labels_that_were_changed_during_it(site):
     assert [b"happy" in request.body for request in server.requests] == [True, False, False]
 
 
-@pytest.mark.parametrize(("settings", "expected"), [
-    (PRICED, ("done", 3, 1, 4)), ({"limits": ONE_CHUNK_A_REQUEST}, ("done", 4, 0, 5))], ids=["priced", "free"])
-def test_a_killed_run_resumes_without_paying_twice(tmp_path, database, server, settings, expected):
+@pytest.mark.parametrize(("key", "expected"), [("sk-secret", ("done", 3, 1, 4)), (None, ("done", 4, 0, 5))])
+def test_a_killed_run_resumes_without_paying_twice(tmp_path, database, server, key, expected):
     data = tmp_path / "data"
     quorum = Server(data, ["--private-models", "--job-lease", "4", *database])
     with quorum as visitor:
         account = {"token": set_up_token(data), "name": "lead", "password": PASSWORD}
         site = Site(visitor, Client(visitor.base, visitor.call("POST", "/api/v1/setup", account)["token"]))
         model = project_of_tones(site, 4)
-        model.connect(server.url, key="sk-secret", **settings)
+        model.connect(server.url, key=key, limits=ONE_CHUNK_A_REQUEST)
         server.faults = [None, "slow"]
         model.start()
         server.wait(2)
         quorum.process.send_signal(signal.SIGKILL)
     with quorum:
         assert counts(model.wait()) == expected
-    assert len(server.requests) == expected[3] and server.requests[-1].headers["Authorization"] == "Bearer sk-secret"
+    assert len(server.requests) == expected[3]
+    assert server.requests[-1].headers.get("Authorization") == (key and f"Bearer {key}")
+
+
+def test_a_response_is_kept_until_the_database_can_store_it(tmp_path, server):
+    data = tmp_path / "data"
+    with running_site(data, ["--private-models"]) as site, closing(sqlite3.connect(data / "quorum.sqlite")) as database:
+        model = project_of_tones(site, 2)
+        model.connect(server.url, **PRICED)
+        server.faults = ["slow"]
+        model.start()
+        server.wait(1)
+        database.execute("BEGIN IMMEDIATE")
+        server.release()
+        time.sleep(12)  # Longer than a write waits for the lock.
+        database.rollback()
+        run = model.wait()
+    assert counts(run) == ("done", 2, 0, 2) and run["usage"]["cost"] == 0.2
 
 
 def test_an_archived_project_sends_nothing_until_it_is_active_again(site, server):

@@ -73,9 +73,8 @@ def drafts(site, project) -> list[str | None]:
 
 def test_transcripts_reach_the_right_tasks_however_the_project_cut_the_recording(site_on_each_database, predict, tones):
     site = site_on_each_database
-    done = predict.run(tones, QUORUM_MODEL_KEY="sk-mine", OPENAI_API_KEY="sk-other")
+    done = predict.run(tones)
     assert done.returncode == 0 and "0 empty, 0 failed\nUsage in total: 1 request, 10.8 s of audio" in done.stdout
-    assert predict.server.requests[0].headers["Authorization"] == "Bearer sk-mine"
     assert len(predict.rows) == 1
     assert sorted(path.name for path in tones.parent.iterdir()) == [
         "predictions.jsonl", "predictions.jsonl.journal", "tones.wav"]

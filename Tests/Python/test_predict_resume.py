@@ -53,6 +53,14 @@ def test_after_a_kill_only_a_free_request_is_repeated(predict, days, price):
     assert sorted(row["text"] for row in predict.rows) == TEXTS
 
 
+def test_a_model_with_a_key_counts_as_paid_even_without_a_price(predict, days):
+    predict.server.faults = ["half"]
+    for _ in range(2):
+        summary = predict(*days, status=1, QUORUM_MODEL_KEY="sk-mine", OPENAI_API_KEY="sk-other")
+        assert (counts(summary), summary["need_retry_failed"], sent(predict)) == ((3, 0, 1), 1, TEXTS)
+    assert predict.server.requests[0].headers["Authorization"] == "Bearer sk-mine"
+
+
 def test_ctrl_c_waits_for_the_response_on_its_way(predict, days):
     predict.server.faults = ["slow"]
     with predict.start(*days, PRICED, "--requests-per-minute=1") as process:

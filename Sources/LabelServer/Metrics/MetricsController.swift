@@ -31,6 +31,11 @@ struct MetricsController: Controller {
         text.metric("quorum_jobs", "gauge", "Jobs that are not done.")
         text.sample("quorum_jobs", [("state", "queued")], queued)
         text.sample("quorum_jobs", [("state", "running")], running)
+        let runs = try await store.unfinishedModelRunCounts()
+        text.metric("quorum_model_runs", "gauge", "Model runs that are not done. Retrying ones wait for their server.")
+        for (state, count) in [("queued", runs.queued), ("running", runs.running), ("retrying", runs.retrying)] {
+            text.sample("quorum_model_runs", [("state", state)], count)
+        }
         if let spans { text.add(spans.counts) }
         text.add(try await blocking { ProcessMetrics() })
         return text.text

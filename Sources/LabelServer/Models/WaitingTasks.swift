@@ -5,6 +5,8 @@ import QuorumCore
 /// The tasks of one run, as the queue of a `PredictionLoop`.
 actor WaitingTasks: PredictionQueue {
     private static let pageSize = 256
+    /// How long a response is kept while the database cannot store it. Getting it again would cost time or money.
+    private static let databasePatience: Duration = .seconds(300)
 
     private let store: LabelStore
     private let claim: ModelRunClaim
@@ -46,9 +48,17 @@ actor WaitingTasks: PredictionQueue {
     }
 
     func didSend(_ items: [ModelItem], outcomes: [ModelOutcome]?, correction: ModelUsage) async throws {
-        try await store.didSend(
-            items.map(\.task), to: model, outcomes: outcomes?.map(ModelTaskOutcome.init), correction: correction,
-            under: claim, at: .now)
+        let deadline = ContinuousClock.now + Self.databasePatience
+        while true {
+            do {
+                return try await store.didSend(
+                    items.map(\.task), to: model, outcomes: outcomes?.map(ModelTaskOutcome.init),
+                    correction: correction, under: claim, at: .now)
+            } catch {
+                guard [.unavailable, .diskFull].contains(error.code), .now < deadline else { throw error }
+            }
+            try await Task.sleep(for: .seconds(1))
+        }
     }
 
     func isRetrying(after problem: ModelProblem, in delay: Duration) async throws {

@@ -43,9 +43,10 @@ extension LabelStore {
             try db.closeUnansweredRequests(in: project)
             let attempt: Int = try db.one(
                 """
-                UPDATE model_run SET state = 'running', attempt = attempt + 1, leased_until = $2, audio_token_hash = $3
+                UPDATE model_run SET state = 'running', attempt = attempt + 1, leased_until = $2, audio_token_hash = $3,
+                    paid = $4
                 WHERE id = $1 RETURNING attempt
-                """, id, at.advanced(by: lease), audioTokenHash
+                """, id, at.advanced(by: lease), audioTokenHash, model.settings.isPaid(hasKey: model.key != nil)
             ).decode()
             return ModelRunClaim(
                 run: try db.modelRun(id, in: project), model: model, project: try db.project(project),
@@ -141,11 +142,11 @@ extension ModelRun {
 
     /// Like `isClaimed`, but the holder of token hash `$3` keeps the lease until the responses that it pays for are in.
     fileprivate static let isLeased = """
-        id = $1 AND audio_token_hash = $3 AND (\(isClaimed) OR cost > 0 AND EXISTS (
+        id = $1 AND audio_token_hash = $3 AND (\(isClaimed) OR paid = 1 AND EXISTS (
             SELECT 1 FROM model_task m WHERE m.project = model_run.project AND m.outcome = 'sent'))
         """
 
-    fileprivate static func isProjectActive(_ run: String) -> String {
+    static func isProjectActive(_ run: String) -> String {
         """
         EXISTS (SELECT 1 FROM project p WHERE p.id = \(run).project AND p.archived_at IS NULL AND p.deleted_at IS NULL)
         """
@@ -180,14 +181,14 @@ extension Connection {
             """, claim.run.id, claim.attempt, (problem == nil ? JobState.done : .failed).rawValue, at)
     }
 
-    /// Settles the tasks that a worker sent without recording a response. They count as failed if they have cost
+    /// Settles the tasks that a worker sent without recording a response. They count as failed if they may have cost
     /// money, and are otherwise sent again.
     ///
     /// - Parameter run: nil for all of the project's runs.
     fileprivate func closeUnansweredRequests(in project: ProjectID, of run: ModelRunID? = nil) throws(StoreError) {
         let runs: [ModelRunID: Bool] = try all(
             """
-            SELECT m.run, CASE WHEN r.cost > 0 THEN 1 ELSE 0 END FROM model_task m JOIN model_run r ON r.id = m.run
+            SELECT m.run, r.paid FROM model_task m JOIN model_run r ON r.id = m.run
             WHERE m.project = $1 AND m.outcome = 'sent'
             """, project
         ).decodeDictionary()

@@ -78,6 +78,19 @@ extension LabelStore {
         }
     }
 
+    /// Counts the unfinished runs of all active projects. A retrying run is waiting for its model's server.
+    package func unfinishedModelRunCounts() async throws(StoreError) -> (queued: Int, running: Int, retrying: Int) {
+        try await read { (db) throws(StoreError) in
+            let counts: [String: Int] = try db.all(
+                """
+                SELECT CASE WHEN r.retry_at IS NULL THEN r.state ELSE 'retrying' END, COUNT(*) FROM model_run r
+                WHERE r.state IN ('queued', 'running') AND \(ModelRun.isProjectActive("r")) GROUP BY 1
+                """
+            ).decodeDictionary()
+            return (counts["queued"] ?? 0, counts["running"] ?? 0, counts["retrying"] ?? 0)
+        }
+    }
+
     package func modelSpending(in project: ProjectID) async throws(StoreError) -> ModelSpending {
         try await read { (db) throws(StoreError) in
             func sum(_ column: String, as type: String) -> String { "CAST(COALESCE(SUM(\(column)), 0) AS \(type))" }

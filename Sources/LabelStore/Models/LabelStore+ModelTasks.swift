@@ -89,7 +89,8 @@ extension LabelStore {
         }
     }
 
-    /// Stores a response. That works even if the claim has ended, because the response is paid for.
+    /// Stores a response. That works even if the claim has ended, because the response is paid for. Repeating
+    /// the call changes nothing.
     ///
     /// - Parameters:
     ///   - outcomes: One for each task, or nil if the tasks are still to be sent.
@@ -106,6 +107,7 @@ extension LabelStore {
             let sentTasks = try db.query(tasks, after: [model, claim.run.id]) {
                 "DELETE FROM model_task WHERE model = $1 AND run = $2 AND outcome = 'sent' AND task IN \($0) RETURNING task"
             }.decodeAll(TaskID.self)
+            guard !sentTasks.isEmpty else { return }
             if let outcomes {
                 let answered = zip(tasks, outcomes).filter { task, _ in sentTasks.contains(task) }
                 try db.record(answered, of: model, run: claim.run.id, in: project, at: at)

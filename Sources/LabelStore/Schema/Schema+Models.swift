@@ -40,6 +40,7 @@ extension Schema {
                 project \(integer) NOT NULL REFERENCES project (id),
                 state TEXT NOT NULL CHECK (state IN ('queued', 'running', 'done', 'failed', 'cancelled')),
                 automatic \(integer) NOT NULL CHECK (automatic IN (0, 1)),
+                paid \(integer) NOT NULL DEFAULT 0 CHECK (paid IN (0, 1)),
                 first_task \(integer) NOT NULL,
                 max_tasks \(integer) CHECK (max_tasks > 0),
                 model TEXT,

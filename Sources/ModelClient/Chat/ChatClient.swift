@@ -12,6 +12,7 @@ final class ChatClient: Predictor {
     /// A generous rate. Some models pad audio to a multiple of 30 seconds.
     private static let maxAudioTokens = (count: 1500, seconds: 30.0)
 
+    let isPaid: Bool
     private let settings: ModelSettings
     private let question: ChatQuestion
     private let server: ModelServer
@@ -24,6 +25,7 @@ final class ChatClient: Predictor {
         self.question = ChatQuestion(question, prompt: settings.prompt)
         self.server = server
         self.audio = audio
+        isPaid = settings.isPaid(hasKey: server.key != nil)
     }
 
     func prepare() -> String? { nil }

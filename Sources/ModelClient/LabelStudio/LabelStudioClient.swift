@@ -8,6 +8,7 @@ final class LabelStudioClient: Predictor {
     /// A version with this many digits may be a time in seconds.
     private static let digitsOfTime = 10
 
+    let isPaid: Bool
     private let settings: ModelSettings
     private let project: Int64
     private let backend: LabelStudioBackend
@@ -19,6 +20,7 @@ final class LabelStudioClient: Predictor {
     init(_ settings: ModelSettings, question: ModelQuestion, server: ModelServer, audio: any ModelAudio) {
         self.settings = settings
         self.audio = audio
+        isPaid = settings.isPaid(hasKey: server.key != nil)
         project = question.project
         backend = LabelStudioBackend(server, question: question)
         configs = Result { () throws(LabelConfigError) in

@@ -11,8 +11,6 @@ package struct PredictionLoop: Sendable {
         case retry(RetryPolicy.History)
     }
 
-    /// More than any batch holds, so that none is cut short at the end of a page of items.
-    private static let lookahead = 256
     /// How long a cancelled run still waits for a response that it will be billed for.
     private static let gracePeriod: Duration = .seconds(10)
 
@@ -21,6 +19,7 @@ package struct PredictionLoop: Sendable {
     private let policy: RetryPolicy
     private let queue: any PredictionQueue
     private let state: RunState
+    private let backlog: Backlog
 
     /// - Parameter spent: What counts against the spending limit already.
     package init(
@@ -32,6 +31,7 @@ package struct PredictionLoop: Sendable {
         self.policy = policy
         self.queue = queue
         state = RunState(limits: settings.limits, spent: spent)
+        backlog = Backlog(for: predictor)
     }
 
     /// Calls `Predictor.prepare`, with retries.
@@ -45,8 +45,8 @@ package struct PredictionLoop: Sendable {
             do {
                 return try await predictor.prepare()
             } catch let error as ModelError {
-                guard case .retry(let delay) = policy.decision(after: error, itemCount: 1, isFree: true, &history)
-                else { throw error }
+                let decision = policy.decision(after: error, of: RetryPolicy.Attempt(), &history)
+                guard case .retry(let delay) = decision else { throw error }
                 try await onRetry(error.problem, delay)
                 try await Task.sleep(for: delay)
             }
@@ -57,44 +57,33 @@ package struct PredictionLoop: Sendable {
     ///
     /// - Returns: The problem that stopped the run, or nil if it reached the end of the queue.
     package func run() async throws -> ModelProblem? {
-        try await withThrowingDiscardingTaskGroup { group in
+        await withDiscardingTaskGroup { group in
             let (slots, freeSlot) = AsyncStream<Void>.makeStream()
             for _ in 0..<settings.limits.concurrency { freeSlot.yield() }
-            var pending: ArraySlice<ModelItem> = []
             var isExhausted = false
             for await _ in slots {
                 guard !group.isCancelled else { break }
-                while !isExhausted, pending.count < Self.lookahead {
-                    let page = try await queue.nextItems()
-                    pending = (Array(pending) + page)[...]
-                    isExhausted = page.isEmpty
-                }
-                guard state.stop == nil, !state.isCancelled, !pending.isEmpty else { break }
-                let batch = nextBatch(of: &pending)
-                group.addTask {
-                    defer { freeSlot.yield() }
-                    do {
-                        try await send(batch)
-                    } catch is CancellationError {
-                        // Rethrowing would cancel the other requests, which may be billed.
-                        state.cancel()
+                await state.abortingOnError {
+                    while !isExhausted, backlog.needsItems {
+                        let page = try await queue.nextItems()
+                        backlog.append(page)
+                        isExhausted = page.isEmpty
                     }
+                }
+                guard state.isRunning, let batch = backlog.takeBatch() else { break }
+                group.addTask {
+                    await state.abortingOnError { try await send(batch) }
+                    freeSlot.yield()
                 }
             }
         }
-        if Task.isCancelled || state.isCancelled { throw CancellationError() }
-        return state.stop
+        try Task.checkCancellation()
+        return try state.result()
     }
 
-    private func nextBatch(of items: inout ArraySlice<ModelItem>) -> [ModelItem] {
-        let batch = Array(items.prefix(predictor.batchLength(of: items.prefix(Self.lookahead))))
-        items = items.dropFirst(batch.count)
-        return batch
-    }
-
-    private func send(_ batch: [ModelItem]) async throws {
+    private func send(_ batch: [ModelItem], after earlier: RetryPolicy.History = RetryPolicy.History()) async throws {
         let estimate = predictor.estimatedUsage(of: batch)
-        var history = RetryPolicy.History()
+        var history = earlier
         while try await state.admit(costing: settings.prices.cost(of: estimate)) {
             let next = try await withGracePeriod(Self.gracePeriod) { [history] in
                 try await attempt(batch, estimate: estimate, after: history)
@@ -103,12 +92,16 @@ package struct PredictionLoop: Sendable {
             case .none: return
             case .regroup(let items):
                 var remaining = items[...]
-                while !remaining.isEmpty { try await send(nextBatch(of: &remaining)) }
+                while let batch = predictor.takeBatch(from: &remaining) { try await send(batch) }
                 return
             case .split:
-                for item in batch { try await send([item]) }
+                backlog.split(batch)
+                while let item = backlog.takeSingle() { try await send([item]) }
                 return
-            case .retry(let updated): history = updated
+            case .retry(let updated):
+                history = updated
+                // Whether other items get through shows if these or the server are at fault.
+                if history.isSuspect, let other = backlog.takeBatch() { try await send(other, after: history.wait) }
             }
         }
     }
@@ -125,15 +118,19 @@ package struct PredictionLoop: Sendable {
         }
         let obsolete = try await queue.willSend(batch, charging: estimate)
         guard obsolete.isEmpty else { return .regroup(batch.filter { !obsolete.contains($0.id) }) }
+        let attempt = RetryPolicy.Attempt(
+            itemCount: batch.count, isPaid: predictor.isPaid, followsResponse: state.isResponding)
         do {
             let response = try await predictor.predict(batch)
+            state.isResponding = true
             usage = response.usage ?? estimate
             try await record(response.outcomes)
             return .none
         } catch let error as ModelError {
+            state.isResponding = false
             if error.problem.mayBeBilled { usage = error.usage ?? estimate }
             var history = history
-            switch policy.decision(after: error, itemCount: batch.count, isFree: settings.prices.isFree, &history) {
+            switch policy.decision(after: error, of: attempt, &history) {
             case .retry(let delay):
                 state.pause(for: delay)
                 try await record(nil)
@@ -143,7 +140,7 @@ package struct PredictionLoop: Sendable {
                 try await record(nil)
                 return .split
             case .skip:
-                try await record(batch.map { _ in .failed(error.problem) })
+                try await record(batch.map { _ in .failed(error.problem.blamingItem) })
                 return .none
             case .stop:
                 state.stop(because: error.problem)

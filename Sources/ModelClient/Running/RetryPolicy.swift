@@ -1,6 +1,6 @@
 import QuorumCore
 
-/// Decides what follows a failed request. A request that may have been billed is never repeated if it has a price.
+/// Decides what follows a failed request. A request that may have been billed is never repeated for a paid model.
 package struct RetryPolicy: Sendable {
     enum Decision: Equatable {
         /// Send the same items again.
@@ -13,17 +13,35 @@ package struct RetryPolicy: Sendable {
         case stop
     }
 
+    struct Attempt {
+        var itemCount = 1
+        var isPaid = false
+        /// Whether the server had answered the request before.
+        var followsResponse = false
+    }
+
     /// The failed attempts at one request.
     struct History {
         fileprivate var retries = 0
         /// Attempts that failed for another reason than a busy server.
         fileprivate var failures = 0
         fileprivate var waited = Duration.zero
+        /// A gateway's 502 means that the model is down, or that these items make it crash.
+        fileprivate var badGateways = 0
+        /// Those that a suspect request got just after another was answered.
+        fileprivate var badGatewaysWhileUp = 0
+
+        /// Whether the items may be the cause of the failures, although the server blames none.
+        var isSuspect: Bool { badGateways >= RetryPolicy.maxAttempts }
+
+        /// The backoff and the time spent so far, for another request that takes over the waiting.
+        var wait: History { History(retries: retries, waited: waited) }
     }
 
     /// A run stops after this many failed items in a row, before more time and money go to a broken model.
     static let maxConsecutiveFailures = 10
     private static let maxAttempts = 3
+    private static let maxBadGatewaysWhileUp = 2
     private static let maxBackoff: Duration = .seconds(60)
 
     /// How long one request is retried while the server is unreachable or busy.
@@ -36,20 +54,27 @@ package struct RetryPolicy: Sendable {
     }
 
     /// Adds a failed attempt to `history`, and returns what to do next.
-    func decision(after error: ModelError, itemCount: Int, isFree: Bool, _ history: inout History) -> Decision {
+    func decision(after error: ModelError, of attempt: Attempt, _ history: inout History) -> Decision {
         let delay = delay(after: error, retries: history.retries)
         history.retries += 1
         history.waited += delay
         if error.problem.cause != .busy { history.failures += 1 }
-        if error.problem.mayBeBilled, !isFree { return .skip }
-        let giveUp: Decision = itemCount > 1 ? .split : .skip
+        if error.problem.mayBeBilled, attempt.isPaid { return .skip }
+        let giveUp: Decision = attempt.itemCount > 1 ? .split : .skip
+        if error.problem.isBadGateway {
+            if history.isSuspect, attempt.followsResponse { history.badGatewaysWhileUp += 1 }
+            history.badGateways += 1
+            // Splitting loses nothing but context, so it needs less evidence than failing an item.
+            let enough = attempt.itemCount > 1 ? 1 : Self.maxBadGatewaysWhileUp
+            if history.badGatewaysWhileUp >= enough { return giveUp }
+        }
         let retryOrGiveUp = history.failures < Self.maxAttempts ? .retry(after: min(delay, Self.maxBackoff)) : giveUp
         return switch error.problem.cause {
         case .busy: history.waited <= patience ? .retry(after: delay) : .stop
         case .setUp: .stop
         case .input: giveUp
         case .server, .lostResponse: retryOrGiveUp
-        case .unusableResponse: itemCount > 1 ? .split : retryOrGiveUp
+        case .unusableResponse: attempt.itemCount > 1 ? .split : retryOrGiveUp
         }
     }
 
@@ -85,6 +110,11 @@ extension ModelProblem {
         case .invalidResponse, .incompleteResponse, .refused: .unusableResponse
         }
     }
+
+    fileprivate var isBadGateway: Bool { status == 502 }
+
+    /// The problem as the reason that an item failed. By then, a 502 is known not to mean that the server is down.
+    var blamingItem: ModelProblem { isBadGateway ? ModelProblem(.serverError, status: status, detail: detail) : self }
 
     /// Whether the model may have done the work, so that its provider charges for it.
     package var mayBeBilled: Bool { cause == .lostResponse || cause == .unusableResponse }

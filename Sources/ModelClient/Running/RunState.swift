@@ -9,8 +9,11 @@ final class RunState: Sendable {
         var spent: Double
         var requestsInFlight = 0
         var consecutiveFailures = 0
+        var isResponding = false
         var stop: ModelProblem?
-        var isCancelled = false
+        var error: (any Error)?
+
+        var isRunning: Bool { stop == nil && error == nil }
     }
 
     private enum Admission {
@@ -31,18 +34,34 @@ final class RunState: Sendable {
         state = Mutex(State(spent: spent))
     }
 
-    /// The reason that no more requests may start, if any.
-    var stop: ModelProblem? { state.withLock { $0.stop } }
+    /// Whether more requests may start.
+    var isRunning: Bool { state.withLock { $0.isRunning } }
+
+    /// Whether the latest request to end was answered.
+    var isResponding: Bool {
+        get { state.withLock { $0.isResponding } }
+        set { state.withLock { $0.isResponding = newValue } }
+    }
 
     func stop(because problem: ModelProblem) {
         state.withLock { $0.stop = $0.stop ?? problem }
     }
 
-    var isCancelled: Bool { state.withLock { $0.isCancelled } }
+    /// If `body` throws, starts no more requests. Those in flight are left alone, because they may be billed.
+    func abortingOnError(_ body: () async throws -> Void) async {
+        do {
+            try await body()
+        } catch {
+            state.withLock { $0.error = $0.error ?? error }
+        }
+    }
 
-    /// Starts no more requests, but leaves those in flight alone.
-    func cancel() {
-        state.withLock { $0.isCancelled = true }
+    /// Returns the problem that stopped the run, if any, or throws the error that aborted it.
+    func result() throws -> ModelProblem? {
+        try state.withLock {
+            if let error = $0.error { throw error }
+            return $0.stop
+        }
     }
 
     /// Waits until the limits allow a request, and reserves its estimated cost.
@@ -86,7 +105,7 @@ final class RunState: Sendable {
 
     private func admission(costing estimate: Double) -> Admission {
         state.withLock { state in
-            guard state.stop == nil, !state.isCancelled else { return .denied }
+            guard state.isRunning else { return .denied }
             let now = ContinuousClock.now
             guard state.nextStart <= now else { return .wait(state.nextStart - now) }
             // The tolerance absorbs rounding: three requests at 0.1 fit a limit of 0.3.

@@ -25,6 +25,7 @@ final class TranscriptionClient: Predictor {
     /// Generous rates for the spending limit, for models that bill audio by the token.
     private static let maxTokensPerSecond = (input: 50.0, output: 15.0)
 
+    let isPaid: Bool
     private let settings: ModelSettings
     private let server: ModelServer
     private let audio: any ModelAudio
@@ -35,6 +36,7 @@ final class TranscriptionClient: Predictor {
         self.settings = settings
         self.server = server
         self.audio = audio
+        isPaid = settings.isPaid(hasKey: server.key != nil)
     }
 
     func prepare() -> String? { nil }
@@ -42,7 +44,7 @@ final class TranscriptionClient: Predictor {
     func batchLength(of items: ArraySlice<ModelItem>) -> Int {
         // A window that comes back without word times must be sent again, so only a free model is tried with one.
         let hasWordTimes = capabilities.withLock { $0[items.first?.language]?.hasWordTimes }
-        guard hasWordTimes ?? settings.prices.isFree else { return 1 }
+        guard hasWordTimes ?? !isPaid else { return 1 }
         var (length, lengthAtPause, seconds) = (0, 0, 0.0)
         for index in items.indices {
             guard let span = items[index].audio else { break }

@@ -37,6 +37,10 @@ package struct ModelSettings: Sendable, Hashable {
         self.name = name
     }
 
+    /// Whether requests may cost money. A key suggests so even without a price, because prices are optional. Label
+    /// Studio backends are people's own, and their key is only a password.
+    package func isPaid(hasKey: Bool) -> Bool { !prices.isFree || hasKey && api != .labelStudio }
+
     /// The name under which predictions are stored, such as `whisper@2`.
     ///
     /// - Parameter reportedVersion: The version according to the server. `version` takes precedence.

@@ -6,6 +6,7 @@ actor FileQueue: PredictionQueue {
     private let reader: InputReader
     private let file: PredictionFile
     private let prices: ModelPrices
+    private let isPaid: Bool
     private let status: StatusLine
     private let retries: RetryNotices
     /// Whether items are sent again although their request may have been billed.
@@ -18,15 +19,16 @@ actor FileQueue: PredictionQueue {
 
     init(
         _ reader: InputReader, into file: sending PredictionFile, summary: PredictionSummary, prices: ModelPrices,
-        retriesFailed: Bool, status: StatusLine, retries: RetryNotices
+        isPaid: Bool, retriesFailed: Bool, status: StatusLine, retries: RetryNotices
     ) {
         self.reader = reader
         self.summary = summary
         self.prices = prices
+        self.isPaid = isPaid
         self.status = status
         self.retries = retries
         // Leaving the prices out of a later command does not make the model free.
-        resendsBilled = retriesFailed || prices.isFree && file.spending.cost == 0
+        resendsBilled = retriesFailed || !isPaid && file.spending.cost == 0
         self.file = file
     }
 
@@ -62,7 +64,7 @@ actor FileQueue: PredictionQueue {
             case .answer: summary.predicted += 1
             case .empty: summary.empty += 1
             case .failed(let problem):
-                summary.add(problem, of: item.subject, isHeld: problem.mayBeBilled && !prices.isFree)
+                summary.add(problem, of: item.subject, isHeld: problem.mayBeBilled && isPaid)
             }
         }
         showProgress()

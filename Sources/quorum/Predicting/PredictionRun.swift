@@ -82,7 +82,7 @@ struct PredictionRun: Sendable {
         let spent = file.spending.cost
         let queue = FileQueue(
             InputReader(inputs, for: self, scratch: audio.scratch), into: file,
-            summary: PredictionSummary(out: out, model: model), prices: settings.prices,
+            summary: PredictionSummary(out: out, model: model), prices: settings.prices, isPaid: predictor.isPaid,
             retriesFailed: retriesFailed, status: status, retries: retries)
         do {
             let problem = try await PredictionLoop(
