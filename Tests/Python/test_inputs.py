@@ -8,7 +8,8 @@ from playwright.sync_api import expect
 from browser_support import NARROW, faults_of, log_in
 from inputs_support import annotations, answers, open_desk, press, press_in_layout, text_project
 
-TEXTS = [f"Message {number}" for number in range(8)]
+# With few tasks left the desk holds fewer, and keys that are pressed in a row could outrun the server.
+TEXTS = [f"Message {number}" for number in range(24)]
 TOPICS = [f"{group}/{name}" for group, names in {
     "Money": ["Refund", "Voucher", "Charged twice", "Invoice"],
     "Delivery": ["Late", "Lost", "Café pickup", "Form B12"],
@@ -101,7 +102,7 @@ def drag_over(page, start: int, end: int) -> None:
 
 def test_spans_snap_to_words_can_be_undone_and_follow_the_script(site, new_page):
     texts = ["🙂 Ada Lovelace saw Rome", "Hafenmeister Jansen", "زارت ليلى القاهرة", "我住在北京"]
-    project = text_project(site, "Names", texts, kind="span", labels=["person", "place"])
+    project = text_project(site, "Names", texts + TEXTS, kind="span", labels=["person", "place"])
     page = open_desk(new_page(site.base), project, "ann")
     drag_over(page, 4, 10)
     press(page, "1", "ArrowRight", "2", "ArrowRight", "2", "Control+z", "Control+z", "Control+z", "Control+Shift+z")
