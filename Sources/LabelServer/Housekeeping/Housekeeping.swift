@@ -20,6 +20,7 @@ struct Housekeeping: Service {
                     do {
                         try await task.run()
                     } catch {
+                        guard !Task.isCancelled else { return }
                         let metadata: Logger.Metadata = ["chore": "\(task.name)", "error": "\(error)"]
                         logger.warning("Maintenance task failed", metadata: metadata)
                     }
