@@ -123,11 +123,12 @@ def test_an_edit_does_not_undo_a_version_that_a_trainer_set_meanwhile(site, new_
     model.connect(server.url, version="1")
     page = open_page(site, new_page, model)
     page.expected.append("412")
+    page.set_viewport_size({"width": 360, "height": 640})
     press(page, "Edit the settings")
     page.get_by_label("API key").fill("sk-new")
     model.connect(server.url, version="2")
-    press(page.get_by_role("dialog"), "Save")
-    expect(page.get_by_role("dialog")).to_contain_text("Someone else changed the settings")
+    page.keyboard.press("Enter")
+    expect(page.get_by_text("Someone else changed the settings")).to_be_in_viewport(ratio=1)
     saved = site.lead.call("GET", model.root)["model"]
     assert (saved["version"], saved["has_key"]) == ("2", False)
 

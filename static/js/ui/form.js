@@ -72,9 +72,10 @@ export class Form {
       input.focus();
     } else {
       const button = this.#form.querySelector("button:not([type='button'])");
-      (button.closest(".row") ?? button).before(
-        element("p", { class: "notice bad form-error", role: "alert" }, message),
-      );
+      const notice = element("p", { class: "notice bad form-error", role: "alert" }, message);
+      (button.closest(".row") ?? button).before(notice);
+      // Centred, because a long dialog's buttons cover its lower edge.
+      notice.scrollIntoView({ block: "center" });
     }
   }
 
