@@ -115,7 +115,7 @@ def test_two_who_change_rules_at_once_do_not_overwrite_each_other(site, project,
 def test_a_file_is_erased_by_keyboard_once_it_is_agreed_to(site, project, new_page):
     page = new_page(site.base)
     log_in(page, "lead", f"/projects/{project['id']}")
-    page.get_by_role("link", name="Sources", exact=True).click()
+    page.get_by_role("link", name="Sources 3").click()
     erase = page.get_by_role("button", name="Erase 2.txt")
     erase.focus()
     page.keyboard.press("Enter")
