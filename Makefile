@@ -1,6 +1,6 @@
 # Each target first installs what it needs (scripts/setup.sh).
-.PHONY: help demo screenshots test test-readers test-spark serve build package test-install image generate format lint
-.PHONY: bench bench-audio bench-export bench-measures bench-pages bench-server bench-spark chaos
+.PHONY: help demo screenshots test test-races test-readers test-spark serve build package test-install image generate
+.PHONY: format lint bench bench-audio bench-export bench-measures bench-pages bench-server bench-spark chaos
 
 SWIFT_PATHS = Package.swift Sources Tests examples/swift/Package.swift examples/swift/Sources
 
@@ -19,6 +19,13 @@ demo: ## From recordings to a training run on real speech; then a server to try 
 test: ## Lint and all tests: units, store on SQLite and PostgreSQL, HTTP, browser, real readers
 	@scripts/setup.sh system
 	@scripts/test.sh
+
+test-races: ## The browser tests with a pause after each step, and again with delayed requests
+	@scripts/setup.sh
+	@scripts/build.sh debug
+	@status=0; for slowed in test requests; do \
+	    QUORUM_TEST_SLOWED=$$slowed .venv/bin/python -m pytest -q --numprocesses 5 --dist loadfile Tests/Python || status=1; \
+	done; exit $$status
 
 test-readers: ## Exports with readers that need their own environments, 50 crashes, and the training examples
 	@scripts/setup.sh

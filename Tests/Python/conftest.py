@@ -31,6 +31,14 @@ from text_projects import freeze_text_projects
 CHROMIUM = "/usr/bin/chromium"
 # Milliseconds; a debug build takes seconds to check a password.
 PATIENCE = 30_000
+# `make test-races` sets this to "test" and to "requests"; see docs/pages.md.
+SLOWED = os.environ.get("QUORUM_TEST_SLOWED")
+# Keeps the real timer, because tests replace the page's clock.
+DELAY_REQUESTS = """{
+  const [send, later] = [fetch, setTimeout];
+  const pause = () => new Promise((resume) => later(resume, 20 + 300 * Math.random()));
+  window.fetch = (...request) => pause().then(() => send(...request));
+}"""
 # These run first, so that no worker sits idle while another finishes one of them.
 SLOW_FILES = {
     "test_chaos.py", "test_chunk_fuzz.py", "test_consensus.py", "test_export_readers.py", "test_openapi.py",
@@ -48,6 +56,8 @@ def pytest_configure(config):
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(items):
+    if SLOWED:
+        items[:] = [item for item in items if "chromium" in item.fixturenames]
     items.sort(key=lambda item: item.path.name not in SLOW_FILES)
 
 
@@ -191,6 +201,7 @@ def chromium():
         browser = playwright.chromium.launch(
             executable_path=CHROMIUM,
             args=["--no-sandbox", "--autoplay-policy=no-user-gesture-required"],
+            slow_mo=400 if SLOWED == "test" else 0,
         )
         yield browser
         browser.close()
@@ -207,7 +218,10 @@ def new_page(chromium):
 
     def open_page(base: str, **options):
         defaults = {"viewport": {"width": 1280, "height": 900}, "locale": "en-US"}
-        page = chromium.new_context(base_url=base, **defaults | options).new_page()
+        context = chromium.new_context(base_url=base, **defaults | options)
+        if SLOWED == "requests":
+            context.add_init_script(DELAY_REQUESTS)
+        page = context.new_page()
         page.set_default_timeout(PATIENCE)
         page.complaints = []
         page.expected = []
