@@ -187,15 +187,21 @@ def test_items_keep_their_own_columns_about_a_source(site, tmp_path, own):
     assert task["chunk"]["metadata"] == origin | {name: value for name, value in own.items() if name != "id"}
 
 
-def test_an_id_names_its_item_although_the_items_source_is_uploaded_too(site, tmp_path):
+@pytest.mark.parametrize(("columns", "expected"), [
+    ({}, ["happy", None]),
+    ({"text": "Sun."}, ["happy", None]),
+    ({"start": 0, "end": 15}, ["happy", None]),
+    ({"text": "Sun. Then rain."}, [None, "happy"]),
+], ids=["id alone", "its text", "the passage's bytes", "the passage's text"])
+def test_an_id_names_its_item_although_the_items_source_is_uploaded_too(site, tmp_path, columns, expected):
     path, project = tmp_path / "a.jsonl", mood_project(site)
     path.write_text(json.dumps({"id": "a", "text": "Sun."}) + "\n")
     import_file(site, project, path)
     site.upload(project, "diary.txt", b"Sun. Then rain.")
     row = {"id": "a", "label": "happy", "source_sha256": hashlib.sha256(b"Sun. Then rain.").hexdigest()}
-    path.write_text(json.dumps(row) + "\n")
+    path.write_text(json.dumps(row | columns) + "\n")
     import_predictions(site, project, path, "--model=m")
-    assert drafts(site, project) == ["happy", None]
+    assert drafts(site, project) == expected
 
 
 @pytest.mark.parametrize(

@@ -38,8 +38,14 @@ actor SourceMatcher {
 
     /// Returns the predictions that are complete with these rows.
     func items(for rows: [SourcePrediction]) async throws(StoreError) -> [ImportedItem] {
+        guard !rows.isEmpty else { return [] }
+        let existing = try await store.rowsOfExisting(rows.compactMap(\.item), in: project.id)
         var items: [ImportedItem] = []
         for row in rows {
+            if let item = row.item, existing.contains(item.row) {
+                items.append(item)
+                continue
+            }
             let files = try await files(matching: row.file)
             guard files.count == 1 else {
                 if let item = row.item {

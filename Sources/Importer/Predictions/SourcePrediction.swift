@@ -19,7 +19,7 @@ struct SourcePrediction: Sendable {
     /// Its label is empty if the model had nothing to suggest.
     let prediction: NewPrediction
     let words: [PredictedWord]
-    /// The same row as a prediction for an imported item, in case the project has no such upload.
+    /// The same row as a prediction for an imported item, in case the project has that item, or no such upload.
     let item: ImportedItem?
 }
 

@@ -6,6 +6,8 @@ private struct ExistingItem {
     let task: TaskID
     let text: String?
     let pair: TextPair?
+
+    func hasText(of content: ImportedContent) -> Bool { text == content.text && pair == content.pair }
 }
 
 extension ExistingItem: RowRecord {
@@ -34,7 +36,7 @@ extension Connection {
             if let content = item.content {
                 let hasDifferentText =
                     if let stored {
-                        stored.text != content.text || stored.pair != content.pair
+                        !stored.hasText(of: content)
                     } else {
                         seenItems.contradicts(item.reference, content)
                     }
@@ -60,6 +62,16 @@ extension Connection {
                     labels: labels))
         }
         return checked
+    }
+
+    /// Returns the rows that name an item of the project, and give no other text than it has.
+    func rowsOfExisting(_ items: [ImportedItem], in project: ProjectID) throws(StoreError) -> Set<Int> {
+        let existing = try existing(items, in: project)
+        let matching = items.filter { item in
+            guard let stored = existing[item.reference] else { return false }
+            return item.content.map(stored.hasText) ?? true
+        }
+        return Set(matching.map(\.row))
     }
 
     private func existing(

@@ -28,6 +28,11 @@ extension LabelStore {
         }
     }
 
+    /// Returns the rows that are about an imported item, whatever upload they also name.
+    package func rowsOfExisting(_ items: [ImportedItem], in project: ProjectID) async throws(StoreError) -> Set<Int> {
+        try await read { (db) throws(StoreError) in try db.rowsOfExisting(items, in: project) }
+    }
+
     /// Returns a file's tasks in order, without those that were replaced or erased.
     package func tasks(of file: UploadedFile) async throws(StoreError) -> [UploadedTask] {
         try await read { (db) throws(StoreError) in
