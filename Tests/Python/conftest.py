@@ -33,11 +33,11 @@ CHROMIUM = "/usr/bin/chromium"
 PATIENCE = 30_000
 # `make test-races` sets this to "test" and to "requests"; see docs/pages.md.
 SLOWED = os.environ.get("QUORUM_TEST_SLOWED")
-# Keeps the real timer, because tests replace the page's clock.
+# Keeps the real timer, because tests replace the page's clock. A keepalive request must leave before its page closes.
 DELAY_REQUESTS = """{
   const [send, later] = [fetch, setTimeout];
   const pause = () => new Promise((resume) => later(resume, 20 + 300 * Math.random()));
-  window.fetch = (...request) => pause().then(() => send(...request));
+  window.fetch = (url, options) => (options?.keepalive ? send(url, options) : pause().then(() => send(url, options)));
 }"""
 # These run first, so that no worker sits idle while another finishes one of them.
 SLOW_FILES = {
