@@ -44,6 +44,28 @@ struct AgreeingPairs: Sendable {
         return Self.pairs(chosen) / share
     }
 
+    /// The rows that `matches(without:)` compares: all of them, or the sample.
+    var comparedRows: [Int32] { sample.isEmpty ? Array(0..<Int32(totals.count)) : sample }
+
+    /// Counts, for each of `comparedRows`, the others that agree with it in every column but the `ignored` ones.
+    ///
+    /// - Complexity: O(*n*).
+    func matches(without ignored: [UInt64]...) -> [Int32] {
+        let hashes = comparedRows.map { partialHash(Int($0), ignored) }
+        var matches = [Int32](repeating: 0, count: hashes.count)
+        for group in Self.groups(hashes) {
+            for row in group { matches[Int(row)] = Int32(group.count - 1) }
+        }
+        return matches
+    }
+
+    /// The indices that have each distinct hash, in the order of the hashes.
+    static func groups(_ hashes: [UInt64]) -> [ArraySlice<Int32>] {
+        let order = RadixSort.sortedIndices(hashes)
+        let starts = order.indices.filter { $0 == 0 || hashes[Int(order[$0])] != hashes[Int(order[$0 - 1])] }
+        return zip(starts, starts.dropFirst() + [order.count]).map { order[$0..<$1] }
+    }
+
     @inline(__always)
     private func partialHash(_ row: Int, _ ignored: [[UInt64]]) -> UInt64 {
         var hash = totals[row]

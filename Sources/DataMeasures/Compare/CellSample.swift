@@ -29,13 +29,23 @@ struct CellSample: Mergeable, Sendable {
         keys.elements += other.keys.elements
     }
 
+    var rowCount: Int { cells[0].elements.count }
+
+    /// One of each group of equal rows, and the number of groups that have several.
+    var distinct: (rows: CellSample, repeated: Int) {
+        let groups = AgreeingPairs.groups(totals)
+        return (taking(groups.map { Int($0.first!) }), groups.count { $0.count > 1 })
+    }
+
     /// The hash of each row.
     fileprivate var totals: [UInt64] {
         cells.dropFirst().reduce(cells[0].elements) { AgreeingPairs.sum($0, $1.elements) }
     }
 
     fileprivate func taking(_ rows: some Collection<Int>) -> CellSample {
-        CellSample(cells: cells.map { column in Packed(rows.map { column.elements[$0] }) })
+        CellSample(
+            cells: cells.map { column in Packed(rows.map { column.elements[$0] }) },
+            numbers: numbers.map { $0.map { column in Packed(rows.map { column.elements[$0] }) } })
     }
 }
 

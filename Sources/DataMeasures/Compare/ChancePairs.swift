@@ -11,11 +11,22 @@ internal import Glibc
 /// The result pools all column pairs, as Mantel and Haenszel do, unless one pair gives a significantly higher estimate.
 /// Columns that always change together, such as town and postcode, hide each other's near misses, so the two most
 /// dependent columns are repeatedly merged into one.
-struct ChancePairs {
+///
+/// Two columns that exclude each other, such as debit and credit, have many near misses, but never in the same rows. So
+/// each estimate is limited by the same formula applied to one value at a time.
+struct ChancePairs: Sendable {
     /// Two indices into `columns`.
     private struct ColumnPair: Hashable {
         let a: Int
         let b: Int
+    }
+
+    /// The near misses in one column, among `pairs.comparedRows`.
+    private struct NearMisses {
+        /// For each row, the number of rows that differ from it only in this column.
+        let counts: [Int32]
+        /// The rows that have each of the column's values.
+        let rowsByValue: [ArraySlice<Int32>]
     }
 
     private let pairs: AgreeingPairs
@@ -26,11 +37,19 @@ struct ChancePairs {
     private var differingInOne: [Double]
     /// For each column pair, the number of row pairs that differ in exactly those two.
     private var differingInTwo: [ColumnPair: Double] = [:]
+    /// For each column pair with near misses in both columns, the `limit(of:)` its estimate.
+    private var limits: [ColumnPair: Double] = [:]
+    /// For each column with near misses, the rows that have them.
+    private var nearMisses: [NearMisses?] = []
     /// The number of row pairs that are equal in every column.
     private let equal: Double
+    /// The number of rows that equal each of `pairs.comparedRows`.
+    private let twins: [Int32]
 
     /// The number of standard deviations by which a single estimate must exceed the pooled one.
     private static let deviations = 2.0
+    /// The factor by which an estimate may exceed the one by value, which is low if values are rare.
+    private static let limitFactor = 1.5
 
     /// The expected number of coincidentally equal pairs.
     ///
@@ -48,6 +67,16 @@ struct ChancePairs {
             Self.excess(pairs.count(without: columns[$0]), over: equal, pairs.weight)
         }
         (self.pairs, self.equal, self.columns, self.threads) = (pairs, equal, columns, threads)
+        twins = pairs.matches()
+        nearMisses = parallelMap(columns.count, threads: threads) { [self] in findNearMisses(in: $0) }
+    }
+
+    private func findNearMisses(in column: Int) -> NearMisses? {
+        guard differingInOne[column] > 0 else { return nil }
+        let cells = columns[column]
+        return NearMisses(
+            counts: zip(pairs.matches(without: cells), twins).map { $0 - $1 },
+            rowsByValue: AgreeingPairs.groups(pairs.comparedRows.map { cells[Int($0)] }))
     }
 
     /// The difference between two counts, or 0 if it is within the sampling error.
@@ -60,11 +89,13 @@ struct ChancePairs {
     private mutating func merge(_ closest: ColumnPair) {
         let column = AgreeingPairs.sum(columns[closest.a], columns[closest.b])
         (columns[closest.a], columns[closest.b]) = ([], [])
+        (nearMisses[closest.a], nearMisses[closest.b]) = (nil, nil)
         columns.append(column)
         differingInOne.append(Self.excess(pairs.count(without: column), over: equal, pairs.weight))
+        nearMisses.append(findNearMisses(in: columns.count - 1))
     }
 
-    /// Fills in `differingInTwo` for the column pairs.
+    /// Fills in `differingInTwo` and `limits` for the column pairs.
     private mutating func measure(_ columnPairs: [ColumnPair]) {
         let (pairs, columns, differingInOne, equal) = (pairs, columns, differingInOne, equal)
         let counts = parallelMap(columnPairs.count, threads: threads) { index in
@@ -72,14 +103,38 @@ struct ChancePairs {
             return max(0, pairs.count(without: columns[a], columns[b]) - differingInOne[a] - differingInOne[b] - equal)
         }
         for (columnPair, count) in zip(columnPairs, counts) { differingInTwo[columnPair] = count }
+        let found = parallelMap(columnPairs.count, threads: threads) { [self] in limit(of: columnPairs[$0]) }
+        for (columnPair, limit) in zip(columnPairs, found) { limits[columnPair] = limit }
+    }
+
+    /// An upper limit on the estimate, from the sum of *ab* / *d* over the values of either column.
+    private func limit(of columnPair: ColumnPair) -> Double? {
+        guard let first = nearMisses[columnPair.a], let second = nearMisses[columnPair.b] else { return nil }
+        let matches = pairs.matches(without: columns[columnPair.a], columns[columnPair.b])
+        func estimate(by rowsByValue: [ArraySlice<Int32>]) -> Double {
+            rowsByValue.reduce(0) { sum, rows in
+                var (a, b, others) = (0, 0, 0)
+                for row in rows {
+                    a += Int(first.counts[Int(row)])
+                    b += Int(second.counts[Int(row)])
+                    others += Int(matches[Int(row)] - twins[Int(row)])
+                }
+                // Each pair was counted from both of its rows.
+                return sum + Double(a) * Double(b) / Double(others - a - b + 1) / 2
+            }
+        }
+        let byValue = min(estimate(by: first.rowsByValue), estimate(by: second.rowsByValue))
+        return (Self.limitFactor * byValue + 1) * pairs.weight * pairs.weight
     }
 
     private mutating func expected() -> Double {
         var remaining = Array(columns.indices)
         var columnPairs = remaining.flatMap { b in (0..<b).map { ColumnPair(a: $0, b: b) } }
         measure(columnPairs)
-        let informative = columnPairs.filter { differingInOne[$0.a] * differingInOne[$0.b] > 0 }
-        let products = informative.reduce(0) { $0 + differingInOne[$1.a] * differingInOne[$1.b] }
+        let informative = columnPairs.filter { limits[$0] != nil }
+        let products = informative.reduce(0) {
+            $0 + min(estimate($1), limits[$1]!) * (differingInTwo[$1]! + pairs.weight)
+        }
         var highest =
             informative.isEmpty ? 0 : products / informative.reduce(0) { $0 + differingInTwo[$1]! + pairs.weight }
         highest = columnPairs.reduce(highest) { max($0, lowerBound($1)) }
@@ -109,7 +164,8 @@ struct ChancePairs {
         let (a, b, d) = (
             differingInOne[columnPair.a], differingInOne[columnPair.b], differingInTwo[columnPair]! + pairs.weight
         )
-        guard a > 0, b > 0 else { return 0 }
-        return estimate(columnPair) * exp(-Self.deviations * (pairs.weight * (1 / a + 1 / b + 1 / d)).squareRoot())
+        guard let limit = limits[columnPair] else { return 0 }
+        let margin = Self.deviations * (pairs.weight * (1 / a + 1 / b + 1 / d)).squareRoot()
+        return min(estimate(columnPair) * exp(-margin), limit)
     }
 }

@@ -24,6 +24,9 @@ struct StepNeighbours {
         steps = numbers.map { (($0 - low) / step).rounded() }
     }
 
+    /// The number of values from the lowest to the highest.
+    var span: Double { (steps.lazy.filter(\.isFinite).max() ?? 0) + 1 }
+
     /// The expected number of coincidentally equal pairs.
     ///
     /// - Parameters:

@@ -7,8 +7,13 @@ enum FeatureKind: Equatable {
     /// `count` is the number of distinct values.
     case categories(count: Int)
 
-    /// Text is categorical if it has at most 20 distinct values, or at most one for every 20 rows.
-    static func isCategorical(distinct: Int, rows: Int) -> Bool { Double(distinct) <= max(20, 0.05 * Double(rows)) }
+    /// Up to this many distinct values are categories, however few rows there are.
+    static let alwaysCategorical = 20
+
+    /// Text is categorical if it has few distinct values, or at most one for every 20 rows.
+    static func isCategorical(distinct: Int, rows: Int) -> Bool {
+        distinct <= alwaysCategorical || distinct * 20 <= rows
+    }
 }
 
 extension PartitionedData {

@@ -1,0 +1,57 @@
+internal import DatasetReader
+
+extension CellSample {
+    /// If distinct rows occur this many times on average, they may be the combinations of a few categories.
+    private static let minCategoryRepeats = 10
+
+    /// The expected number of coincidentally equal row pairs in the whole table, divided by the observed number.
+    ///
+    /// Copies multiply the near misses along with the equal pairs. So the result is checked against the distinct rows,
+    /// which no copying changes.
+    ///
+    /// - Parameter totalRows: The size of the table that this is a sample of.
+    func chanceShare(_ repeats: RowRepeats, totalRows: Int, threads: Int) -> Double {
+        let (distinct, repeated) = distinct
+        if repeats.groups * Self.minCategoryRepeats <= totalRows, distinct.possibleRows <= Double(totalRows) {
+            return 1
+        }
+        let samplingRate = Double(rowCount) / Double(totalRows)
+        let observed = repeats.pairs * samplingRate * samplingRate
+        // Coincidental duplicates would also occur within a split.
+        let expected = chancePairs(usesSteps: repeats.recurWithinSplit, sufficient: observed, threads: threads)
+        guard expected > 0 else { return 0 }
+        // Twice the pairs among distinct rows is the number of those that a second, independent table would also have.
+        // No more than that many occur twice by chance.
+        let amongDistinct = distinct.chancePairs(usesSteps: true, sufficient: Double(repeated) / 2, threads: threads)
+        let areCopied = ChanceMatches.exceeds(repeated, expected: 2 * amongDistinct + 1)
+        return (areCopied ? min(expected, amongDistinct) : expected) / observed
+    }
+
+    /// The expected number of coincidentally equal pairs in the sample.
+    ///
+    /// - Parameter sufficient: An estimate at which no further method is tried.
+    private func chancePairs(usesSteps: Bool, sufficient: Double, threads: Int) -> Double {
+        let cells = cells.map(\.elements)
+        let byNearMisses = cells.count > 1 ? ChancePairs.expected(cells, threads: threads) : 0
+        guard usesSteps, byNearMisses < sufficient else { return byNearMisses }
+        let bySteps = parallelMap(numbers.count, threads: threads) { index -> Double in
+            steps(index)?.expected(cells[index], others: cells.indices.filter { $0 != index }.map { cells[$0] }) ?? 0
+        }
+        return max(byNearMisses, bySteps.max() ?? 0)
+    }
+
+    /// The number of rows that the columns' values can form. Values that most rows share count for less.
+    private var possibleRows: Double {
+        cells.indices.reduce(1) { product, index in
+            let rows = Double(rowCount)
+            let values = rows * rows / (2 * AgreeingPairs.pairs(cells[index].elements) + rows)
+            // A measurement could also have had any value in between.
+            let span = values > Double(FeatureKind.alwaysCategorical) ? steps(index)?.span : nil
+            return product * (span ?? values)
+        }
+    }
+
+    private func steps(_ column: Int) -> StepNeighbours? {
+        column < numbers.count ? numbers[column].flatMap { StepNeighbours($0.elements) } : nil
+    }
+}
