@@ -40,11 +40,12 @@ public struct Dataset: Sendable {
 
         /// A new split with the given rows, in the given order.
         package func taking(_ rows: [Int], name: String) -> Split {
+            var kept = Table(
+                columns: table.columns.map { $0.rows(rows) }, derived: table.derived.map { $0.rows(rows) },
+                notes: table.notes)
+            kept.separator = table.separator
             var taken = Split(
-                name: name, path: path, sha256: sha256,
-                table: Table(
-                    columns: table.columns.map { $0.rows(rows) }, derived: table.derived.map { $0.rows(rows) },
-                    notes: table.notes),
+                name: name, path: path, sha256: sha256, table: kept,
                 fileRows: rows.map { fileRows?[$0] ?? $0 }, files: files,
                 recordings: recordings.map { all in rows.map { all[$0] } })
             taken.audioRoot = audioRoot

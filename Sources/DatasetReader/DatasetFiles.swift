@@ -83,9 +83,6 @@ public enum DatasetFiles {
 }
 
 extension Table {
-    /// Whether every cell of a row is null.
-    package func isEmpty(row: Int) -> Bool { columns.allSatisfy { $0.isNull(row) } }
-
     fileprivate var withoutTrailingEmptyRows: Table {
         let count = (0..<rowCount).last { !isEmpty(row: $0) }.map { $0 + 1 } ?? 0
         guard count < rowCount else { return self }

@@ -24,6 +24,7 @@ struct DatasetAssembly {
         self.options = options
         self.mayDivide = mayDivide && raw.splits.count == 1
         notes = raw.readingNotes
+        try removeEmptyRows()
         tables.apply(.alignNames)
         try tables.checkSharedColumns()
         try addNestedFields()
@@ -49,6 +50,15 @@ struct DatasetAssembly {
         var copy = self
         _ = try? copy.examineRows()
         try? copy.finish()
+    }
+
+    private mutating func removeEmptyRows() throws {
+        guard tables.mayHaveEmptyRows else { return }
+        let rows = try EmptyRows(in: tables)
+        guard rows.counts.contains(where: { $0 > 0 }) else { return }
+        notes += rows.notes(on: tables.shapes)
+        tables.apply(.removeEmptyRows(rows))
+        if let rest = try tables.parts.whole { replace(rest) }
     }
 
     // MARK: - Columns and values

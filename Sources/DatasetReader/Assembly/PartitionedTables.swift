@@ -8,13 +8,19 @@ struct PartitionedTables {
     private(set) var shapes: [Dataset.Split]
     private(set) var rowCounts: [Int]
     let hasReference: Bool
+    /// False if the first round of a job found no empty rows, which saves the round that would list them.
+    let mayHaveEmptyRows: Bool
     /// Every part has all tables, with the columns and types of `shapes`.
     private(set) var parts: Partitioned<[Dataset.Split]>
     /// The changes since the tables were read.
     private(set) var edits: [TableEdit] = []
 
-    init(shapes: [Dataset.Split], rowCounts: [Int], hasReference: Bool, parts: Partitioned<[Dataset.Split]>) {
+    init(
+        shapes: [Dataset.Split], rowCounts: [Int], hasReference: Bool, mayHaveEmptyRows: Bool = true,
+        parts: Partitioned<[Dataset.Split]>
+    ) {
         (self.shapes, self.rowCounts, self.hasReference, self.parts) = (shapes, rowCounts, hasReference, parts)
+        self.mayHaveEmptyRows = mayHaveEmptyRows
     }
 
     /// Tables in memory, as the only part of a local job.
@@ -28,6 +34,7 @@ struct PartitionedTables {
 
     mutating func apply(_ edit: TableEdit) {
         if case .divide(let division) = edit { rowCounts.replaceSubrange(0..<1, with: division.rowCounts) }
+        if case .removeEmptyRows(let rows) = edit { rowCounts = zip(rowCounts, rows.counts).map { $0 - $1 } }
         shapes = edit.applied(to: shapes, hasReference: hasReference)
         parts = parts.map { [hasReference] in edit.applied(to: $0, hasReference: hasReference) }
         edits.append(edit)

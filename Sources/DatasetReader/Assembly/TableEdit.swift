@@ -2,6 +2,7 @@ internal import TableIO
 
 /// A change that has been decided for a whole dataset, and that every part makes to its own rows.
 enum TableEdit: Codable {
+    case removeEmptyRows(EmptyRows)
     case alignNames
     /// Derives these columns in each table.
     case addNestedFields([[DatasetOutline.Field]])
@@ -23,6 +24,7 @@ enum TableEdit: Codable {
             }
         }
         switch self {
+        case .removeEmptyRows(let rows): return rows.removed(from: tables)
         case .alignNames: return zip(tables, AlignedColumns.renamed(tables.map(\.table))).map { $0.replacing($1) }
         case .addNestedFields(let fields):
             return zip(tables, fields).map { split, fields in

@@ -31,12 +31,14 @@ enum IdentifierColumns {
             || codes.get().haveCommonForm && isNearlyUnique(name, in: tables)
     }
 
-    /// Whether at least 90% of the values of each split are distinct.
+    /// Whether at least 90% of all values are distinct within their split. A few stray rows that form a split of their
+    /// own do not change the answer.
     static func isNearlyUnique(_ name: String, in tables: PartitionedTables) throws -> Bool {
-        try tables.types(of: name).enumerated().mapTogether { split, type -> Bool in
-            if type == .int64, try wholeNumbers(name, in: tables).get()[split].areIncreasing { return true }
-            return try tables.distinctCount(name, in: split) * 10 >= tables.rowCounts[split] * 9
-        }.allSatisfy(\.self)
+        let distinct = try tables.types(of: name).enumerated().mapTogether { split, type -> Int in
+            let areIncreasing = try type == .int64 && wholeNumbers(name, in: tables).get()[split].areIncreasing
+            return areIncreasing ? tables.rowCounts[split] : try tables.distinctCount(name, in: split)
+        }
+        return distinct.reduce(0, +) * 10 >= tables.rowCount * 9
     }
 
     private static func position(of name: String, in table: Table) -> Position {

@@ -50,6 +50,7 @@ struct Census: Mergeable {
     private(set) var tables: [Int: Tally]
     /// The size of the cells in memory.
     private(set) var bytes: Int
+    private(set) var hasEmptyRows: Bool
 
     init(_ part: PartFile, number: Int, of layout: PartLayout) {
         let (table, place) = (part.table, layout.locate(number))
@@ -70,6 +71,8 @@ struct Census: Mergeable {
             tally.hasRecordings = part.recordings != nil
         }
         tables = [place.table: tally]
+        // A part may lack columns that others have, so its own number of columns says nothing.
+        hasEmptyRows = (0..<table.rowCount).contains(where: table.isEmpty)
         bytes = table.columns.reduce(0) { sum, column in
             switch column.storage {
             case .utf8(let cells), .binary(let cells): sum + cells.bytes.count + 8 * cells.count
@@ -82,5 +85,6 @@ struct Census: Mergeable {
     mutating func merge(_ other: Census) {
         tables.merge(other.tables)
         bytes += other.bytes
+        hasEmptyRows = hasEmptyRows || other.hasEmptyRows
     }
 }

@@ -7,10 +7,11 @@ extension PartitionedTables {
         /// By part.
         let checksums: [UInt64]
         let bytes: Int
+        let hasEmptyRows: Bool
 
         init(_ census: Census, of layout: PartLayout) throws(DatasetError) {
             checksums = census.tables.values.flatMap(\.parts).sorted { $0.number < $1.number }.map(\.checksum)
-            bytes = census.bytes
+            (bytes, hasEmptyRows) = (census.bytes, census.hasEmptyRows)
             for (index, split) in layout.tables.enumerated() {
                 tables.append(try JoinedTable(census.tables[index]!, split: split, of: layout))
             }
@@ -46,6 +47,6 @@ extension PartitionedTables {
         }
         self.init(
             shapes: shapes, rowCounts: directory.tables.map(\.rowCount), hasReference: layout.reference != nil,
-            parts: parts)
+            mayHaveEmptyRows: directory.hasEmptyRows, parts: parts)
     }
 }

@@ -170,10 +170,9 @@ struct RowBuilder {
         let footnoteCount = noteCount + (footnotes?.count ?? 0)
         if footnoteCount > 0 { notes.append(.textBelow(footnoteCount)) }
         if footer.hasTotals {
+            removeLast(footer.emptyCount)
             notes.append(.totals(line: lines.line(of: rows - takenRows - 1) ?? 0))
             removeLast(1)
-        } else if last > noteCount, columns.allSatisfy(\.lastIsNull) {
-            notes.append(.emptyRows)
         }
         return notes
     }

@@ -4,12 +4,15 @@ struct TableFooter {
     static let rowCount = 30
 
     let noteCount: Int
+    /// The number of empty rows at the end, below any totals.
+    let emptyCount: Int
     let hasTotals: Bool
 
     /// - Parameter rows: the last rows of a multi-column table, with nulls as empty strings.
     init(_ rows: [[String]]) {
         noteCount = Self.noteCount(rows)
-        let data = rows.dropLast(noteCount)
+        emptyCount = rows.dropLast(noteCount).reversed().prefix { $0.allSatisfy(\.isEmpty) }.count
+        let data = rows.dropLast(noteCount + emptyCount)
         hasTotals = data.count > 1 && Self.isTotal(data[data.count - 1], after: data[data.count - 2])
     }
 

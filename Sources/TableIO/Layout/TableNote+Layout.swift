@@ -11,9 +11,6 @@ extension TableNote {
     static let rowNames = TableNote(
         .format, "each row has one cell more than the header, so the first column was read as row names")
 
-    static let emptyRows = TableNote(
-        .skippedLines, "the table ends with empty rows, which count as rows; delete them if they are not data")
-
     static func separator(_ name: String, expected: String) -> TableNote {
         TableNote(
             .separator,
