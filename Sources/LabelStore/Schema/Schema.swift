@@ -2,7 +2,11 @@
 ///
 /// Never change a released migration. Append a new one and regenerate that file as its header describes.
 enum Schema {
-    private static let migrations: [@Sendable (Dialect) -> [String]] = [
+    private typealias Migration = @Sendable (any Connection) throws(StoreError) -> Void
+
+    private static let migrations: [Migration] = firstMigrations.map(statements) + [numberMarks]
+
+    private static let firstMigrations: [@Sendable (Dialect) -> [String]] = [
         firstTables, dispatch, adjudication, wordQuorum, access, kinds, predictions, workers, gold, idempotency,
         projectTokens, storage, erasure, groups, goldSecret, webhooks, mediaLocation, erasureIndexes, identities,
         pausedWebhooks, mediaMark, mediaMarkAge, itemMetadata, withdrawnDecisions,
@@ -13,6 +17,13 @@ enum Schema {
         retraining,
         holdout,
     ]
+
+    /// A migration that only runs SQL.
+    private static func statements(_ list: @escaping @Sendable (Dialect) -> [String]) -> Migration {
+        { (db) throws(StoreError) in
+            for statement in list(db.dialect) { try db.run(statement) }
+        }
+    }
 
     /// - Throws: `.invalid` if the schema is older or newer than this program's.
     static func check(_ engine: any Engine) async throws(StoreError) {
@@ -40,7 +51,7 @@ enum Schema {
                         + "install that version or a later one.")
             }
             for (index, migration) in migrations.enumerated().dropFirst(version) {
-                for statement in migration(db.dialect) { try db.run(statement) }
+                try migration(db)
                 try db.run("INSERT INTO schema_version (version) VALUES ($1)", index + 1)
             }
         }

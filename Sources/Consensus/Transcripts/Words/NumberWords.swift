@@ -13,11 +13,13 @@ enum NumberWords {
 
     /// Spells out a numeral and appends its words. Returns false, and appends nothing, for any other token.
     ///
-    /// A numeral is an integer below 10¹², with optional thousands commas and an optional `st`, `nd`, `rd` or `th`.
+    /// A numeral is an integer below 10¹², with an optional minus sign, thousands commas and `st`, `nd`, `rd` or `th`.
     /// Digits with a leading zero, such as `007`, are treated as an identifier.
     static func read(_ key: [UInt8], into words: inout WordList, at range: Range<Int>) -> Bool {
-        guard let first = key.first, first &- 0x30 < 10, let number = Numeral(key) else { return false }
-        var spelled: [String] = []
+        let isNegative = key.first == UInt8(ascii: "-")
+        let digits = key.dropFirst(isNegative ? 1 : 0)
+        guard let first = digits.first, first &- 0x30 < 10, let number = Numeral(Array(digits)) else { return false }
+        var spelled = isNegative ? ["minus"] : []
         append(number.value, to: &spelled)
         if number.isOrdinal, let last = spelled.popLast() { spelled.append(ordinal(last)) }
         for (index, word) in spelled.enumerated() {

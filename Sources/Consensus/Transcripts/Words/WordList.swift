@@ -29,10 +29,14 @@ struct WordList {
     }
 
     /// Extends each word's range up to the next word, so that standalone punctuation is attached to a word.
+    ///
+    /// Marks that touch only the next word, as in `say -ing`, go with that one.
     mutating func closeGaps(in text: UnsafeBufferPointer<UInt8>) {
         var nextStart = text.count
         for word in written.indices.reversed() where !written[word].isEmpty {
-            let start = written[word].lowerBound
+            var start = written[word].lowerBound
+            let gapStart = word > 0 ? written[word - 1].upperBound : 0
+            if let space = text[gapStart..<start].lastIndex(where: isASCIIWhiteSpace) { start = space + 1 }
             var end = nextStart
             while end > written[word].upperBound, isASCIIWhiteSpace(text[end - 1]) { end -= 1 }
             written[word] = start..<end

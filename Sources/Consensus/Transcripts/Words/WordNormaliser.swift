@@ -2,7 +2,7 @@ internal import QuorumCore
 
 /// Tokenises and normalises text as described in `AnswerKey`. Joining the words with spaces gives the answer's key.
 ///
-/// ASCII tokens take an allocation-free fast path. Other tokens go through `WordScalars`.
+/// ASCII tokens without `NumberMarks` take an allocation-free fast path. Other tokens go through `WordScalars`.
 struct WordNormaliser {
     let normalisation: TextNormalisation
     private var token: [UInt8] = []
@@ -27,22 +27,19 @@ struct WordNormaliser {
         var start = 0
         var position = 0
         var isASCII = true
-        func isSeparator(_ byte: UInt8) -> Bool {
-            isASCIIWhiteSpace(byte) || stripsPunctuation && byte == UInt8(ascii: "-")
-        }
         while position <= text.count {
             // The end of the text counts as a separator, which ends the last token.
             var separatorLength = position == text.count ? 1 : 0
             if separatorLength == 0 {
                 let byte = text[position]
                 if byte < 0x80 {
-                    separatorLength = isSeparator(byte) ? 1 : 0
+                    let isDash = stripsPunctuation && byte == UInt8(ascii: "-") && !isSign(text, at: position)
+                    separatorLength = isASCIIWhiteSpace(byte) || isDash ? 1 : 0
                 } else {
                     isASCII = false
                     let (scalar, length) = UTF8Scalars.scalar(of: text, at: position)
-                    if scalar.properties.isWhitespace
-                        || stripsPunctuation && scalar.properties.generalCategory == .dashPunctuation
-                    {
+                    let isDash = stripsPunctuation && scalar.properties.generalCategory == .dashPunctuation
+                    if scalar.properties.isWhitespace || isDash && !isSign(text, at: position) {
                         separatorLength = length
                     } else {
                         position += length
@@ -63,12 +60,23 @@ struct WordNormaliser {
         }
     }
 
+    /// Whether the dash at a byte offset is a minus sign.
+    private func isSign(_ text: UnsafeBufferPointer<UInt8>, at position: Int) -> Bool {
+        if position > 0, isLetter(text[position - 1]) { return false }
+        func visible(_ bytes: some Collection<UInt8>) -> [Unicode.Scalar] {
+            String(decoding: bytes, as: UTF8.self).unicodeScalars.filter { !WordScalars.invisible.contains($0) }
+        }
+        // Only the nearest few scalars decide.
+        let (before, rest) = (visible(text[..<position].suffix(40)), visible(text[position...].prefix(40)))
+        return NumberMarks.isSign(rest[0], before: before.reversed(), after: rest.dropFirst())
+    }
+
     private mutating func readToken(
         _ text: UnsafeBufferPointer<UInt8>, _ range: Range<Int>, isASCII: Bool, stripsPunctuation: Bool,
         into words: inout WordList
     ) {
         token.removeAll(keepingCapacity: true)
-        if isASCII {
+        if isASCII, !stripsPunctuation || !mayHaveNumberMark(text, range) {
             for index in range where !stripsPunctuation || keeps(text, index, in: range) {
                 let byte = text[index]
                 let needsLowercasing = byte &- 0x41 < 26 && normalisation.contains(.ignoresCase)
@@ -85,19 +93,21 @@ struct WordNormaliser {
         words.endWord(at: range)
     }
 
+    /// Whether an ASCII token has a digit after a mark or a symbol.
+    private func mayHaveNumberMark(_ text: UnsafeBufferPointer<UInt8>, _ range: Range<Int>) -> Bool {
+        range.dropFirst().contains { isDigit(text[$0]) && !isDigit(text[$0 - 1]) && !isLetter(text[$0 - 1]) }
+    }
+
     /// The ASCII equivalent of `WordScalars.withoutPunctuation`: returns whether to keep the byte at `index`.
     private func keeps(_ text: UnsafeBufferPointer<UInt8>, _ index: Int, in range: Range<Int>) -> Bool {
         switch text[index] {
         case UInt8(ascii: "'"):
             return index > range.lowerBound && index + 1 < range.upperBound && isLetter(text[index - 1])
                 && isLetter(text[index + 1])
-        case UInt8(ascii: "."), UInt8(ascii: ","):
-            return index > range.lowerBound && index + 1 < range.upperBound && isDigit(text[index - 1])
-                && isDigit(text[index + 1])
         case UInt8(ascii: "!"), UInt8(ascii: "\""), UInt8(ascii: "("), UInt8(ascii: ")"), UInt8(ascii: "*"),
             UInt8(ascii: "/"), UInt8(ascii: ":"), UInt8(ascii: ";"), UInt8(ascii: "?"), UInt8(ascii: "\\"),
             UInt8(ascii: "^"), UInt8(ascii: "_"), UInt8(ascii: "`"), UInt8(ascii: "{"), UInt8(ascii: "}"),
-            UInt8(ascii: "-"):
+            UInt8(ascii: "-"), UInt8(ascii: "."), UInt8(ascii: ","):
             return false
         default: return true
         }

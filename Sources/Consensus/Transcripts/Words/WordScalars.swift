@@ -1,10 +1,10 @@
 internal import Foundation
 internal import QuorumCore
 
-/// The normalisation of `AnswerKey` for non-ASCII text. This is the only code in the module that needs Foundation.
+/// The normalisation of `AnswerKey` for any text. This is the only code in the module that needs Foundation.
 enum WordScalars {
     /// Soft hyphen, zero-width space, word joiner, byte order mark.
-    private static let invisible: Set<Unicode.Scalar> = ["\u{AD}", "\u{200B}", "\u{2060}", "\u{FEFF}"]
+    static let invisible: Set<Unicode.Scalar> = ["\u{AD}", "\u{200B}", "\u{2060}", "\u{FEFF}"]
 
     /// - Parameter stripsPunctuation: Whether to remove punctuation.
     static func normalised(_ text: String, _ normalisation: TextNormalisation, stripsPunctuation: Bool) -> String {
@@ -33,13 +33,15 @@ enum WordScalars {
         for (index, scalar) in scalars.enumerated() {
             let before = index > 0 ? scalars[index - 1] : nil
             let after = index + 1 < scalars.count ? scalars[index + 1] : nil
+            let (earlier, later) = (scalars[..<index].reversed(), scalars[(index + 1)...])
             switch scalar {
+            case _ where NumberMarks.isSign(scalar, before: earlier, after: later): kept.append("-")
             case "'", "\u{2019}", "\u{02BC}":
                 if let before, let after, before.properties.isAlphabetic, after.properties.isAlphabetic {
                     kept.append("'")
                 }
-            case ".", ",":
-                if let before, let after, isDigit(before), isDigit(after) { kept.append(scalar) }
+            case ".", ",", "/", ":":
+                if NumberMarks.isSeparator(scalar, before: earlier, after: later) { kept.append(scalar) }
             case "[", "]", "%", "\u{2030}", "&", "@", "#", "\u{A7}": kept.append(scalar)
             default:
                 switch scalar.properties.generalCategory {
@@ -52,9 +54,5 @@ enum WordScalars {
             }
         }
         return kept
-    }
-
-    private static func isDigit(_ scalar: Unicode.Scalar) -> Bool {
-        scalar.properties.generalCategory == .decimalNumber
     }
 }
