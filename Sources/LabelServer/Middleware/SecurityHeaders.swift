@@ -19,9 +19,10 @@ struct SecurityHeaders: RouterMiddleware {
         // The annotation page prefetches audio (`connect-src`), while other pages play it from its URL (`media-src`).
         let connectDirective = mediaOrigin.map { "connect-src 'self' \($0); " } ?? ""
         let mediaSources = (["'self'", "blob:"] + [mediaOrigin].compactMap { $0 }).joined(separator: " ")
+        // Scripts send every form. The browser's own submission would put the fields into the address.
         contentPolicy =
             "default-src 'self'; \(connectDirective)media-src \(mediaSources); object-src 'none'; base-uri 'none'; "
-            + "form-action 'self'; frame-ancestors 'none'"
+            + "form-action 'none'; frame-ancestors 'none'"
     }
 
     func handle(
