@@ -9,7 +9,7 @@ struct MigrationTests {
     private static let now = Timestamp(milliseconds: 4_000_000_000_000)
 
     /// Every schema that was released before this one.
-    private static let schemas = [1, 2, 3, 4, 6, 9, 16, 22]
+    private static let schemas = [1, 2, 3, 4, 6, 9, 16, 22, 44]
 
     private func withMigrated(
         _ database: Database, from schema: Int, _ body: (LabelStore) async throws -> Void
@@ -21,7 +21,8 @@ struct MigrationTests {
                 try FileManager.default.copyItem(
                     at: fixtures.appending(path: "schema-\(schema).sqlite"), to: URL(filePath: path))
             case .postgres(let url):
-                try await PostgresShell.runFile(fixtures.appending(path: "schema-\(schema).postgres.sql").path, at: url)
+                try await PostgresShell.restore(
+                    fixtures.appending(path: "schema-\(schema).postgres.sql.gz").path, at: url)
             }
             let store = try await LabelStore.open(location)
             do {
@@ -89,7 +90,7 @@ struct MigrationTests {
         }
     }
 
-    @Test("Predictions, gold, pauses and versions are preserved", arguments: Database.available, [9, 16, 22])
+    @Test("Predictions, gold, pauses and versions are preserved", arguments: Database.available, [9, 16, 22, 44])
     func imported(database: Database, schema: Int) async throws {
         try await withMigrated(database, from: schema) { store in
             let project = try #require(try await store.projects().first { $0.name == "Reviews" })
@@ -119,7 +120,7 @@ struct MigrationTests {
         let fixtures = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Fixtures")
         try await Database.postgres.withLocation(migrated: false) { location in
             guard case .postgres(let url) = location else { return }
-            try await PostgresShell.runFile(fixtures.appending(path: "schema-22.postgres.sql").path, at: url)
+            try await PostgresShell.restore(fixtures.appending(path: "schema-22.postgres.sql.gz").path, at: url)
             try await PostgresShell.run("UPDATE project SET agree = 6, max_answers = 7", at: url)
             try await PostgresShell.run("UPDATE task SET wanted = 6 WHERE state = 'open'", at: url)
             let store = try await LabelStore.open(location)
@@ -136,7 +137,7 @@ struct MigrationTests {
         }
     }
 
-    @Test("Groups, webhooks, tokens and rules are preserved", arguments: Database.available, [16, 22])
+    @Test("Groups, webhooks, tokens and rules are preserved", arguments: Database.available, [16, 22, 44])
     func platform(database: Database, schema: Int) async throws {
         try await withMigrated(database, from: schema) { store in
             let project = try #require(try await store.projects().first { $0.name == "Reviews" }).id

@@ -13,9 +13,10 @@ import pytest
 from playwright.sync_api import expect
 
 from browser_support import log_in
-from export_support import REPOSITORY, Client, Server, files_of, manifest_of, quorum_binary, wait_for
+from export_support import Client, Server, files_of, manifest_of, quorum_binary, wait_for
 from gate_support import REASON, Project, items
 from python_support import quorum_data
+from release_support import older_data
 from test_export_resume import stalled_export
 
 
@@ -129,16 +130,9 @@ def test_a_job_keeps_the_shards_of_a_killed_attempt(speech, tmp_path):
 
 
 def test_the_jobs_of_an_older_release_are_migrated(database, tmp_path):
-    fixtures, data = REPOSITORY / "Tests" / "LabelStoreTests" / "Fixtures", tmp_path / "data"
     insert = """INSERT INTO job (project, kind, version, format, state, created_at)
                 VALUES (2, 'export', 1, 'parquet', 'done', 0), (2, 'export', 1, 'jsonl', 'queued', 0)"""
-    data.mkdir()
-    if database:
-        for script in (f"--file={fixtures / 'schema-9.postgres.sql'}", f"--command={insert}"):
-            subprocess.run(["psql", database[1], "--no-psqlrc", script], check=True, capture_output=True)
-    else:
-        shutil.copy(fixtures / "schema-9.sqlite", data / "quorum.sqlite")
-        execute(data, insert)
+    data = older_data(9, tmp_path / "data", database, insert)
     with Server(data, database) as visitor:
         session = visitor.call("POST", "/api/v1/session", {"name": "lead", "password": "fixture-password"})
         lead, path = Client(visitor.base, session["token"]), "/api/v1/projects/2/version-jobs"

@@ -3,14 +3,14 @@
 import json
 import shutil
 import sqlite3
-import subprocess
 from collections import Counter
 from contextlib import closing
 
 import pytest
 
-from export_support import PASSWORD, REPOSITORY, Client, Server, lineage_of, sha256_of, wait_for
+from export_support import PASSWORD, Client, Server, lineage_of, sha256_of, wait_for
 from history_support import ROOT, History, two_versions
+from release_support import older_data
 
 
 @pytest.fixture
@@ -21,10 +21,6 @@ def history(database, tmp_path):
 
 def states(folder) -> dict:
     return {row["id"]: {"label": row["consensus"]["label"], "split": row["split"]} for row in lineage_of(folder)}
-
-
-def psql(url: str, *options) -> None:
-    subprocess.run(["psql", url, "--no-psqlrc", "--set=ON_ERROR_STOP=1", *options], check=True, capture_output=True)
 
 
 def test_diff_matches_the_exports(history, tmp_path):
@@ -138,7 +134,6 @@ def test_exports_are_recorded_once_and_redacted_by_an_erasure(history, tmp_path)
 @pytest.fixture
 def upgraded(database, tmp_path):
     """A database of an older release, in which two jobs exported v1 as Parquet and another failed."""
-    fixtures = REPOSITORY / "Tests" / "LabelStoreTests" / "Fixtures"
     changes = """
         DELETE FROM webhook_outbox; DELETE FROM webhook_delivery; DELETE FROM webhook;
         UPDATE project SET name = 'Mood' WHERE id = 2;
@@ -146,14 +141,7 @@ def upgraded(database, tmp_path):
         VALUES (2, 'export', 1, 'parquet', 'done', 1, 2), (2, 'export', 1, 'parquet', 'done', 3, 4),
                (2, 'export', 1, 'jsonl', 'failed', 5, 6)
     """
-    data = tmp_path / "data"
-    data.mkdir()
-    if database:
-        psql(database[1], "--file", fixtures / "schema-22.postgres.sql")
-        psql(database[1], "--command", changes)
-    else:
-        with closing(sqlite3.connect(shutil.copy(fixtures / "schema-22.sqlite", data / "quorum.sqlite"))) as connection:
-            connection.executescript(changes)
+    data = older_data(22, tmp_path / "data", database, changes)
     with Server(data, database) as visitor:
         return History(visitor, data, database)
 

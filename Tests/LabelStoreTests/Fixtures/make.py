@@ -2,14 +2,15 @@
 
     python make.py PATH_OF_THAT_QUORUM SCHEMA_VERSION
 
-Writes schema-VERSION.sqlite and, where QUORUM_TEST_POSTGRES names a server, schema-VERSION.postgres.sql. Each holds a
-classification 2/3 of five passages: the first settled, the second contested, the third answered once and leased once,
+Writes schema-VERSION.sqlite and, where QUORUM_TEST_POSTGRES names a server, schema-VERSION.postgres.sql.gz. Each holds
+a classification 2/3 of five passages: the first settled, the second contested, the third answered once and leased once,
 the fourth skipped by one person, the fifth untouched. From schema 9 on there is also a classification 1/1 of imported
 rows: of eight with predictions the confident half is accepted, one of the others is answered, one is gold; the labels
 are frozen; one person is paused. From schema 16 on it also has a confirmed group, a webhook, a token of its own, and
 rules on what it keeps.
 """
 
+import gzip
 import json
 import os
 import sqlite3
@@ -134,6 +135,8 @@ def main():
         with sqlite3.connect(folder / "quorum.sqlite") as database:
             database.execute("DELETE FROM session")
             database.commit()
+            # Most tables and indexes are empty, and each takes a page.
+            database.execute("PRAGMA page_size = 1024")
             database.execute(f"VACUUM INTO '{target}'")
     url = os.environ.get("QUORUM_TEST_POSTGRES")
     if not url:
@@ -149,9 +152,8 @@ def main():
             server.terminate()
             server.wait()
         subprocess.run(["psql", fixture, "--quiet", "--command=DELETE FROM session"], check=True)
-        dump = subprocess.run(["pg_dump", "--no-owner", "--inserts", fixture], check=True, capture_output=True,
-                              text=True)
-        (HERE / f"schema-{version}.postgres.sql").write_text(dump.stdout)
+        dump = subprocess.run(["pg_dump", "--no-owner", "--inserts", fixture], check=True, capture_output=True)
+        (HERE / f"schema-{version}.postgres.sql.gz").write_bytes(gzip.compress(dump.stdout, mtime=0))
         subprocess.run(["psql", url, "--quiet", "--command=DROP DATABASE quorum_fixture"], check=True)
 
 

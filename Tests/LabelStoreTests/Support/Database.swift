@@ -88,15 +88,13 @@ enum Database: String, CaseIterable, Sendable, CustomTestStringConvertible {
 /// Makes and drops databases with PostgreSQL's own client.
 enum PostgresShell {
     static func run(_ sql: String, at url: String) async throws {
-        try await run(["--command=\(sql)"], at: url)
+        try await Tool.run("psql", [url, "--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1", "--command=\(sql)"])
     }
 
-    static func runFile(_ path: String, at url: String) async throws {
-        try await run(["--file=\(path)", "--output=/dev/null"], at: url)
-    }
-
-    private static func run(_ arguments: [String], at url: String) async throws {
-        try await Tool.run("psql", [url, "--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1"] + arguments)
+    /// Loads a dump that is compressed with gzip.
+    static func restore(_ path: String, at url: String) async throws {
+        let script = #"gzip --decompress --stdout "$1" | psql "$2" --no-psqlrc --quiet --set=ON_ERROR_STOP=1"#
+        try await Tool.run("bash", ["-o", "pipefail", "-c", script, "restore", path, url])
     }
 }
 
