@@ -42,13 +42,13 @@ package final class LabelStore: Sendable {
     package static func open(
         _ location: StoreLocation, migrating: Bool = true, readsInOrder: Bool = false
     ) async throws(StoreError) -> LabelStore {
-        let engine: any Engine =
-            switch location {
-            case .sqlite(let path): try SQLiteEngine(path: path, allowsReadOnly: !migrating, readsInOrder: readsInOrder)
-            case .postgres(let url): PostgresEngine(url: url)
-            }
+        let engine = try location.connect(allowsReadOnly: !migrating, readsInOrder: readsInOrder)
         do throws(StoreError) {
-            if migrating { try await Schema.migrate(engine) } else { try await Schema.check(engine) }
+            if migrating {
+                try await engine.write { (db) throws(StoreError) in try Schema.migrate(db) }
+            } else {
+                try await engine.read { (db) throws(StoreError) in try Schema.check(db) }
+            }
         } catch {
             await engine.close()
             throw error

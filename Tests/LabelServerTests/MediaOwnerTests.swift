@@ -110,7 +110,9 @@ struct MediaOwnerTests {
             for name in ["b", "c"] {
                 try FileManager.default.createDirectory(
                     at: root.appending(path: name), withIntermediateDirectories: true)
-                try await deployment.store.copy(to: root.appending(path: "\(name)/quorum.sqlite").path)
+                try await LabelStore.copy(
+                    .sqlite(path: root.appending(path: "a/quorum.sqlite").path),
+                    to: root.appending(path: "\(name)/quorum.sqlite").path)
             }
             let upToDate = try await Deployment("b", in: root)
             let upToDateOwner = upToDate.owner

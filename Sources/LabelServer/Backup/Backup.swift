@@ -47,13 +47,21 @@ package struct Backup: Codable, Sendable {
                     + "which you back up with pg_dump (docs/operate/backup.md).")
         }
         return try await withStagedFolder(backupPath) { stagingFolder in
-            let mediaLocation = try await copyDatabase(database, to: "\(stagingFolder)/\(databaseName)")
-            if mediaLocation == LabelStore.mediaFolder {
+            let (copy, unmigrated) = ("\(stagingFolder)/\(databaseName)", "\(stagingFolder)/unmigrated.sqlite")
+            try await LabelStore.copy(.sqlite(path: database), to: copy)
+            // The checks need the current schema, but the release that wrote the database must be able to restore it.
+            let isOlder = try await PendingMigration(at: .sqlite(path: copy)) != nil
+            if isOlder { try await LabelStore.copy(.sqlite(path: copy), to: unmigrated) }
+            if try await mediaLocation(of: copy) == LabelStore.mediaFolder {
                 for folder in folders where FileManager.default.fileExists(atPath: "\(data)/\(folder)") {
                     try copyFolder("\(data)/\(folder)", to: "\(stagingFolder)/\(folder)")
                 }
             }
             try await checkDatabase(in: stagingFolder, environment)
+            if isOlder {
+                try FileManager.default.removeItem(atPath: copy)
+                try FileManager.default.moveItem(atPath: unmigrated, toPath: copy)
+            }
             let backup = Backup(
                 schema: format, files: try list(stagingFolder),
                 original: URL(fileURLWithPath: data).standardizedFileURL.path)
@@ -152,11 +160,10 @@ package struct Backup: Codable, Sendable {
         }
     }
 
-    /// - Returns: The media location recorded in the database.
-    private static func copyDatabase(_ database: String, to backupPath: String) async throws -> String {
-        let store = try await LabelStore.open(.sqlite(path: database), migrating: false)
+    /// The media location recorded in a copied database, which this migrates.
+    private static func mediaLocation(of copy: String) async throws -> String {
+        let store = try await LabelStore.open(.sqlite(path: copy))
         do {
-            try await store.copy(to: backupPath)
             let mediaLocation = try await store.mediaLocation()
             await store.close()
             return mediaLocation

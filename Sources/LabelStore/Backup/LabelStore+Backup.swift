@@ -1,11 +1,11 @@
 package import QuorumCore
 
 extension LabelStore {
-    /// Writes a consistent snapshot of the live database to a new file.
+    /// Writes a consistent snapshot of a live database, of any schema, to a new file.
     ///
     /// - Throws: `.invalid` for PostgreSQL, which is backed up with pg_dump.
-    package func copy(to path: String) async throws(StoreError) {
-        try await engine.copy(to: path)
+    package static func copy(_ location: StoreLocation, to path: String) async throws(StoreError) {
+        try await location.withEngine { (engine) throws(StoreError) in try await engine.copy(to: path) }
     }
 
     /// Checks for corrupt pages, corrupt indexes and dangling foreign keys.

@@ -59,6 +59,31 @@ final class SQLiteEngine: Engine {
         }
     }
 
+    /// Runs `body` in one transaction while no other connection has the file open. Blocks the thread.
+    ///
+    /// In WAL mode, every connection holds a shared lock until it closes, even while it is idle.
+    ///
+    /// - Returns: False, without running `body`, if there is another connection.
+    static func writeExclusively(
+        at path: String, _ body: (any Connection) throws(StoreError) -> Void
+    ) throws(StoreError) -> Bool {
+        var configuration = Configuration()
+        configuration.prepareDatabase { try $0.execute(sql: "PRAGMA locking_mode = EXCLUSIVE") }
+        do {
+            let queue = try DatabaseQueue(path: path, configuration: configuration)
+            defer { try? queue.close() }
+            try queue.inTransaction(.exclusive) { database in
+                try body(SQLiteConnection(database: database))
+                return .commit
+            }
+            return true
+        } catch let error as DatabaseError where error.resultCode == .SQLITE_BUSY {
+            return false
+        } catch {
+            throw StoreError(sqlite: error)
+        }
+    }
+
     // Reads and writes wait in queues without occupying a thread. SQLite blocks on disk I/O, so it must stay off the
     // cooperative pool, and Dispatch has only one thread per processor.
 

@@ -25,35 +25,42 @@ enum Schema {
         }
     }
 
+    /// The version that this program needs.
+    static var currentVersion: Int { migrations.count }
+
+    static func version(_ db: any Connection) throws(StoreError) -> Int {
+        try db.one("SELECT COALESCE(MAX(version), 0) FROM schema_version").decode(Int.self)
+    }
+
     /// - Throws: `.invalid` if the schema is older or newer than this program's.
-    static func check(_ engine: any Engine) async throws(StoreError) {
-        let version = try await engine.read { (db) throws(StoreError) in
-            try db.one("SELECT COALESCE(MAX(version), 0) FROM schema_version").decode(Int.self)
-        }
-        guard version == migrations.count else {
+    static func check(_ db: any Connection) throws(StoreError) {
+        let version = try supportedVersion(db)
+        guard version == currentVersion else {
             throw StoreError(
                 .invalid,
-                "The database has schema \(version) and this Quorum needs \(migrations.count); use the same version "
+                "The database has schema \(version) and this Quorum needs \(currentVersion); use the same version "
                     + "as the server, or run this version's quorum serve to migrate it.")
         }
     }
 
-    /// Applies all pending migrations in one transaction.
-    static func migrate(_ engine: any Engine) async throws(StoreError) {
-        try await engine.write { (db) throws(StoreError) in
-            if let lock = db.dialect.lockSchema { _ = try db.all(lock) }
-            try db.run("CREATE TABLE IF NOT EXISTS schema_version (version \(db.dialect.integer) NOT NULL)")
-            let version = try db.one("SELECT COALESCE(MAX(version), 0) FROM schema_version").decode(Int.self)
-            guard version <= migrations.count else {
-                throw StoreError(
-                    .invalid,
-                    "The database was made by a newer Quorum (schema \(version), this one knows \(migrations.count)); "
-                        + "install that version or a later one.")
-            }
-            for (index, migration) in migrations.enumerated().dropFirst(version) {
-                try migration(db)
-                try db.run("INSERT INTO schema_version (version) VALUES ($1)", index + 1)
-            }
+    /// Applies all pending migrations in the caller's transaction.
+    static func migrate(_ db: any Connection) throws(StoreError) {
+        if let lock = db.dialect.lockSchema { _ = try db.all(lock) }
+        try db.run("CREATE TABLE IF NOT EXISTS schema_version (version \(db.dialect.integer) NOT NULL)")
+        for (index, migration) in migrations.enumerated().dropFirst(try supportedVersion(db)) {
+            try migration(db)
+            try db.run("INSERT INTO schema_version (version) VALUES ($1)", index + 1)
         }
+    }
+
+    private static func supportedVersion(_ db: any Connection) throws(StoreError) -> Int {
+        let version = try version(db)
+        guard version <= currentVersion else {
+            throw StoreError(
+                .invalid,
+                "The database was made by a newer Quorum (schema \(version), this one knows \(currentVersion)); "
+                    + "install that version or a later one.")
+        }
+        return version
     }
 }

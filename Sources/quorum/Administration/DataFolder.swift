@@ -11,10 +11,13 @@ struct DataFolder {
     let database: String?
     /// Whether the command mostly scans the database.
     var readsInOrder = false
+    /// Whether the command only shows what it would do, and so must not migrate the database.
+    let isDryRun: Bool
 
     /// - Parameter database: The value of `--database`. Defaults to the environment variable.
-    init(path: String, database: String?) {
+    init(path: String, database: String?, isDryRun: Bool = false) {
         self.path = path
+        self.isDryRun = isDryRun
         self.database = database ?? Self.databaseFromEnvironment
     }
 
@@ -22,10 +25,11 @@ struct DataFolder {
         ProcessInfo.processInfo.environment[StoreLocation.environmentVariable].flatMap { $0.isEmpty ? nil : $0 }
     }
 
-    /// Calls `body` with the database. It is never created or migrated, so its server can keep running.
+    /// Calls `body` with the database. Its server can keep running. An older SQLite database is migrated if no other
+    /// process uses it.
     ///
-    /// - Throws: `CommandFailure` if this is not a data folder, `StoreError` if the schema has another version, or any
-    ///   error from `body`.
+    /// - Throws: `CommandFailure` if this is not a data folder or its schema is older, `StoreError` if the schema is
+    ///   newer, or any error from `body`.
     func withStore<Result>(_ body: (LabelStore) async throws -> Result) async throws -> Result {
         let store = try await openStore()
         do {
@@ -68,7 +72,17 @@ struct DataFolder {
     }
 
     private func openStore() async throws -> LabelStore {
-        if let database { return try await LabelStore.open(.postgres(url: database), migrating: false) }
+        let location = try storeLocation()
+        do {
+            return try await LabelStore.open(location, migrating: false, readsInOrder: readsInOrder)
+        } catch  where error.code == .invalid {
+            if let migration = try await PendingMigration(at: location) { try await apply(migration) }
+            return try await LabelStore.open(location, migrating: false, readsInOrder: readsInOrder)
+        }
+    }
+
+    private func storeLocation() throws -> StoreLocation {
+        if let database { return .postgres(url: database) }
         let file = path + "/quorum.sqlite"
         guard FileManager.default.fileExists(atPath: file) else {
             throw CommandFailure(
@@ -76,7 +90,30 @@ struct DataFolder {
                 "\(path): it is not a data folder, because \(file) is missing; pass the folder of quorum serve "
                     + "with --data")
         }
-        return try await LabelStore.open(.sqlite(path: file), migrating: false, readsInOrder: readsInOrder)
+        return .sqlite(path: file)
+    }
+
+    /// Migrates the database and says so, or throws an error that names the command that does.
+    private func apply(_ migration: PendingMigration) async throws {
+        func refusal(_ reason: String) -> CommandFailure {
+            CommandFailure(
+                "refused",
+                "\(path): the database has schema \(migration.from) and this Quorum needs \(migration.to), but "
+                    + "\(reason); to migrate it, stop whatever uses it and run: quorum serve --data \(path)"
+                    + (database == nil ? "" : " --database URL"))
+        }
+        guard database == nil else { throw refusal("only a server migrates PostgreSQL") }
+        guard !isDryRun else { throw refusal("a dry run changes nothing") }
+        do throws(StoreError) {
+            if try await migration.applyIfUnused() {
+                let note = "note: migrated \(path) from schema \(migration.from) to \(migration.to); "
+                return FileHandle.standardError.write(Data((note + "older releases no longer open it\n").utf8))
+            }
+        } catch {
+            throw CommandFailure(
+                "store", "\(path): the migration from schema \(migration.from) failed and was undone: \(error.message)")
+        }
+        throw refusal("another process has it open")
     }
 }
 

@@ -11,7 +11,9 @@ struct DataFolderOptions: ParsableArguments {
             "The PostgreSQL database, if the server uses one (default: QUORUM_DATABASE).", valueName: "url"))
     var database: String?
 
-    var folder: DataFolder { DataFolder(path: data, database: database) }
+    var folder: DataFolder { folder(isDryRun: false) }
+
+    func folder(isDryRun: Bool) -> DataFolder { DataFolder(path: data, database: database, isDryRun: isDryRun) }
 
     /// Calls `body` with the database. If that fails, prints the error and ends the command.
     func withStore(json: Bool, _ body: (LabelStore) async throws -> Void) async throws {

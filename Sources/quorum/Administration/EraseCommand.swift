@@ -50,7 +50,7 @@ struct EraseCommand: AsyncParsableCommand {
 
     func run() async throws {
         do {
-            try await location.folder.withStoreAndMedia { store, media in
+            try await location.folder(isDryRun: !yes).withStoreAndMedia { store, media in
                 if let user {
                     try show(
                         await yes ? store.erase(userNamed: user, at: .now) : store.previewErasure(ofUser: user),

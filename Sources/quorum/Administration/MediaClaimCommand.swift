@@ -20,7 +20,7 @@ struct MediaClaimCommand: AsyncParsableCommand {
     var yes = false
 
     func run() async throws {
-        try await options.run { store, media in
+        try await options.run(isDryRun: !yes) { store, media in
             let owner = try await options.owner(store, media)
             let ownership = try await owner.inspect()
             let strays = try await MediaSurvey(store, media).orphans.count

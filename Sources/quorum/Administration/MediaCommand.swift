@@ -19,9 +19,9 @@ struct MediaCommand: AsyncParsableCommand {
         var json = false
 
         /// Calls `body` with the database and the media store. If that fails, prints the error and ends the command.
-        func run(_ body: (LabelStore, any MediaStore) async throws -> Void) async throws {
+        func run(isDryRun: Bool = false, _ body: (LabelStore, any MediaStore) async throws -> Void) async throws {
             do {
-                try await location.folder.withStoreAndMedia(body)
+                try await location.folder(isDryRun: isDryRun).withStoreAndMedia(body)
             } catch {
                 guard let failure = CommandFailure(error) else { throw error }
                 try failure.report(json: json)

@@ -17,7 +17,7 @@ extension RandomHistory {
     mutating func backUp() async throws -> String {
         try? FileManager.default.removeItem(atPath: backupPath)
         switch location {
-        case .sqlite: try await store.copy(to: backupPath)
+        case .sqlite: try await LabelStore.copy(location, to: backupPath)
         case .postgres(let url): try await Tool.run("pg_dump", [url, "--clean", "--file", backupPath])
         }
         backup = Backup(

@@ -1,0 +1,103 @@
+"""Commands on a data folder that an earlier release left."""
+
+import json
+import sqlite3
+import subprocess
+from contextlib import closing
+
+import pytest
+
+from export_support import lineage_of, quorum_binary
+from release_support import older_data
+
+# The fixtures have no files, which a backup would miss.
+WITHOUT_FILES = "UPDATE source SET media_erased_at = 1"
+
+
+def quorum(*arguments):
+    return subprocess.run([quorum_binary(), *map(str, arguments)], capture_output=True, text=True, check=False)
+
+
+def export(data, out, *options):
+    return ["export", "--data", data, "--project", "Reviews", "--version", "v1", "--format", "jsonl",
+            "--fail-on", "none", "--out", out, *options]
+
+
+def dump(folder):
+    with closing(sqlite3.connect(folder / "quorum.sqlite")) as connection:
+        return list(connection.iterdump())
+
+
+@pytest.fixture
+def data(tmp_path):
+    return older_data(22, tmp_path / "data", [])
+
+
+@pytest.mark.parametrize("schema", [22, 44])
+def test_a_command_migrates_once_and_says_so(tmp_path, schema):
+    data = older_data(schema, tmp_path / "data", [])
+    done = quorum(*export(data, tmp_path / "out", "--json"))
+    assert done.returncode == 0 and f"migrated {data} from schema {schema} to" in done.stderr, done.stderr
+    assert json.loads(done.stdout)["splits"] and len(lineage_of(tmp_path / "out")) == 5
+    again = quorum("audit", "verify", "--data", data)
+    assert (again.returncode, again.stderr) == (0, "")
+
+
+def test_commands_that_start_together_all_succeed(data, tmp_path):
+    commands = [[quorum_binary(), *map(str, export(data, tmp_path / f"out-{number}"))] for number in range(3)]
+    running = [subprocess.Popen(command, stderr=subprocess.PIPE, text=True) for command in commands]
+    errors = [process.communicate()[1] for process in running]
+    assert [process.returncode for process in running] == [0, 0, 0], errors
+
+
+def test_a_database_that_another_process_has_open_is_left_alone(data, tmp_path):
+    before = dump(data)
+    with closing(sqlite3.connect(data / "quorum.sqlite")) as idle:
+        idle.execute("SELECT * FROM project").fetchall()
+        done = quorum(*export(data, tmp_path / "out"))
+    assert done.returncode == 2 and "another process has it open" in done.stderr
+    assert f"quorum serve --data {data}" in done.stderr
+    assert dump(data) == before
+
+
+def test_a_migration_that_fails_changes_nothing(tmp_path):
+    data = older_data(22, tmp_path / "data", [], "CREATE TABLE relabeled_prediction (taken INTEGER)")
+    before = dump(data)
+    done = quorum(*export(data, tmp_path / "out"))
+    assert done.returncode == 2 and "failed and was undone" in done.stderr, done.stderr
+    assert dump(data) == before
+
+
+@pytest.mark.parametrize("command", ["import items.csv --project Reviews --dry-run", "erase --user ada", "media claim"])
+def test_a_dry_run_names_the_command_that_migrates(data, tmp_path, monkeypatch, command):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "items.csv").write_text("id,text\nnew,Another review.\n")
+    before = dump(data)
+    done = quorum(*command.split(), "--data", data)
+    assert done.returncode == 2 and f"quorum serve --data {data}" in done.stderr, done.stderr
+    assert dump(data) == before
+
+
+def test_a_backup_keeps_the_older_schema_and_restores(tmp_path):
+    data = older_data(22, tmp_path / "data", [], WITHOUT_FILES)
+    before = dump(data)
+    done = quorum("backup", "--data", data, "--out", tmp_path / "backup")
+    assert done.returncode == 0, done.stderr
+    assert sorted(path.name for path in (tmp_path / "backup").iterdir()) == ["backup.json", "quorum.sqlite"]
+    done = quorum("restore", "--from", tmp_path / "backup", "--data", tmp_path / "new", "--without-revocations")
+    assert done.returncode == 0, done.stderr
+    assert "Reviews" in quorum("project", "list", "--data", tmp_path / "new").stdout
+    assert dump(data) == dump(tmp_path / "backup") == before
+
+
+def test_postgresql_is_left_to_the_server(tmp_path, postgres):
+    options = ["--database", postgres]
+    done = quorum(*export(older_data(22, tmp_path / "data", options), tmp_path / "out", *options))
+    assert done.returncode == 2 and "schema 22" in done.stderr and "quorum serve --data" in done.stderr
+    assert postgres not in done.stderr
+
+
+def test_a_newer_database_is_refused(tmp_path):
+    data = older_data(44, tmp_path / "data", [], "INSERT INTO schema_version VALUES (1000)")
+    done = quorum(*export(data, tmp_path / "out"))
+    assert done.returncode == 2 and "made by a newer Quorum" in done.stderr
