@@ -4,7 +4,6 @@ Set QUORUM_PRODUCTS to the folder of a finished release build to bundle that ins
 """
 
 import os
-import platform
 import sys
 import tempfile
 from pathlib import Path
@@ -15,7 +14,7 @@ from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 # Hatchling loads this file by its path, so its folder is not importable yet.
 sys.path.insert(0, str(Path(__file__).parent))
 
-from bundle import inputs, licenses, native, prerequisites
+from bundle import inputs, licenses, manylinux, native, prerequisites
 from bundle.tools import BuildError
 
 
@@ -28,11 +27,12 @@ class NativeBuildHook(BuildHookInterface[Any]):
             built = inputs.prepare(products=os.environ.get("QUORUM_PRODUCTS"))
             libraries = native.assemble(built, native_folder)
             licenses.collect(built, libraries, license_folder)
+            platform = manylinux.platform_tag(native.binaries(native_folder))
         except BuildError as error:
             sys.exit(f"error: {error}")
 
         build_data["pure_python"] = False
-        build_data["tag"] = f"py3-none-{platform_tag()}"
+        build_data["tag"] = f"py3-none-{platform}"
         build_data["force_include"] |= {
             str(native_folder): "quorum_data/_native",
             str(license_folder): f"quorum_data-{self.metadata.version}.dist-info/licenses/third-party",
@@ -40,9 +40,3 @@ class NativeBuildHook(BuildHookInterface[Any]):
 
     def finalize(self, version: str, build_data: dict[str, Any], artifact_path: str) -> None:
         self._staging.cleanup()
-
-
-def platform_tag() -> str:
-    """The bundled libraries come from this system, so they may need its version of glibc."""
-    major, minor = platform.libc_ver()[1].split(".")[:2]
-    return f"manylinux_{major}_{minor}_{platform.machine()}"

@@ -1,4 +1,4 @@
-"""Minimal Debian systems with nothing added but Python, to run commands in."""
+"""Minimal systems with nothing added but Python, to run commands in."""
 
 import re
 import shutil
@@ -13,6 +13,8 @@ from export_support import PASSWORD, REPOSITORY, wait_for
 from quorum_client import Client
 
 CACHE = REPOSITORY / ".build/systems"
+# Stands for a system of RHEL 9's age where a Debian release can be named.
+OLD_GLIBC = "glibc-2.34"
 UNPRIVILEGED = "65534:65534"
 # The mounts are private to the command, so none is left behind. Each step execs the next, so signals reach the command.
 ENTER = """
@@ -33,12 +35,36 @@ def bootstrap(suite: str) -> Path:
     if not root.exists():
         shutil.rmtree(partial, ignore_errors=True)
         partial.mkdir(parents=True)
-        options = ["--variant=minbase", "--include=python3,python3-venv"]
-        subprocess.run(["unshare", "--mount", "debootstrap", *options, suite, partial], check=True)
-        for package in partial.glob("var/cache/apt/archives/*.deb"):
-            package.unlink()
+        if suite == OLD_GLIBC:
+            assemble_old_glibc(partial)
+        else:
+            options = ["--variant=minbase", "--include=python3,python3-venv"]
+            subprocess.run(["unshare", "--mount", "debootstrap", *options, suite, partial], check=True)
+            for package in partial.glob("var/cache/apt/archives/*.deb"):
+                package.unlink()
         partial.rename(root)
     return root
+
+
+def assemble_old_glibc(root: Path) -> None:
+    """Builds a system from conda-forge's packages: glibc 2.34, the C++ library of GCC 11, a shell and Python."""
+
+    def install(prefix, *packages):
+        create = ["micromamba", "create", "--quiet", "--yes", "--override-channels", "--channel", "conda-forge"]
+        subprocess.run([*create, "--always-copy", "--prefix", prefix, *packages], check=True)
+
+    install(root / "usr/local", "python=3.10", "bash", "coreutils")
+    old = root / "packages"
+    install(old, "sysroot_linux-64=2.34", "libstdcxx-ng=11", "libgcc-ng=11", "libzlib=1.2.11")
+    shutil.copytree(old / "x86_64-conda-linux-gnu/sysroot/lib64", root / "lib64", symlinks=True)
+    for name in ("libstdc++.so.6", "libgcc_s.so.1", "libz.so.1"):
+        shutil.copy(old / "lib" / name, root / "lib64")
+    shutil.rmtree(old)
+    for folder in ("bin", "dev", "proc", "tmp", "var/tmp"):
+        (root / folder).mkdir(parents=True)
+        (root / folder).chmod(0o1777)
+    (root / "bin/sh").symlink_to("/usr/local/bin/bash")
+    subprocess.run(["cp", "--archive", "/dev/null", "/dev/urandom", root / "dev"], check=True)
 
 
 @dataclass

@@ -22,10 +22,10 @@ def test_size(wheel, record_property):
 
 def test_auditwheel_confirms_the_platform(wheel):
     """A wheel that needs a library from outside the manylinux policy gets the tag linux_x86_64 instead."""
-    assert wheel.name.endswith("-py3-none-manylinux_2_36_x86_64.whl")
+    assert wheel.name.endswith("-py3-none-manylinux_2_34_x86_64.whl")
     output = " ".join(subprocess.check_output([sys.executable, "-m", "auditwheel", "show", wheel], text=True).split())
     glibc = re.search(r'is consistent with the following platform tag: "manylinux_2_(\d+)_x86_64"', output)
-    assert glibc and int(glibc[1]) <= 36, output
+    assert glibc and int(glibc[1]) <= 34, output
 
 
 def test_libraries_loaded_on_demand_are_bundled(native):

@@ -1,1 +1,1 @@
-"""Turns a release build into a folder that runs on any Linux system with a recent glibc."""
+"""Turns a release build into a folder that runs on any Linux system with glibc 2.34 or newer."""

@@ -4,7 +4,7 @@ import re
 import shutil
 from pathlib import Path
 
-from . import icu
+from . import icu, manylinux
 from .inputs import Inputs
 from .tools import REPOSITORY, BuildError, run
 
@@ -24,14 +24,15 @@ def assemble(inputs: Inputs, folder: Path) -> dict[str, Path]:
     _relink(inputs.products, "QuorumHeap", lib)
     _relink(inputs.products, "QuorumArrow", lib, f"-L{inputs.arrow}/lib", "-lparquet", "-larrow", "-lstdc++", "-lm")
 
-    libraries = _third_party_libraries(inputs, [program, *lib.iterdir()])
+    libraries = _third_party_libraries(inputs, binaries(folder))
     for name, origin in libraries.items():
         shutil.copyfile(origin, lib / name)
         if name.startswith("libicudata."):
             icu.trim(lib / name, icu.UNUSED_IN_LIBRARY)
     icu.trim(program, icu.UNUSED_IN_FOUNDATION)
 
-    run("strip", program, *lib.iterdir())
+    run("strip", *binaries(folder))
+    manylinux.lower_requirements(binaries(folder), lib)
     _set_search_path(program, "$ORIGIN/../lib")
     for library in lib.iterdir():
         _set_search_path(library, "$ORIGIN")
@@ -40,6 +41,11 @@ def assemble(inputs: Inputs, folder: Path) -> dict[str, Path]:
     for weights in inputs.speech_model.glob("*.onnx"):
         shutil.copy(weights, share)
     return libraries
+
+
+def binaries(folder: Path) -> list[Path]:
+    """The program and the libraries in an assembled folder."""
+    return [folder / "bin/quorum", *(folder / "lib").iterdir()]
 
 
 def _relink(products: Path, product: str, folder: Path, *flags: str) -> None:
