@@ -26,7 +26,7 @@ from common import ROOT, require_binary
 
 sys.path.insert(0, str(ROOT / "Tests" / "Python"))
 
-from storage_support import BUCKET, Storage, free_ports
+from support.storage import BUCKET, Storage, free_ports
 
 TASKS = 200_000
 UPLOADERS = 2

@@ -13,7 +13,7 @@ from chaos_processes import Process
 from common import QUORUM
 
 if TYPE_CHECKING:
-    from storage_support import Storage
+    from support.storage import Storage
 
 # What the service calls itself in the storage.
 MARK = "owner.json"

@@ -16,7 +16,7 @@ from common import ROOT
 
 sys.path.insert(0, str(ROOT / "Tests" / "Python"))
 
-from export_support import recording
+from support.recordings import recording
 
 Found = TypeVar("Found")
 

@@ -22,7 +22,7 @@ from planted import Corpus, table
 
 sys.path.insert(0, str(ROOT / "Tests" / "Python"))
 
-from mapreduce_support import differences, without_paths
+from support.mapreduce import differences, without_paths
 
 WORKLOADS = ["corpus", "table", "scaling"]
 GENERATED_PARTITIONS = 8

@@ -9,8 +9,9 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from export_support import PASSWORD, REPOSITORY, wait_for
 from quorum_client import Client
+from support.program import REPOSITORY
+from support.server import PASSWORD, wait_for
 
 CACHE = REPOSITORY / ".build/systems"
 # Stands for a system of RHEL 9's age where a Debian release can be named.

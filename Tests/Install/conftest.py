@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from bare_system import BareSystem
-from export_support import REPOSITORY
+from support.program import REPOSITORY
 
 RELEASES = {"debian-12": "bookworm", "debian-13": "trixie"}
 

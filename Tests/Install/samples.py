@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pandas
 
-from export_support import SOUNDS, recording
 from quorum_client import Client
+from support.recordings import SOUNDS, recording
 
 SPEECH = SOUNDS / "vm-options.wav"
 

@@ -10,9 +10,10 @@ from pathlib import Path
 
 import pytest
 
-from export_support import REPOSITORY, wait_for
 from samples import SPEECH, encode_speech, reviews, run_every_job
-from storage_support import free_ports
+from support.program import REPOSITORY
+from support.server import wait_for
+from support.storage import free_ports
 
 # Commands in the order they run, each with a part of its output.
 COMMANDS = {

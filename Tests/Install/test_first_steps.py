@@ -7,8 +7,8 @@ import time
 import pytest
 from playwright.sync_api import expect, sync_playwright
 
-from export_support import PASSWORD, wait_for
 from samples import checks, encode_speech, reviews
+from support.server import PASSWORD, wait_for
 
 
 @pytest.fixture

@@ -7,8 +7,8 @@ import zipfile
 
 import pytest
 
-from export_support import REPOSITORY
 from samples import encode_speech, reviews
+from support.program import REPOSITORY
 
 
 def test_a_bare_system_is_told_everything_it_lacks(debian):

@@ -7,8 +7,8 @@ import urllib.request
 import pytest
 
 from bare_system import OLD_GLIBC, BareSystem
-from export_support import REPOSITORY
 from samples import encode_speech, reviews
+from support.program import REPOSITORY
 
 pytestmark = pytest.mark.skipif(not shutil.which("micromamba"), reason="needs micromamba to get glibc 2.34")
 

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from export_support import REPOSITORY
 from samples import reviews
+from support.program import REPOSITORY
 
 MEASURE_A_FRAME = """
 import pandas, quorum_data

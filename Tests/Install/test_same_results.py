@@ -10,8 +10,8 @@ import pandas
 import pytest
 import soundfile
 
-from export_support import REPOSITORY
 from samples import checks, encode_speech, reviews
+from support.program import REPOSITORY
 
 VIDEO = "-f lavfi -i testsrc=size=64x48:rate=25"
 RECORDINGS = {

@@ -5,9 +5,9 @@ import re
 import shlex
 import shutil
 
-from export_support import REPOSITORY
 from samples import run_every_job
-from storage_support import free_ports
+from support.program import REPOSITORY
+from support.storage import free_ports
 
 
 def last_stage() -> list[list[str]]:

@@ -1,36 +1,20 @@
-"""What tests share: a real server on an empty data folder, and a real browser."""
+"""The fixtures that many tests use: a real server on an empty data folder, a real browser, frozen projects."""
 
 import contextlib
 import json
 import os
 import shutil
-import subprocess
-import urllib.parse
-import uuid
-from dataclasses import dataclass, field
-from pathlib import Path
 
 import pytest
 
-from export_support import (
-    FORMATS,
-    LABELS,
-    PASSWORD,
-    Client,
-    Server,
-    label_project,
-    manifest_of,
-    recording,
-    speech_uploads,
-    text_uploads,
-    wait_for,
-)
-from speech_projects import freeze_speech_projects
-from text_projects import freeze_text_projects
+from support.browser import PATIENCE
+from support.exports import FORMATS, LABELS, label_project, manifest_of, speech_uploads, text_uploads
+from support.postgres import postgres_database
+from support.site import running_site
+from support.speech_projects import freeze_speech_projects
+from support.text_projects import freeze_text_projects
 
 CHROMIUM = "/usr/bin/chromium"
-# Milliseconds; a debug build takes seconds to check a password.
-PATIENCE = 30_000
 # `make test-races` sets this to "test" and to "requests"; see docs/pages.md.
 SLOWED = os.environ.get("QUORUM_TEST_SLOWED")
 # Keeps the real timer, because tests replace the page's clock. A keepalive request must leave before its page closes.
@@ -61,72 +45,6 @@ def pytest_collection_modifyitems(items):
     items.sort(key=lambda item: item.path.name not in SLOW_FILES)
 
 
-@dataclass
-class Site:
-    """A running server and its first admin, `lead`."""
-
-    visitor: Client
-    lead: Client
-    # The server's data folder.
-    data: Path | None = None
-    # The options of `quorum serve`, which other commands need to find the same database.
-    options: list[str] = field(default_factory=list)
-    people: dict[str, Client] = field(default_factory=dict)
-    annotators: list[str] = field(default_factory=list)
-
-    @property
-    def base(self) -> str:
-        return self.visitor.base
-
-    def create_project(self, name: str, **changes) -> dict:
-        """A transcription of short chunks that two matching answers of at most three settle, unless changed."""
-        project = {
-            "name": name,
-            "kind": "transcription",
-            "guidelines": "Write every word in small letters.",
-            "labels": [],
-            "policy": "2/3",
-            "chunking": {"min": 1, "max": 4, "pause": 0.2},
-        }
-        created = self.lead.call("POST", "/api/v1/projects", project | changes)
-        for name in self.annotators:
-            self.lead.call("POST", f"/api/v1/projects/{created['id']}/members", {"name": name, "role": "annotator"})
-        return created
-
-    def add_annotator(self, name: str) -> None:
-        """An annotator of all projects, also of those that are created after."""
-        self.lead.call("POST", "/api/v1/users", {"name": name, "password": PASSWORD, "role": "annotator"})
-        self.annotators.append(name)
-
-    def answer(self, name: str, project: dict, answer: str) -> bool:
-        """Lets a person answer a task over the API; false when none is left for them."""
-        if name not in self.people:
-            self.people[name] = self.visitor.log_in(name)
-        client = self.people[name]
-        served = client.call("POST", f"/api/v1/projects/{project['id']}/assignments")
-        if served is None:
-            return False
-        client.call("POST", f"/api/v1/assignments/{served['assignment']['id']}/annotation", {"answer": answer})
-        return True
-
-    def upload(self, project: dict, filename: str, content: bytes) -> None:
-        """Uploads a file and waits until it is cut into chunks."""
-        root = f"/api/v1/projects/{project['id']}"
-        query = urllib.parse.urlencode({"filename": filename, "group": filename})
-        self.lead.call("POST", f"{root}/sources?{query}", content, "application/octet-stream")
-        wait_for(lambda: self._is_cut(root, filename), f"{filename} to be cut into chunks")
-
-    def upload_speech(self, project: dict, filename: str = "digits.wav", seed: int = 1) -> None:
-        words = [f"digits/{number}" for number in (4, 7, 1, 9, 2, 8, 3, 6, 5, 0)]
-        self.upload(project, filename, recording(words, seed))
-
-    def _is_cut(self, root: str, filename: str) -> bool:
-        sources = self.lead.call("GET", f"{root}/sources")["sources"]
-        source = next(source for source in sources if source["filename"] == filename)
-        assert source["state"] != "failed", source["failure"]
-        return source["state"] == "ready"
-
-
 @pytest.fixture(scope="module")
 def site(tmp_path_factory):
     with running_site(tmp_path_factory.mktemp("site") / "data") as running:
@@ -142,14 +60,6 @@ def site_on_each_database(request, tmp_path_factory):
         yield running
 
 
-@contextlib.contextmanager
-def running_site(data: Path, options: list[str] | None = None):
-    with Server(data, options) as visitor:
-        account = {"token": set_up_token(data), "name": "lead", "password": PASSWORD}
-        lead = Client(visitor.base, visitor.call("POST", "/api/v1/setup", account)["token"])
-        yield Site(visitor, lead, data, options or [])
-
-
 @pytest.fixture(params=["sqlite", "postgres"])
 def database(request) -> list[str]:
     """Options of `quorum serve` for an empty database."""
@@ -163,29 +73,13 @@ def postgres():
         yield url
 
 
-@contextlib.contextmanager
-def postgres_database():
-    server = os.environ.get("QUORUM_TEST_POSTGRES")
-    if not server:
-        pytest.skip("scripts/test.sh starts PostgreSQL and names it in QUORUM_TEST_POSTGRES")
-    name = "quorum_" + uuid.uuid4().hex
-    psql = ["psql", server, "--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1"]
-    subprocess.run([*psql, f"--command=CREATE DATABASE {name}"], check=True)
-    yield server.replace("///postgres?", f"///{name}?")
-    subprocess.run([*psql, f"--command=DROP DATABASE {name} WITH (FORCE)"], check=True)
-
-
 @pytest.fixture(scope="module")
 def storage(tmp_path_factory):
     """An S3-compatible storage."""
-    from storage_support import Storage
+    from support.storage import Storage
 
     with Storage(tmp_path_factory.mktemp("storage")) as running:
         yield running
-
-
-def set_up_token(data: Path) -> str:
-    return (data / "setup-token").read_text().strip()
 
 
 @pytest.fixture(scope="module")

@@ -3,9 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import NARROW, WIDE, faults_of, log_in
-from export_support import PASSWORD, wait_for
-from review_support import Project
+from support.browser import NARROW, WIDE, faults_of, log_in
+from support.review import Project
+from support.server import PASSWORD, wait_for
 
 LONG = "give me a little more on the {} line and hold her there until the tug is clear of the quay, but not so {}"
 WORDS = [("stern", "quick"), ("Stern", "quick."), ("spring", "quickly"), ("string", "quick"), ("stern", ""),

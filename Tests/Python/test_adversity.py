@@ -13,9 +13,9 @@ from pathlib import Path
 
 import pytest
 
-from adversity_support import MovedClock, OwnPostgres, SmallDisk
-from conftest import set_up_token
-from export_support import PASSWORD, Client, Server, quorum_binary, wait_for
+from support.adversity import MovedClock, OwnPostgres, SmallDisk
+from support.program import quorum_binary
+from support.server import PASSWORD, Client, Server, set_up_token, wait_for
 from test_workers import Worker, done, jobs, stand_still
 
 TEXT = "\n\n".join(f"Passage {n} is about the weather, which was as it was. " * 4 for n in range(200))

@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import log_in
-from planning_support import Project, sqlite_team, team  # noqa: F401
+from support.browser import log_in
+from support.planning import Project, sqlite_team, team  # noqa: F401
 
 # ruff: noqa: F811
 

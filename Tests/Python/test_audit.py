@@ -8,7 +8,8 @@ import subprocess
 
 import pytest
 
-from export_support import PASSWORD, Client, Server, quorum_binary
+from support.program import quorum_binary
+from support.server import PASSWORD, Client, Server
 
 
 @pytest.fixture(scope="module")

@@ -8,7 +8,8 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from export_support import PASSWORD, Client, Server, quorum_binary, wait_for
+from support.program import quorum_binary
+from support.server import PASSWORD, Client, Server, wait_for
 
 
 def quorum(*arguments: str) -> subprocess.CompletedProcess:

@@ -5,9 +5,9 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import log_in
-from conftest import set_up_token
-from export_support import PASSWORD, Server, recording, wait_for
+from support.browser import log_in
+from support.recordings import recording
+from support.server import PASSWORD, Server, set_up_token, wait_for
 
 
 def has_waveform(page) -> bool:

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from export_support import REPOSITORY
+from support.program import REPOSITORY
 
 STATIC = REPOSITORY / "static"
 # The plural categories of Unicode CLDR.

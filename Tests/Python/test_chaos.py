@@ -7,7 +7,7 @@ import sys
 
 import pytest
 
-from export_support import REPOSITORY, quorum_binary
+from support.program import REPOSITORY, quorum_binary
 
 # The longer run is for a machine so busy that the shorter one does too little to prove anything.
 SECONDS = (20, 80)

@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from export_support import quorum_binary
+from support.program import quorum_binary
 
 COUNT = int(os.environ.get("QUORUM_FUZZ_COUNT", "150"))
 SEED = int(os.environ.get("QUORUM_FUZZ_SEED", "1"))

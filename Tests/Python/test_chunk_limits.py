@@ -8,7 +8,7 @@ import numpy
 import pytest
 import soundfile
 
-from export_support import quorum_binary
+from support.program import quorum_binary
 
 # Runs in the process under test when it ends, and notes whether it may open a socket.
 PROBE = """

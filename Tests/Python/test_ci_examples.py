@@ -12,7 +12,7 @@ from xml.etree import ElementTree
 import pytest
 import yaml
 
-from export_support import REPOSITORY, quorum_binary
+from support.program import REPOSITORY, quorum_binary
 
 EXAMPLES = REPOSITORY / "examples" / "ci"
 

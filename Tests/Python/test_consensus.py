@@ -22,7 +22,7 @@ import pandas
 import pytest
 from statsmodels.stats.proportion import proportion_confint
 
-from consensus_support import COLUMNS, METHODS, consensus, simulate
+from support.consensus import COLUMNS, METHODS, consensus, simulate
 
 with warnings.catch_warnings():
     warnings.simplefilter("ignore")

@@ -9,8 +9,8 @@ import subprocess
 import pandas
 import pytest
 
-from consensus_support import COLUMNS, METHODS, consensus, run, simulate, write
-from export_support import quorum_binary
+from support.consensus import COLUMNS, METHODS, consensus, run, simulate, write
+from support.program import quorum_binary
 
 
 def test_measuring_gives_the_same_workers(tmp_path):

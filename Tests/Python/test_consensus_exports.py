@@ -6,7 +6,7 @@ import json
 import pandas
 import pytest
 
-from consensus_support import run, simulate
+from support.consensus import run, simulate
 
 VOTES, _ = simulate(71, tasks=40, workers=5, answers=(3, 5))
 NUMBERS = {task: place for place, task in enumerate(sorted(VOTES.task.unique()), 1)}

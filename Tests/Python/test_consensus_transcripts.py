@@ -7,7 +7,7 @@ import numpy
 import pandas
 import pytest
 
-from consensus_support import COLUMNS, consensus, run, simulate
+from support.consensus import COLUMNS, consensus, run, simulate
 
 
 def edits(a, b):

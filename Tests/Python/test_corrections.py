@@ -5,8 +5,8 @@ import subprocess
 
 import pytest
 
-from export_support import quorum_binary
-from review_support import Project, Team, refused
+from support.program import quorum_binary
+from support.review import Project, Team, refused
 
 
 @pytest.fixture(scope="module")

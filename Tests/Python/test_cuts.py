@@ -7,10 +7,12 @@ from concurrent.futures import ThreadPoolExecutor
 import numpy
 import pytest
 
-from conftest import Site
-from cut_support import bursts, context_of, current_tasks, download, move_end, samples_of, tasks_of
-from export_support import Client, Server, files_of, quorum_binary, wait_for
-from s3_support import admin
+from support.cuts import bursts, context_of, current_tasks, download, move_end, samples_of, tasks_of
+from support.exports import files_of
+from support.program import quorum_binary
+from support.s3_server import admin
+from support.server import Client, Server, wait_for
+from support.site import Site
 
 CHUNKING = {"min": 1, "max": 2.5, "pause": 0.2}
 

@@ -12,10 +12,11 @@ from urllib.parse import quote
 import pytest
 import yaml
 
-from adversity_support import OwnPostgres
-from conftest import set_up_token
-from export_support import PASSWORD, REPOSITORY, Client, Server, quorum_binary, recording, wait_for
-from storage_support import free_ports
+from support.adversity import OwnPostgres
+from support.program import REPOSITORY, quorum_binary
+from support.recordings import recording
+from support.server import PASSWORD, Client, Server, set_up_token, wait_for
+from support.storage import free_ports
 
 DOCKERFILE = (REPOSITORY / "Dockerfile").read_text()
 COMPOSE = yaml.safe_load((REPOSITORY / "compose.yaml").read_text())

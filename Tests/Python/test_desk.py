@@ -5,9 +5,10 @@ import sqlite3
 
 import pytest
 
-from conftest import Site, postgres_database, set_up_token
-from desk_support import Team
-from export_support import PASSWORD, Client, Server
+from support.desk import Team
+from support.postgres import postgres_database
+from support.server import PASSWORD, Client, Server, set_up_token
+from support.site import Site
 
 
 @pytest.fixture(scope="module", params=["sqlite", "postgres"])

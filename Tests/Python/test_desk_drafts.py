@@ -9,10 +9,10 @@ import pytest
 from PIL import Image
 from playwright.sync_api import expect
 
-from browser_support import NARROW, WIDE, faults_of, log_in
-from conftest import running_site
-from cut_support import bursts
-from model_support import ModelServer, ProjectModel, transcribe_as
+from support.browser import NARROW, WIDE, faults_of, log_in
+from support.cuts import bursts
+from support.models import ModelServer, ProjectModel, transcribe_as
+from support.site import running_site
 
 DRAFT = "🙂 hold at the the? north? buoy until the tug? has passed"
 names = (f"Drafts {number}" for number in itertools.count())

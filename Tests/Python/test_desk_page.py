@@ -2,9 +2,10 @@
 
 from playwright.sync_api import expect
 
-from browser_support import log_in
-from desk_support import LABELS, Team
-from export_support import recording, wait_for
+from support.browser import log_in
+from support.desk import LABELS, Team
+from support.recordings import recording
+from support.server import wait_for
 
 OFFLINE = "net::ERR_INTERNET_DISCONNECTED"
 

@@ -6,8 +6,7 @@ import sqlite3
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import log_in
-from conftest import PATIENCE
+from support.browser import PATIENCE, log_in
 from test_imports import send
 
 DAY = 86_400_000

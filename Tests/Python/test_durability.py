@@ -4,8 +4,9 @@ import http.client
 import threading
 import urllib.error
 
-from adversity_support import CountedSyncs
-from export_support import PASSWORD, Client, Server, recording, wait_for
+from support.adversity import CountedSyncs
+from support.recordings import recording
+from support.server import PASSWORD, Client, Server, wait_for
 
 PEOPLE = ["ada", "ben", "chen", "dora"]
 POLICY = (2, 3)

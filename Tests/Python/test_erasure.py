@@ -12,10 +12,13 @@ from pathlib import Path
 
 import pytest
 
-from conftest import Site, set_up_token
-from export_support import PASSWORD, Client, Server, manifest_of, quorum_binary, recording, wait_for
-from s3_support import Service, admin
-from storage_support import BUCKET
+from support.exports import manifest_of
+from support.program import quorum_binary
+from support.recordings import recording
+from support.s3_server import Service, admin
+from support.server import PASSWORD, Client, Server, set_up_token, wait_for
+from support.site import Site
+from support.storage import BUCKET
 from test_uploads import client as tus_client
 from test_workers import Worker
 

@@ -7,8 +7,8 @@ import urllib.request
 
 from playwright.sync_api import expect
 
-from browser_support import log_in
-from export_support import PASSWORD, Client, Server, wait_for
+from support.browser import log_in
+from support.server import PASSWORD, Client, Server, wait_for
 
 TEXT = "\n\n".join(f"Passage {n} is about the weather, which was as it was. " * 4 for n in range(3))
 

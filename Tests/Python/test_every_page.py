@@ -11,10 +11,10 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import NARROW, WIDE, faults_of, log_in
-from conftest import running_site
-from export_support import REPOSITORY
-from sample_projects import create_model_project, create_sample_projects
+from support.browser import NARROW, WIDE, faults_of, log_in
+from support.program import REPOSITORY
+from support.sample_projects import create_model_project, create_sample_projects
+from support.site import running_site
 
 BROWSER = {"viewport": WIDE, "reduced_motion": "reduce"}
 FOLDER = os.environ.get("QUORUM_SCREENSHOTS")

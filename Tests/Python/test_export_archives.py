@@ -9,10 +9,10 @@ from contextlib import closing
 
 import pytest
 
-from export_support import files_of
-from gate_support import Project, items
-from publish_support import export, extended, publish, refusal
-from s3_support import answer
+from support.exports import files_of
+from support.gate import Project, items
+from support.publish import export, extended, publish, refusal
+from support.s3_server import answer
 
 
 def unpacked(archive: bytes) -> dict[str, bytes]:

@@ -6,8 +6,8 @@ import math
 import pyarrow.parquet
 import pytest
 
-from export_support import LabeledProject, lineage_of, manifest_of
-from text_projects import exported
+from support.exports import LabeledProject, lineage_of, manifest_of
+from support.text_projects import exported
 
 
 def span(start, end):

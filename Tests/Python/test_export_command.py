@@ -8,7 +8,8 @@ import subprocess
 
 import pytest
 
-from export_support import files_of, lineage_of, manifest_of, quorum_binary
+from support.exports import files_of, lineage_of, manifest_of
+from support.program import quorum_binary
 
 
 def help_text(*command):

@@ -12,7 +12,8 @@ import numpy
 import pytest
 import soundfile
 
-from export_support import SOUNDS, files_of, label_project
+from support.exports import files_of, label_project
+from support.recordings import SOUNDS
 
 RATE = 16_000
 OTHER_RATES = [8_000, 22_050, 44_100, 44_101, 48_000]

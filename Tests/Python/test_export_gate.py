@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from export_support import files_of, lineage_of, manifest_of
-from gate_support import REASON, Project, items, sentence
+from support.exports import files_of, lineage_of, manifest_of
+from support.gate import REASON, Project, items, sentence
 
 
 @pytest.fixture(scope="module")

@@ -5,9 +5,10 @@ import sys
 
 import pytest
 
-from export_support import files_of, quorum_binary
-from hub_support import READ_TOKEN, REPOSITORY, Hub, failure
-from publish_support import Response, export, extended, publish, refusal, run
+from support.exports import files_of
+from support.hub import READ_TOKEN, REPOSITORY, Hub, failure
+from support.program import quorum_binary
+from support.publish import Response, export, extended, publish, refusal, run
 
 STARTER = {".gitattributes": b""}
 OFFICIAL_CLIENT = """

@@ -12,11 +12,13 @@ from contextlib import closing
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import log_in
-from export_support import Client, Server, files_of, manifest_of, quorum_binary, wait_for
-from gate_support import REASON, Project, items
-from python_support import quorum_data
-from release_support import older_data
+from support.browser import log_in
+from support.exports import files_of, manifest_of
+from support.gate import REASON, Project, items
+from support.older_data import older_data
+from support.program import quorum_binary
+from support.python_package import quorum_data
+from support.server import Client, Server, wait_for
 from test_export_resume import stalled_export
 
 

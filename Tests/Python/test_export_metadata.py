@@ -5,7 +5,7 @@ import pyarrow.parquet
 import pytest
 from huggingface_hub import DatasetCard
 
-from text_projects import exported
+from support.text_projects import exported
 
 
 def test_publisher_and_licence(speech, tmp_path):

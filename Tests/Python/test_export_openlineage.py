@@ -5,11 +5,13 @@ import uuid
 
 import pytest
 
-from export_support import Server, manifest_of, quorum_binary, wait_for
-from gate_support import Project, items
-from hub_support import REPOSITORY, Hub
-from publish_support import LoopbackService, Response, export, isolated, publish
-from s3_support import admin
+from support.exports import manifest_of
+from support.gate import Project, items
+from support.hub import REPOSITORY, Hub
+from support.program import quorum_binary
+from support.publish import LoopbackService, Response, export, isolated, publish
+from support.s3_server import admin
+from support.server import Server, wait_for
 
 
 @pytest.fixture

@@ -14,7 +14,7 @@ import soundfile
 import torch
 import webdataset
 
-from export_support import FORMATS, LABELS, lineage_of, manifest_of, sha256_of
+from support.exports import FORMATS, LABELS, lineage_of, manifest_of, sha256_of
 
 
 def load(folder, tmp_path):

@@ -13,7 +13,9 @@ from pathlib import Path
 
 import pytest
 
-from export_support import files_of, manifest_of, quorum_binary, wait_for
+from support.exports import files_of, manifest_of
+from support.program import quorum_binary
+from support.server import wait_for
 
 # With features this large, an export reports its progress after every second example.
 OPTIONS = ["--features", "whisper-80", "--shard-size", "3MB", "--fail-on", "none"]

@@ -9,11 +9,13 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
-from export_support import Server, files_of, quorum_binary
-from gate_support import Project, items
-from publish_support import LoopbackService, Response, export, extended, isolated, publish, refusal
-from s3_support import MEDIA, admin, answer
-from storage_support import BUCKET
+from support.exports import files_of
+from support.gate import Project, items
+from support.program import quorum_binary
+from support.publish import LoopbackService, Response, export, extended, isolated, publish, refusal
+from support.s3_server import MEDIA, admin, answer
+from support.server import Server
+from support.storage import BUCKET
 
 
 def stored(storage, prefix: str) -> dict[str, bytes]:

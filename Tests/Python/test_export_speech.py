@@ -11,9 +11,9 @@ import pytest
 import webvtt
 from praatio import textgrid
 
-from export_support import lineage_of, manifest_of
-from speech_projects import RESERVED_IN_KALDI, SOUND_CLASSES, decoded, lines_of
-from text_projects import exported
+from support.exports import lineage_of, manifest_of
+from support.speech_projects import RESERVED_IN_KALDI, SOUND_CLASSES, decoded, lines_of
+from support.text_projects import exported
 
 
 @pytest.fixture

@@ -15,8 +15,8 @@ from sklearn.feature_extraction.text import TfidfVectorizer
 from sklearn.model_selection import GroupKFold, cross_val_predict
 from sklearn.tree import DecisionTreeClassifier
 
-from export_support import lineage_of, manifest_of
-from text_projects import CLASSES, TEXTS, exported
+from support.exports import lineage_of, manifest_of
+from support.text_projects import CLASSES, TEXTS, exported
 
 ANSWER_COLUMNS = {"multilabel": "labels", "rating": "rating", "span": "spans", "pairwise": "label"}
 

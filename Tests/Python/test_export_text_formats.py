@@ -6,8 +6,8 @@ import conllu
 import datasets
 import pytest
 
-from export_support import lineage_of, manifest_of
-from text_projects import GUIDELINES, exported, message
+from support.exports import lineage_of, manifest_of
+from support.text_projects import GUIDELINES, exported, message
 
 # The tokens of each text in `text_projects.TEXTS`, with their tag unless it is O.
 TAGGED = [

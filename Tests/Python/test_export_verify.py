@@ -6,7 +6,8 @@ import subprocess
 
 import pytest
 
-from export_support import files_of, manifest_of, quorum_binary, sha256_of
+from support.exports import files_of, manifest_of, sha256_of
+from support.program import quorum_binary
 
 
 def verify(folder, *options):

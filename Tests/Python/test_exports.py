@@ -8,7 +8,8 @@ import subprocess
 import pyarrow.parquet as parquet
 import pytest
 
-from export_support import FORMATS, files_of, lineage_of, manifest_of, quorum_binary, sha256_of
+from support.exports import FORMATS, files_of, lineage_of, manifest_of, sha256_of
+from support.program import quorum_binary
 
 
 @pytest.mark.parametrize("kind", ["speech", "text"])

@@ -11,8 +11,8 @@ from pathlib import Path
 
 import pytest
 
-from export_support import Server, wait_for
-from storage_support import BUCKET, aged
+from support.server import Server, wait_for
+from support.storage import BUCKET, aged
 from test_stray_files import DAY, DIGEST, quorum, set_up, upload
 
 

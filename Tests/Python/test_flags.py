@@ -5,9 +5,10 @@ import subprocess
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import log_in
-from conftest import Site, set_up_token
-from export_support import PASSWORD, Client, Server, quorum_binary
+from support.browser import log_in
+from support.program import quorum_binary
+from support.server import PASSWORD, Client, Server, set_up_token
+from support.site import Site
 
 TEXTS = b"Is this one so?\n\nIs this one so too?\n"
 MARKUP = "<img src=x> fifteen or fifty?"

@@ -14,8 +14,8 @@ import pytest
 import yaml
 from scipy import stats
 
-from export_support import REPOSITORY, quorum_binary
-from python_support import quorum_data
+from support.program import REPOSITORY, quorum_binary
+from support.python_package import quorum_data
 
 #: With fixed seeds, a test that passes once always passes.
 SIGNIFICANCE = 0.001

@@ -4,8 +4,8 @@ import re
 
 from playwright.sync_api import expect
 
-from browser_support import log_in
-from review_support import Project
+from support.browser import log_in
+from support.review import Project
 
 TEXTS = ["The food was cold and the waiter rude.", "The food was cold and the waiter rude!",
          "the food was cold and the waiters rude",

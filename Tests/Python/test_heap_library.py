@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from export_support import quorum_binary
+from support.program import quorum_binary
 
 LIBRARY = "libQuorumHeap.so"
 DATA = "a,b\n1,2\n3,4\n"

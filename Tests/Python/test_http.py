@@ -8,8 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from conftest import set_up_token
-from export_support import PASSWORD, Client, Server, wait_for
+from support.server import PASSWORD, Client, Server, set_up_token, wait_for
 
 HEAD = (
     "POST /api/v1/projects/{project}/sources?filename=a.wav HTTP/1.1\r\n"

@@ -11,7 +11,7 @@ import uuid
 
 import pytest
 
-from export_support import PASSWORD, Client, Server
+from support.server import PASSWORD, Client, Server
 
 ROUNDS = 5
 # Nothing but the key keeps two of one name apart.

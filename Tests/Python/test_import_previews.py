@@ -9,7 +9,7 @@ import pyarrow
 import pyarrow.parquet
 import pytest
 
-from export_support import REPOSITORY
+from support.program import REPOSITORY
 
 COLUMNS = {"Sentence": ["Fine <b>", "Awful"], "uuid": ["r1", "r2"], "shop": ["north", "south"]}
 

@@ -12,8 +12,9 @@ import pyarrow.parquet
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import log_in
-from export_support import REPOSITORY, quorum_binary, recording
+from support.browser import log_in
+from support.program import REPOSITORY, quorum_binary
+from support.recordings import recording
 
 LABEL_STUDIO = REPOSITORY / "Tests" / "ImporterTests" / "Fixtures"
 

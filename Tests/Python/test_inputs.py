@@ -5,8 +5,8 @@ import json
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import NARROW, faults_of, log_in
-from inputs_support import annotations, answers, open_desk, press, press_in_layout, text_project
+from support.answer_inputs import annotations, answers, open_desk, press, press_in_layout, text_project
+from support.browser import NARROW, faults_of, log_in
 
 # With few tasks left the desk holds fewer, and keys that are pressed in a row could outrun the server.
 TEXTS = [f"Message {number}" for number in range(24)]

@@ -8,9 +8,10 @@ from contextlib import closing
 
 import pytest
 
-from conftest import Site, set_up_token
-from export_support import PASSWORD, Client, Server, quorum_binary
-from inputs_support import annotations, text_project
+from support.answer_inputs import annotations, text_project
+from support.program import quorum_binary
+from support.server import PASSWORD, Client, Server, set_up_token
+from support.site import Site
 
 ANY = {"If-Match": "*"}
 AIDS = {"tags": [], "speaker_tags": [], "glossary": [], "suggests_settled_words": True}

@@ -3,9 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import NARROW, faults_of
-from export_support import wait_for
-from inputs_support import answers, open_desk, press, press_in_layout, text_project
+from support.answer_inputs import answers, open_desk, press, press_in_layout, text_project
+from support.browser import NARROW, faults_of
+from support.server import wait_for
 
 
 @pytest.fixture(scope="module")

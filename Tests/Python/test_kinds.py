@@ -7,10 +7,11 @@ import krippendorff
 import pytest
 from playwright.sync_api import expect
 
-from conftest import Site, set_up_token
-from export_support import PASSWORD, Client, LabeledProject, Server
-from inputs_support import answers, open_desk, press
-from measure_support import measure, values
+from support.answer_inputs import answers, open_desk, press
+from support.exports import LabeledProject
+from support.measure import measure, values
+from support.server import PASSWORD, Client, Server, set_up_token
+from support.site import Site
 
 PEOPLE = ["ann", "bob", "cem"]
 

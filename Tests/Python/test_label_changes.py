@@ -5,9 +5,9 @@ import json
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import log_in
-from export_support import wait_for
-from lifecycle_support import Project, quorum, refusal, running_site
+from support.browser import log_in
+from support.lifecycle import Project, quorum, refusal, running_site
+from support.server import wait_for
 
 ANIMALS = ["cat", "kitten", "dog", "bird"]
 

@@ -5,8 +5,8 @@ import json
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import log_in
-from export_support import REPOSITORY
+from support.browser import log_in
+from support.program import REPOSITORY
 
 
 def catalogue(language):

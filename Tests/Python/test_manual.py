@@ -7,7 +7,7 @@ import sys
 
 import pytest
 
-from export_support import REPOSITORY, quorum_binary
+from support.program import REPOSITORY, quorum_binary
 
 DOCS = REPOSITORY / "docs"
 READMES = [REPOSITORY / folder / "README.md" for folder in (".", "Benchmarks", "clients/python")]

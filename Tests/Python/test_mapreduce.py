@@ -10,9 +10,9 @@ from pathlib import Path
 import pandas
 import pytest
 
-from export_support import REPOSITORY, quorum_binary
-from mapreduce_support import Job, assert_same_report, frames, mapreduce, write_parts
-from measure_support import measure
+from support.mapreduce import Job, assert_same_report, frames, mapreduce, write_parts
+from support.measure import measure
+from support.program import REPOSITORY, quorum_binary
 
 CHECKS = ["--checks", "leakage.group,duplicates.exact", "--group", "user"]
 

@@ -9,8 +9,8 @@ import numpy
 import pandas
 import pytest
 
-from export_support import quorum_binary
-from mapreduce_support import Job, frames, mapreduce, write_parts
+from support.mapreduce import Job, frames, mapreduce, write_parts
+from support.program import quorum_binary
 
 DUPLICATE = "the same row is kept elsewhere"
 TOGETHER = "rows that belong together are in that split"

@@ -5,8 +5,8 @@ import pandas
 import pytest
 from scipy import stats
 
-from mapreduce_support import Job, differences, measure_both_ways, write_parts
-from measure_support import measure, write
+from support.mapreduce import Job, differences, measure_both_ways, write_parts
+from support.measure import measure, write
 
 CHECKS = ("stats.columns,stats.labels,drift.columns,drift.labels,splits.novel,bias.label_rate,leakage.time,"
           "leakage.preprocessing,leakage.order,leakage.index")

@@ -3,7 +3,7 @@
 import numpy
 import pandas
 
-from mapreduce_support import measure_both_ways
+from support.mapreduce import measure_both_ways
 
 
 def table(seed, rows, leak=1.0):

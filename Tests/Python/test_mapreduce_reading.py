@@ -8,8 +8,8 @@ import pyarrow
 import pyarrow.feather
 import pytest
 
-from mapreduce_support import Job, assert_same_report, mapreduce, measure_both_ways, without_paths, write_parts
-from measure_support import measure
+from support.mapreduce import Job, assert_same_report, mapreduce, measure_both_ways, without_paths, write_parts
+from support.measure import measure
 
 GROUPS = ("--checks", "leakage.group")
 

@@ -4,7 +4,7 @@ import random
 
 import pandas
 
-from mapreduce_support import measure_both_ways
+from support.mapreduce import measure_both_ways
 from test_measures_similar import corpus
 
 CHECKS = "duplicates.near,leakage.near_overlap,labels.conflicts"

@@ -6,7 +6,7 @@ from collections import Counter
 import pandas
 import pytest
 
-from mapreduce_support import measure_both_ways
+from support.mapreduce import measure_both_ways
 
 WORDS = [f"w{number}" for number in range(3000)]
 ZIPF = [1 / rank for rank in range(1, len(WORDS) + 1)]

@@ -10,7 +10,7 @@ from sklearn.metrics import cohen_kappa_score
 from statsmodels.stats.inter_rater import aggregate_raters, cohens_kappa, fleiss_kappa
 from statsmodels.stats.proportion import proportion_confint
 
-from measure_support import close, measure, values, write
+from support.measure import close, measure, values, write
 
 
 @pytest.mark.parametrize("missing", [0.0, 0.35])

@@ -14,8 +14,8 @@ import pyarrow.parquet
 import pytest
 import soundfile
 
-from export_support import SOUNDS
-from measure_support import measure, values
+from support.measure import measure, values
+from support.recordings import SOUNDS
 
 
 def listed(path, recordings, **columns):

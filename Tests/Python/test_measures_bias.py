@@ -15,7 +15,7 @@ from statsmodels.stats.multitest import multipletests
 from statsmodels.stats.outliers_influence import variance_inflation_factor
 from statsmodels.stats.proportion import proportion_confint
 
-from measure_support import close, measure, values, write
+from support.measure import close, measure, values, write
 
 
 def verdicts(report):

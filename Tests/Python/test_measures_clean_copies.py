@@ -5,9 +5,9 @@ import tarfile
 
 import pandas
 
-from export_support import SOUNDS
-from layout_support import TEST, TRAIN, inputs, put
-from measure_support import measure, run, values
+from support.layouts import TEST, TRAIN, inputs, put
+from support.measure import measure, run, values
+from support.recordings import SOUNDS
 
 
 def clean(*arguments):

@@ -7,7 +7,7 @@ import re
 
 import pytest
 
-from measure_support import frame, measure, random_splits, run, write
+from support.measure import frame, measure, random_splits, run, write
 
 
 @pytest.fixture(params=["csv", "jsonl", "parquet"])

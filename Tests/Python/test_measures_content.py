@@ -9,7 +9,7 @@ import pytest
 from sklearn.ensemble import IsolationForest
 from sklearn.model_selection import train_test_split
 
-from measure_support import close, measure, processor_seconds, run, values, write
+from support.measure import close, measure, processor_seconds, run, values, write
 
 
 def finding(report, check):

@@ -12,7 +12,7 @@ from sklearn.metrics import roc_auc_score
 from sklearn.model_selection import StratifiedKFold, cross_val_predict
 from statsmodels.stats.multitest import multipletests
 
-from measure_support import close, measure, values, write
+from support.measure import close, measure, values, write
 
 
 def shares(cells, edges=None, categories=None):

@@ -4,7 +4,7 @@ import json
 
 import pandas
 
-from measure_support import measure, run, values, write
+from support.measure import measure, run, values, write
 
 
 def summary(check, *arguments):

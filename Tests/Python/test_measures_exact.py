@@ -5,7 +5,7 @@ import math
 import pytest
 from statsmodels.stats.proportion import proportion_confint
 
-from measure_support import close, measure, normalised, random_splits, values, write
+from support.measure import close, measure, normalised, random_splits, values, write
 
 
 @pytest.fixture(params=["csv", "jsonl", "parquet"])

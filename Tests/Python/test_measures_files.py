@@ -6,8 +6,8 @@ import tarfile
 
 import pytest
 
-from layout_support import SHARED, TEST, TRAIN, card, inputs, leaked, put
-from measure_support import measure, run
+from support.layouts import SHARED, TEST, TRAIN, card, inputs, leaked, put
+from support.measure import measure, run
 
 
 @pytest.mark.parametrize("names, found", [

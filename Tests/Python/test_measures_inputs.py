@@ -15,7 +15,7 @@ import pytest
 import soundfile
 import webdataset
 
-from measure_support import frame, measure, run, values
+from support.measure import frame, measure, run, values
 
 
 @pytest.fixture

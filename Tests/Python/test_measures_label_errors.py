@@ -9,7 +9,7 @@ from sklearn.model_selection import cross_val_predict
 from sklearn.naive_bayes import GaussianNB
 from statsmodels.stats.proportion import proportion_confint
 
-from measure_support import close, measure, values, write
+from support.measure import close, measure, values, write
 
 FILTERS = ["confident_learning", "prune_by_noise_rate", "prune_by_class", "both", "predicted_neq_given",
            "low_normalized_margin", "low_self_confidence"]

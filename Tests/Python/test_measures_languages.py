@@ -8,7 +8,7 @@ import pycld2
 import pytest
 from statsmodels.stats.proportion import proportion_confint
 
-from measure_support import close, measure, run, values, write
+from support.measure import close, measure, run, values, write
 
 ARTICLE = {
     "de": "Alle Menschen sind frei und gleich an Würde und Rechten geboren. Sie sind mit Vernunft und Gewissen begabt "

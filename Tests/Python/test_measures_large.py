@@ -7,7 +7,7 @@ from scipy.stats import pearsonr
 from sklearn.model_selection import cross_val_predict
 from sklearn.tree import DecisionTreeClassifier
 
-from measure_support import measure, processor_seconds, values, write
+from support.measure import measure, processor_seconds, values, write
 
 ROWS = 130_000
 

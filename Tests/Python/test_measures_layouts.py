@@ -5,8 +5,8 @@ import json
 import datasets
 import pytest
 
-from layout_support import SHARED, TEST, TRAIN, as_datasets, card, inputs, leaked, put, rows
-from measure_support import run
+from support.layouts import SHARED, TEST, TRAIN, as_datasets, card, inputs, leaked, put, rows
+from support.measure import run
 
 
 @pytest.mark.parametrize("files", [

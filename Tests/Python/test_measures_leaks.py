@@ -14,7 +14,7 @@ from sklearn.metrics import normalized_mutual_info_score, roc_auc_score
 from sklearn.model_selection import StratifiedKFold, cross_val_predict, train_test_split
 from sklearn.tree import DecisionTreeClassifier
 
-from measure_support import close, measure, values, write
+from support.measure import close, measure, values, write
 
 
 def verdicts(report):

@@ -16,8 +16,8 @@ import pyarrow
 import pyarrow.parquet
 import pytest
 
-from export_support import REPOSITORY, quorum_binary
-from measure_support import run
+from support.measure import run
+from support.program import REPOSITORY, quorum_binary
 
 CHECKS = "stats.columns,stats.labels,duplicates.exact,integrity.values"
 

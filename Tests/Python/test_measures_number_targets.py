@@ -7,7 +7,7 @@ from sklearn.datasets import load_diabetes
 from sklearn.model_selection import KFold, cross_val_predict
 from sklearn.tree import DecisionTreeRegressor
 
-from measure_support import close, measure, values, write
+from support.measure import close, measure, values, write
 
 TREE = DecisionTreeRegressor(max_depth=10, min_samples_leaf=5)
 

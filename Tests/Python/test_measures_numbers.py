@@ -9,7 +9,7 @@ import pyarrow
 import pyarrow.parquet
 import pytest
 
-from measure_support import measure, run, values, write
+from support.measure import measure, run, values, write
 
 
 def finding(report, check):

@@ -5,7 +5,7 @@ import pandas
 import pytest
 from sklearn.metrics import f1_score
 
-from measure_support import close, measure, values, write
+from support.measure import close, measure, values, write
 
 
 def files(folder, train, test):

@@ -2,9 +2,9 @@
 
 import pandas
 
-from export_support import SOUNDS
-from layout_support import TRAIN, as_datasets, card, inputs, put
-from measure_support import measure, run, values
+from support.layouts import TRAIN, as_datasets, card, inputs, put
+from support.measure import measure, run, values
+from support.recordings import SOUNDS
 
 
 def test_a_card_with_recordings_and_their_list_in_one_pattern(tmp_path):

@@ -10,7 +10,7 @@ import pyarrow.ipc
 import pyarrow.parquet
 import pytest
 
-from measure_support import measure, normalised, run, write
+from support.measure import measure, normalised, run, write
 
 
 def planted(rows=900, seed=1):

@@ -10,8 +10,8 @@ import numpy
 import pandas
 import pytest
 
-from export_support import quorum_binary
-from measure_support import frame, measure, normalised, run, values, write
+from support.measure import frame, measure, normalised, run, values, write
+from support.program import quorum_binary
 
 
 def flag(folder, checks, *arguments, **splits):

@@ -6,7 +6,7 @@ import re
 import pandas
 import pytest
 
-from measure_support import measure, normalised, values, write
+from support.measure import measure, normalised, values, write
 
 # Scripts without spaces between words: each letter is a word.
 WORD = re.compile(r"[぀-ヿ㐀-䶿一-鿿]|(?:[^\W぀-ヿ㐀-䶿一-鿿]|[\u0300-\u036f])+")

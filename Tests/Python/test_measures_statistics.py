@@ -8,7 +8,7 @@ import numpy
 import pandas
 import pytest
 
-from measure_support import close, measure, random_splits, values, write
+from support.measure import close, measure, random_splits, values, write
 
 
 @pytest.fixture(params=["csv", "jsonl", "parquet"])

@@ -10,7 +10,7 @@ import pytest
 from scipy.optimize import minimize_scalar
 from scipy.special import zeta
 
-from measure_support import close, measure, values, write
+from support.measure import close, measure, values, write
 
 
 def natural(generator, texts, words=4000):

@@ -6,7 +6,7 @@ import pytest
 from sklearn import datasets
 from sklearn.model_selection import train_test_split
 
-from measure_support import measure, values, write
+from support.measure import measure, values, write
 
 SHARE = 1e-5
 SINGLE = 2.0 ** -24

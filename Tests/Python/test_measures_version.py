@@ -4,8 +4,9 @@ import urllib.request
 
 import pytest
 
-from export_support import Server, label_project, text_uploads, wait_for
-from measure_support import measure, run, values
+from support.exports import label_project, text_uploads
+from support.measure import measure, run, values
+from support.server import Server, wait_for
 
 
 @pytest.fixture(scope="module")

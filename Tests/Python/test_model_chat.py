@@ -9,9 +9,9 @@ import math
 import pytest
 import soundfile
 
-from conftest import running_site
-from cut_support import bursts
-from model_support import ModelServer, ProjectModel
+from support.cuts import bursts
+from support.models import ModelServer, ProjectModel
+from support.site import running_site
 
 MOODS = ["happy", "sad"]
 USAGE = {"prompt_tokens": 100, "completion_tokens": 10}

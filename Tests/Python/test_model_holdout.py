@@ -3,10 +3,10 @@
 import pytest
 from scipy.stats import binomtest
 
-from conftest import running_site
-from model_support import ModelServer, ProjectModel, transcribe_tones
-from planning_support import Project, team  # noqa: F401
-from savings_support import import_reviews, reviews, take, work
+from support.models import ModelServer, ProjectModel, transcribe_tones
+from support.planning import Project, team  # noqa: F401
+from support.savings import import_reviews, reviews, take, work
+from support.site import running_site
 
 # ruff: noqa: F811
 

@@ -4,11 +4,11 @@ import json
 
 import pytest
 
-from conftest import Site, running_site, set_up_token
-from cut_support import bursts
-from export_support import PASSWORD, Client, Server
-from lifecycle_support import refusal
-from model_support import ModelServer, ProjectModel, transcribe_tones
+from support.cuts import bursts
+from support.lifecycle import refusal
+from support.models import ModelServer, ProjectModel, transcribe_tones
+from support.server import PASSWORD, Client, Server, set_up_token
+from support.site import Site, running_site
 
 KEY = "sk-never-shown-again"
 

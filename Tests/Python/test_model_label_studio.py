@@ -15,11 +15,11 @@ from xml.etree import ElementTree
 
 import pytest
 
-from conftest import running_site
-from cut_support import bursts
-from inputs_support import text_project
-from lifecycle_support import refusal
-from model_support import ModelServer, ProjectModel
+from support.answer_inputs import text_project
+from support.cuts import bursts
+from support.lifecycle import refusal
+from support.models import ModelServer, ProjectModel
+from support.site import running_site
 
 AWKWARD = 'R&D <"new">'
 MOODS = {"kind": "classification", "labels": ["good", "bad"]}
@@ -38,11 +38,11 @@ def site(tmp_path_factory):
 @contextlib.contextmanager
 def real_backend(model: str, folder: Path, **environment: str):
     """Yields the URL of a backend of `label_studio_backend.py`, which logs to `folder / "log"`."""
-    script = Path(__file__).with_name("label_studio_backend.py")
+    script = Path(__file__).parent / "support/label_studio_backend.py"
     environment = os.environ | {"XDG_CACHE_HOME": str(folder), "XDG_DATA_HOME": str(folder)} | environment
     with socket.create_server(("127.0.0.1", 0)) as listener, open(folder / "log", "ab") as log:
         process = subprocess.Popen(
-            [sys.executable, script, model, str(listener.fileno())], pass_fds=[listener.fileno()], cwd=folder,
+            [sys.executable, "-P", script, model, str(listener.fileno())], pass_fds=[listener.fileno()], cwd=folder,
             env=environment, stdout=log, stderr=log)
         url = f"http://127.0.0.1:{listener.getsockname()[1]}"
     try:

@@ -7,11 +7,12 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import NARROW, faults_of, log_in
-from conftest import running_site
-from cut_support import bursts
-from export_support import PASSWORD, REPOSITORY
-from model_support import ModelServer, ProjectModel, transcribe_tones
+from support.browser import NARROW, faults_of, log_in
+from support.cuts import bursts
+from support.models import ModelServer, ProjectModel, transcribe_tones
+from support.program import REPOSITORY
+from support.server import PASSWORD
+from support.site import running_site
 
 ONE_TONE_A_CHUNK = {"min": 0.5, "max": 2.5, "pause": 0.2}
 ONE_CHUNK_A_REQUEST = {"window": 0}

@@ -13,11 +13,11 @@ import pytest
 import requests
 import soundfile
 
-from conftest import Site, running_site, set_up_token
-from cut_support import bursts, current_tasks, move_end
-from export_support import PASSWORD, Client, Server, wait_for
-from lifecycle_support import refusal
-from model_support import ModelServer, ProjectModel, transcribe_tones
+from support.cuts import bursts, current_tasks, move_end
+from support.lifecycle import refusal
+from support.models import ModelServer, ProjectModel, transcribe_tones
+from support.server import PASSWORD, Client, Server, set_up_token, wait_for
+from support.site import Site, running_site
 
 TONES = [f"tone{300 + 100 * index}" for index in range(6)]
 ONE_TONE_A_CHUNK = {"min": 0.5, "max": 2.5, "pause": 0.2}

@@ -9,11 +9,11 @@ from pytest import approx
 from scipy import stats
 from statsmodels.stats.proportion import confint_proportions_2indep, proportion_confint
 
-from conftest import running_site
-from cut_support import bursts
-from model_support import ModelServer, ProjectModel, transcribe_tones
-from planning_support import Project, sqlite_team, team  # noqa: F401
-from savings_support import ONE_TONE_A_CHUNK, Item, import_reviews, import_speech, reviews, work
+from support.cuts import bursts
+from support.models import ModelServer, ProjectModel, transcribe_tones
+from support.planning import Project, sqlite_team, team  # noqa: F401
+from support.savings import ONE_TONE_A_CHUNK, Item, import_reviews, import_speech, reviews, work
+from support.site import running_site
 
 # ruff: noqa: F811
 

@@ -5,9 +5,9 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import NARROW, WIDE, faults_of, log_in
-from planning_support import Project, sqlite_team  # noqa: F401
-from savings_support import import_reviews, reviews, work
+from support.browser import NARROW, WIDE, faults_of, log_in
+from support.planning import Project, sqlite_team  # noqa: F401
+from support.savings import import_reviews, reviews, work
 
 # ruff: noqa: F811
 

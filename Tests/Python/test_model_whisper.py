@@ -11,10 +11,11 @@ import pytest
 import soundfile
 from playwright.sync_api import expect
 
-from browser_support import log_in
-from conftest import running_site
-from export_support import REPOSITORY, recording
-from model_support import ProjectModel
+from support.browser import log_in
+from support.models import ProjectModel
+from support.program import REPOSITORY
+from support.recordings import recording
+from support.site import running_site
 
 MODEL = "openai/whisper-tiny.en"
 # From the speaker's script.

@@ -14,11 +14,11 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import log_in
-from export_support import PASSWORD, Server
-from oidc_support import LABEL, Provider, Service
-from storage_support import free_ports
-from tenant_provider import TENANTS
+from support.browser import log_in
+from support.oidc import LABEL, Provider, Service
+from support.server import PASSWORD, Server
+from support.storage import free_ports
+from support.tenant_provider import TENANTS
 
 
 @pytest.fixture(scope="module")
@@ -208,7 +208,7 @@ def test_reset_links_are_refused_without_passwords(provider, tmp_path):
 
 def test_a_client_without_a_secret_is_known_by_its_verifier(open_page, tmp_path):
     """Of the provider, which takes the code of a public client for the verifier alone whose hash it was shown."""
-    provider = Provider(free_ports(1)[0], tmp_path / "log", "--require-nonce", module="pkce_provider")
+    provider = Provider(free_ports(1)[0], tmp_path / "log", "--require-nonce", module="support.pkce_provider")
     with provider, Service(tmp_path / "data", provider, "--oidc-sign-up", is_public=True) as own:
         page = open_page(own.base)
         log_in_with(page, "a-1", "/account")
@@ -243,7 +243,7 @@ def test_a_token_that_is_over_proves_nothing(service, open_page, tmp_path):
 
 
 def test_of_a_provider_for_all_only_the_named_organisations_come(open_page, tmp_path):
-    provider = Provider(free_ports(1)[0], tmp_path / "log", module="tenant_provider")
+    provider = Provider(free_ports(1)[0], tmp_path / "log", module="support.tenant_provider")
     with provider:
         provider.issuer += "/common/v2.0"
         with Service(tmp_path / "data", provider, "--oidc-sign-up", "--oidc-tenants", TENANTS["a-1"].upper()) as own:

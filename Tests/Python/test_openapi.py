@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from export_support import PASSWORD, Client, Server
+from support.server import PASSWORD, Client, Server
 
 HERE = Path(__file__).parent
 # What stands in no schema: names that are taken, tasks that are closed, policies that make no sense.
@@ -41,14 +41,14 @@ def service(tmp_path_factory):
 def test_schemathesis_finds_nothing(service, tmp_path):
     base, token = service
     command = [
-        sys.executable, "-m", "schemathesis.cli", "--config-file", str(HERE / "schemathesis.toml"), "run",
+        sys.executable, "-m", "schemathesis.cli", "--config-file", str(HERE / "support/schemathesis.toml"), "run",
         base + "/openapi.json", "--url", base,
         "--header", f"Authorization: Bearer {token}", "--checks", ",".join(CHECKS),
         "--phases", "examples,coverage,fuzzing",
         "--max-examples", "4", "--seed", "20261", "--workers", "1", "--request-timeout", "30", "--no-color",
         "--generation-database", "none", "--exclude-path-regex", EXCLUDED_PATHS,
     ]
-    environment = os.environ | {"SCHEMATHESIS_HOOKS": "schemathesis_hooks", "PYTHONPATH": str(HERE)}
+    environment = os.environ | {"SCHEMATHESIS_HOOKS": "support.schemathesis_hooks", "PYTHONPATH": str(HERE)}
     done = subprocess.run(
         command, capture_output=True, text=True, cwd=tmp_path, timeout=900, check=False, env=environment)
     assert done.returncode == 0, done.stdout[-6000:] + done.stderr[-2000:]

@@ -5,8 +5,8 @@ import subprocess
 
 import pytest
 
-from conftest import set_up_token
-from export_support import PASSWORD, Client, Server, quorum_binary
+from support.program import quorum_binary
+from support.server import PASSWORD, Client, Server, set_up_token
 
 PROJECT = {"name": "Mood", "kind": "classification", "labels": ["glad", "sad"], "policy": "1/1"}
 

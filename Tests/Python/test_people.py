@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 import pytest
 
-from export_support import PASSWORD, Client
+from support.server import PASSWORD, Client
 
 
 @dataclass

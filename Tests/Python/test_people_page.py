@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import log_in
-from export_support import PASSWORD, Client
+from support.browser import log_in
+from support.server import PASSWORD, Client
 
 
 @pytest.fixture(scope="module")

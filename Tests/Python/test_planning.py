@@ -4,7 +4,7 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from planning_support import DAY, NAMES, Project, team  # noqa: F401
+from support.planning import DAY, NAMES, Project, team  # noqa: F401
 
 # ruff: noqa: F811
 

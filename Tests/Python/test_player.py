@@ -8,8 +8,8 @@ import pytest
 import soundfile
 from playwright.sync_api import expect
 
-from browser_support import log_in
-from cut_support import bursts, current_tasks, download, samples_of
+from support.browser import log_in
+from support.cuts import bursts, current_tasks, download, samples_of
 
 RATE = 16_000
 

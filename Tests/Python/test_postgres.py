@@ -11,10 +11,10 @@ from pathlib import Path
 
 import pytest
 
-from adversity_support import OwnPostgres
-from conftest import set_up_token
-from export_support import PASSWORD, Client, Server, quorum_binary, wait_for
-from storage_support import free_ports
+from support.adversity import OwnPostgres
+from support.program import quorum_binary
+from support.server import PASSWORD, Client, Server, set_up_token, wait_for
+from support.storage import free_ports
 
 
 @pytest.fixture

@@ -12,11 +12,9 @@ import pandas as pd
 import pytest
 import soundfile
 
-from conftest import Site, set_up_token
-from cut_support import bursts
-from export_support import PASSWORD, Client, Server, quorum_binary
-from model_support import ModelServer, transcribe_tones
-from predict_support import (
+from support.cuts import bursts
+from support.models import ModelServer, transcribe_tones
+from support.predict import (
     MOODS,
     Predict,
     asked,
@@ -29,7 +27,10 @@ from predict_support import (
     prefilled_project,
     project_options,
 )
-from python_support import quorum_data
+from support.program import quorum_binary
+from support.python_package import quorum_data
+from support.server import PASSWORD, Client, Server, set_up_token
+from support.site import Site
 
 TONES = [f"tone{300 + 100 * index}" for index in range(6)]
 ONE_TONE_A_CHUNK = {"min": 0.5, "max": 2.5, "pause": 0.2}

@@ -6,9 +6,9 @@ import socket
 
 import pytest
 
-from cut_support import bursts
-from model_support import ModelServer
-from predict_support import Predict, asked, counts, judge_mood
+from support.cuts import bursts
+from support.models import ModelServer
+from support.predict import Predict, asked, counts, judge_mood
 
 TEXTS = [f"Day {number}" for number in range(4)]
 PRICED = "--price-per-request=0.1"

@@ -3,7 +3,8 @@
 import contextlib
 import subprocess
 
-from export_support import PASSWORD, REPOSITORY, quorum_binary
+from support.program import REPOSITORY, quorum_binary
+from support.server import PASSWORD
 
 
 @contextlib.contextmanager

@@ -7,9 +7,9 @@ from contextlib import closing
 
 from playwright.sync_api import expect
 
-from browser_support import log_in
-from export_support import Client, Server, wait_for
-from lifecycle_support import Project, quorum, refusal, running_site
+from support.browser import log_in
+from support.lifecycle import Project, quorum, refusal, running_site
+from support.server import Client, Server, wait_for
 from test_webhooks import Receiver
 
 MOODS = ["glad", "sad"]

@@ -5,8 +5,8 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import log_in
-from planning_support import DAY, NAMES, Project, sqlite_team  # noqa: F401
+from support.browser import log_in
+from support.planning import DAY, NAMES, Project, sqlite_team  # noqa: F401
 
 # ruff: noqa: F811
 

@@ -9,8 +9,8 @@ import pyarrow as pa
 import pytest
 import soundfile
 
-from export_support import SOUNDS
-from python_support import TEST, TRAIN, column, each_library, quorum_data
+from support.python_package import TEST, TRAIN, column, each_library, quorum_data
+from support.recordings import SOUNDS
 
 VOTES = {"item": [10, 10, 10, 9, 9, 9], "rater": [1, 2, 3] * 2, "answer": [True, True, False, False, False, True]}
 

@@ -10,9 +10,10 @@ import pandas as pd
 import pytest
 from playwright.sync_api import expect
 
-from export_support import REPOSITORY, SOUNDS
-from model_support import ModelServer
-from python_support import PACKAGES, TEST, TRAIN, quorum_data
+from support.models import ModelServer
+from support.program import REPOSITORY
+from support.python_package import PACKAGES, TEST, TRAIN, quorum_data
+from support.recordings import SOUNDS
 
 
 def public_objects() -> dict:

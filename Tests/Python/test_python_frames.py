@@ -12,8 +12,8 @@ import polars as pl
 import pyarrow as pa
 import pytest
 
-from export_support import SOUNDS
-from python_support import TEST, TRAIN, column, duplicates, each_library, quorum_data
+from support.python_package import TEST, TRAIN, column, duplicates, each_library, quorum_data
+from support.recordings import SOUNDS
 
 pytestmark = pytest.mark.filterwarnings("error::UserWarning")
 

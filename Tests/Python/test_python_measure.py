@@ -7,7 +7,7 @@ import subprocess
 import pandas as pd
 import pytest
 
-from python_support import PROGRAM, TEST, TRAIN, column, duplicates, each_library, quorum_data
+from support.python_package import PROGRAM, TEST, TRAIN, column, duplicates, each_library, quorum_data
 
 pytestmark = pytest.mark.filterwarnings("error::UserWarning")
 

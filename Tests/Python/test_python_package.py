@@ -8,7 +8,7 @@ import sys
 
 import pytest
 
-from python_support import PACKAGES, PROGRAM, TRAIN, duplicates, environment, quorum_data, run_python
+from support.python_package import PACKAGES, PROGRAM, TRAIN, duplicates, environment, quorum_data, run_python
 
 LIBRARIES = {"pandas", "polars", "pyarrow", "datasets", "numpy", "tqdm"}
 

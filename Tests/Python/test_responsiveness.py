@@ -2,7 +2,7 @@
 
 import threading
 
-from export_support import PASSWORD, Server
+from support.server import PASSWORD, Server
 
 LOGINS = 8
 

@@ -11,8 +11,9 @@ from pathlib import Path
 
 import pytest
 
-from conftest import Site, set_up_token
-from export_support import PASSWORD, Client, Server, quorum_binary
+from support.program import quorum_binary
+from support.server import PASSWORD, Client, Server, set_up_token
+from support.site import Site
 
 PEOPLE = ["ada", "ben", "cleo", "dan"]
 

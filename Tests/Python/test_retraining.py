@@ -10,12 +10,14 @@ import pytest
 from playwright.sync_api import expect
 from standardwebhooks.webhooks import Webhook
 
-from browser_support import NARROW, faults_of, log_in
-from conftest import postgres_database, running_site
-from cut_support import bursts
-from export_support import Client, Server, files_of, manifest_of, wait_for
-from lifecycle_support import Project, quorum, refusal
-from model_support import ModelServer, ProjectModel, transcribe_tones
+from support.browser import NARROW, faults_of, log_in
+from support.cuts import bursts
+from support.exports import files_of, manifest_of
+from support.lifecycle import Project, quorum, refusal
+from support.models import ModelServer, ProjectModel, transcribe_tones
+from support.postgres import postgres_database
+from support.server import Client, Server, wait_for
+from support.site import running_site
 from test_webhooks import Receiver
 
 names = (f"Pets {number}" for number in itertools.count())

@@ -11,11 +11,13 @@ import urllib.request
 
 import pytest
 
-from browser_support import log_in
-from export_support import Client, Server, quorum_binary, recording, wait_for
-from gate_support import Project
-from s3_support import MEDIA, PREFIX, Service, admin, answer, answer_upload
-from storage_support import SECRET_KEY
+from support.browser import log_in
+from support.gate import Project
+from support.program import quorum_binary
+from support.recordings import recording
+from support.s3_server import MEDIA, PREFIX, Service, admin, answer, answer_upload
+from support.server import Client, Server, wait_for
+from support.storage import SECRET_KEY
 from test_uploads import client as tus_client
 
 MIB = 1 << 20

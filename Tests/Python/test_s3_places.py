@@ -12,9 +12,11 @@ import urllib.parse
 
 import pytest
 
-from export_support import Client, Server, quorum_binary, recording, wait_for
-from s3_support import MEDIA, Service, admin, answer, answer_upload
-from storage_support import ACCESS_KEY, BUCKET, SECRET_KEY, aged, changed
+from support.program import quorum_binary
+from support.recordings import recording
+from support.s3_server import MEDIA, Service, admin, answer, answer_upload
+from support.server import Client, Server, wait_for
+from support.storage import ACCESS_KEY, BUCKET, SECRET_KEY, aged, changed
 
 
 def test_machines_that_share_no_folder(storage, postgres, tmp_path):

@@ -9,8 +9,9 @@ import pandas
 import pytest
 import soundfile
 
-from export_support import SOUNDS, quorum_binary
-from measure_support import normalised, write
+from support.measure import normalised, write
+from support.program import quorum_binary
+from support.recordings import SOUNDS
 from test_measures_audio import ffmpeg, listed
 
 

@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import log_in
+from support.browser import log_in
 
 TEXT = "\n\n".join(f"Passage {n} is about the weather, which was as it was. " * 4 for n in range(3))
 

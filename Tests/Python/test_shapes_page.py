@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import log_in
-from inputs_support import answers, open_desk, press
+from support.answer_inputs import answers, open_desk, press
+from support.browser import log_in
 from test_kinds import KEYS, KINDS, uploads
 
 NAMES = {"multilabel": "Multi-label", "rating": "Rating", "span": "Spans", "pairwise": "Comparison"}

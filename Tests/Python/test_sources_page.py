@@ -2,7 +2,7 @@
 
 from playwright.sync_api import expect
 
-from browser_support import log_in
+from support.browser import log_in
 
 
 def test_files_are_paged_and_the_search_is_in_the_address(site, new_page):

@@ -10,7 +10,7 @@ import onnxruntime
 import pytest
 import soundfile
 
-from export_support import quorum_binary
+from support.program import quorum_binary
 
 SOUNDS = Path("/usr/share/asterisk/sounds")
 WINDOW, CONTEXT, RATE = 512, 64, 16_000

@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from scipy.stats import binomtest
 
-from review_support import Project, Team, refused
+from support.review import Project, Team, refused
 
 
 @pytest.fixture(scope="module")

@@ -5,8 +5,8 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import log_in
-from export_support import PASSWORD, wait_for
+from support.browser import log_in
+from support.server import PASSWORD, wait_for
 
 TEXT = "Passage about the weather, which was as it was. "
 

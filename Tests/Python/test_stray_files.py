@@ -12,9 +12,9 @@ import threading
 import time
 from pathlib import Path
 
-from conftest import set_up_token
-from export_support import PASSWORD, Client, Server, quorum_binary, wait_for
-from storage_support import aged
+from support.program import quorum_binary
+from support.server import PASSWORD, Client, Server, set_up_token, wait_for
+from support.storage import aged
 
 DIGEST = "ab" * 32
 DAY = 86_400

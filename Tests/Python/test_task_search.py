@@ -11,9 +11,10 @@ import uuid
 import pytest
 import soundfile
 
-from conftest import Site, set_up_token
-from export_support import PASSWORD, Client, Server, recording
-from search_support import ROWS, Tasks, create, create_messages
+from support.recordings import recording
+from support.server import PASSWORD, Client, Server, set_up_token
+from support.site import Site
+from support.task_search import ROWS, Tasks, create, create_messages
 
 TEXTS = {item: text for item, text, *_ in ROWS}
 HALVES = {"train": 0.5, "validation": 0, "test": 0.5}

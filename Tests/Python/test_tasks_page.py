@@ -5,10 +5,10 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import NARROW, WIDE, faults_of, log_in
-from export_support import recording
-from review_support import Project
-from search_support import ROWS, create, create_messages
+from support.browser import NARROW, WIDE, faults_of, log_in
+from support.recordings import recording
+from support.review import Project
+from support.task_search import ROWS, create, create_messages
 
 TEXTS = {item: text for item, text, *_ in ROWS}
 

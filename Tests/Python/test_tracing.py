@@ -16,8 +16,9 @@ from google.protobuf import json_format
 from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
 from opentelemetry.proto.trace.v1.trace_pb2 import Span, Status
 
-from export_support import Client, Server, quorum_binary, wait_for
-from storage_support import Storage, changed
+from support.program import quorum_binary
+from support.server import Client, Server, wait_for
+from support.storage import Storage, changed
 from test_webhooks import Receiver, cut, start
 
 

@@ -11,9 +11,8 @@ import pytest
 import requests
 from tusclient.exceptions import TusCommunicationError
 
-from adversity_support import Fault
-from conftest import set_up_token
-from export_support import PASSWORD, Client, Server
+from support.adversity import Fault
+from support.server import PASSWORD, Client, Server, set_up_token
 from test_uploads import client, source_named
 
 PIECE = 50_000

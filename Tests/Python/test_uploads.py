@@ -12,9 +12,9 @@ from playwright.sync_api import expect
 from tusclient.client import TusClient
 from tusclient.exceptions import TusCommunicationError
 
-from browser_support import log_in
-from conftest import set_up_token
-from export_support import PASSWORD, Client, Server, recording, wait_for
+from support.browser import log_in
+from support.recordings import recording
+from support.server import PASSWORD, Client, Server, set_up_token, wait_for
 
 MIB = 1 << 20
 

@@ -8,7 +8,8 @@ import sys
 
 import pytest
 
-from export_support import REPOSITORY, Server, quorum_binary
+from support.program import REPOSITORY, quorum_binary
+from support.server import Server
 
 SOURCE = REPOSITORY / "Sources/QuorumCore/QuorumVersion.swift"
 [VERSION] = re.findall(r'current = "(\d+\.\d+\.\d+)"', SOURCE.read_text())

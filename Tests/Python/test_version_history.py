@@ -8,9 +8,10 @@ from contextlib import closing
 
 import pytest
 
-from export_support import PASSWORD, Client, Server, lineage_of, sha256_of, wait_for
-from history_support import ROOT, History, two_versions
-from release_support import older_data
+from support.exports import lineage_of, sha256_of
+from support.older_data import older_data
+from support.server import PASSWORD, Client, Server, wait_for
+from support.version_history import ROOT, History, two_versions
 
 
 @pytest.fixture

@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
-from browser_support import log_in
-from history_support import two_versions
+from support.browser import log_in
+from support.version_history import two_versions
 
 
 @pytest.fixture

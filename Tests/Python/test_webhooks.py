@@ -9,7 +9,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 from standardwebhooks.webhooks import Webhook, WebhookVerificationError
 
-from export_support import PASSWORD, Client, Server, wait_for
+from support.server import PASSWORD, Client, Server, wait_for
 
 TEXT = "\n\n".join(f"Passage {n} is about the weather, which was as it was. " * 4 for n in range(4))
 

@@ -6,9 +6,9 @@ import pytest
 from playwright.sync_api import expect
 from standardwebhooks.webhooks import Webhook
 
-from browser_support import log_in
-from conftest import Site, set_up_token
-from export_support import PASSWORD, Client, Server, wait_for
+from support.browser import log_in
+from support.server import PASSWORD, Client, Server, set_up_token, wait_for
+from support.site import Site
 from test_webhooks import Receiver
 
 

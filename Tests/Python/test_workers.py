@@ -6,7 +6,9 @@ import subprocess
 import time
 from pathlib import Path
 
-from export_support import PASSWORD, Client, Server, quorum_binary, recording, wait_for
+from support.program import quorum_binary
+from support.recordings import recording
+from support.server import PASSWORD, Client, Server, wait_for
 
 # Seconds until a dead worker's job is taken over; the least that can be asked for.
 LEASE = "4"

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from export_support import REPOSITORY
+from support.program import REPOSITORY
 
 pytest_plugins = ["Python.conftest"]
 

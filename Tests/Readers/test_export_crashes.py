@@ -8,7 +8,7 @@ import time
 
 import pytest
 
-from export_support import files_of
+from support.exports import files_of
 
 KILLS_PER_FORMAT = 10
 OPTIONS = ["--features", "whisper-80", "--shard-size", "3MB", "--fail-on", "none"]

@@ -8,11 +8,11 @@ import uuid
 import pytest
 import yaml
 
-from export_support import REPOSITORY as ROOT
-from export_support import files_of, sha256_of
-from hub_support import REPOSITORY, Hub
-from publish_support import LoopbackService, export, publish, run
-from storage_support import BUCKET
+from support.exports import files_of, sha256_of
+from support.hub import REPOSITORY, Hub
+from support.program import REPOSITORY as ROOT
+from support.publish import LoopbackService, export, publish, run
+from support.storage import BUCKET
 
 NO_TELEMETRY = {"DO_NOT_TRACK": "true", "MLFLOW_DISABLE_TELEMETRY": "true", "DVC_NO_ANALYTICS": "1", "CI": "1"}
 

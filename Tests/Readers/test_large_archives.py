@@ -6,8 +6,8 @@ import tarfile
 import urllib.request
 import zipfile
 
-from export_support import manifest_of
-from gate_support import Project, items
+from support.exports import manifest_of
+from support.gate import Project, items
 
 
 def download(site, type: str, size: int):

@@ -7,8 +7,8 @@ import numpy
 import pyarrow.parquet as parquet
 import pytest
 
-from export_support import manifest_of
-from text_projects import exported
+from support.exports import manifest_of
+from support.text_projects import exported
 
 # Reads each split as a remote one, because the reader validates hashes when it fetches a shard.
 READ = """

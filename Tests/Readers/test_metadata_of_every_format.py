@@ -6,8 +6,8 @@ import mlcroissant
 import pytest
 from huggingface_hub import DatasetCard
 
-from export_support import manifest_of
-from text_projects import exported
+from support.exports import manifest_of
+from support.text_projects import exported
 
 FORMATS = {
     "speech": [

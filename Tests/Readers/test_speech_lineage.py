@@ -8,9 +8,10 @@ import tarfile
 import numpy
 import pyarrow.parquet as parquet
 
-from export_support import lineage_of, quorum_binary, sha256_of
-from speech_projects import decoded, freeze_speech_projects, lines_of
-from text_projects import exported
+from support.exports import lineage_of, sha256_of
+from support.program import quorum_binary
+from support.speech_projects import decoded, freeze_speech_projects, lines_of
+from support.text_projects import exported
 
 
 def tar_recording(shard, row):

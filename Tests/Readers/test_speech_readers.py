@@ -10,9 +10,9 @@ import webdataset
 from lhotse.kaldi import load_kaldi_data_dir
 from lhotse.recipes import prepare_commonvoice, prepare_ljspeech
 
-from export_support import files_of, lineage_of, manifest_of
-from speech_projects import RESERVED_IN_KALDI
-from text_projects import exported
+from support.exports import files_of, lineage_of, manifest_of
+from support.speech_projects import RESERVED_IN_KALDI
+from support.text_projects import exported
 
 
 @pytest.fixture

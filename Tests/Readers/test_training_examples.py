@@ -11,8 +11,8 @@ import subprocess
 import pytest
 import transformers
 
-from export_support import REPOSITORY
-from text_projects import exported
+from support.program import REPOSITORY
+from support.text_projects import exported
 
 RANKS = 2
 EPOCHS = 2

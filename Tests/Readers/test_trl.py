@@ -5,7 +5,7 @@ import subprocess
 
 import pytest
 
-from text_projects import GUIDELINES, exported
+from support.text_projects import GUIDELINES, exported
 
 # Trains a tiny model for one step, and saves the decoded tokens of every example that the trainer prepared.
 TRAIN = """

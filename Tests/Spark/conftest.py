@@ -6,7 +6,7 @@ import sys
 import pytest
 from pyspark.sql import SparkSession
 
-from python_support import PACKAGES
+from support.python_package import PACKAGES
 
 
 @pytest.fixture(scope="session")

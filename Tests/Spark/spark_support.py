@@ -6,7 +6,7 @@ from contextlib import contextmanager
 
 import pandas
 
-from python_support import PROGRAM
+from support.python_package import PROGRAM
 
 
 def reviews(seed, rows):

@@ -10,10 +10,10 @@ import pytest
 import soundfile
 import webdataset
 
-from export_support import recording
-from python_support import quorum_data
 from quorum_data.spark import chunk
 from spark_support import failing
+from support.python_package import quorum_data
+from support.recordings import recording
 
 SETTINGS = {"min": 0.5, "max": 2, "detector": "energy"}
 

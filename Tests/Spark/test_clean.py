@@ -3,10 +3,10 @@
 import pandas
 import pytest
 
-from mapreduce_support import write_parts
-from python_support import quorum_data
 from quorum_data.spark import clean
 from spark_support import leaky_splits, stored_rdds
+from support.mapreduce import write_parts
+from support.python_package import quorum_data
 
 
 def rows(frame):

@@ -3,9 +3,9 @@
 import pandas as pd
 import pytest
 
-from python_support import quorum_data
 from quorum_data.spark import generate
 from spark_support import failing
+from support.python_package import quorum_data
 
 SCHEMA = {
     "rows": {"train": 400, "test": 100},

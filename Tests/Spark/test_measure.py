@@ -12,10 +12,10 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
 
-from mapreduce_support import assert_same_report, without_paths, write_parts
-from python_support import quorum_data
 from quorum_data.spark import measure
 from spark_support import failing, leaky_splits, reviews, stored_rdds
+from support.mapreduce import assert_same_report, without_paths, write_parts
+from support.python_package import quorum_data
 
 FEW_CHECKS = {"checks": ["leakage.group", "leakage.exact_overlap", "duplicates.exact", "stats.zipf"], "label": "label"}
 

@@ -6,8 +6,8 @@ import numpy
 import pandas
 import pytest
 
-from mapreduce_support import measure_both_ways
-from measure_support import measure, run, write
+from support.mapreduce import measure_both_ways
+from support.measure import measure, run, write
 
 CHECKS = ["--checks", "leakage.exact_overlap,duplicates.exact,stats.columns"]
 COPIED = range(55, 60)

@@ -4,8 +4,9 @@ import re
 
 import pytest
 
-from browser_support import log_in
-from export_support import PASSWORD, REPOSITORY
+from support.browser import log_in
+from support.program import REPOSITORY
+from support.server import PASSWORD
 
 SECRET = "nobody-may-see-this"
 # Fills and sends every form that has a field for a secret, also the hidden ones. Returns their number.
@@ -29,16 +30,15 @@ def without_scripts(page):
 
 def test_an_early_login_can_be_repeated_once_the_scripts_arrive(site, new_page):
     page = new_page(site.base)
-    held = []
-    page.route("**/login.js", lambda route: held.append(route))
+    held = {}
+    page.route("**/login.js", lambda route: held.update(script=route))
     page.goto("/login", wait_until="commit")
     page.locator("#name").fill("lead")
     page.locator("#password").fill(PASSWORD)
     page.locator("#password").press("Enter")
     assert page.evaluate("location.search") == ""
 
-    [script] = held
-    script.continue_()
+    held["script"].continue_()
     page.get_by_role("button", name="Log in").click()
     page.wait_for_url(site.base + "/")
 

@@ -7,8 +7,9 @@ from contextlib import closing
 
 import pytest
 
-from export_support import lineage_of, quorum_binary
-from release_support import older_data
+from support.exports import lineage_of
+from support.older_data import older_data
+from support.program import quorum_binary
 
 # The fixtures have no files, which a backup would miss.
 WITHOUT_FILES = "UPDATE source SET media_erased_at = 1"

@@ -10,9 +10,11 @@ from typing import Any, Literal, Union, get_args, get_origin, get_type_hints, is
 
 import pytest
 
-from export_support import PASSWORD, REPOSITORY, Server, recording
 from quorum_client import Client, Refusal, Tagged
 from quorum_client.api import API
+from support.program import REPOSITORY
+from support.recordings import recording
+from support.server import PASSWORD, Server
 
 
 def conforms(value, annotation) -> bool:

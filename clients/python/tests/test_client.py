@@ -7,8 +7,8 @@ import socket
 import numpy
 import pytest
 
-from export_support import PASSWORD, Server
 from quorum_client import Client, JobFailed, QuorumError, Refusal, TimedOut, Unreachable
+from support.server import PASSWORD, Server
 
 TEXT = "\n\n".join(f"Passage {number} is about the weather, which was as it was. " * 4 for number in range(4))
 

@@ -5,7 +5,7 @@ import subprocess
 import sys
 from importlib.metadata import distributions
 
-from export_support import REPOSITORY, quorum_binary
+from support.program import REPOSITORY, quorum_binary
 
 
 def test_the_client_installs_alone_with_the_version_of_the_program(tmp_path):

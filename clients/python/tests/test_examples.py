@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from export_support import PASSWORD, Server
 from quorum_client import Client
+from support.server import PASSWORD, Server
 
 METHODS = ["__init__", *(name for name, value in vars(Client).items() if callable(value) and name[0] != "_")]
 

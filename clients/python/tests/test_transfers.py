@@ -11,8 +11,8 @@ from types import SimpleNamespace
 import pytest
 from faulty_proxy import FaultyProxy
 
-from export_support import PASSWORD, Server
 from quorum_client import Client, Refusal, Unreachable
+from support.server import PASSWORD, Server
 
 LARGE_FILE = random.Random(1).randbytes(9 << 20)
 

@@ -1,0 +1,1 @@
+"""What tests share, with one module per subject. The fixtures are in conftest.py."""

@@ -1,0 +1,72 @@
+"""Helpers for tests of the pages: logging in, and checking that a page is accessible and fits its window."""
+
+from importlib.resources import files
+from urllib.parse import urlsplit
+
+from support.server import PASSWORD
+
+AXE = files("axe_playwright_python").joinpath("axe.min.js").read_text()
+# Milliseconds that a test waits for a page.
+PATIENCE = 30_000
+WIDE = {"width": 1440, "height": 900}
+NARROW = {"width": 360, "height": 740}
+
+FIND_VIOLATIONS = """async () => {
+  // To preload style sheets, axe writes inline styles, which the content security policy reports.
+  const { violations } = await axe.run({ resultTypes: ["violations"], preload: { assets: ["media"] } });
+  return violations.flatMap(({ id, nodes }) => nodes.map(({ target }) => `${id}: ${target}`));
+}"""
+
+# Measures every visible word. Text may extend past a container that scrolls or that truncates it on purpose.
+FIND_LAYOUT_FAULTS = """() => {
+  const faults = new Set();
+  const root = document.documentElement;
+  if (root.scrollWidth > root.clientWidth) faults.add(`the page is ${root.scrollWidth} px wide`);
+  const clipBox = (start) => {
+    for (let box = start; box !== root; box = box.parentElement) {
+      const { overflowX, textOverflow } = getComputedStyle(box);
+      if (["auto", "scroll"].includes(overflowX) || textOverflow === "ellipsis") return null;
+      if (overflowX !== "visible") return box.getBoundingClientRect();
+    }
+    return root.getBoundingClientRect();
+  };
+  const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  const range = document.createRange();
+  for (let node = walker.nextNode(); node; node = walker.nextNode()) {
+    const parent = node.parentElement;
+    if (!parent.checkVisibility() || parent.closest(".visually-hidden, .one-line, textarea, select")) continue;
+    const clip = clipBox(parent);
+    for (const word of node.data.matchAll(/[\\p{sc=Latin}\\p{sc=Arabic}\\p{N}]{2,30}/gu)) {
+      range.setStart(node, word.index);
+      range.setEnd(node, word.index + word[0].length);
+      const boxes = [...range.getClientRects()].filter((box) => box.width > 0);
+      if (boxes.some((box) => box.top >= boxes[0].top + boxes[0].height / 2)) faults.add(`broken: ${word[0]}`);
+      const isOutside = (box) => box.left < clip.left - 1 || box.right > clip.right + 1;
+      if (clip && boxes.some(isOutside)) faults.add(`cut off: ${word[0]}`);
+    }
+  }
+  return [...faults];
+}"""
+
+
+def log_in(page, name: str, destination: str) -> None:
+    """Starts a session in the page's browser and opens the destination."""
+    response = page.context.request.post(
+        "/api/v1/session", data={"name": name, "password": PASSWORD}, headers={"X-Quorum-Request": "1"})
+    assert response.ok, response.text()
+    page.goto(destination)
+
+
+def log_in_by_form(page, name: str, destination: str) -> None:
+    page.goto(f"/login?next={destination}")
+    page.get_by_label("Name").fill(name)
+    page.get_by_label("Password").fill(PASSWORD)
+    page.get_by_role("button", name="Log in").click()
+    page.wait_for_url(lambda url: urlsplit(url).path == destination)
+
+
+def faults_of(page) -> list[str]:
+    """What axe-core objects to on the page as it is now, and the words that are broken or cut off."""
+    if page.evaluate("typeof axe") == "undefined":
+        page.evaluate(AXE)
+    return page.evaluate(FIND_VIOLATIONS) + page.evaluate(FIND_LAYOUT_FAULTS)

@@ -1,0 +1,96 @@
+"""Running `quorum serve`, and calling its API."""
+
+import json
+import os
+import socket
+import subprocess
+import time
+import urllib.error
+import urllib.request
+import weakref
+from pathlib import Path
+
+from support.program import REPOSITORY, quorum_binary
+
+PASSWORD = "correct horse battery staple"
+
+
+class Client:
+    """One user's way into the HTTP API."""
+
+    def __init__(self, base: str, token: str | None = None):
+        self.base = base
+        self.token = token
+
+    def call(
+        self, method: str, path: str, body=None, content_type: str = "application/json",
+        headers: dict[str, str] | None = None,
+    ):
+        data = body if isinstance(body, bytes) or body is None else json.dumps(body).encode()
+        request = urllib.request.Request(self.base + path, data=data, method=method, headers=headers or {})
+        if data is not None:
+            request.add_header("Content-Type", content_type)
+        if self.token:
+            request.add_header("Authorization", "Bearer " + self.token)
+        try:
+            with urllib.request.urlopen(request, timeout=60) as response:
+                content = response.read()
+        except urllib.error.HTTPError as error:
+            raise AssertionError(f"{method} {path}: {error.code} {error.read().decode()}") from error
+        return json.loads(content) if content else None
+
+    def log_in(self, name: str) -> "Client":
+        session = self.call("POST", "/api/v1/session", {"name": name, "password": PASSWORD})
+        return Client(self.base, session["token"])
+
+
+class Server:
+    """`quorum serve` on a data folder, while the block runs."""
+
+    def __init__(self, data: Path, options: list[str] | None = None, environment: dict[str, str] | None = None):
+        self.data = data
+        self.options = options or []
+        self.environment = os.environ | (environment or {})
+        # While this socket is bound, the kernel assigns its port to no other, but the server can still listen on it.
+        reservation = socket.socket()
+        reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        reservation.bind(("127.0.0.1", 0))
+        weakref.finalize(self, reservation.close)
+        self.port = reservation.getsockname()[1]
+
+    def __enter__(self) -> Client:
+        self.log = open(self.data.parent / (self.data.name + ".log"), "wb")
+        command = [quorum_binary(), "serve", "--data", str(self.data), "--port", str(self.port)]
+        command += self.options
+        self.process = subprocess.Popen(
+            command, stdout=self.log, stderr=subprocess.STDOUT, cwd=REPOSITORY, env=self.environment)
+        base = f"http://127.0.0.1:{self.port}"
+        wait_for(lambda: self._is_ready(base), "the server to be ready")
+        return Client(base)
+
+    def __exit__(self, *_):
+        self.process.terminate()
+        self.process.wait(timeout=30)
+        self.log.close()
+
+    def _is_ready(self, base: str) -> bool:
+        assert self.process.poll() is None, f"the server ended early; see {self.log.name}"
+        try:
+            with urllib.request.urlopen(base + "/readyz", timeout=5):
+                return True
+        except OSError:
+            return False
+
+
+def set_up_token(data: Path) -> str:
+    return (data / "setup-token").read_text().strip()
+
+
+def wait_for(condition, what: str, seconds: float = 90):
+    deadline = time.monotonic() + seconds
+    while time.monotonic() < deadline:
+        result = condition()
+        if result:
+            return result
+        time.sleep(0.1)
+    raise AssertionError(f"waited {seconds} s for {what}")
