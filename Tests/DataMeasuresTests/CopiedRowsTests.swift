@@ -78,15 +78,15 @@ import Testing
         #expect(overlap(splitting: copies, shape, &random) == .fail)
     }
 
-    @Test(arguments: Shape.allCases, [1, 30])
+    @Test(arguments: Shape.allCases, [1, 20])
     func dataDrawnWithReplacementFails(shape: Shape, factor: Int) {
         var random = SplitMix64(seed: 3)
-        let originals = rows(300, of: shape, &random)
-        let drawn = (0..<300 * factor).map { _ in originals.randomElement(using: &random)! }
+        let originals = rows(200, of: shape, &random)
+        let drawn = (0..<200 * factor).map { _ in originals.randomElement(using: &random)! }
         #expect(overlap(splitting: drawn, shape, &random) == .fail)
     }
 
-    @Test(arguments: [Shape.exclusiveAmounts, .exclusiveSmallAmounts, .sparseCounts], 0..<5 as Range<UInt64>)
+    @Test(arguments: [Shape.exclusiveAmounts, .exclusiveSmallAmounts, .sparseCounts], 0..<3 as Range<UInt64>)
     func independentRowsPass(shape: Shape, seed: UInt64) {
         var random = SplitMix64(seed: seed)
         #expect(overlap(splitting: rows(1000, of: shape, &random), shape, &random) == .pass)

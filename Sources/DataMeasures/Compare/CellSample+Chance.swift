@@ -40,15 +40,15 @@ extension CellSample {
         return max(byNearMisses, bySteps.max() ?? 0)
     }
 
-    /// The number of rows that the columns' values can form. Values that most rows share count for less.
-    private var possibleRows: Double {
-        cells.indices.reduce(1) { product, index in
-            let rows = Double(rowCount)
-            let values = rows * rows / (2 * AgreeingPairs.pairs(cells[index].elements) + rows)
-            // A measurement could also have had any value in between.
-            let span = values > Double(FeatureKind.alwaysCategorical) ? steps(index)?.span : nil
-            return product * (span ?? values)
-        }
+    /// The number of rows that the columns' values can form.
+    private var possibleRows: Double { cells.indices.reduce(1) { $0 * possibleValues(in: $1) } }
+
+    private func possibleValues(in column: Int) -> Double {
+        let sizes = AgreeingPairs.groups(cells[column].elements).map { Double($0.count) }
+        // The flags of a one-hot encoding exclude one another. Counting a rare flag for less allows for that.
+        if sizes.count == 2 { return Double(rowCount * rowCount) / (sizes[0] * sizes[0] + sizes[1] * sizes[1]) }
+        // A measurement could also have had any value in between.
+        return (sizes.count > FeatureKind.alwaysCategorical ? steps(column)?.span : nil) ?? Double(sizes.count)
     }
 
     private func steps(_ column: Int) -> StepNeighbours? {
