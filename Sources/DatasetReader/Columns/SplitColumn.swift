@@ -4,6 +4,8 @@ internal import TableIO
 enum SplitColumn {
     /// A column with more distinct values is not a split column.
     static let maxSplits = 20
+    /// A longer cell is no split name with spaces around it, and would be slow to trim.
+    private static let maxPaddedLength = 256
 
     /// Finds the split column among those that all splits have, unless the user has specified it.
     static func find(
@@ -69,7 +71,7 @@ enum SplitColumn {
     /// A quick check that the first rows contain only split names.
     private static func beginsWithSplits(_ column: Column) -> Bool {
         (0..<min(column.count, 1000)).lazy.compactMap(column.text).allSatisfy {
-            $0.isEmpty || SplitWords.ordered.contains(trimmed($0).lowercased())
+            $0.isEmpty || $0.utf8.count <= maxPaddedLength && SplitWords.ordered.contains(trimmed($0).lowercased())
         }
     }
 
