@@ -38,7 +38,8 @@ package struct PendingMigration: Sendable {
             DispatchQueue.global().async {
                 continuation.resume(
                     returning: Result { () throws(StoreError) in
-                        try SQLiteEngine.writeExclusively(at: path, Schema.migrate)
+                        try SQLiteEngine.writeExclusively(at: path) { (db) throws(StoreError) in try Schema.migrate(db)
+                        }
                     })
             }
         }

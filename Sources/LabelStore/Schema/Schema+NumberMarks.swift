@@ -4,7 +4,6 @@ internal import QuorumCore
 extension Schema {
     /// Recomputes the keys of transcripts that new answers will be compared with, because keys now keep the signs and
     /// separators of numbers. Settled tasks and frozen versions stay as they are.
-    @Sendable
     static func numberMarks(_ db: any Connection) throws(StoreError) {
         let isUnsettled = """
             (t.gold = 1 OR NOT EXISTS (SELECT 1 FROM consensus d WHERE d.task = t.id))

@@ -2,9 +2,14 @@
 ///
 /// Never change a released migration. Append a new one and regenerate that file as its header describes.
 enum Schema {
-    private typealias Migration = @Sendable (any Connection) throws(StoreError) -> Void
+    private struct Migration {
+        let run: @Sendable (any Connection) throws(StoreError) -> Void
+    }
 
-    private static let migrations: [Migration] = firstMigrations.map(statements) + [numberMarks]
+    private static let migrations =
+        firstMigrations.map(statements) + [
+            Migration { (db) throws(StoreError) in try numberMarks(db) }
+        ]
 
     private static let firstMigrations: [@Sendable (Dialect) -> [String]] = [
         firstTables, dispatch, adjudication, wordQuorum, access, kinds, predictions, workers, gold, idempotency,
@@ -20,7 +25,7 @@ enum Schema {
 
     /// A migration that only runs SQL.
     private static func statements(_ list: @escaping @Sendable (Dialect) -> [String]) -> Migration {
-        { (db) throws(StoreError) in
+        Migration { (db) throws(StoreError) in
             for statement in list(db.dialect) { try db.run(statement) }
         }
     }
@@ -48,7 +53,7 @@ enum Schema {
         if let lock = db.dialect.lockSchema { _ = try db.all(lock) }
         try db.run("CREATE TABLE IF NOT EXISTS schema_version (version \(db.dialect.integer) NOT NULL)")
         for (index, migration) in migrations.enumerated().dropFirst(try supportedVersion(db)) {
-            try migration(db)
+            try migration.run(db)
             try db.run("INSERT INTO schema_version (version) VALUES ($1)", index + 1)
         }
     }

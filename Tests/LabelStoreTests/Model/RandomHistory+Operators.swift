@@ -18,7 +18,7 @@ extension RandomHistory {
         try? FileManager.default.removeItem(atPath: backupPath)
         switch location {
         case .sqlite: try await LabelStore.copy(location, to: backupPath)
-        case .postgres(let url): try await Tool.run("pg_dump", [url, "--clean", "--file", backupPath])
+        case .postgres(let url): try await Tool.run("pg_dump", [url, "--clean", "--compress=1", "--file", backupPath])
         }
         backup = Backup(
             model: model, assignments: assignments, groupActions: groupActions, versionCount: versions.count)
@@ -52,7 +52,7 @@ extension RandomHistory {
             for suffix in ["", "-wal", "-shm"] { try? FileManager.default.removeItem(atPath: path + suffix) }
             try FileManager.default.copyItem(atPath: backupPath, toPath: path)
         case .postgres(let url):
-            try await PostgresShell.runFile(backupPath, at: url)
+            try await PostgresShell.restore(backupPath, at: url)
         }
         store = try await LabelStore.open(location)
     }
