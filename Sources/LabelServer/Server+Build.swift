@@ -121,7 +121,7 @@ func buildControllers(
     let cuts = CutService(
         store: store, contexts: contexts, recutter: Recutter(settings, data: data, media: media, logger: logger))
     let search = TaskSearchService(store: store)
-    let versions = VersionService(store: store, onJobQueued: onJobQueued)
+    let versions = VersionService(store: store, onJobQueued: onJobQueued, parseGate: settings.parseGate)
     let openID = settings.openID.map {
         OpenIDService(provider: OpenIDProvider($0), store: store, accounts: accounts, logger: logger)
     }

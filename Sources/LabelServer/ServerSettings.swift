@@ -49,6 +49,8 @@ package struct ServerSettings: Sendable {
     package var publicURL: String?
     /// The collector that export jobs report to, if any.
     package var openLineage: OpenLineageSettings?
+    /// Validates the gate rules of an export when it is requested. If nil, invalid rules fail its job instead.
+    package var parseGate: GateRules.Parser?
     package var trustedProxies = TrustedProxies.none
     /// The single sign-on provider, if any.
     package var openID: OpenIDSettings?

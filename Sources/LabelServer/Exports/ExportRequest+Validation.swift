@@ -1,4 +1,3 @@
-import DataMeasures
 import Exporter
 import LabelStore
 import QuorumCore
@@ -10,7 +9,7 @@ extension ExportRequest {
     /// Returns the request with sorted lists and without defaults, so that equivalent requests are equal.
     ///
     /// - Throws: `DomainError` that names the invalid field.
-    func validated(for kind: TaskKind) throws -> ExportRequest {
+    func validated(for kind: TaskKind, parseGate: GateRules.Parser?) throws -> ExportRequest {
         let suitable = ExportFormat.allCases.filter { $0.info.suits(kind) }
         let info = try FieldRules.choice(
             ExportFormat(rawValue: format)?.rawValue ?? format, field: "format", from: suitable
@@ -25,7 +24,7 @@ extension ExportRequest {
         var request = self
         request.format = info.name
         request.reason = try reason.map { try FieldRules.name($0, field: "reason", maxLength: Self.maxTextLength) }
-        request.failOn = try validatedRules()
+        request.failOn = try validatedRules(parseGate)
         request.columns = try validatedColumns(in: info)
         request.languages = try Self.filterValues(languages, field: "languages")
         request.groups = try Self.filterValues(groups, field: "groups")
@@ -73,19 +72,20 @@ extension ExportRequest {
     }
 
     /// Validates `failOn`, the quality gate's rules. Returns nil for the default rules.
-    private func validatedRules() throws -> String? {
+    private func validatedRules(_ parse: GateRules.Parser?) throws -> String? {
         guard let failOn, failOn != GateResult.defaultRules else { return nil }
         let text = try FieldRules.name(failOn, field: "fail_on", maxLength: Self.maxTextLength)
-        let rules: Gate
+        guard let parse else { return text }
+        let rules: GateRules
         do {
-            rules = try Gate(parsing: text)
+            rules = try parse(text)
         } catch {
             throw DomainError.invalid("fail_on", "\"fail_on\": \(error)")
         }
         guard !rules.needsComparison else {
             throw DomainError.invalid("fail_on", "An export has no earlier report to compare with; omit \"new\".")
         }
-        guard rules.coveredChecks.isEmpty else { return text }
+        guard !rules.coversChecks else { return text }
         // The rules cover no check, so the gate is off and there is no failure for a `reason` to accept.
         guard reason == nil else {
             throw DomainError.invalid("reason", "There is nothing to accept if \"fail_on\" is none; omit one of them.")

@@ -6,7 +6,7 @@ extension VersionService {
     func export(
         _ version: String, of project: ProjectID, _ draft: ExportRequest, by user: User
     ) async throws -> (Job, DatasetVersion) {
-        var request = try await draft.validated(for: store.project(project).kind)
+        var request = try await draft.validated(for: store.project(project).kind, parseGate: parseGate)
         let version = try await self.version(version, of: project)
         try await request.resolveModel(for: version, in: store)
         let job = try await store.enqueue(

@@ -10,6 +10,7 @@ import QuorumCore
 struct VersionService: Sendable {
     let store: LabelStore
     let onJobQueued: @Sendable () -> Void
+    var parseGate: GateRules.Parser?
 
     func history(of project: ProjectID) async throws -> VersionHistory { try await store.versionHistory(of: project) }
 

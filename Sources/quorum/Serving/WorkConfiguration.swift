@@ -1,4 +1,5 @@
 import ArgumentParser
+import DataMeasures
 import Foundation
 import LabelServer
 import Logging
@@ -64,6 +65,10 @@ struct WorkConfiguration {
         settings.allowsPrivateModels = privateModels.value
         settings.secretKey = secretKey.value
         settings.openLineage = OpenLineageSettings(environment: source.environment)
+        settings.parseGate = { text in
+            let gate = try Gate(parsing: text)
+            return GateRules(needsComparison: gate.needsComparison, coversChecks: !gate.coveredChecks.isEmpty)
+        }
         return settings
     }
 
