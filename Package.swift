@@ -1,17 +1,20 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-let strict: [SwiftSetting] = [
-    .enableUpcomingFeature("ExistentialAny"),
-    .enableUpcomingFeature("MemberImportVisibility"),
-    .enableUpcomingFeature("InternalImportsByDefault"),
-]
+/// Set by `scripts/build.sh debug`, whose build the tests and the demo share.
+let isTestBuild = Context.environment["QUORUM_TEST_BUILD"] != nil
 
-/// For the modules in which tests spend most of their time. `scripts/build.sh debug` optimises them and keeps their
-/// assertions. This is opt-in because SwiftPM can refuse a dependency that has unsafe flags.
+let strict: [SwiftSetting] =
+    [
+        .enableUpcomingFeature("ExistentialAny"),
+        .enableUpcomingFeature("MemberImportVisibility"),
+        .enableUpcomingFeature("InternalImportsByDefault"),
+    ] + (isTestBuild ? [.define("TEST_BUILD")] : [])
+
+/// For the modules in which tests spend most of their time. The test build optimises them and keeps their assertions.
+/// Only a frontend flag overrides the script's `-Onone`. SwiftPM can refuse a dependency that has unsafe flags.
 let computeHeavy: [SwiftSetting] =
-    Context.environment["QUORUM_OPTIMISE_DEBUG"] == nil
-    ? strict : strict + [.unsafeFlags(["-O", "-assert-config", "Debug"], .when(configuration: .debug))]
+    isTestBuild ? strict + [.unsafeFlags(["-Xfrontend", "-O", "-assert-config", "Debug"])] : strict
 
 let package = Package(
     name: "Quorum",
@@ -266,7 +269,7 @@ let package = Package(
         .target(
             name: "LabelServer",
             dependencies: [
-                "QuorumCore", "AudioChunker", "CMarkdown", "Consensus", "DataMeasures", "DurableFiles", "Exporter",
+                "QuorumCore", "AudioChunker", "CMarkdown", "Consensus", "DurableFiles", "Exporter",
                 "FileHashing", "LabelStore", "MediaStorage", "ModelClient", "OTLPTracing", "OutboundHTTP", "Publishing",
                 .product(name: "Hummingbird", package: "hummingbird"),
                 .product(name: "AsyncHTTPClient", package: "async-http-client"),
@@ -350,6 +353,7 @@ let package = Package(
             name: "LabelServerTests",
             dependencies: [
                 "QuorumCore", "Consensus", "LabelServer", "LabelStore", "MediaStorage", "OutboundHTTP", "quorum",
+                .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "Crypto", package: "swift-crypto"),
                 .product(name: "CryptoExtras", package: "swift-crypto"),
                 .product(name: "HTTPTypes", package: "swift-http-types"),

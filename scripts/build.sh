@@ -2,26 +2,29 @@
 # `swift build` with the options that shorten a clean build; docs/decisions/0018-build-time.md has the measurements.
 #
 #   scripts/build.sh release [ARGUMENTS]    .build/release, with Swift's runtime linked in
-#   scripts/build.sh debug [ARGUMENTS]      .build/debug, for the tests
+#   scripts/build.sh debug [ARGUMENTS]      .build/debug, for the tests and the demo: with assertions, barely optimised
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . scripts/common.sh
 
 case ${1:-} in
-    release) options=(--configuration release --static-swift-stdlib) ;;
+    release) folder=.build options=(--static-swift-stdlib) ;;
     debug)
-        # Unoptimised C takes seconds to hash a password, and the tests log in hundreds of times.
-        options=(--configuration debug -Xcc -O2)
+        # This is the release configuration without optimisation. The debug configuration takes half as long again to
+        # compile, and makes ArgumentParser spend a quarter of a second on its own checks whenever the program starts.
+        folder=.build/quick options=(-Xswiftc -Onone -Xswiftc -enable-testing -Xswiftc -no-emit-module-separately-wmo)
+        products=quick/$(uname -m)-unknown-linux-gnu/release
+        mkdir -p .build
+        ln --symbolic --force --no-dereference "$products" .build/debug
         # Package.swift reads these two.
-        QUORUM_TEST_INDEX=$(swift build --show-bin-path)/index/store
-        export QUORUM_TEST_INDEX QUORUM_OPTIMISE_DEBUG=1
+        export QUORUM_TEST_BUILD=1 QUORUM_TEST_INDEX=$PWD/.build/$products/index/store
         ;;
     *) fail "usage: scripts/build.sh release|debug [arguments for swift build]" ;;
 esac
 shift
 
 options+=(
-    -debug-info-format none --disable-index-store
+    --configuration release --scratch-path "$folder" -debug-info-format none --disable-index-store
     -Xcxx -fmodules -Xcxx -fno-implicit-module-maps
     -Xcxx "-fmodules-cache-path=$PWD/.build/cxx-module"
     -Xcxx "-fmodule-map-file=$PWD/scripts/cxx-module/module.modulemap"
@@ -31,4 +34,8 @@ options+=(
 export GLIBC_TUNABLES=${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1}
 # SwiftPM passes a package's traits in hash order. Whenever that order changes, it recompiles the package.
 export SWIFT_DETERMINISTIC_HASHING=1
-exec swift build "${options[@]}" "$@"
+# Resolving names every package four times, and outside a terminal the build adds a line for every file, which
+# only VERBOSE=1 keeps.
+[ -f "$folder/workspace-state.json" ] || swift package --scratch-path "$folder" resolve --quiet
+if [ -t 1 ] || [ -n "${VERBOSE:-}" ]; then exec swift build "${options[@]}" "$@"; fi
+swift build "${options[@]}" "$@" 2>&1 | sed -u -E '/^(\[[0-9]+\/[0-9]+\] |Building for )/d'

@@ -18,7 +18,16 @@ package struct PasswordCost: Sendable, Hashable {
     }
 
     /// 32 MiB and about a fifth of a second.
-    package static let `default` = PasswordCost(logRounds: 15, blockSize: 8, parallelism: 3)
+    private static let full = PasswordCost(logRounds: 15, blockSize: 8, parallelism: 3)
+
+    #if TEST_BUILD
+        /// The tests log in more than a thousand times, and set this variable. Only the test build reads it.
+        package static let `default` =
+            ProcessInfo.processInfo.environment["QUORUM_TEST_CHEAP_PASSWORDS"] == "1"
+            ? PasswordCost(logRounds: 4, blockSize: 8, parallelism: 1) : full
+    #else
+        package static let `default` = full
+    #endif
 }
 
 /// Hashes passwords with scrypt on two dedicated threads, so that a burst of logins cannot exhaust memory or starve the
