@@ -1,12 +1,16 @@
 #!/usr/bin/env bash
-# From recordings of real speech to a training run, then a server to try. With DEMO_EXIT=1 it ends after the run.
+# Installs and compiles what the demo needs, and runs it. With DEMO_EXIT=1 it leaves no server running.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. scripts/common.sh
 
-for needed in .venv/bin/python .build/release/quorum; do
-    if [ ! -x "$needed" ]; then
-        echo "error: $needed is not there; run 'make demo', which makes it" >&2
-        exit 1
-    fi
-done
+scripts/setup.sh demo
+# pip mostly waits for downloads, so it runs beside the build.
+scripts/install-python.sh demo &
+pip=$!
+[ -x .build/debug/quorum ] || say "compiling Quorum, which takes about ten minutes on two cores"
+status=0
+scripts/build.sh debug || status=$?
+wait $pip
+[ $status = 0 ] || exit $status
 PYTHONPATH=clients/python exec .venv/bin/python scripts/demo

@@ -45,6 +45,6 @@ def _missing_swift() -> str | None:
 def _missing_packages() -> str | None:
     if not shutil.which("dpkg-query"):
         return "Debian, whose libraries the wheel bundles. On other systems, build it with the Dockerfile."
-    build_section = (REPOSITORY / "scripts/packages.txt").read_text().partition("## test")[0]
+    build_section = (REPOSITORY / "scripts/packages.txt").read_text().partition("## demo")[0]
     missing = set(re.findall(r"^[^#\s]+", build_section, re.MULTILINE)) - debian.installed_packages()
     return f"Debian packages: sudo apt-get install {' '.join(sorted(missing))}" if missing else None

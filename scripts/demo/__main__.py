@@ -1,4 +1,4 @@
-"""The demo: real speech, seven simulated people, a quorum, a report, shards, training, a model's drafts, a server."""
+"""The demo: real speech, simulated people, a quorum, a leak that is caught, shards, training, drafts, a server."""
 
 import fcntl
 import os
@@ -53,7 +53,7 @@ def main() -> int:
     for number in (signal.SIGHUP, signal.SIGINT, signal.SIGTERM):
         signal.signal(number, raise_stop)
     folder = empty_folder(Path.cwd() / "quorum-demo")
-    program = Path(os.environ.get("QUORUM_BIN", ROOT / ".build/release/quorum"))
+    program = Path(os.environ.get("QUORUM_BIN", ROOT / ".build/debug/quorum"))
     stages = Stages(workflow.STAGES)
     passwords = {"lead": secrets.token_urlsafe(9), "annotator": secrets.token_urlsafe(9)}
     server: Server | None = None
@@ -70,7 +70,7 @@ def main() -> int:
         demo.show_where_everything_is(stages.seconds)
         if os.environ.get("DEMO_EXIT") == "1":
             print("\nThe server stops now (DEMO_EXIT=1). To start it again:")
-            print(f"  .build/release/quorum serve --data {folder.name}/data --private-models")
+            print(f"  .build/debug/quorum serve --data {folder.name}/data --private-models")
             if whisper.url:
                 port = urlsplit(whisper.url).port
                 print(f"  .venv/bin/python {WHISPER_SERVER} --model {whisper.MODEL} --port {port}")

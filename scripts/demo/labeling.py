@@ -10,7 +10,7 @@ from speech import Recording
 
 
 class Ears:
-    """What is really said in a task's chunk: found in the recording's own list of words, by the chunk's span."""
+    """What is really said in a task's chunk: found in the recording's own list of sentences, by the chunk's span."""
 
     def __init__(self, recordings: list[Recording], tasks: list[Task]):
         by_name = {recording.path.name: recording for recording in recordings}

@@ -4,7 +4,7 @@ import difflib
 import random
 from dataclasses import dataclass
 
-import vocabulary
+import mishearing
 from text import normalised
 
 SEED = 4
@@ -24,7 +24,7 @@ class Person:
     name: str
     mishears: float
     mistypes: float
-    # Writes numbers as digits, or another spelling than the guidelines' one.
+    # Writes digits as words, or another spelling than the script's.
     respells: float = 0.02
     # Chance of an answer with a capital and a full stop.
     tidies: float = 0.1
@@ -43,7 +43,7 @@ class Person:
             return NOTHING
         own = random.Random(f"{SEED}/{self.name}/{chunk}")
         shared = random.Random(f"{SEED}/{chunk}")
-        heard = [self._write(word, own, hard=shared.random() < 0.12) for word in words]
+        heard = [self._write(word, own, hard=shared.random() < 0.05) for word in words]
         if own.random() < self.slips:
             heard = heard[:1] if len(heard) > 1 else [own.choice(["hello", "what", "yes"])]
         text = " ".join(heard)
@@ -68,11 +68,11 @@ class Person:
         return draft if corrected == drafted else " ".join(corrected) or NOTHING
 
     def _write(self, word: str, own: random.Random, hard: bool) -> str:
-        others = vocabulary.heard_instead(word)
+        others = mishearing.heard_instead(word)
         if others and own.random() < (0.55 if hard else self.mishears):
             word = own.choice(others)
-        elif vocabulary.spelled_instead(word) and own.random() < self.respells:
-            word = own.choice(vocabulary.spelled_instead(word))
+        elif mishearing.spelled_instead(word) and own.random() < self.respells:
+            word = own.choice(mishearing.spelled_instead(word))
         if len(word) > 2 and own.random() < self.mistypes:
             word = _mistyped(word, own)
         return word

@@ -1,15 +1,18 @@
 """Recordings of whole sentences, which are the announcements of a telephone system, and their published script."""
 
 import gzip
+import re
 import subprocess
 import tempfile
 from pathlib import Path
 
-from vocabulary import SOUNDS
+from text import normalised
 
+SOUNDS = Path("/usr/share/asterisk/sounds/en_US_f_Allison")
 _PACKAGE = "asterisk-core-sounds-en"
 _SCRIPT = f"usr/share/doc/{_PACKAGE}/core-sounds-en.txt.gz"
-_RECORDINGS = """
+# Their script is exact, so they can score a model.
+_FOR_MODEL = """
     agent-newlocation agent-pass cannot-complete-as-dialed check-number-dial-again conf-getpin conf-invalidpin
     conf-kicked conf-leaderhasleft conf-now-recording conf-onlyperson conf-placeintoconf conf-roll-callcomplete
     conf-waitforleader confbridge-invalid confbridge-lock-no-join confbridge-pin-bad confbridge-pin
@@ -22,11 +25,34 @@ _RECORDINGS = """
 """.split()
 
 
-def spoken() -> dict[Path, str]:
-    """What each recording says."""
+def for_model() -> dict[Path, str]:
+    """The recordings that a model transcribes, and what each says."""
+    texts = _texts()
+    return {SOUNDS / f"{name}.wav": texts[name] for name in _FOR_MODEL}
+
+
+def distinct() -> dict[Path, str]:
+    """Recordings of short sentences, and what each says. No two share four words in a row, because the publisher
+    joined some of them from the same takes.
+    """
+    chosen: dict[Path, str] = {}
+    seen: set[tuple[str, ...]] = set()
+    for name, text in _texts().items():
+        words, path = normalised(text).split(), SOUNDS / f"{name}.wav"
+        phrases = {tuple(words[start : start + 4]) for start in range(len(words) - 3)}
+        # Brackets hold remarks, dots mark a fragment, and a symbol does not say how it is read.
+        is_plain = not re.search(r"[][()<*#]|\.\.\.|[A-Z] [A-Z] ", text)
+        if 4 <= len(words) <= 9 and is_plain and not phrases & seen and path.is_file():
+            chosen[path] = " ".join(words)
+            seen |= phrases
+    if not chosen:
+        raise FileNotFoundError(f"{SOUNDS} has no recordings; install {_PACKAGE}-wav")
+    return chosen
+
+
+def _texts() -> dict[str, str]:
     lines = gzip.decompress(_script()).decode().splitlines()
-    texts = dict(line.split(": ", 1) for line in lines if ": " in line)
-    return {SOUNDS / f"{name}.wav": texts[name].strip() for name in _RECORDINGS}
+    return {name: text.strip() for name, _, text in (line.partition(": ") for line in lines) if text}
 
 
 def _script() -> bytes:

@@ -1,4 +1,4 @@
-"""Recordings whose words are known: real spoken words joined with gaps of known length and a little room noise."""
+"""Recordings whose words are known: real sentences, joined with pauses and a little room noise."""
 
 import subprocess
 from dataclasses import dataclass
@@ -8,14 +8,12 @@ import numpy
 import soundfile
 
 import sentences
-import vocabulary
 from quorum_client import Client
 
 RATE = 8000
 SEED = 20
-# Seconds between two words of a phrase and between two phrases. Only the latter is a pause to cut at.
-GAP_IN_PHRASE = 0.12
-GAP_BETWEEN_PHRASES = (0.7, 1.1)
+# Seconds between two sentences.
+PAUSE = (0.7, 1.1)
 NOISE_DBFS = -62
 # The announcements are studio recordings, in which a model leaves people almost nothing to correct.
 LINE_NOISE_DBFS = -35
@@ -24,8 +22,8 @@ Clip = tuple[str, numpy.ndarray]
 
 
 @dataclass(frozen=True)
-class Word:
-    """A word, or the whole sentence of an announcement, and where it is spoken, in seconds."""
+class Sentence:
+    """What is said, and where it is spoken, in seconds."""
 
     text: str
     start: float
@@ -35,7 +33,7 @@ class Word:
 @dataclass(frozen=True)
 class Recording:
     path: Path
-    words: list[Word]
+    sentences: list[Sentence]
     seconds: float
 
     @property
@@ -50,80 +48,49 @@ class Recording:
         )
 
     def words_between(self, start: float, end: float) -> list[str]:
-        """The words most of which are spoken in this span."""
-        spoken = (word.text for word in self.words if start <= (word.start + word.end) / 2 < end)
+        """The words of the sentences that are mostly spoken in this span."""
+        spoken = (each.text for each in self.sentences if start <= (each.start + each.end) / 2 < end)
         return " ".join(spoken).split()
 
 
-def record(folder: Path, count: int = 12, phrases: int = 28) -> list[Recording]:
-    """Writes `count` recordings of `phrases` phrases each: WAV, but for one MP3, and a shorter MP4 with a picture."""
+def sittings(folder: Path, count: int = 10) -> tuple[list[Recording], Recording]:
+    """Writes `count` recordings that share no sentence, the last as a video. Also returns the planted leak: an MP3 that
+    repeats one sentence of each.
+    """
     folder.mkdir(parents=True)
     random = numpy.random.default_rng(SEED)
-    clips = [(word, _trimmed(path)) for path, word in vocabulary.files().items()]
-    recordings = []
-    for number in range(1, count + 1):
-        name = f"sitting-{number:02}"
-        extension = {count - 1: "mp3", count: "mp4"}.get(number, "wav")
-        length = phrases // 3 if extension == "mp4" else phrases
-        samples, words = _joined(_phrases(clips, length, random), NOISE_DBFS, random)
-        path = folder / f"{name}.{extension}"
-        _write(path, samples)
-        recordings.append(Recording(path, words, len(samples) / RATE))
-    return recordings
+    clips = _shuffled(sentences.distinct(), random)
+    names = [f"sitting-{number:02}.{'mp4' if number == count else 'wav'}" for number in range(1, count + 1)]
+    recordings = [_record(folder / name, clips[index::count], NOISE_DBFS, random) for index, name in enumerate(names)]
+    return recordings, _record(folder / "highlights.mp3", clips[:count], NOISE_DBFS, random)
 
 
-def announcements(folder: Path, left_over: int = 10) -> tuple[Recording, Recording]:
-    """Writes whole sentences on a noisy line: a long recording, and one of `left_over` other sentences."""
+def noisy_line(folder: Path, left_over: int = 10) -> tuple[Recording, Recording]:
+    """Writes sentences on a noisy line: a long recording, and one of `left_over` other sentences."""
     random = numpy.random.default_rng(SEED)
-    clips = [(text, _trimmed(path)) for path, text in sentences.spoken().items()]
-    phrases = [[clips[index]] for index in random.permutation(len(clips))]
-
-    def write(name: str, phrases: list[list[Clip]]) -> Recording:
-        samples, words = _joined(phrases, LINE_NOISE_DBFS, random)
-        _write(folder / name, samples)
-        return Recording(folder / name, words, len(samples) / RATE)
-
-    return write("announcements-1.wav", phrases[left_over:]), write("announcements-2.wav", phrases[:left_over])
+    clips = _shuffled(sentences.for_model(), random)
+    return (
+        _record(folder / "announcements-1.wav", clips[left_over:], LINE_NOISE_DBFS, random),
+        _record(folder / "announcements-2.wav", clips[:left_over], LINE_NOISE_DBFS, random),
+    )
 
 
-def _phrases(clips: list[Clip], count: int, random: numpy.random.Generator) -> list[list[Clip]]:
-    """Phrases of one or two words; every word comes before one comes again."""
-    order: list[int] = []
-    phrases = []
-    for _ in range(count):
-        size = int(random.integers(1, 3))
-        while len(order) < size:
-            order += list(random.permutation(len(clips)))
-        phrases.append([clips[order.pop()] for _ in range(size)])
-    return phrases
+def _shuffled(texts: dict[Path, str], random: numpy.random.Generator) -> list[Clip]:
+    clips = [(text, _trimmed(path)) for path, text in texts.items()]
+    return [clips[index] for index in random.permutation(len(clips))]
 
 
-def _joined(
-    phrases: list[list[Clip]], noise_dbfs: float, random: numpy.random.Generator
-) -> tuple[numpy.ndarray, list[Word]]:
-    parts: list[numpy.ndarray] = []
-    words: list[Word] = []
-    position = 0
-
-    def append(samples: numpy.ndarray) -> None:
-        nonlocal position
-        parts.append(samples)
-        position += len(samples)
-
-    def silence(seconds: float) -> None:
-        append(numpy.zeros(int(seconds * RATE), "float32"))
-
-    silence(0.5)
-    for phrase in phrases:
-        for index, (text, samples) in enumerate(phrase):
-            if index > 0:
-                silence(GAP_IN_PHRASE)
-            words.append(Word(text, position / RATE, (position + len(samples)) / RATE))
-            append(samples)
-        silence(random.uniform(*GAP_BETWEEN_PHRASES))
+def _record(path: Path, clips: list[Clip], noise_dbfs: float, random: numpy.random.Generator) -> Recording:
+    parts = [numpy.zeros(RATE // 2, "float32")]
+    spoken = []
+    for text, samples in clips:
+        start = sum(map(len, parts))
+        spoken.append(Sentence(text, start / RATE, (start + len(samples)) / RATE))
+        parts += [samples, numpy.zeros(int(random.uniform(*PAUSE) * RATE), "float32")]
     speech = numpy.concatenate(parts)
     noise = random.normal(0, 10 ** (noise_dbfs / 20), len(speech)).astype("float32")
-    return numpy.clip(speech + noise, -1, 1), words
+    _write(path, numpy.clip(speech + noise, -1, 1))
+    return Recording(path, spoken, len(speech) / RATE)
 
 
 def _trimmed(path: Path) -> numpy.ndarray:

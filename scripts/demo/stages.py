@@ -1,6 +1,7 @@
-"""One line a stage: what it does, how long it took."""
+"""One line for each stage, and indented notes below it."""
 
 import sys
+import textwrap
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -15,13 +16,11 @@ class Stages:
 
     @contextmanager
     def stage(self, title: str) -> Iterator[None]:
-        """Prints the title, and the seconds when the block is through; a stage that fails keeps its name."""
+        """Prints the title. A stage that fails stays the current one."""
         self.done += 1
         self.current = title
-        begin = time.monotonic()
-        print(f"[{self.done:2}/{self.count}] {title}", flush=True)
+        print(f"[{self.done}/{self.count}] {title}", flush=True)
         yield
-        print(f"      done in {time.monotonic() - begin:.1f} s", flush=True)
         self.current = None
 
     @property
@@ -30,7 +29,7 @@ class Stages:
 
 
 def note(text: str) -> None:
-    print(f"      {text}", flush=True)
+    print(textwrap.fill(text, 100, initial_indent=" " * 6, subsequent_indent=" " * 8), flush=True)
 
 
 def complain(text: str) -> None:

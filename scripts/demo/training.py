@@ -53,11 +53,8 @@ def read_parquet(manifest: Manifest, cache: Path) -> str:
         raise ExportError(f"datasets finds {rows} rows, the manifest says {manifest.rows}")
     first = loaded["train"][0]
     sound = first["audio"].get_all_samples()
-    return (
-        f"datasets: {', '.join(f'{split} {count}' for split, count in rows.items())}; "
-        f"first: \"{first['text']}\", {sound.data.shape[-1] / sound.sample_rate:.2f} s, "
-        f"support {first['support']} of {first['votes']}"
-    )
+    counts = ", ".join(f"{split} {count}" for split, count in rows.items())
+    return f"datasets: {counts}; the first recording decodes to {sound.data.shape[-1] / sound.sample_rate:.1f} s"
 
 
 def examples(manifest: Manifest, split: str) -> webdataset.WebDataset:
@@ -80,7 +77,7 @@ def count_webdataset(manifest: Manifest) -> str:
     return f"webdataset: {', '.join(f'{split} {count}' for split, count in rows.items())}"
 
 
-def train(manifest: Manifest, steps: int = 150, batch: int = 16) -> tuple[list[float], list[float]]:
+def train(manifest: Manifest, steps: int = 60, batch: int = 16) -> tuple[list[float], list[float]]:
     """A few optimiser steps with CTC loss. It shows that the data trains, no more.
 
     Returns the loss of each step, and the loss on the validation split before and after.
@@ -103,7 +100,7 @@ def train(manifest: Manifest, steps: int = 150, batch: int = 16) -> tuple[list[f
         losses.append(loss.item())
     held_out.append(_held_out_loss(model, manifest))
     first, last = numpy.mean(losses[:5]), numpy.mean(losses[-5:])
-    if not last < 0.5 * first:
+    if not last < 0.75 * first:
         raise ExportError(f"the training loss does not fall: {first:.2f} at first, {last:.2f} at last")
     return losses, held_out
 

@@ -1,25 +1,23 @@
 """The demo's stages, in order, over the public HTTP API."""
 
-import json
 import os
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
-import announcements
+import drafts
+import gate
 import labeling
 import results
 import speech
 from people import NOTHING, PEOPLE
-from quorum_client import Client, JobFailed, Project
+from quorum_client import Client, Project
 from server import Server, WhisperServer
 from stages import Stages, note
 
-STAGES = 13
-GUIDELINES = f"""Write what you hear, word for word, in small letters.
-Write numbers as words: "seven", not "7". A spelled letter is written alone: "b".
-Where nobody speaks, write {NOTHING}."""
-LEAK_REASON = "The demo builds all its recordings from the same hundred words, so held-out scores are too good."
+STAGES = 7
+GUIDELINES = f"""Write what you hear, word for word. Case and punctuation do not count.
+Write numbers as digits: "7", not "seven". Where nobody speaks, write {NOTHING}."""
 
 
 @dataclass
@@ -40,19 +38,14 @@ class Demo:
         return self.server.data / "exports" / self.digest / format
 
     def show_where_everything_is(self, seconds: float) -> None:
-        people = ", ".join(person.name for person in PEOPLE)
+        address, passwords = self.server.address, self.passwords
         print(f"""
 Done in {seconds:.0f} s. All answers came from simulated people; the speech is real.
 
-page        {self.server.address}/projects/{self.project['id']}
-  admin     lead          password {self.passwords['lead']}
-  annotator {PEOPLE[0].name}           password {self.passwords['annotator']}   (also {people})
-your turn   {self.server.address}/annotate/{self.open_project}
-report      {_shown(self.report('html'))}
-shards      {_shown(self.export('parquet'))}
-            {_shown(self.export('webdataset'))}
-database    {_shown(self.server.data / 'quorum.sqlite')}
-server log  {_shown(self.server.log)}""", flush=True)
+project    {address}/projects/{self.project['id']}   as lead, password {passwords['lead']}
+your turn  {address}/annotate/{self.open_project}   as {PEOPLE[0].name}, password {passwords['annotator']}
+report     {_shown(self.report('html'))}
+shards     {_shown(self.export('parquet').parent)}""", flush=True)
 
 
 def _shown(path: Path) -> str:
@@ -63,44 +56,39 @@ def _shown(path: Path) -> str:
 def run(
     stages: Stages, folder: Path, start: Callable[[], Server], whisper: WhisperServer, passwords: dict[str, str]
 ) -> Demo:
-    with stages.stage("Join real recordings of single words, with gaps of known length and a little room noise"):
-        recordings = speech.record(folder / "recordings")
-        seconds, words = sum(one.seconds for one in recordings), sum(len(one.words) for one in recordings)
-        note(f"{len(recordings)} recordings (WAV, MP3, MP4), {seconds / 60:.1f} minutes, {words} words, one speaker")
-
-    with stages.stage("Start the server on an empty data folder and set up the first admin"):
+    with stages.stage("Start a server, upload real speech (WAV, MP3, MP4) and cut it at pauses"):
         server = start()
+        sittings, highlights = speech.sittings(folder / "recordings")
+        recordings = [*sittings, highlights]
         server.wait_until_ready()
         visitor = Client(server.address, use_proxies=False, progress=False)
         admin = visitor.set_up(server.setup_token(), "lead", passwords["lead"])
-        note(server.address)
-
-    with stages.stage("Create the project (4 matching of at most 7 answers), seven accounts, and upload"):
         project = admin.create_project({
-            "name": "Words", "kind": "transcription", "guidelines": GUIDELINES, "labels": [], "policy": "4/7",
-            "chunking": {"min": 0.4, "max": 3, "pause": 0.3},
+            "name": "Announcements", "kind": "transcription", "guidelines": GUIDELINES, "labels": [], "policy": "4/7",
+            "chunking": {"min": 0.8, "max": 4.5, "pause": 0.6},
         })
-        people = [(person, _account(admin, person.name, passwords["annotator"], project)) for person in PEOPLE]
         for recording in recordings:
             recording.upload(admin, project["id"])
-
-    with stages.stage("Cut the recordings at pauses"):
-        sources = admin.wait_for_chunks(project["id"])
+        people = [(person, _account(admin, person.name, passwords["annotator"], project)) for person in PEOPLE]
+        admin.wait_for_chunks(project["id"], seconds=300)
         tasks = list(admin.tasks(project["id"]))
-        note(f"{len(tasks)} chunks of {len(sources)} recordings")
+        minutes = sum(recording.seconds for recording in recordings) / 60
+        note(f"{len(recordings)} recordings, {minutes:.1f} minutes, {len(tasks)} chunks")
+        note(f"PLANTED LEAK: {highlights.path.name} repeats one sentence of each other recording")
 
-    with stages.stage("Label: seven SIMULATED people answer at once, with errors from a fixed seed"):
+    with stages.stage("Label: seven SIMULATED people answer, blind to one another, until four agree on every word"):
         ears = labeling.Ears(recordings, tasks)
-        work = labeling.answer_everything(admin, project["id"], people, ears)
-        note(f"{work.answers} answers")
-
-    with stages.stage("What the quorum decided"):
+        labeling.answer_everything(admin, project["id"], people, ears)
         results.show(list(admin.tasks(project["id"])), ears, most=len(people))
 
-    with stages.stage("Freeze a version, measure it, export it"):
-        demo = _freeze(admin, project, server, passwords)
+    with stages.stage("Freeze a version, and try to export it"):
+        gate.show_leak(admin, project["id"])
 
-    with stages.stage("Load both exports"):
+    with stages.stage(f"Erase {highlights.path.name}; freeze, measure and export again"):
+        version = gate.export_without(admin, project["id"], highlights.path.name)
+        demo = Demo(server, project, version["digest"], passwords)
+
+    with stages.stage("Load both exports as a training job does"):
         # Slow to import, so not before it is needed.
         import training
 
@@ -110,11 +98,12 @@ def run(
 
     with stages.stage("Train a small recogniser (CTC) on the shards for a few steps"):
         losses, held_out = training.train(shards)
-        means = [sum(losses[first : first + 25]) / 25 for first in range(0, len(losses), 25)]
-        note(f"mean loss of each 25 of {len(losses)} steps: " + " -> ".join(f"{loss:.2f}" for loss in means))
-        note(f"loss on the validation split: {held_out[0]:.2f} before, {held_out[1]:.2f} after")
+        note(
+            f"loss after {len(losses)} steps: {losses[0]:.1f} -> {losses[-1]:.1f} on train, "
+            f"{held_out[0]:.1f} -> {held_out[1]:.1f} on validation"
+        )
 
-    demo.open_project = announcements.run(stages, folder / "recordings", admin, people, whisper)
+    demo.open_project = drafts.run(stages, folder / "recordings", admin, people, whisper)
     return demo
 
 
@@ -122,25 +111,3 @@ def _account(admin: Client, name: str, password: str, project: Project) -> Clien
     """Makes an annotator of the project."""
     admin.create_user(name, password, "annotator", [project["id"]])
     return admin.log_in(name, password)
-
-
-def _freeze(admin: Client, project: Project, server: Server, passwords: dict[str, str]) -> Demo:
-    version = admin.freeze(project["id"], {"train": 0.8, "validation": 0.1, "test": 0.1}, seed=1)
-    note(f"version {version['name']}, {version['examples']} examples, digest {version['digest'][:12]}…")
-    admin.wait_for_jobs(project["id"], [admin.measure(project["id"], version["name"])])
-    demo = Demo(server, project, version["digest"], passwords)
-    report = json.loads(demo.report("json").read_text())
-    for check in report["checks"]:
-        note(f"{check['verdict']:7} {check['id']}: {check['summary']}")
-    try:
-        _export(admin, project, version["name"])
-    except JobFailed as refusal:
-        note(str(refusal))
-        note(f"Exporting anyway, with this reason in the manifest and the card: {LEAK_REASON}")
-        _export(admin, project, version["name"], LEAK_REASON)
-    return demo
-
-
-def _export(admin: Client, project: Project, version: str, reason: str | None = None) -> None:
-    for format in ("parquet", "webdataset"):
-        admin.wait_for_jobs(project["id"], [admin.export(project["id"], version, format, reason=reason)])

@@ -22,28 +22,22 @@ def run(
     stages: Stages, folder: Path, admin: Client, people: list[tuple[Person, Client]], whisper: WhisperServer
 ) -> int:
     """Returns the project's ID."""
-    with stages.stage('Create the project "Announcements" (2 matching of at most 3 answers), and connect a model'):
+    with stages.stage("Let Whisper draft a noisy recording, and the SIMULATED people correct it (2 of 3 must agree)"):
         project = admin.create_project({
-            "name": "Announcements", "kind": "transcription", "guidelines": GUIDELINES, "labels": [], "policy": "2/3",
+            "name": "Noisy line", "kind": "transcription", "guidelines": GUIDELINES, "labels": [], "policy": "2/3",
             "chunking": {"min": 1, "max": 6, "pause": 0.6},
         })["id"]
         for person, _ in people:
             admin.add_member(project, person.name, "annotator")
         _connect(admin, project, whisper)
-
-    with stages.stage("Upload real sentences with added line noise; a connected model drafts each new chunk"):
-        first, second = speech.announcements(folder)
+        first, left_to_label = speech.noisy_line(folder)
         _upload(admin, project, first)
-
-    with stages.stage("Label with the SIMULATED people; word error rates against the speaker's script"):
         ears = labeling.Ears([first], list(admin.tasks(project)))
         work = labeling.answer_everything(admin, project, people, ears)
         results.show_word_errors(list(admin.tasks(project)), ears, work.drafts)
         if work.drafts:
-            note("The model's errors are real. How many of them people overlook is an assumption of the simulation.")
-
-    with stages.stage("Leave another recording for you to label"):
-        _upload(admin, project, second)
+            note("The model's errors are real. How many people overlook is an assumption of the simulation.")
+        _upload(admin, project, left_to_label)
     return project
 
 
@@ -55,18 +49,15 @@ def _connect(admin: Client, project: int, whisper: WhisperServer) -> None:
         note(f"See {os.path.relpath(whisper.log)}. You can connect your own model on the project's Model page.")
         return
     admin.api.connect_model(project, {"api": "transcriptions", "url": url, "name": whisper.MODEL})
-    note(f"{whisper.MODEL}, on this machine at {url}")
 
 
 def _upload(admin: Client, project: int, recording: speech.Recording, seconds: float = 300) -> None:
     """Uploads a recording, and waits for its chunks and for the model's run that they start."""
     recording.upload(admin, project)
-    admin.wait_for_chunks(project)
-    note(f"{recording.path.name}: {len(recording.words)} sentences, {recording.seconds:.0f} s")
+    admin.wait_for_chunks(project, seconds)
     deadline = time.monotonic() + seconds
     while run := next(admin.api.iter_model_runs(project), None):
         if run["state"] == "done":
-            note(f"{run['predicted']} drafts for {run['tasks']} chunks, from {run['usage']['requests']} requests")
             return
         if run["state"] not in ("queued", "running"):
             raise JobFailed(f"the model's run has {run['state']}: {run['problem']}")
