@@ -1,6 +1,6 @@
 # Each target first installs what it needs (scripts/setup.sh).
-.PHONY: help demo screenshots test test-races test-readers test-spark serve build package test-install image generate
-.PHONY: format lint bench bench-audio bench-export bench-measures bench-pages bench-server bench-spark chaos
+.PHONY: help demo test check test-all test-races test-readers test-spark test-install screenshots serve build package
+.PHONY: image generate format lint bench bench-audio bench-export bench-measures bench-pages bench-server bench-spark chaos
 
 SWIFT_PATHS = Package.swift Sources Tests examples/swift/Package.swift examples/swift/Sources
 
@@ -8,17 +8,16 @@ help: ## List the targets
 	@sed -n 's/^\([a-z-]*\):.*## /make \1  /p' $(MAKEFILE_LIST) | awk '{printf "%-18s", $$1 " " $$2; $$1 = $$2 = ""; print}'
 
 demo: ## From recordings to a training run on real speech; then a server to try (DEMO_EXIT=1: none)
-	@echo "The demo has three steps. Times are for two cores; later runs skip the first two."
-	@echo "  1. Install Debian and Python packages (about 5 minutes)"
-	@echo "  2. Compile Quorum (25 to 35 minutes)"
-	@echo "  3. Chunk, label, measure and export real speech, train on it, and correct Whisper's drafts (about 2 minutes)"
-	@scripts/setup.sh
-	@scripts/build.sh release
 	@scripts/demo.sh
 
-test: ## Lint and all tests: units, store on SQLite and PostgreSQL, HTTP, browser, real readers
-	@scripts/setup.sh system
+test: ## Lint and tests: units, store on SQLite and PostgreSQL, HTTP, browser, real readers
 	@scripts/test.sh
+
+check: ## Build and test one area of Tests/areas.txt, as in: make check AREA=measures
+	@scripts/test.sh "$(AREA)"
+
+test-all: ## make test with its slow tests and long samples, every other test-* target, and the demo
+	@scripts/test-all.sh
 
 test-races: ## The browser tests with a pause after each step, and again with delayed requests
 	@scripts/setup.sh
@@ -40,7 +39,7 @@ test-spark: ## quorum_data.spark on two local executors
 screenshots: ## Every page for each role, wide and narrow, light and dark, in three languages, in .build/screenshots
 	@scripts/setup.sh
 	@scripts/build.sh debug
-	@QUORUM_SCREENSHOTS=.build/screenshots .venv/bin/python -m pytest -q Tests/Python/test_every_page.py
+	@QUORUM_TEST_ALL=1 QUORUM_SCREENSHOTS=.build/screenshots .venv/bin/python -m pytest -q Tests/Python/test_every_page.py
 
 serve: build ## The server on http://127.0.0.1:8080, data in quorum-data/
 	@.build/release/quorum serve --data quorum-data
@@ -108,7 +107,7 @@ image: ## The container image "quorum", with docker, podman or buildah
 generate: ## Regenerate the Python client, the API reference, the thresholds page and docs/schema.sql
 	@scripts/setup.sh
 	@scripts/build.sh debug --build-tests
-	@QUORUM_UPDATE_SCHEMA=1 swift test --skip-build --filter SchemaTests
+	@QUORUM_UPDATE_SCHEMA=1 scripts/swift-test.sh --filter SchemaTests
 	@.venv/bin/python scripts/generate_api
 	@.venv/bin/python scripts/generate_thresholds.py .build/debug/quorum > docs/checks/thresholds.md
 
@@ -116,12 +115,13 @@ format: ## Format the Swift sources
 	@scripts/setup.sh build
 	@swift format --in-place --recursive --parallel --configuration .swift-format $(SWIFT_PATHS)
 
-lint: ## Lint Swift, Python, shell and JavaScript, and type-check Python
+lint: ## Lint Swift, Python, shell and JavaScript, and type-check Python and new JavaScript
 	@scripts/setup.sh
 	@swift format lint --strict --recursive --parallel --configuration .swift-format $(SWIFT_PATHS)
 	@.venv/bin/ruff check --quiet
 	@.venv/bin/shellcheck --external-sources $$(find Benchmarks Tests clients deploy examples packaging scripts -name '*.sh') .ci/run
 	@.venv/bin/oxlint --format unix static
+	@scripts/check-page-types.sh
 	@.venv/bin/mypy --no-error-summary Benchmarks
 	@.venv/bin/mypy --no-error-summary clients/python/quorum_client clients/python/quorum_data scripts/demo scripts/*.py
 	@.venv/bin/mypy --no-error-summary scripts/generate_api

@@ -20,7 +20,10 @@ start_postgres() {
     postgres_programs=$programs
     # Debian's /usr/bin/psql is a Perl wrapper that starts slowly, and the tests run psql hundreds of times.
     export PATH="$programs:$PATH"
-    postgres_folder=$(mktemp -d /tmp/quorum-postgres.XXXXXX)
+    # The tests create and drop hundreds of databases of 500 files each, which is quicker in memory.
+    local parent=/dev/shm
+    [ "$(df --output=avail -BG /dev/shm 2>/dev/null | tr -dc 0-9)" -gt 4 ] 2>/dev/null || parent=/tmp
+    postgres_folder=$(mktemp -d $parent/quorum-postgres.XXXXXX)
     [ "$(id -u)" != 0 ] || chown postgres "$postgres_folder"
     if ! as_postgres "$programs/initdb" -D "$postgres_folder/data" -A trust -U quorum -E UTF8 --locale C -N \
         >"$postgres_folder.log" 2>&1 || ! run_postgres; then
