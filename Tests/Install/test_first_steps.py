@@ -16,7 +16,7 @@ def page():
     expect.set_options(timeout=60_000)
     with sync_playwright() as playwright:
         options = ["--no-sandbox", "--autoplay-policy=no-user-gesture-required"]
-        yield playwright.chromium.launch(executable_path="/usr/bin/chromium", args=options).new_page()
+        yield playwright.chromium.launch(executable_path="/usr/bin/chromium-headless-shell", args=options).new_page()
 
 
 def test_report_on_a_csv(system, record_property):

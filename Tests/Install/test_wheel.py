@@ -36,6 +36,10 @@ def test_libraries_loaded_on_demand_are_bundled(native):
     assert names - {library.name for library in (native / "lib").iterdir()} <= MANYLINUX_LIBRARIES
 
 
+def test_passwords_cannot_be_made_cheap(native):
+    assert b"QUORUM_TEST_CHEAP_PASSWORDS" not in (native / "bin/quorum").read_bytes()
+
+
 def test_ffmpeg_is_under_the_lgpl(native):
     libraries = [path for path in (native / "lib").iterdir() if path.name.startswith(("libav", "libsw"))]
     assert len(libraries) == 4

@@ -10,11 +10,12 @@ import pytest
 from support.browser import PATIENCE
 from support.exports import FORMATS, LABELS, label_project, manifest_of, speech_uploads, text_uploads
 from support.postgres import postgres_database
+from support.run_size import IS_WHOLE
 from support.site import running_site
 from support.speech_projects import freeze_speech_projects
 from support.text_projects import freeze_text_projects
 
-CHROMIUM = "/usr/bin/chromium"
+CHROMIUM = "/usr/bin/chromium-headless-shell"
 # `make test-races` sets this to "test" and to "requests"; see docs/pages.md.
 SLOWED = os.environ.get("QUORUM_TEST_SLOWED")
 # Keeps the real timer, because tests replace the page's clock. A keepalive request must leave before its page closes.
@@ -25,8 +26,9 @@ DELAY_REQUESTS = """{
 }"""
 # These run first, so that no worker sits idle while another finishes one of them.
 SLOW_FILES = {
-    "test_chaos.py", "test_chunk_fuzz.py", "test_consensus.py", "test_export_readers.py", "test_openapi.py",
-    "test_every_page.py", "test_speech.py",
+    "test_adversity.py", "test_chaos.py", "test_desk_page.py", "test_every_page.py", "test_model_runs.py",
+    "test_oidc.py", "test_openapi.py", "test_retraining.py", "test_tracing.py", "test_upload_faults.py",
+    "test_webhooks.py",
 }
 
 
@@ -36,12 +38,16 @@ def pytest_configure(config):
     # The workers inherit these. They already use every core, so spinning BLAS and OpenMP threads only slow them down.
     os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
     os.environ.setdefault("OMP_WAIT_POLICY", "PASSIVE")
+    os.environ["ORT_DISABLE_TELEMETRY"] = "1"
+    config.addinivalue_line("markers", "slow: runs only in `make test-all`")
 
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(items):
     if SLOWED:
         items[:] = [item for item in items if "chromium" in item.fixturenames]
+    if not IS_WHOLE:
+        items[:] = [item for item in items if not item.get_closest_marker("slow")]
     items.sort(key=lambda item: item.path.name not in SLOW_FILES)
 
 
@@ -68,8 +74,15 @@ def database(request) -> list[str]:
 
 @pytest.fixture
 def postgres():
-    """The URL of an empty PostgreSQL database."""
+    """The URL of a PostgreSQL database that has tables but no data."""
     with postgres_database() as url:
+        yield url
+
+
+@pytest.fixture
+def blank_postgres():
+    """The URL of a PostgreSQL database without tables."""
+    with postgres_database(migrated=False) as url:
         yield url
 
 
@@ -82,9 +95,9 @@ def storage(tmp_path_factory):
         yield running
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture(scope="session")
 def chromium():
-    """Debian's Chromium, driven by Playwright."""
+    """Debian's Chromium without its own interface, which every new page would have to draw, driven by Playwright."""
     from playwright.sync_api import expect, sync_playwright
 
     expect.set_options(timeout=PATIENCE)

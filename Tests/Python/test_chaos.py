@@ -8,9 +8,10 @@ import sys
 import pytest
 
 from support.program import REPOSITORY, quorum_binary
+from support.run_size import quick_or_whole
 
 # The longer run is for a machine so busy that the shorter one does too little to prove anything.
-SECONDS = (20, 80)
+SECONDS = quick_or_whole((12, 80), (20, 80))
 
 
 @pytest.mark.parametrize("database", ["postgres"], indirect=True)
@@ -27,9 +28,8 @@ def test_nothing_is_lost_or_doubled_while_processes_die(database):
 def run_chaos(seconds: int, database: list[str]) -> dict:
     """Fails if anything was lost or doubled, and returns how much work was done."""
     command = [
-        sys.executable, REPOSITORY / "Benchmarks" / "chaos.py", str(seconds), *database, "--tasks", "20000",
-        "--people", "4",
-        "--pause", "2"]
+        sys.executable, REPOSITORY / "Benchmarks" / "chaos.py", str(seconds), *database,
+        "--tasks", quick_or_whole("5000", "20000"), "--people", "4", "--pause", "2"]
     done = subprocess.run(
         command, capture_output=True, text=True, check=False, timeout=600,
         env=os.environ | {"QUORUM_BIN": quorum_binary()})

@@ -1,6 +1,6 @@
 """Damaged files go through `quorum chunk`: it ends in time, with 0 or 2, and leaves a whole folder or none.
 
-QUORUM_FUZZ_COUNT says how many files are tried (150), QUORUM_FUZZ_SEED where to begin.
+QUORUM_FUZZ_COUNT says how many files are tried, QUORUM_FUZZ_SEED where to begin.
 """
 
 import json
@@ -15,8 +15,9 @@ from pathlib import Path
 import pytest
 
 from support.program import quorum_binary
+from support.run_size import quick_or_whole
 
-COUNT = int(os.environ.get("QUORUM_FUZZ_COUNT", "150"))
+COUNT = int(os.environ.get("QUORUM_FUZZ_COUNT", quick_or_whole("32", "150")))
 SEED = int(os.environ.get("QUORUM_FUZZ_SEED", "1"))
 # A debug build decodes slower; a hang is still far beyond it.
 PATIENCE = 10

@@ -15,7 +15,6 @@ Where crowd-kit does not determine a result, each test says how that is handled:
 
 import itertools
 import random
-import warnings
 
 import numpy
 import pandas
@@ -23,10 +22,7 @@ import pytest
 from statsmodels.stats.proportion import proportion_confint
 
 from support.consensus import COLUMNS, METHODS, consensus, simulate
-
-with warnings.catch_warnings():
-    warnings.simplefilter("ignore")
-    from crowdkit.aggregation import GLAD, MACE, DawidSkene, MajorityVote, OneCoinDawidSkene, Wawa
+from support.crowd_kit import fit
 
 pytestmark = pytest.mark.filterwarnings("ignore")
 
@@ -85,7 +81,7 @@ def test_counts_equal_pandas(votes, tmp_path):
 
 def test_majority_equals_crowd_kit(votes, tmp_path):
     table, _ = consensus(votes, tmp_path)
-    assert_same(table, MajorityVote().fit(votes).probas_, 1e-12)
+    assert_same(table, fit("MajorityVote", votes).probabilities, 1e-12)
 
 
 def test_weighted_majority_equals_crowd_kit(votes, tmp_path):
@@ -94,8 +90,8 @@ def test_weighted_majority_equals_crowd_kit(votes, tmp_path):
     weights["weight"] = [round(source.uniform(0.1, 2), 3) for _ in weights.worker]
     weights.to_csv(tmp_path / "weights.csv", index=False)
     table, _ = consensus(votes, tmp_path, "--method", "weighted-majority", "--weights", tmp_path / "weights.csv")
-    theirs = MajorityVote().fit(votes, weights.set_index("worker").weight)
-    assert_same(table, theirs.probas_, 1e-12)
+    theirs = fit("MajorityVote", votes, weights.set_index("worker").weight)
+    assert_same(table, theirs.probabilities, 1e-12)
 
 
 def without_ties(votes):
@@ -110,10 +106,10 @@ def test_wawa_equals_crowd_kit(votes, tmp_path):
     if votes.empty:
         pytest.skip("every task is tied")
     table, report = consensus(votes, tmp_path, "--method", "wawa")
-    skills = Wawa().fit(votes).skills_
+    skills = fit("Wawa", votes).skills
     found = pandas.Series({each["worker"]: each["skill"] for each in report["workers"]})
     assert numpy.allclose(found, skills[found.index], rtol=0, atol=1e-12)
-    assert_same(table, MajorityVote().fit(votes, skills).probas_, 1e-12)
+    assert_same(table, fit("MajorityVote", votes, skills).probabilities, 1e-12)
 
 
 # crowd-kit takes seconds for what it iterates over, so the shapes are small there.
@@ -125,7 +121,7 @@ def few_votes(request):
     return simulate(**SMALL[request.param])[0]
 
 
-@pytest.mark.parametrize("method, peer", [("dawid-skene", DawidSkene), ("one-coin", OneCoinDawidSkene)])
+@pytest.mark.parametrize("method, peer", [("dawid-skene", "DawidSkene"), ("one-coin", "OneCoinDawidSkene")])
 def test_dawid_skene_equals_crowd_kit(few_votes, tmp_path, method, peer):
     votes = few_votes
     if votes.label.nunique() == 1:
@@ -133,17 +129,8 @@ def test_dawid_skene_equals_crowd_kit(few_votes, tmp_path, method, peer):
     table, report = consensus(votes, tmp_path, "--method", method)
     rounds = report["settings"]["rounds"]
     assert 1 <= rounds <= 100 and report["settings"]["converged"] == (rounds < 100)
-    theirs = peer(n_iter=rounds, tol=-numpy.inf).fit(votes)
-    assert_same(table, theirs.probas_, 1e-7)
-
-
-class EqualStart(MACE):
-    """crowd-kit's MACE from equal workers."""
-
-    def _initialize(self, n_workers, n_labels):
-        super()._initialize(n_workers, n_labels)
-        self.spamming_[:] = 0.5
-        self.thetas_[:] = 1 / n_labels
+    theirs = fit(peer, votes, n_iter=rounds, tol=-numpy.inf)
+    assert_same(table, theirs.probabilities, 1e-7)
 
 
 def by_appearance(votes):
@@ -159,19 +146,18 @@ def test_mace_equals_crowd_kit(few_votes, tmp_path):
         pytest.skip("crowd-kit multiplies the probabilities of all votes on a task, which underflows")
     votes = by_appearance(votes)
     table, report = consensus(votes, tmp_path, "--method", "mace")
-    theirs = EqualStart(n_restarts=1).fit(votes)
-    assert_same(table, theirs.probas_, 1e-7)
-    competences = theirs.spamming_[:, 1] / theirs.spamming_.sum(axis=1)
+    theirs = fit("MACE", votes, n_restarts=1)
+    assert_same(table, theirs.probabilities, 1e-7)
     found = pandas.Series({each["worker"]: each["skill"] for each in report["workers"]})
-    assert numpy.allclose(found, pandas.Series(competences, votes.worker.unique())[found.index], atol=1e-7)
+    assert numpy.allclose(found, theirs.skills[found.index], atol=1e-7)
 
 
 @pytest.mark.parametrize("shape", ["two labels", "three labels", "one worker"])
 def test_glad_equals_crowd_kit(tmp_path, shape):
     votes, _ = simulate(**{**SHAPES[shape], "tasks": 10})
     table, _ = consensus(votes, tmp_path, "--method", "glad")
-    theirs = GLAD(n_iter=60, tol=-numpy.inf, m_step_tol=1e-4, m_step_max_iter=50).fit(votes)
-    assert_same(table, theirs.probas_, 0.01)
+    theirs = fit("GLAD", votes, n_iter=60, tol=-numpy.inf, m_step_tol=1e-4, m_step_max_iter=50)
+    assert_same(table, theirs.probabilities, 0.01)
 
 
 @pytest.mark.parametrize("method", METHODS)
@@ -190,8 +176,8 @@ def test_models_come_near_the_truth(tmp_path, method):
 def test_worker_measures_equal_crowd_kit(tmp_path):
     votes, _ = simulate(21, tasks=80, answers=(3, 5))
     table, report = consensus(votes, tmp_path, "--method", "one-coin")
-    theirs = OneCoinDawidSkene(n_iter=report["settings"]["rounds"], tol=-numpy.inf).fit(votes)
-    probabilities = theirs.probas_.stack()
+    theirs = fit("OneCoinDawidSkene", votes, n_iter=report["settings"]["rounds"], tol=-numpy.inf)
+    probabilities = theirs.probabilities.stack()
     chances = votes.assign(
         right=[probabilities[task, label] for task, label in zip(votes.task, votes.label, strict=True)])
     skills = chances.groupby("worker").right.mean()
@@ -203,7 +189,7 @@ def test_worker_measures_equal_crowd_kit(tmp_path):
         low, high = proportion_confint(own.right.sum(), len(own), method="wilson")
         assert (worker["low"], worker["high"]) == pytest.approx((low, high), abs=1e-7)
         # Raykar and Yu's score of the worker's expected confusions; labels met less than once say nothing.
-        truths = theirs.probas_.loc[own.task].groupby(own.label.to_numpy()).sum()
+        truths = theirs.probabilities.loc[own.task].groupby(own.label.to_numpy()).sum()
         matrix = (truths / truths.sum()).loc[:, truths.sum() >= 1].to_numpy()
         pairs = list(itertools.combinations(range(matrix.shape[1]), 2))
         if pairs:

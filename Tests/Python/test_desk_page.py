@@ -5,6 +5,7 @@ from playwright.sync_api import expect
 from support.browser import log_in
 from support.desk import LABELS, Team
 from support.recordings import recording
+from support.run_size import quick_or_whole
 from support.server import wait_for
 
 OFFLINE = "net::ERR_INTERNET_DISCONNECTED"
@@ -60,11 +61,12 @@ def test_six_quick_choices_count_six_on_a_slow_connection(site, new_page):
     assert team.votes() == [["cat"], ["dog"], ["dog"], ["cat"], ["dog"], ["cat"]]
 
 
-def test_fifty_transcripts_lose_no_letter_on_a_slow_connection(site, new_page):
-    team = spoken_team(site, "ada", 50)
+def test_many_transcripts_lose_no_letter_on_a_slow_connection(site, new_page):
+    count = quick_or_whole(16, 50)
+    team = spoken_team(site, "ada", count)
     page = open_desk(new_page, team, "ada")
     delay(page, 400)
-    typed = [f"alpha {number}" for number in range(50)]
+    typed = [f"alpha {number}" for number in range(count)]
     # The first ten are typed without a glance at the page. A robot then outruns the connection, which nobody who
     # listens does, so it has to see each further task before it types.
     page.keyboard.type("\n".join(typed[:10]) + "\n")
@@ -75,7 +77,7 @@ def test_fifty_transcripts_lose_no_letter_on_a_slow_connection(site, new_page):
         expect(field).to_be_focused()
         page.keyboard.type(text + "\n")
     wait_until_sent(page)
-    assert team.votes()[:50] == [[text] for text in typed]
+    assert team.votes()[:count] == [[text] for text in typed]
 
 
 def test_ten_answers_offline_and_back(site, new_page):

@@ -1,5 +1,8 @@
 """Every page is accessible and fits its window, for each role, wide and narrow, light and dark.
 
+`make test` checks the layout of every page in English at both widths, runs axe-core on one of the two, and tries every
+tenth page in Arabic. `make test-all` does all of it for every page.
+
 `make screenshots` sets QUORUM_SCREENSHOTS to a folder. These tests then try every combination, and save a picture of
 each.
 """
@@ -11,8 +14,9 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import NARROW, WIDE, faults_of, log_in
+from support.browser import NARROW, WIDE, faults_of, layout_faults_of, log_in
 from support.program import REPOSITORY
+from support.run_size import IS_WHOLE
 from support.sample_projects import create_model_project, create_sample_projects
 from support.site import running_site
 
@@ -107,8 +111,10 @@ def projects(site):
     return create_sample_projects(site) | {"drafted": create_model_project(site)}
 
 
-@pytest.mark.parametrize("locale", VIEWS)
-@pytest.mark.parametrize("scene", SCENES)
+@pytest.mark.parametrize("scene, locale", [
+    pytest.param(scene, locale, marks=[] if locale == "en-US" or number % 10 == 0 else [pytest.mark.slow])
+    for number, scene in enumerate(SCENES) for locale in VIEWS
+])
 def test_page_has_no_faults(site, projects, new_page, scene, locale):
     check(open_scene(new_page(site.base, locale=locale, **BROWSER), scene, projects), scene, locale)
 
@@ -140,11 +146,13 @@ def open_scene(page, scene, projects):
 def check(page, name, locale, full_page=True):
     page.wait_for_function("() => pendingRequests === 0 && document.fonts.status === 'loaded'")
     faults = {}
+    # Pages take turns, so that axe-core sees the parts that they share in both colour schemes.
+    audited = VIEWS[locale][len(name) % 2]
     for window, scheme in VIEWS[locale]:
         view = f"{locale[:2]}-{window['width']}-{scheme}"
         page.set_viewport_size(window)
         page.emulate_media(color_scheme=scheme)
         if FOLDER:
             page.screenshot(path=REPOSITORY / FOLDER / f"{name}-{view}.png", full_page=full_page)
-        faults[view] = faults_of(page)
+        faults[view] = faults_of(page) if IS_WHOLE or (window, scheme) == audited else layout_faults_of(page)
     assert not any(faults.values()), faults

@@ -4,6 +4,7 @@ import numpy
 import pandas
 
 from support.mapreduce import measure_both_ways
+from support.run_size import quick_or_whole
 
 
 def table(seed, rows, leak=1.0):
@@ -31,7 +32,7 @@ def test_models_on_a_table(tmp_path):
     splits = {"train": pandas.concat([train, train[:300]]), "test": test, "reference": reference}
     checks, _ = measure_both_ways(
         tmp_path, splits, "--label", "label", "--probabilities", "p_", "--checks",
-        "leakage.target,pairs.correlation,integrity.outliers,drift.multivariate,labels.errors", parts=2, buckets=2)
+        "leakage.target,pairs.correlation,integrity.outliers,drift.multivariate", parts=2, buckets=2)
     assert checks["leakage.target"]["verdict"] == "fail"
     assert [change["feature"] for change in checks["leakage.target"]["values"]["changes"]] == ["desk"]
     assert checks["pairs.correlation"]["values"]["identical"] == [["size", "copy"]]
@@ -40,6 +41,14 @@ def test_models_on_a_table(tmp_path):
     # The training split is larger than the classifier's sample.
     pair = checks["drift.multivariate"]["values"]["pairs"][0]
     assert (checks["drift.multivariate"]["verdict"], pair["rows"], pair["of_rows"]) == ("fail", 4900, 5700)
+
+
+def test_label_errors(tmp_path):
+    """Every later task decodes this check's result, which grows with the rows, so it gets a job of its own."""
+    train = table(1, quick_or_whole(600, 4500))
+    splits = {"train": pandas.concat([train, train[:300]]), "test": table(2, quick_or_whole(200, 900), leak=0.1)}
+    checks, _ = measure_both_ways(
+        tmp_path, splits, "--label", "label", "--probabilities", "p_", "--checks", "labels.errors", parts=2, buckets=2)
     assert checks["labels.errors"]["verdict"] == "fail"
 
 

@@ -69,6 +69,7 @@ def test_columns_of_other_types_with_the_same_numbers_are_identical(tmp_path):
     assert ["g", "h"] in found["recoded"]
 
 
+@pytest.mark.slow
 def test_time_grows_with_the_columns_and_no_faster(tmp_path):
     generator = numpy.random.default_rng(3)
 

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from support.run_size import quick_or_whole
 from support.server import PASSWORD, Client, Server
 
 HERE = Path(__file__).parent
@@ -44,8 +45,9 @@ def test_schemathesis_finds_nothing(service, tmp_path):
         sys.executable, "-m", "schemathesis.cli", "--config-file", str(HERE / "support/schemathesis.toml"), "run",
         base + "/openapi.json", "--url", base,
         "--header", f"Authorization: Bearer {token}", "--checks", ",".join(CHECKS),
-        "--phases", "examples,coverage,fuzzing",
-        "--max-examples", "4", "--seed", "20261", "--workers", "1", "--request-timeout", "30", "--no-color",
+        "--phases", quick_or_whole("examples,fuzzing", "examples,coverage,fuzzing"),
+        "--max-examples", quick_or_whole("2", "4"),
+        "--seed", "20261", "--workers", "1", "--request-timeout", "30", "--no-color",
         "--generation-database", "none", "--exclude-path-regex", EXCLUDED_PATHS,
     ]
     environment = os.environ | {"SCHEMATHESIS_HOOKS": "support.schemathesis_hooks", "PYTHONPATH": str(HERE)}

@@ -18,9 +18,9 @@ from support.storage import free_ports
 
 
 @pytest.fixture
-def pooled(postgres):
+def pooled(blank_postgres):
     """The URL of an empty database behind PgBouncer, which gives each transaction any of three sessions."""
-    server = dict(option.split("=") for option in postgres.partition("?")[2].split("&"))
+    server = dict(option.split("=") for option in blank_postgres.partition("?")[2].split("&"))
     # Like PostgreSQL it refuses to run as root.
     user = "postgres" if os.getuid() == 0 else None
     with tempfile.TemporaryDirectory(prefix="quorum-pooler.") as name:
@@ -37,7 +37,7 @@ def pooled(postgres):
                 extra_groups=[] if user else None)
         try:
             wait_for((folder / ".s.PGSQL.6432").exists, "PgBouncer to start")
-            yield postgres.replace(server["host"], name) + "&port=6432"
+            yield blank_postgres.replace(server["host"], name) + "&port=6432"
         finally:
             process.terminate()
             process.wait(timeout=30)

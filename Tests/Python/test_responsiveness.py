@@ -2,14 +2,14 @@
 
 import threading
 
-from support.server import PASSWORD, Server
+from support.server import FULL_PASSWORD_COST, PASSWORD, Server
 
 LOGINS = 8
 
 
 def test_a_rush_of_logins_leaves_the_database_its_threads(tmp_path):
     data = tmp_path / "data"
-    with Server(data) as visitor:
+    with Server(data, environment=FULL_PASSWORD_COST) as visitor:
         account = {"token": (data / "setup-token").read_text().strip(), "name": "lead", "password": PASSWORD}
         visitor.call("POST", "/api/v1/setup", account)
         tokens = []

@@ -11,6 +11,7 @@ import pytest
 import soundfile
 
 from support.program import quorum_binary
+from support.run_size import quick_or_whole
 
 SOUNDS = Path("/usr/share/asterisk/sounds")
 WINDOW, CONTEXT, RATE = 512, 64, 16_000
@@ -50,7 +51,7 @@ def chunk(source, out, *options):
 def recordings():
     """The longest English and French recordings, and some short ones."""
     found = sorted(SOUNDS.glob("*/*.wav"), key=lambda path: (-path.stat().st_size, path))
-    return found[:4] + found[200:1600:200]
+    return found[:quick_or_whole(1, 4)] + found[200:1600:quick_or_whole(600, 200)]
 
 
 def test_probabilities_equal_those_of_onnxruntime(oracle, tmp_path):

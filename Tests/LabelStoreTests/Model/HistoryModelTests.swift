@@ -7,8 +7,8 @@ import Testing
 @Suite("A task's state follows from its history, whatever the order of events")
 struct HistoryModelTests {
     private static let steps = 500
-    /// Set `QUORUM_HISTORIES=100` to run more seeds.
-    private static let seeds = 1...UInt64(setting("QUORUM_HISTORIES") ?? 4)
+    /// `make test-all` runs four seeds. Set `QUORUM_HISTORIES=100` to run more.
+    private static let seeds = 1...UInt64(setting("QUORUM_HISTORIES") ?? (setting("QUORUM_TEST_ALL") == 1 ? 4 : 1))
     /// The number of steps between export checks, which are slow. `QUORUM_EXPORT_EVERY=1` checks after every step.
     private static let exportInterval = setting("QUORUM_EXPORT_EVERY") ?? 20
 

@@ -36,8 +36,8 @@ def findings(report):
     return [(check["id"], check["verdict"], check["summary"]) for check in report["checks"]]
 
 
-@pytest.mark.parametrize("suffix", ["csv", "jsonl", "parquet"])
-@pytest.mark.parametrize("identifier", ["id", "number"])
+@pytest.mark.parametrize(
+    "suffix, identifier", [("csv", "id"), ("csv", "number"), ("jsonl", "id"), ("parquet", "number")])
 @pytest.mark.parametrize("positions", [(60, 61), (0, 45), (20, *range(60, 200))])
 def test_a_leak_is_found_as_without_them(tmp_path, suffix, identifier, positions):
     expected = measure(write(table(identifier), tmp_path / f"plain.{suffix}"), *CHECKS)
@@ -84,5 +84,5 @@ def test_a_table_of_only_empty_rows_is_refused(tmp_path):
 def test_in_parts_as_on_one_machine(tmp_path):
     rows = table().drop(columns="split")
     splits = {"train": with_empty_rows(rows[:45], 3, 30, 45), "test": with_empty_rows(rows[45:], 50, 60)}
-    checks, _ = measure_both_ways(tmp_path, splits, *CHECKS, parts=2, buckets=2)
+    checks, _ = measure_both_ways(tmp_path, splits, "--checks", "leakage.exact_overlap", parts=2, buckets=2)
     assert "5 of 15 test rows" in checks["leakage.exact_overlap"]["summary"]

@@ -69,4 +69,8 @@ def faults_of(page) -> list[str]:
     """What axe-core objects to on the page as it is now, and the words that are broken or cut off."""
     if page.evaluate("typeof axe") == "undefined":
         page.evaluate(AXE)
-    return page.evaluate(FIND_VIOLATIONS) + page.evaluate(FIND_LAYOUT_FAULTS)
+    return page.evaluate(FIND_VIOLATIONS) + layout_faults_of(page)
+
+
+def layout_faults_of(page) -> list[str]:
+    return page.evaluate(FIND_LAYOUT_FAULTS)

@@ -20,7 +20,7 @@ def older_data(schema: int, data: Path, database: list[str], changes: str = "") 
     data.mkdir()
     if database:
         dump = gzip.decompress((FIXTURES / f"schema-{schema}.postgres.sql.gz").read_bytes())
-        for script in (dump, changes.encode()):
+        for script in (b"DROP SCHEMA public CASCADE; CREATE SCHEMA public", dump, changes.encode()):
             command = ["psql", database[1], "--no-psqlrc", "--set=ON_ERROR_STOP=1"]
             subprocess.run(command, input=script, check=True, capture_output=True)
     else:

@@ -1,18 +1,29 @@
 """Running `quorum serve`, and calling its API."""
 
+import functools
 import json
 import os
 import socket
+import sqlite3
 import subprocess
+import tempfile
 import time
 import urllib.error
 import urllib.request
 import weakref
+from contextlib import closing
 from pathlib import Path
 
 from support.program import REPOSITORY, quorum_binary
 
 PASSWORD = "correct horse battery staple"
+# Turns the database of a server that has just started into one that is migrated, but that no server has used.
+UNCLAIM = "DELETE FROM media_location; DELETE FROM media_mark"
+
+# Every program that a test starts inherits this. Release builds ignore it.
+os.environ["QUORUM_TEST_CHEAP_PASSWORDS"] = "1"
+# The environment of a server that hashes as a release build does.
+FULL_PASSWORD_COST = {"QUORUM_TEST_CHEAP_PASSWORDS": ""}
 
 
 class Client:
@@ -45,9 +56,16 @@ class Client:
 
 
 class Server:
-    """`quorum serve` on a data folder, while the block runs."""
+    """`quorum serve` on a data folder, while the block runs.
 
-    def __init__(self, data: Path, options: list[str] | None = None, environment: dict[str, str] | None = None):
+    A new folder gets a copy of a migrated SQLite database, unless `from_template` is false.
+    """
+
+    def __init__(
+        self, data: Path, options: list[str] | None = None, environment: dict[str, str] | None = None,
+        from_template: bool = True,
+    ):
+        self.from_template = from_template
         self.data = data
         self.options = options or []
         self.environment = os.environ | (environment or {})
@@ -59,6 +77,10 @@ class Server:
         self.port = reservation.getsockname()[1]
 
     def __enter__(self) -> Client:
+        has_database = any(option.startswith(("--database", "--config")) for option in self.options)
+        if self.from_template and not (has_database or "QUORUM_DATABASE" in self.environment or self.data.exists()):
+            self.data.mkdir(0o700)
+            (self.data / "quorum.sqlite").write_bytes(_sqlite_template())
         self.log = open(self.data.parent / (self.data.name + ".log"), "wb")
         command = [quorum_binary(), "serve", "--data", str(self.data), "--port", str(self.port)]
         command += self.options
@@ -82,15 +104,27 @@ class Server:
             return False
 
 
+@functools.cache
+def _sqlite_template() -> bytes:
+    with tempfile.TemporaryDirectory() as folder:
+        with Server(Path(folder, "data"), from_template=False):
+            pass
+        with closing(sqlite3.connect(Path(folder, "data/quorum.sqlite"))) as connection:
+            connection.executescript(UNCLAIM)
+        return Path(folder, "data/quorum.sqlite").read_bytes()
+
+
 def set_up_token(data: Path) -> str:
     return (data / "setup-token").read_text().strip()
 
 
 def wait_for(condition, what: str, seconds: float = 90):
     deadline = time.monotonic() + seconds
+    pause = 0.02
     while time.monotonic() < deadline:
         result = condition()
         if result:
             return result
-        time.sleep(0.1)
+        time.sleep(pause)
+        pause = min(1.5 * pause, 0.1)
     raise AssertionError(f"waited {seconds} s for {what}")

@@ -1,0 +1,9 @@
+"""`make test` runs a quick share of what is slow by nature, and `make test-all` the whole."""
+
+import os
+
+IS_WHOLE = os.environ.get("QUORUM_TEST_ALL") == "1"
+
+
+def quick_or_whole(quick, whole):
+    return whole if IS_WHOLE else quick
