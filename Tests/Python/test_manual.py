@@ -11,7 +11,7 @@ from support.program import REPOSITORY, quorum_binary
 
 DOCS = REPOSITORY / "docs"
 READMES = [REPOSITORY / folder / "README.md" for folder in (".", "Benchmarks", "clients/python")]
-PAGES = [*READMES, *sorted(DOCS.rglob("*.md"))]
+PAGES = [*READMES, REPOSITORY / "CONTRIBUTING.md", *sorted(DOCS.rglob("*.md"))]
 
 
 def prose(page):
