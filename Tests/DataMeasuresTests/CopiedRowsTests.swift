@@ -48,7 +48,8 @@ import Testing
                     Column(name: "c\(column)", storage: .utf8(UTF8Column(rows.map { $0[column] })))
                 })
         }
-        let roles = ColumnRoles(text: isText ? ColumnRoles.Role("c0", .byName) : nil)
+        var roles = ColumnRoles(text: isText ? ColumnRoles.Role("c0", .byName) : nil)
+        if train.first!.last!.hasPrefix("class") { roles.label = ColumnRoles.Role("c\(train.first!.count - 1)") }
         return Measures.run(
             Rows.input(["train": table(train), "test": table(test)], roles: roles),
             settings: MeasureSettings(checks: ["leakage.exact_overlap"], threads: 2)
@@ -99,6 +100,17 @@ import Testing
         #expect(overlap(train: all.prefix(800), test: all.suffix(300)) == .pass)
         #expect(overlap(train: all.prefix(800), test: all.prefix(300)) == .fail)
         #expect(overlap(splitting: Array(all.prefix(500) + all.prefix(500)), nil, &random) == .fail)
+    }
+
+    /// A quarter of the test rows are in train by chance, which hides the copies unless each class is examined.
+    @Test(arguments: [0, 3, 10])
+    func anOversampledClassFails(copies: Int) {
+        var random = SplitMix64(seed: 6)
+        let all = (0..<1500).map { row in
+            (0..<6).map { _ in "\(Int.random(in: 0..<4, using: &random))" } + [row < 30 ? "class a" : "class b"]
+        }
+        let oversampled = all + repeatElement(all.prefix(30), count: copies).joined()
+        #expect(overlap(splitting: oversampled, nil, &random) == (copies == 0 ? .pass : .fail))
     }
 
     @Test(arguments: [[8], [20], [4, 4, 4], [6, 6, 6]])

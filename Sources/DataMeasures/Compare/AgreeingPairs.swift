@@ -10,6 +10,8 @@ struct AgreeingPairs: Sendable {
     private let totals: [UInt64]
     /// The sampled rows. Empty if all rows are counted.
     private let sample: [Int32]
+    /// The rows that `matches(without:)` compares: the sample, or else all of them.
+    let comparedRows: [Int32]
 
     private static let maxRows = 1 << 16
     /// The number of pairs that the row sample must contain for a reliable estimate.
@@ -19,6 +21,7 @@ struct AgreeingPairs: Sendable {
     init(_ columns: [[UInt64]]) {
         totals = columns.dropFirst().reduce(columns[0], Self.sum)
         sample = totals.count <= Self.maxRows ? [] : Array(CanonicalOrder.indices(totals).prefix(Self.maxRows))
+        comparedRows = sample.isEmpty ? Array(0..<Int32(totals.count)) : sample
     }
 
     /// The inverse of the sampling rate.
@@ -44,26 +47,12 @@ struct AgreeingPairs: Sendable {
         return Self.pairs(chosen) / share
     }
 
-    /// The rows that `matches(without:)` compares: all of them, or the sample.
-    var comparedRows: [Int32] { sample.isEmpty ? Array(0..<Int32(totals.count)) : sample }
-
     /// Counts, for each of `comparedRows`, the others that agree with it in every column but the `ignored` ones.
     ///
     /// - Complexity: O(*n*).
     func matches(without ignored: [UInt64]...) -> [Int32] {
-        let hashes = comparedRows.map { partialHash(Int($0), ignored) }
-        var matches = [Int32](repeating: 0, count: hashes.count)
-        for group in Self.groups(hashes) {
-            for row in group { matches[Int(row)] = Int32(group.count - 1) }
-        }
-        return matches
-    }
-
-    /// The indices that have each distinct hash, in the order of the hashes.
-    static func groups(_ hashes: [UInt64]) -> [ArraySlice<Int32>] {
-        let order = RadixSort.sortedIndices(hashes)
-        let starts = order.indices.filter { $0 == 0 || hashes[Int(order[$0])] != hashes[Int(order[$0 - 1])] }
-        return zip(starts, starts.dropFirst() + [order.count]).map { order[$0..<$1] }
+        let (codes, sizes) = HashGroups.of(comparedRows.map { partialHash(Int($0), ignored) })
+        return codes.map { sizes[Int($0)] - 1 }
     }
 
     @inline(__always)
@@ -75,18 +64,6 @@ struct AgreeingPairs: Sendable {
 
     /// Counts the pairs of equal hashes.
     static func pairs(_ hashes: [UInt64]) -> Double {
-        var capacity = 16
-        while capacity < hashes.count * 2 { capacity *= 2 }
-        var slots = [(hash: UInt64, count: Int)](repeating: (0, 0), count: capacity)
-        var pairs = 0
-        slots.withUnsafeMutableBufferPointer { slots in
-            for hash in hashes {
-                var slot = Int(truncatingIfNeeded: ByteHash.mix(hash, ByteHash.keys.2)) & (capacity - 1)
-                while slots[slot].count > 0, slots[slot].hash != hash { slot = (slot + 1) & (capacity - 1) }
-                pairs += slots[slot].count
-                slots[slot] = (hash, slots[slot].count + 1)
-            }
-        }
-        return Double(pairs)
+        Double(HashGroups.of(hashes).sizes.reduce(0) { $0 + Int($1) * (Int($1) - 1) / 2 })
     }
 }

@@ -33,7 +33,7 @@ struct CellSample: Mergeable, Sendable {
 
     /// One of each group of equal rows, and the number of groups that have several.
     var distinct: (rows: CellSample, repeated: Int) {
-        let groups = AgreeingPairs.groups(totals)
+        let groups = HashGroups.sorted(totals)
         return (taking(groups.map { Int($0.first!) }), groups.count { $0.count > 1 })
     }
 
@@ -42,7 +42,7 @@ struct CellSample: Mergeable, Sendable {
         cells.dropFirst().reduce(cells[0].elements) { AgreeingPairs.sum($0, $1.elements) }
     }
 
-    fileprivate func taking(_ rows: some Collection<Int>) -> CellSample {
+    func taking(_ rows: some Collection<Int>) -> CellSample {
         CellSample(
             cells: cells.map { column in Packed(rows.map { column.elements[$0] }) },
             numbers: numbers.map { $0.map { column in Packed(rows.map { column.elements[$0] }) } })
@@ -50,6 +50,12 @@ struct CellSample: Mergeable, Sendable {
 }
 
 extension PartitionedData {
+    /// The index in `CellSample.cells` of the column that holds the label, if a definition compares it.
+    func sampledLabel(_ variant: RowEquality) -> Int? {
+        let hasher = CellHasher(names: comparedColumns(variant), isNormalised: false)
+        return (0..<hasher.columnCount).first { hasher.names(in: $0).contains { $0 == roles.label?.column } }
+    }
+
     /// Brings the first rows in `CanonicalOrder` to one task, with all splits concatenated.
     func cellSample(_ variant: RowEquality) throws -> Gathered<CellSample> {
         let hasher = CellHasher(names: comparedColumns(variant), isNormalised: variant == .normalised)
@@ -130,9 +136,13 @@ private struct CellHasher {
 
     var columnCount: Int { min(names.count, CellSample.maxColumns) }
 
+    func names(in index: Int) -> ArraySlice<String> {
+        names[index * names.count / columnCount..<(index + 1) * names.count / columnCount]
+    }
+
     func hashes(_ index: Int, in data: MeasuredData) -> [UInt64] {
         var hashes = data.splits.map { [UInt64](repeating: UInt64(index + 1), count: $0.rowCount) }
-        for name in names[index * names.count / columnCount..<(index + 1) * names.count / columnCount] {
+        for name in names(in: index) {
             let columns = data.columns(named: name)
             let compared =
                 columns.allSatisfy(\.isUTF8)

@@ -13,6 +13,8 @@ struct ChanceMatches {
     /// Whether there are significantly more duplicates than expected. The test treats the number of duplicate groups as
     /// Poisson-distributed, because rows within a group are not independent.
     let exceedsChance: Bool
+    /// Whether the near misses would explain the matches, but rows repeat too rarely within a split.
+    let lacksRepeats: Bool
 
     private static let significance = 0.01
     /// The factor by which duplicates may exceed the estimate, to allow for dependence that it misses.
@@ -38,13 +40,11 @@ struct ChanceMatches {
         let excess = max(1, share)
         let sizes = [from, others].map { $0.reduce(0) { $0 + data.splits[$1].rowCount } }
         let byNearMisses = min(tally.expectedRows * excess, Double(sizes[0]))
-        if from != others, let explained = Self.shareExplainedByRepeats(tally, sizes: sizes) {
-            expected = min(byNearMisses, Double(tally.matched[0]) * explained)
-            exceedsChance = true
-        } else {
-            expected = byNearMisses
-            exceedsChance = Self.exceeds(observedGroups, expected: expectedGroups * excess)
-        }
+        let exceedsNearMisses = Self.exceeds(observedGroups, expected: expectedGroups * excess)
+        let explained = from == others ? nil : Self.shareExplainedByRepeats(tally, sizes: sizes)
+        expected = min(byNearMisses, explained.map { Double(tally.matched[0]) * $0 } ?? .infinity)
+        exceedsChance = exceedsNearMisses || explained != nil
+        lacksRepeats = exceedsChance && !exceedsNearMisses
     }
 
     /// Whether a number of duplicate groups is significantly and substantially higher than expected.

@@ -76,7 +76,7 @@ struct ChancePairs: Sendable {
         let cells = columns[column]
         return NearMisses(
             counts: zip(pairs.matches(without: cells), twins).map { $0 - $1 },
-            rowsByValue: AgreeingPairs.groups(pairs.comparedRows.map { cells[Int($0)] }))
+            rowsByValue: HashGroups.sorted(pairs.comparedRows.map { cells[Int($0)] }))
     }
 
     /// The difference between two counts, or 0 if it is within the sampling error.

@@ -19,10 +19,11 @@ extension PartitionedData {
         guard repeats.pairs > 0, variant == .features || !repeats.areMultiplied else { return 0 }
         // Copies with a changed label look like near misses, so also estimate without the label.
         let features = comparedColumns(.features)
+        let label = sampledLabel(variant)
         let (share, withoutLabel) = try together(
             {
                 try cellSample(variant).result("chance.share.\(variant)") { [rowCount, threads = settings.threads] in
-                    $0.chanceShare(repeats, totalRows: rowCount, threads: threads)
+                    $0.chanceShare(repeats, totalRows: rowCount, label: label, threads: threads)
                 }.get()
             }, { features.count < names.count && !features.isEmpty ? try chanceShare(.features) : Double.infinity })
         return min(share, withoutLabel)
@@ -39,7 +40,7 @@ extension PartitionedData {
         return try zip(names, try contents.get()).mapTogether { name, splits -> Bool in
             if let other = splits.first(where: { !$0.isText }) { return other.isBinary }
             let bytes = splits.reduce(0) { $0 + $1.textBytes }
-            if bytes > 0, splits.allSatisfy(\.namesMedia) { return true }
+            if bytes > 0, MediaPath.isMediaColumn(name) || splits.allSatisfy(\.namesMedia) { return true }
             let (isText, isLong) = (name == roles.text?.column, Double(bytes) >= Self.minTextBytes * Double(rowCount))
             guard isText || isLong else { return false }
             if isText, comparedColumns(.features) == [name] { return true }

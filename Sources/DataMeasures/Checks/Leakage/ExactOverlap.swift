@@ -197,7 +197,12 @@ struct ExactOverlap: Check {
             }
         let conflicts =
             worst.conflicting > 0 ? "; \(Wording.count(worst.conflicting)) of them with another label there" : ""
-        let reason = assessment.severity == .chance ? assessment.chance.map { "; \($0.explanation)" } ?? "" : ""
+        let reason =
+            switch assessment.chance {
+            case let chance? where assessment.severity == .chance: "; \(chance.explanation)"
+            case let chance? where chance.lacksRepeats: "; chance would repeat rows as often within a split"
+            default: ""
+            }
         return rows + "\(verb) also in \(data.splits[worst.other].name)" + qualifier + identifiers(assessment, data)
             + conflicts
             + reason
