@@ -93,7 +93,7 @@ struct ImportCommand: AsyncParsableCommand {
             let name = name ?? CurrentProcess.filename
             let settings = ImportSettings(
                 subject, columns: columns.names, model: model, users: try users(), tables: tables.tables)
-            try await location.folder(isDryRun: dryRun).withStore { store in
+            try await location.folder(isDryRun: dryRun || preview).withStore { store in
                 let project = try await store.includingFormerLabels(store.project(idOrName: project))
                 let importer = Importer(into: project, of: store, settings)
                 try await run(importer, name, progressLine)

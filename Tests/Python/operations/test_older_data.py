@@ -69,7 +69,10 @@ def test_a_migration_that_fails_changes_nothing(tmp_path):
     assert dump(data) == before
 
 
-@pytest.mark.parametrize("command", ["import items.csv --project Reviews --dry-run", "erase --user ada", "media claim"])
+@pytest.mark.parametrize("command", [
+    "import items.csv --project Reviews --dry-run", "import items.csv --project Reviews --preview", "erase --user ada",
+    "media claim",
+])
 def test_a_dry_run_names_the_command_that_migrates(data, tmp_path, monkeypatch, command):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "items.csv").write_text("id,text\nnew,Another review.\n")
