@@ -15,7 +15,7 @@ enum NumberMarks {
         var number = after[...]
         if number.first?.properties.generalCategory == .currencySymbol { number.removeFirst() }
         if number.first == "." { number.removeFirst() }
-        return isDigit(number.first)
+        return isDigit(number.first) || number.first?.properties.generalCategory == .otherNumber
     }
 
     /// Whether a mark stands inside a number, as in `3.5`, `1,000`, `1/2` and `3:30`, or is the point of `.5`.
