@@ -60,7 +60,7 @@ def test_serving_the_pages_and_cutting_an_upload(system):
         with urllib.request.urlopen(server.url + "/login") as response:
             assert b"<form" in response.read()
         lead = server.create_admin()
-        project = lead.create_project({"name": "Calls", "kind": "transcription"})["id"]
+        project = lead.create_project({"name": "Calls", "kind": "transcription", "policy": "1/1"})["id"]
         lead.upload(project, system.data / "a.mp3")
         lead.wait_for_chunks(project)
         assert list(lead.tasks(project))

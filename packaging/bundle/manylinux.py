@@ -4,6 +4,7 @@ Only a few symbols ask for newer versions of glibc and libstdc++. Their referenc
 takes the one that the system has.
 """
 
+import math
 import platform
 import re
 import struct
@@ -28,7 +29,6 @@ _ENTRY = struct.Struct("=IHHII")
 class _Requirement:
     """A version that a file needs of a library, and where the file says so."""
 
-    library: str
     version: str
     offset: int
 
@@ -54,12 +54,15 @@ def platform_tag(files: list[Path]) -> str:
     return f"manylinux_{major}_{minor}_{platform.machine()}"
 
 
-def _is_too_new(version: str) -> bool:
+def _parse(version: str) -> tuple[str, tuple[float, ...]]:
+    """The family and the number. A name without one, such as GLIBC_ABI_DT_RELR, is a recent feature of the loader."""
     family, _, number = version.partition("_")
-    if family not in _NEWEST:
-        return False
-    # A name without a number, such as GLIBC_ABI_DT_RELR, stands for a recent feature of the loader.
-    return not number[0].isdigit() or tuple(map(int, number.split("."))) > _NEWEST[family]
+    return family, tuple(map(int, number.split("."))) if re.fullmatch(r"[\d.]+", number) else (math.inf,)
+
+
+def _is_too_new(version: str) -> bool:
+    family, number = _parse(version)
+    return family in _NEWEST and number > _NEWEST[family]
 
 
 def _symbols_that_are_too_new(file: Path) -> set[str]:
@@ -69,29 +72,29 @@ def _symbols_that_are_too_new(file: Path) -> set[str]:
 
 def _requirements(file: Path) -> list[_Requirement]:
     listing = run("readelf", "--version-info", "--wide", file, environment={"LC_ALL": "C"})
-    header, *libraries = listing.partition("Version needs section")[2].split("File: ")
-    if not (section := re.search(r"Offset: (\w+)", header)):
+    section = listing.partition("Version needs section")[2]
+    if not (start := re.search(r"Offset: (\w+)", section)):
         return []
-    return [
-        _Requirement(library.split()[0], version, int(section[1], 16) + int(offset, 16))
-        for library in libraries
-        for offset, version in re.findall(r"^ *(\w+): +Name: (\S+)", library, re.MULTILINE)
-    ]
+    entries = re.findall(r"^ *(\w+): +Name: (\S+)", section, re.MULTILINE)
+    return [_Requirement(version, int(start[1], 16) + int(offset, 16)) for offset, version in entries]
 
 
 def _replace_requirements(file: Path) -> None:
     """The loader refuses a file that lists an unknown version, even if no symbol uses it, and patchelf cannot remove
-    one. So each such entry takes the name of another entry for the same library.
+    one. So each such entry takes the name of the oldest entry of its family, such as GLIBC_2.2.5, which both libc and
+    libm define.
     """
     requirements = _requirements(file)
-    older = {each.library: each for each in requirements if not _is_too_new(each.version)}
     content = bytearray(file.read_bytes())
     for each in requirements:
         if not _is_too_new(each.version):
             continue
-        if each.library not in older:
-            raise BuildError(f"{file.name} needs {each.version}, and no older version of {each.library}")
-        name_hash, _, _, name, _ = _ENTRY.unpack_from(content, older[each.library].offset)
+        family = _parse(each.version)[0]
+        related = (other for other in requirements if _parse(other.version)[0] == family)
+        oldest = min(related, key=lambda other: _parse(other.version))
+        if _is_too_new(oldest.version):
+            raise BuildError(f"{file.name} needs {each.version}, and no older version of {family}")
+        name_hash, _, _, name, _ = _ENTRY.unpack_from(content, oldest.offset)
         _, flags, index, _, following = _ENTRY.unpack_from(content, each.offset)
         _ENTRY.pack_into(content, each.offset, name_hash, flags, index, name, following)
     file.write_bytes(content)
