@@ -36,6 +36,8 @@ export GLIBC_TUNABLES=${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1}
 export SWIFT_DETERMINISTIC_HASHING=1
 # Resolving names every package four times, and outside a terminal the build adds a line for every file, which
 # only VERBOSE=1 keeps.
-[ -f "$folder/workspace-state.json" ] || swift package --scratch-path "$folder" resolve --quiet
+if [ ! -f "$folder/workspace-state.json" ]; then
+    resolved=$(swift package --scratch-path "$folder" resolve 2>&1) || fail "cannot get the Swift packages: $resolved"
+fi
 if [ -t 1 ] || [ -n "${VERBOSE:-}" ]; then exec swift build "${options[@]}" "$@"; fi
 swift build "${options[@]}" "$@" 2>&1 | sed -u -E '/^(\[[0-9]+\/[0-9]+\] |Building for )/d'
