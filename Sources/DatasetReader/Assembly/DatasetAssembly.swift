@@ -52,11 +52,14 @@ struct DatasetAssembly {
         try? copy.finish()
     }
 
+    /// A single table without splits keeps them, so that its profile counts the rows as other readers do.
     private mutating func removeEmptyRows() throws {
         guard tables.mayHaveEmptyRows else { return }
         let rows = try EmptyRows(in: tables)
         guard rows.counts.contains(where: { $0 > 0 }) else { return }
-        notes += rows.notes(on: tables.shapes)
+        let hasSplits = try tables.shapes.count > 1 || roles.split != nil || SplitColumn.find(in: tables) != nil
+        notes += rows.notes(on: tables.shapes, areLeftOut: hasSplits)
+        guard hasSplits else { return }
         tables.apply(.removeEmptyRows(rows))
         if let rest = try tables.parts.whole { replace(rest) }
     }

@@ -19,9 +19,10 @@ struct EmptyRows: Codable {
         }
     }
 
-    func notes(on tables: [Dataset.Split]) -> [String] {
+    func notes(on tables: [Dataset.Split], areLeftOut: Bool) -> [String] {
         zip(tables, counts).filter { $1 > 0 }.map { table, count in
-            "\(table.displayPath): \(count == 1 ? "1 empty row was" : "\(count) empty rows were") left out"
+            let rows = count == 1 ? "1 empty row was" : "\(count) empty rows were"
+            return "\(table.displayPath): \(rows) " + (areLeftOut ? "left out" : "counted; delete what is not data")
         }
     }
 

@@ -76,6 +76,11 @@ def test_other_rows_keep_their_numbers(tmp_path):
     assert flagged == {row + 2 for row in COPIED}
 
 
+def test_a_table_without_splits_keeps_them_and_says_so(tmp_path):
+    report = measure(write(with_empty_rows(table().drop(columns="split"), 60, 61), tmp_path / "data.csv"), *CHECKS)
+    assert report["inputs"][0]["rows"] == 62 and any("2 empty rows were counted" in note for note in report["notes"])
+
+
 def test_a_table_of_only_empty_rows_is_refused(tmp_path):
     (tmp_path / "data.csv").write_text("text,label\n,\n,\n")
     assert "there are no rows" in run(tmp_path / "data.csv", expect=(2,)).stderr
