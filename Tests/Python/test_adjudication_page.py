@@ -92,6 +92,24 @@ def test_an_expert_settles_contested_tasks_by_keyboard(site, speech_project, new
     assert [task["state"] for task in speech_project.tasks()[:3]] == ["settled", "open", "discarded"]
 
 
+def test_a_decision_made_before_the_next_tasks_arrive_does_not_hold_them_up(site, new_page):
+    project = Project.create(site.lead)
+    project.import_answers({"first text": "ab", "second text": "ab"})
+    page = new_page(site.base, viewport=WIDE)
+    listings, decisions = [], []
+    page.route("**/adjudication?limit=10", lambda route: listings.append(route))  # noqa: PLW0108
+    page.route("**/tasks/*/adjudication", lambda route: decisions.append(route))  # noqa: PLW0108
+    log_in(page, "lead", f"/adjudicate/{project.id}?task={project.tasks()[1]['id']}")
+    expect(page.get_by_text("second text")).to_be_visible()
+    page.keyboard.press("1")
+    page.keyboard.press("Enter")
+    wait_for(lambda: page.evaluate("true") and listings and decisions, "both requests to be sent")
+    listings[0].continue_()
+    expect(page.get_by_text("first text")).to_be_visible()
+    decisions[0].continue_()
+    expect(page.get_by_text("1 decided")).to_be_visible()
+
+
 def test_the_next_task_does_not_wait_and_a_decision_that_fails_comes_back(site, new_page):
     project = Project.create(site.lead)
     project.import_answers({"first text": "ab", "second text": "ab", "third text": "ab"})
@@ -100,7 +118,7 @@ def test_the_next_task_does_not_wait_and_a_decision_that_fails_comes_back(site, 
     page.expected.append("ERR_FAILED")
     expect(page.get_by_text("third text")).to_be_visible()
     held = []
-    page.route("**/tasks/*/adjudication", lambda route: held.append(route), times=1)  # noqa: PLW0108
+    page.route("**/tasks/*/adjudication", lambda route: route.continue_() if held else held.append(route))
     page.keyboard.press("3")
     page.keyboard.press("Enter")
     expect(page.get_by_text("first text")).to_be_visible()

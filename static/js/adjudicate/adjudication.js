@@ -142,9 +142,11 @@ export class Adjudication {
     if (!this.#current) {
       this.#view.hide();
       try {
-        // A decision that fails is queued again, and those that succeed change the count of what remains.
-        await Promise.all(this.#sending);
-        await this.#queue.fill();
+        if (!(await this.#queue.arrival())) {
+          // A decision that fails is queued again, and those that succeed change the count of what remains.
+          await Promise.all(this.#sending);
+          await this.#queue.fill();
+        }
       } catch (error) {
         if (this.#queue.upcoming.length === 0) return this.#page.notice.showError(error, () => this.#next());
       }

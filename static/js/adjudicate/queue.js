@@ -35,10 +35,16 @@ export class Queue {
     return entry;
   }
 
+  /** Waits for the request that is under way, if any. Resolves to whether an entry is at hand. */
+  async arrival() {
+    await this.#fetching?.catch(() => {});
+    return this.#entries.length > 0;
+  }
+
   /** Waits until an entry is at hand, or the server has no more. */
   async fill() {
     // A request that is under way may predate the last decision.
-    await this.#fetching?.catch(() => {});
+    await this.arrival();
     let hasMore = true;
     while (this.#entries.length === 0 && hasMore) hasMore = await this.#fetchPage();
   }
