@@ -13,10 +13,27 @@ phase() {
     [ $result = ok ]
 }
 
+# phase_beside NAME COMMAND…: runs one phase while the next ones do. `finish_phases` waits for it and shows its output.
+phase_beside() {
+    beside_folder=$(mktemp -d)
+    (
+        phase "$1, meanwhile" "${@:2}" >"$beside_folder/output" 2>&1
+        echo "${phase_lines[-1]}" >"$beside_folder/line"
+        exit $phase_status
+    ) &
+    beside_process=$!
+}
+
 phase_line() { printf '%-28s %3d min %02d s  %s' "$1" $(($2 / 60)) $(($2 % 60)) "$3"; }
 
 # Prints the table, and exits with 1 if a phase failed.
 finish_phases() {
+    if [ -n "${beside_process:-}" ]; then
+        wait "$beside_process" || phase_status=1
+        cat "$beside_folder/output"
+        phase_lines+=("$(cat "$beside_folder/line")")
+        rm -r "$beside_folder"
+    fi
     printf '%s\n' "" "${phase_lines[@]}" "$(phase_line total $SECONDS "")"
     exit $phase_status
 }

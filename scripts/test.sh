@@ -56,7 +56,8 @@ phase "system packages" scripts/setup.sh system || finish_phases
 if [ $# = 0 ]; then phase "build and lint" build; else phase build build "$1"; fi || finish_phases
 start_postgres
 trap 'stop_postgres; rm -f "$swift_log" "$lint_log"' EXIT
-if [ $# = 0 ] || [ ${#swift_filters[@]} != 0 ]; then phase "Swift tests" swift_tests; fi
+# Side by side, each suite fills the time that the other spends waiting.
+if [ $# = 0 ] || [ ${#swift_filters[@]} != 0 ]; then phase_beside "Swift tests" swift_tests; fi
 if [ ${#python_tests[@]} != 0 ]; then
     # Files of tests share a server, so each stays in one process. Tests often wait, so four processes fill two cores.
     phase "Python tests" .venv/bin/python -m pytest -q --numprocesses 4 --dist loadfile --durations=10 \

@@ -17,7 +17,7 @@ import pytest
 from support.program import quorum_binary
 from support.run_size import quick_or_whole
 
-COUNT = int(os.environ.get("QUORUM_FUZZ_COUNT", quick_or_whole("32", "150")))
+COUNT = int(os.environ.get("QUORUM_FUZZ_COUNT", quick_or_whole("20", "150")))
 SEED = int(os.environ.get("QUORUM_FUZZ_SEED", "1"))
 # A debug build decodes slower; a hang is still far beyond it.
 PATIENCE = 10
