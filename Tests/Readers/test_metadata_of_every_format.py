@@ -22,7 +22,9 @@ WITHOUT_EXTRA_COLUMNS = {"kaldi", "ljspeech", "srt", "webvtt", "textgrid", "ctm"
 
 
 @pytest.mark.parametrize(("name", "format"), [(name, format) for name in FORMATS for format in FORMATS[name]])
-def test_croissant_has_the_cards_columns(speech, text_projects, tmp_path, name, format):
+def test_croissant_has_the_cards_columns(speech, text_projects, tmp_path, monkeypatch, name, format):
+    # Once `datasets` is imported, pandas gives features its dtype, which cannot be hashed because this is a string.
+    monkeypatch.setattr("datasets.features.features.PandasArrayExtensionDtype._metadata", ("value_type",))
     options = [] if format in WITHOUT_EXTRA_COLUMNS else ["--columns", "all"]
     options += ["--features", "whisper-80"] if format == "parquet" else []
     exported(text_projects.get(name, speech), format, tmp_path, "--licence", "CC BY-SA 3.0", *options)
