@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from support.program import quorum_binary
-from support.server import PASSWORD, Client, Server, set_up_token
+from support.server import PASSWORD, Client, Server, set_up_token, wait_for
 from support.site import Site
 
 PEOPLE = ["ada", "ben", "cleo", "dan"]
@@ -146,7 +146,7 @@ def test_a_lost_list_is_asked_for(service, tmp_path):
     # It turns up later.
     shutil.copytree(data / "revocations", tmp_path / "without" / "revocations", dirs_exist_ok=True)
     with Server(tmp_path / "without"):
-        pass
+        wait_for(lambda: not list((tmp_path / "without" / "media").glob("1/1-1/*")), "the erased files to be removed")
     check(tmp_path / "without", secrets)
     # The list alone will do, as somebody may have copied it elsewhere.
     shutil.copytree(data / "revocations", tmp_path / "list" / "revocations")
