@@ -4,12 +4,14 @@ import contextlib
 import json
 import os
 import shutil
+import sys
 
 import pytest
 
 from support.browser import PATIENCE
 from support.exports import FORMATS, LABELS, label_project, manifest_of, speech_uploads, text_uploads
 from support.postgres import postgres_database
+from support.program import REPOSITORY
 from support.run_size import IS_WHOLE
 from support.site import running_site
 from support.speech_projects import freeze_speech_projects
@@ -35,6 +37,8 @@ SLOW_FILES = {
 def pytest_configure(config):
     # By default, xdist runs the files with the fewest tests last, and some of those are the slowest.
     config.option.loadscopereorder = False
+    # xdist imports the class of each warning that a worker reports.
+    sys.path.append(str(REPOSITORY / "clients/python"))
     # The workers inherit these. They already use every core, so spinning BLAS and OpenMP threads only slow them down.
     os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
     os.environ.setdefault("OMP_WAIT_POLICY", "PASSIVE")
