@@ -17,9 +17,43 @@ struct HeaderEvidence {
         }
         let isSequence = Self.isSequence(grid, row) && !Self.isSequence(grid, row + 1)
         if isSequence { headerScore += 1 }
-        for column in grid.rows[row].indices where !(isSequence && grid.kind(row, column) == .number) {
+        let columns = grid.rows[row].indices.filter { !(isSequence && grid.kind(row, $0) == .number) }
+        let years = Set(columns.filter { Self.isYearOverOtherNumbers(grid, row, $0) })
+        var questions = Set(columns.filter { Self.isQuestionOverAnswers(grid, row, $0) })
+        if questions.count < Self.minQuestions { questions = [] }
+        headerScore += questions.count
+        for column in columns where !years.contains(column) && !questions.contains(column) {
             compare(grid, row, column, below)
         }
+        // Above whole numbers of its size, a year is a name only beside other names.
+        guard headerScore == 0 else { return }
+        dataScore += years.count { column in
+            below.contains { Int(grid.cell($0, column)).map(Self.likeYears.contains) ?? false }
+        }
+    }
+
+    /// Survey tools name columns by their questions. Fewer could be the texts of a first row.
+    private static let minQuestions = 3
+    private static let years = 1800...2100
+    private static let likeYears = 200...20_000
+
+    /// Whether a row holds the questions of a survey.
+    static func areQuestions(_ grid: CellGrid, row: Int) -> Bool {
+        grid.rows[row].indices.count { isQuestionOverAnswers(grid, row, $0) } >= minQuestions
+    }
+
+    private static func isQuestionOverAnswers(_ grid: CellGrid, _ row: Int, _ column: Int) -> Bool {
+        guard grid.cell(row, column).utf8.contains(UInt8(ascii: "?")), grid.kind(row, column) == .text else {
+            return false
+        }
+        let below = row + 1..<grid.rows.count
+        return below.count { grid.cell($0, column).utf8.contains(UInt8(ascii: "?")) } * 5 < below.count
+    }
+
+    private static func isYearOverOtherNumbers(_ grid: CellGrid, _ row: Int, _ column: Int) -> Bool {
+        func isYear(_ row: Int) -> Bool { Int(grid.cell(row, column)).map(years.contains) ?? false }
+        return isYear(row) && grid.isNumeric(column, from: row + 1)
+            && !(row + 1..<grid.rows.count).contains(where: isYear)
     }
 
     /// Scores one cell: for a header if it differs in form from the cells below it, and for data if it resembles them.
@@ -86,7 +120,7 @@ struct HeaderEvidence {
         let cells = grid.rows[row].indices.filter { grid.kind(row, $0) == .number }.map { grid.cell(row, $0) }
         let numbers = cells.compactMap { Int($0) }
         guard numbers.count == cells.count, numbers.count > 0 else { return false }
-        if numbers.count > 1, numbers.allSatisfy((1800...2100).contains), Set(numbers).count == numbers.count {
+        if numbers.count > 1, numbers.allSatisfy(years.contains), Set(numbers).count == numbers.count {
             return true
         }
         // The index of a data frame leaves the first cell empty.

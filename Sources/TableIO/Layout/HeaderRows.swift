@@ -20,7 +20,11 @@ struct HeaderRows {
             names[column].isEmpty ? !grid.isEmpty(column, from: header + 1) : names[column] == names[column - 1]
         }
         var rows = 1
-        while isGrouped, rows < Self.maxCount, header + rows < grid.rows.count, grid.isTextOverNumbers(header + rows) {
+        // A survey's questions stay the names, and its first answers may be words where all others are numbers.
+        let isSurvey = HeaderEvidence.areQuestions(grid, row: header)
+        while isGrouped, !isSurvey, rows < Self.maxCount, header + rows < grid.rows.count,
+            grid.isTextOverNumbers(header + rows)
+        {
             rows += 1
         }
         self.names = rows > 1 ? Self.joined(grid, header..<header + rows) : names

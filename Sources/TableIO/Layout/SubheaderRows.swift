@@ -14,7 +14,9 @@ struct SubheaderRows {
 
     /// Whether a row holds units, such as `(kg)`, or has words above columns of numbers.
     private static func isDescription(_ grid: CellGrid, _ row: Int) -> Bool {
-        let hasOnlyUnits = grid.rows[row].allSatisfy(isUnit) && grid.filledCount(row) > 0
+        func isUnitRow(_ row: Int) -> Bool { grid.rows[row].allSatisfy(isUnit) && grid.filledCount(row) > 0 }
+        // Lists and tuples are in brackets too, but they go on to the last row.
+        let hasOnlyUnits = isUnitRow(row) && !isUnitRow(grid.rows.count - 1)
         guard hasOnlyUnits || grid.isTextOverNumbers(row) else { return false }
         let isNumeric = (0..<grid.width).map { grid.isNumeric($0, from: row + 1) }
         let others = isNumeric.indices.filter { !isNumeric[$0] }

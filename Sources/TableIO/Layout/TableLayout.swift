@@ -32,7 +32,9 @@ struct TableLayout {
         let rows = HeaderRows(grid, from: start)
         var header = rows.names
         if rows.count > 1 { notes.append(.headerRows(rows.count)) }
-        let subheaderCount = rows.count > 1 ? 0 : SubheaderRows(grid, from: start + 1).count
+        let isSurvey = HeaderEvidence.areQuestions(grid, row: start)
+        if isSurvey, grid.rows[start + 1].contains("Open-Ended Response") { notes.append(.answerKinds) }
+        let subheaderCount = rows.count > 1 || isSurvey ? 0 : SubheaderRows(grid, from: start + 1).count
         if subheaderCount > 0 { notes.append(.subheaderRows(subheaderCount)) }
         firstRow = start + rows.count + subheaderCount
         // A cell that starts with a space is the remainder of a text with an unquoted comma.

@@ -28,6 +28,11 @@ extension TableNote {
                 + "if the first row is data, use --no-header")
     }
 
+    static let answerKinds = TableNote(
+        .headerRows,
+        "the first row names the kinds of answers, as SurveyMonkey writes it, and was read as data; delete it from the file"
+    )
+
     static func textBelow(_ count: Int) -> TableNote {
         TableNote(.skippedLines, "\(rows(count)) left out below the table: text, not data")
     }
