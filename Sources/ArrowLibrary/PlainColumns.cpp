@@ -100,6 +100,7 @@ arrow::Status append_runs(
 arrow::Result<PlainColumn> json_column(const std::string &name, const ArrayPointer &array) {
     ARROW_ASSIGN_OR_RAISE(auto cells, JSONCells::make(array));
     PlainColumn column{name, quorum_column_utf8, nullptr, {}, {}};
+    column.is_nested = true;
     ARROW_ASSIGN_OR_RAISE(column.array, build_texts(*array, [&](int64_t row, std::string &cell) {
         cells->append(row, cell);
         return arrow::Status::OK();
@@ -115,6 +116,7 @@ quorum_column PlainColumn::view() const {
     view.type = type;
     view.validity = validity.empty() ? nullptr : validity.data();
     view.has_replaced_text = has_replaced_text;
+    view.is_nested = is_nested;
     switch (type) {
         case quorum_column_utf8:
         case quorum_column_binary: {

@@ -20,6 +20,7 @@ struct PlainColumn {
     std::vector<uint8_t> validity;
     std::vector<uint8_t> bools;
     bool has_replaced_text = false;
+    bool is_nested = false;
 
     quorum_column view() const;
 };

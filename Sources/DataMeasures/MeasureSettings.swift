@@ -42,6 +42,14 @@ public struct MeasureSettings: Sendable {
             "source": ReportValue(input.source),
             "left_out": .list(input.leftOut.map { .text($0) }),
             "checks": .list(checks.map { .text($0) }),
+            "examples": [
+                "shape": .text(roles.schema.shape.rawValue), "description": .text(description(of: roles)),
+                "input": reported(roles.schema.hasParts ? roles.schema.input.map(\.source) : features(of: input)),
+                "target": reported(
+                    roles.schema.target.map(\.source) + roles.schema.targetColumns
+                        + [roles.label?.column].compactMap { $0 }),
+                "ignored": reported(roles.schema.metadata.sorted()),
+            ],
             "columns": [
                 "label": reported(roles.label),
                 "text": reported(roles.text), "answer": reported(roles.answer),
@@ -104,6 +112,24 @@ public struct MeasureSettings: Sendable {
                 "fleiss_kappa": "Fleiss 1971; Gwet 2014 for unequal numbers of votes",
             ],
         ]
+    }
+
+    private func description(of roles: ColumnRoles) -> String {
+        let labels =
+            roles.schema.isMultiLabel ? ", with several labels a row" : roles.label != nil ? ", with a label" : ""
+        return roles.schema.shape.plural + (roles.schema.shape == .unpairedPreference ? "" : labels)
+    }
+
+    private func features(of input: DatasetOutline) -> [String] {
+        if input.roles.schema.shape == .recording { return [input.roles.audio?.column].compactMap { $0 } }
+        return input.comparedColumns.filter {
+            $0 != input.roles.label?.column && !input.roles.schema.targetColumns.contains($0)
+        }
+    }
+
+    private func reported(_ columns: [String]) -> ReportValue {
+        var seen: Set<String> = []
+        return .list(columns.filter { seen.insert($0).inserted }.map { .text($0) })
     }
 
     private func reported(_ role: ColumnRoles.Role?) -> ReportValue {

@@ -9,10 +9,12 @@ public enum Measures {
         ColumnStatistics(), TextStatistics(), WordFrequencies(), Perplexity(), LabelStatistics(), AudioStatistics(),
         ExactDuplicates(),
         NearDuplicates(), AudioDuplicates(), ExactOverlap(), NearOverlap(), AudioOverlap(),
-        NGramOverlap(), GroupLeakage(), TimeLeakage(), TargetLeakage(), PreprocessingLeakage(),
+        PartOverlap(), ReferenceOverlap(), NGramOverlap(), GroupLeakage(), TimeLeakage(), WindowOverlap(),
+        TargetLeakage(), PreprocessingLeakage(),
         OrderLeakage(), IndexLeakage(), OversamplingLeakage(),
         CorrelatedColumns(), NovelValues(), ColumnDrift(), LabelDrift(), VocabularyDrift(), MultivariateDrift(),
-        LabelRate(), TermAssociation(), InconsistentValues(), Outliers(), PersonalData(), UnsafeContent(),
+        LabelRate(), TermAssociation(), MalformedExamples(), InconsistentValues(), Outliers(), PersonalData(),
+        UnsafeContent(),
         LabelAgreement(), AnnotatorReliability(), LabelConflicts(), LabelErrors(),
     ]
 
@@ -75,19 +77,23 @@ public enum Measures {
         let start = clock.now
         let data = PartitionedData(PartitionedDataset(input), settings: settings)
         let chosen = checks(chosenBy: settings)
-        let results = try chosen.enumerated().map { done, check in
+        let findings = try chosen.enumerated().map { done, check -> (check: any Check, finding: Finding) in
             try progress(check.id, done, chosen.count)
             // Return freed memory to the system so that the peaks of successive steps do not add up.
             return_free_memory()
             // Only distributed jobs throw.
             let finding = try! check.measure(data)
-            let result = check.result(of: finding)
-            if case .measured(let measurement) = finding, let rows = measurement.rows { try listRows(result, rows) }
-            return result
+            guard case .measured(var measurement) = finding, let rows = measurement.rows else {
+                return (check, finding)
+            }
+            try listRows(check.result(of: finding), rows)
+            // The closure holds on to the check's data.
+            measurement.rows = nil
+            return (check, .measured(measurement))
         }
         let elapsed = clock.now - start
         return Report(
-            of: data, results,
+            of: data, results(of: findings),
             seconds: Double(elapsed.components.seconds) + Double(elapsed.components.attoseconds) * 1e-18)
     }
 

@@ -209,8 +209,8 @@ public struct Dataset: Sendable {
     /// The columns that determine whether two rows are duplicates.
     ///
     /// This is the text alone if the user specified it or it is the annotation. Otherwise it is every shared column
-    /// except IDs, the split, WebDataset keys and the paths of embedded files. It is empty if rows refer to recordings
-    /// by path, since a path says nothing about the content.
+    /// except IDs, the split, metadata, WebDataset keys and the paths of embedded files, with the input and target in
+    /// place of their parts. It is empty if rows refer to recordings by path, since a path says nothing about the content.
     package var comparedColumns: [String] {
         let files = splits.first?.table.columns.filter { $0.name.hasSuffix(".bytes") && $0.hasValues } ?? []
         return comparedColumns(embeddedFiles: Set(files.map(\.name)))
@@ -222,9 +222,12 @@ public struct Dataset: Sendable {
         if comparisonNote != nil { return [] }
         if let text = roles.text, text.choice == .given || roles.textIsAnswer { return [text.column] }
         if hasRecordingPaths { return [] }
-        let excluded = Set([roles.id?.column, roles.split?.column, "__key__"].compactMap { $0 })
-            .union(roles.otherIDs.map(\.column)).union(roles.conversationSources)
+        let schema = roles.schema
+        let withheld = roles.unlabeledSplits.isEmpty ? nil : roles.label?.column
+        let excluded = Set([roles.id?.column, roles.split?.column, withheld, "__key__"].compactMap { $0 })
+            .union(roles.otherIDs.map(\.column)).union(schema.metadata).union(schema.replaced)
             .union(embeddedFiles.map { $0.dropLast(5) + "path" })
+            .subtracting([schema.inputColumn, schema.targetColumn].compactMap { $0 })
         guard let first = splits.first else { return [] }
         return (first.table.derived + first.table.columns).map(\.name).filter { name in
             !excluded.contains(name) && !roles.isProbability(name) && splits.allSatisfy { $0.table[name] != nil }

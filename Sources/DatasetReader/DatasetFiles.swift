@@ -15,12 +15,22 @@ public enum DatasetFiles {
         _ path: String, roles: ColumnRoles = ColumnRoles(), reference: String? = nil, configuration: String? = nil,
         options: ReadingOptions = ReadingOptions(), threads: Int = 1
     ) throws(DatasetError) -> Dataset {
+        try load(
+            path, roles: roles, references: [reference].compactMap { $0 }, configuration: configuration,
+            options: options, threads: threads)
+    }
+
+    /// Loads a dataset with any number of references, such as benchmarks. They may have different columns.
+    public static func load(
+        _ path: String, roles: ColumnRoles = ColumnRoles(), references: [String], configuration: String? = nil,
+        options: ReadingOptions = ReadingOptions(), threads: Int = 1
+    ) throws(DatasetError) -> Dataset {
         let layout = try DataLayout.find(path, configuration: configuration)
         let splits = try read(layout.splits, options, threads: threads)
         if splits.count > 1 { try requireNoSplitColumn(roles, path) }
         return try Dataset(
-            assembling: splits, reference: try self.reference(reference, options, threads: threads), roles: roles,
-            options: options, mayDivide: true, leftOut: layout.leftOut, threads: threads)
+            assembling: splits, reference: try reference(references, options, threads: threads), roles: roles,
+            options: options, mayDivide: true, leftOut: layout.leftOut, notes: layout.notes, threads: threads)
     }
 
     /// Loads explicitly listed splits.
@@ -32,6 +42,14 @@ public enum DatasetFiles {
         _ splits: [(split: String, paths: [String])], roles: ColumnRoles = ColumnRoles(), reference: String? = nil,
         options: ReadingOptions = ReadingOptions(), threads: Int = 1
     ) throws(DatasetError) -> Dataset {
+        try load(splits, roles: roles, references: [reference].compactMap { $0 }, options: options, threads: threads)
+    }
+
+    /// Loads explicitly listed splits with any number of references.
+    public static func load(
+        _ splits: [(split: String, paths: [String])], roles: ColumnRoles = ColumnRoles(), references: [String],
+        options: ReadingOptions = ReadingOptions(), threads: Int = 1
+    ) throws(DatasetError) -> Dataset {
         var layouts: [DataLayout.Split] = []
         try requireNoSplitColumn(roles, splits.flatMap(\.paths).joined(separator: ", "))
         for (split, paths) in splits {
@@ -40,7 +58,7 @@ public enum DatasetFiles {
         }
         return try Dataset(
             assembling: try read(layouts, options, threads: threads),
-            reference: try self.reference(reference, options, threads: threads), roles: roles, options: options,
+            reference: try reference(references, options, threads: threads), roles: roles, options: options,
             mayDivide: false, threads: threads)
     }
 
@@ -54,7 +72,7 @@ public enum DatasetFiles {
     private static func read(
         _ splits: [DataLayout.Split], _ options: ReadingOptions, threads: Int
     ) throws(DatasetError) -> [Dataset.Split] {
-        let haveLabels = AudioManifest.haveLabels(splits.flatMap(\.files))
+        let haveLabels = ClassFolders.haveLabels(splits.flatMap(\.files))
         var read: [Dataset.Split] = []
         for split in splits {
             read.append(
@@ -67,11 +85,12 @@ public enum DatasetFiles {
     }
 
     private static func reference(
-        _ path: String?, _ options: ReadingOptions, threads: Int
+        _ paths: [String], _ options: ReadingOptions, threads: Int
     ) throws(DatasetError) -> Dataset.Split? {
-        guard let path else { return nil }
+        guard !paths.isEmpty else { return nil }
         return try Dataset.Split(
-            name: "reference", files: try DataLayout.files([path]), origin: path, haveLabels: false, options: options,
+            name: "reference", files: try DataLayout.files(paths), origin: paths.joined(separator: ", "),
+            haveLabels: false, mayDiffer: true, options: options,
             threads: threads)
     }
 

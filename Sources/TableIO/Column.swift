@@ -15,6 +15,8 @@ public struct Column: Sendable {
     /// The file offsets of the cells. Only set for columns in `TableOptions.locatedColumns`, and only if the file
     /// stores the text directly, which a compressed file does not.
     public internal(set) var sourceOffsets: SourceOffsets?
+    /// Whether the file has lists or objects in this column. Their cells hold them as JSON.
+    package private(set) var isNested = false
 
     public init(name: String, storage: Storage, validity: [Bool] = []) {
         precondition(validity.isEmpty || validity.count == storage.count, "validity and storage differ in length")
@@ -27,6 +29,12 @@ public struct Column: Sendable {
 
     @inlinable
     public func isNull(_ row: Int) -> Bool { !validity.isEmpty && !validity[row] }
+
+    package func markedNested(_ isNested: Bool) -> Column {
+        var column = self
+        column.isNested = isNested
+        return column
+    }
 }
 
 extension Column.Storage {

@@ -41,6 +41,7 @@ extension Column {
             kept.contains { !$0.validity.isEmpty }
             ? kept.flatMap { $0.validity.isEmpty ? Array(repeating: true, count: $0.count) : $0.validity } : []
         return Column(name: first.name, storage: joinedStorage(kept, threads), validity: validity)
+            .markedNested(columns.contains(where: \.isNested))
     }
 
     /// All-null columns affect the result type only if there are no others.

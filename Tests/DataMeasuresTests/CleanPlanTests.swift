@@ -25,7 +25,8 @@ import Testing
     }
 
     @Test func keepsASplitWhole() throws {
-        let plan = try CleanPlan(input(), keeping: ["test"])
+        #expect(throws: MeasureError.self) { try CleanPlan(input(), keeping: ["test"]) }
+        let plan = try CleanPlan(input(), options: CleanOptions(keptSplits: ["test"], maxLoss: 1))
         #expect(plan.rows[1].map(\.row) == [0, 1, 2, 3] && plan.rows[1].allSatisfy { $0.split == 1 })
         #expect(plan.rows[0].map(\.row) == [3, 4])
         #expect(plan.changes.map(\.row) == [0, 1, 2, 5] && plan.changes.allSatisfy { $0.to == nil && $0.split == 0 })
@@ -38,7 +39,7 @@ import Testing
     }
 
     @Test func dropsDuplicatesFromTestByDefault() throws {
-        let plan = try CleanPlan(input())
+        let plan = try CleanPlan(input(speaker: .byName), options: CleanOptions(maxLoss: 1))
         #expect(plan.changes.contains { $0.split == 1 && $0.reason == .duplicate })
     }
 

@@ -30,8 +30,11 @@ import Testing
             "label": (0..<40).map { $0 % 4 == 0 ? label : "other" },
         ])
         let found = Measures.run(Rows.input(["data": table], roles: roles))[check: "content.unsafe"]
-        #expect(found?.verdict == (label == "hateful" ? .pass : .fail))
+        #expect(found?.verdict == (label == "hateful" ? .pass : .warn))
         #expect(found?.summary.contains("expected") == (label == "hateful"))
+        let texts = Rows.table(["text": (0..<40).map { $0 % 4 == 0 ? "what a fucking day" : "a quiet day" }])
+        let unlabeled = Rows.input(["data": texts], roles: ColumnRoles(text: ColumnRoles.Role("text")))
+        #expect(Measures.run(unlabeled)[check: "content.unsafe"]?.verdict == .fail)
     }
 
     /// Religion terms are not compared with gender terms.

@@ -23,7 +23,8 @@ import Testing
         let found = report(["text": texts])
         let kind = try #require(found.value("privacy.pii", "columns", 0, "found", 0))
         #expect(kind["kind"] == .text("card") && kind["rows"] == .integer(1))
-        #expect(report(["text": ["mine is 4111111111111111, thanks"]])[check: "privacy.pii"]?.verdict == .warn)
+        #expect(report(["text": ["mine is 4539148803436467, thanks"]])[check: "privacy.pii"]?.verdict == .warn)
+        #expect(report(["text": ["test with 4111111111111111"]])[check: "privacy.pii"]?.verdict == .pass)
     }
 
     @Test(arguments: [

@@ -52,7 +52,8 @@ def reviews(rng):
 def test_related_rows_are_dropped_or_moved(tmp_path):
     table = reviews(numpy.random.default_rng(1))
     splits = {"train": table[:200], "validation": table[200:310].assign(note="extra"), "test": table[310:]}
-    counts, job = clean_both_ways(tmp_path, splits, "--label", "label", "--group", "user", "--keep", "test")
+    counts, job = clean_both_ways(tmp_path, splits, "--label", "label", "--group", "user", "--keep", "test",
+                                  "--max-loss", 1)
     assert set(counts) == {("", DUPLICATE), ("", RELATED), ("train", TOGETHER)}
     assert ([split["split"] for split in job.report()["inputs"]], job.report()["checks"]) == (list(splits), [])
 
@@ -76,6 +77,6 @@ def test_a_job_that_cannot_clean_says_why(tmp_path):
     arguments = write_parts(tmp_path, {"train": table, "test": table}, 1)
     refused = mapreduce("start", *arguments, "--keep", "test", "--plan", tmp_path / "plan", expect=(2,))
     assert "--keep requires --clean" in refused.stderr
-    for keep, message in ("dev", "there is no split 'dev'"), ("test", "no row of split 'train' would be left"):
+    for keep, message in ("dev", "there is no split 'dev'"), ("test", "none of the 3 distinct rows in split 'train'"):
         with pytest.raises(AssertionError, match=message):
             Job(tmp_path / keep).start(*arguments, "--clean", "--keep", keep, "--buckets", 1).finish()

@@ -65,7 +65,7 @@ def test_classes_and_columns_of_every_type(tmp_path):
     checks, _ = measure_both_ways(tmp_path, splits, *options, parts=3, buckets=3)
     assert {name: check["verdict"] for name, check in checks.items()} == {
         "stats.columns": "warn", "stats.labels": "warn", "leakage.time": "fail", "leakage.preprocessing": "fail",
-        "leakage.order": "warn", "leakage.index": "fail", "splits.novel": "fail", "drift.columns": "fail",
+        "leakage.order": "pass", "leakage.index": "fail", "splits.novel": "fail", "drift.columns": "fail",
         "drift.labels": "fail", "bias.label_rate": "fail"}
     train = {column["name"]: column for column in checks["stats.columns"]["values"]["splits"][0]["columns"]}
     assert [train[name]["type"] for name in ("hash", "blob", "day", "code", "member")] == [
@@ -88,7 +88,7 @@ def test_a_continuous_label_is_ranked_across_buckets(tmp_path):
     deciles = numpy.searchsorted(numpy.sort(both)[400::400], both, side="right")
     expected = stats.kruskal(*(numpy.flatnonzero(deciles == decile) for decile in range(10))).statistic
     assert checks["leakage.index"]["values"]["order"]["statistic"] == pytest.approx(expected)
-    assert [checks[name]["verdict"] for name in ("leakage.order", "leakage.time")] == ["warn", "warn"]
+    assert [checks[name]["verdict"] for name in ("leakage.order", "leakage.time")] == ["pass", "warn"]
 
     sizes = job.bytes_by_bucket()
     for channel in ("drift.labels.numbers", "leakage.index.ranks", "leakage.order.0"):

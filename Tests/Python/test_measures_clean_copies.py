@@ -20,7 +20,7 @@ def clean(*arguments):
 def test_a_clean_copy_and_cut_recordings_are_measured(tmp_path):
     put(TRAIN, tmp_path / "d" / "train.parquet")
     put(TEST, tmp_path / "d" / "test.parquet")
-    run(tmp_path / "d", "--write-clean", tmp_path / "clean", "--checks", "stats.columns", expect=(0,))
+    run(tmp_path / "d", "--write-clean", tmp_path / "clean", "--max-loss", 1, "--checks", "none", expect=(0,))
     assert inputs(tmp_path / "clean") == {
         split: len(pandas.read_parquet(tmp_path / "clean" / f"{split}.parquet")) for split in ("train", "test")}
     name = sorted(SOUNDS.glob("vm-*.wav"))[0]

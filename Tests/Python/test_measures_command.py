@@ -86,10 +86,10 @@ def test_quiet_leaves_files_and_the_exit_code(tmp_path):
     run("--train", path, "--quiet", "--fail-on", "leakage", expect=(0,))
 
 
-def test_a_gate_on_a_family_that_was_not_measured_gets_a_warning(tmp_path):
+def test_a_gate_on_a_family_that_was_not_measured_is_an_error(tmp_path):
     path = write(frame(3, 50), tmp_path / "t.csv")
     gated = ["--train", path, "--test", path, "--quiet", "--fail-on", "leakage"]
-    assert "names leakage, but none of its checks ran" in run(*gated, "--checks", "duplicates", expect=(0,)).stderr
+    assert "names leakage, but none of its checks runs" in run(*gated, "--checks", "duplicates", expect=(2,)).stderr
     assert run(*gated, "--checks", "leakage.exact_overlap", expect=(1,)).stderr == ""
 
 

@@ -105,7 +105,9 @@ def test_configurations_of_a_card(splits, tmp_path):
     ours = measure(tmp_path, "--config", "fr", "--checks", "stats.columns")["inputs"]
     theirs = datasets.load_dataset(str(tmp_path), "fr", cache_dir=tmp_path / "cache")
     assert [(each["split"], each["rows"]) for each in ours] == [(n, len(d)) for n, d in theirs.items()]
-    assert "en, fr" in run(tmp_path, expect=(2,)).stderr
+    notes = measure(tmp_path, "--checks", "stats.columns")["notes"]
+    assert any("only the configuration 'en' was measured; choose another with --config: fr" in note for note in notes)
+    assert "en, fr" in run(tmp_path, "--config", "de", expect=(2,)).stderr
 
 
 def test_save_to_disk(splits, tmp_path):

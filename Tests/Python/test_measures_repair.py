@@ -86,17 +86,18 @@ def test_recordings_of_the_same_words_stay(tmp_path):
 
 def test_columns_of_one_split_stay(tmp_path):
     train = pandas.DataFrame({"x": range(50), "label": list("ab") * 25, "note": [f"n{row}" for row in range(50)]})
-    test = pandas.DataFrame({"x": [*range(3), *range(50, 70)], "rater": [f"r{row}" for row in range(23)]})
+    test = pandas.DataFrame({"x": [*range(3), *range(50, 70)], "label": list("ab" * 12)[:23],
+                             "rater": [f"r{row}" for row in range(23)]})
     files = ["--train", write(train, tmp_path / "train.parquet"), "--test", write(test, tmp_path / "test.parquet")]
     made = clean(tmp_path / "clean", *files)
     changes = made.pop("changes")
     # Training knows the first three rows of test, but not who rated them: they move, and lose nothing.
     assert set(changes["change"]) == {"moved"} and len(changes) == 3
     assert list(made["train"].columns) == ["x", "label", "note", "rater"]
-    assert list(made["test"].columns) == ["x", "rater"]
+    assert list(made["test"].columns) == ["x", "label", "rater"]
     assert made["train"]["rater"].dropna().tolist() == ["r0", "r1", "r2"] and made["train"]["note"].notna().sum() == 50
     # Without that column they say nothing new.
-    files = ["--train", tmp_path / "train.parquet", "--test", write(test[["x"]], tmp_path / "test.parquet")]
+    files = ["--train", tmp_path / "train.parquet", "--test", write(test[["x", "label"]], tmp_path / "test.parquet")]
     changes = clean(tmp_path / "fewer", *files)["changes"]
     assert set(changes["change"]) == {"dropped"} and len(changes) == 3
 
@@ -105,6 +106,7 @@ def test_leaks_between_splits_are_mended(tmp_path):
     table = planted()
     train, test = table[:700].reset_index(drop=True), table[700:].reset_index(drop=True)
     files = ["--train", write(train, tmp_path / "train.parquet"), "--test", write(test, tmp_path / "test.parquet")]
+    files += ["--max-loss", 1]
     made = clean(tmp_path / "clean", *files, "--text", "text", "--label", "label")
     changes = made.pop("changes")
     splits = {"train": train, "test": test}
@@ -197,12 +199,12 @@ def test_types_that_differ_become_texts(tmp_path):
     folder.mkdir()
     for name, kind, first in (("train", pyarrow.int32(), 0), ("test", pyarrow.float32(), 20)):
         table = pyarrow.table({"n": pyarrow.array(range(40), pyarrow.int64()),
-                               "list": pyarrow.array([[row] for row in range(first, first + 40)], pyarrow.list_(kind)),
-                               "group": pyarrow.array([row // 4 for row in range(40)])})
+                               "list": pyarrow.array([[5 * first + row] for row in range(40)], pyarrow.list_(kind)),
+                               "group": pyarrow.array([(first + row) // 4 for row in range(40)])})
         pyarrow.parquet.write_table(table, folder / f"{name}.parquet")
     run(folder, "--group", "group", "--write-clean", tmp_path / "clean", "--checks", "stats.columns", expect=(0,))
     made = pyarrow.parquet.read_table(tmp_path / "clean" / "train.parquet")
-    assert made.num_rows == 80 and pyarrow.types.is_string(made.column("list").type)
+    assert made.num_rows == 60 and pyarrow.types.is_string(made.column("list").type)
 
 
 @pytest.mark.parametrize("kind", ["union", "interval"])

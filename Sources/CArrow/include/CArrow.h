@@ -34,6 +34,8 @@ typedef struct {
     const int64_t *offsets;
     /// Whether invalid UTF-8 was replaced with U+FFFD.
     bool has_replaced_text;
+    /// Whether the texts are lists or structs, written as JSON.
+    bool is_nested;
 } quorum_column;
 
 // MARK: - Reading

@@ -51,15 +51,22 @@ struct Measurement: Codable {
     var values: ReportValue
     var examples: [ReportValue] = []
     var figures: [Figure] = []
+    /// The number of rows that the finding is about, for each split or each of `splitPairs`.
+    var extent: [Int] = []
+    /// The checks whose alarm this one only repeats, if theirs is as severe and its `extent` is no smaller.
+    var possibleCauses: [String] = []
     /// Lists all rows that the finding is about, on request. Nil if it is not about rows, or in a distributed job.
     var rows: (() -> [FlaggedRow])? = nil
 
-    private enum CodingKeys: CodingKey { case verdict, summary, advice, values, examples, figures }
+    private enum CodingKeys: CodingKey {
+        case verdict, summary, advice, values, examples, figures, extent, possibleCauses
+    }
 }
 
 extension Check {
     var thresholds: [Threshold] { [] }
 
+    /// The result, which names no cause yet; see `Measures.results(of:)`.
     func result(of finding: Finding) -> CheckResult {
         switch finding {
         case .skipped(let reason):

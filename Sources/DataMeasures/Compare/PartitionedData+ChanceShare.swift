@@ -31,6 +31,7 @@ extension PartitionedData {
 
     /// Whether a definition compares free text, binary data, or the names of recordings or pictures.
     private func hasTextOrMedia(_ variant: RowEquality) throws -> Bool {
+        if schema.hasParts { return true }
         let names = comparedColumns(variant)
         let contents = parts.reduce("chance.contents.\(variant)") { part in
             names.map { part.columns(named: $0).map(ColumnContent.init) }

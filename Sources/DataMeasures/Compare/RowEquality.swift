@@ -6,10 +6,12 @@ enum RowEquality: String, Codable {
     case raw
     /// The compared columns, ignoring differences in case, white space and Unicode composition.
     case normalised
-    /// All compared columns but the label.
+    /// All compared columns but the label and other targets.
     case features
-    /// Only the prompt, ignoring the response.
+    /// Only the normalised input of examples with parts, such as the prompt without the response.
     case prompts
+
+    var isNormalised: Bool { self == .normalised || self == .prompts }
 }
 
 extension MeasurementContext {
@@ -22,8 +24,9 @@ extension MeasurementContext {
             compared.contains { outline.type(of: $0, in: split) == .utf8 }
         }
         if hasText { variants.append(.normalised) }
-        if let label = roles.label?.column, compared.contains(label), compared.count > 1 { variants.append(.features) }
-        if roles.answer != nil, compared.count > 1 { variants.append(.prompts) }
+        let features = comparedColumns(.features)
+        if !features.isEmpty, features.count < compared.count { variants.append(.features) }
+        if schema.hasParts, features.count > 1 { variants.append(.prompts) }
         return variants
     }
 
@@ -37,8 +40,9 @@ extension MeasurementContext {
     func comparedColumns(_ variant: RowEquality) -> [String] {
         switch variant {
         case .raw, .normalised: outline.comparedColumns
-        case .features: outline.comparedColumns.filter { $0 != roles.label?.column }
-        case .prompts: [roles.text?.column].compactMap { $0 }
+        case .features:
+            outline.comparedColumns.filter { $0 != roles.label?.column && !schema.targetColumns.contains($0) }
+        case .prompts: [schema.inputColumn].compactMap { $0 }
         }
     }
 }

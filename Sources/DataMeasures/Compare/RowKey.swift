@@ -46,7 +46,7 @@ extension RowKey {
 extension MeasuredData {
     /// The key of each row, by split. Rows have the same key if `rowGroups(variant)` would group them.
     func rowKeys(_ variant: RowEquality) -> [[RowKey]] {
-        rowKeys(by: comparedColumns(variant), normalised: variant == .normalised)
+        rowKeys(by: comparedColumns(variant), normalised: variant.isNormalised)
     }
 
     /// The keys that correspond to `rowGroups(by:normalised:)`.

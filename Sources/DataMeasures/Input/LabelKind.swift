@@ -19,11 +19,11 @@ struct LabelKind: Mergeable {
 
     /// - Parameters:
     ///   - labels: All labels, or those of one bucket.
-    ///   - areBinary: Whether they are raw bytes, which are no numbers even if they look so.
-    init(_ labels: ValueCounts, areBinary: Bool) {
+    ///   - areNames: Whether they are raw bytes or tags, which are no numbers even if they look so.
+    init(_ labels: ValueCounts, areNames: Bool) {
         count = labels.count
         labeledRows = labels.counts.joined().reduce(0, +)
-        let parsed = areBinary ? nil : labels.values.asNumbers()
+        let parsed = areNames ? nil : labels.values.asNumbers()
         let numbers = Set((parsed ?? []).filter { !$0.isNaN })
         areNumbers = parsed != nil
         areWhole = numbers.allSatisfy { $0 == $0.rounded() }

@@ -7,7 +7,10 @@ extension MeasurementContext {
         [roles.id, roles.label].compactMap { $0?.column } + (roles.text.map { [$0.column] } ?? shownWithoutText)
     }
 
-    fileprivate var shownWithoutText: [String] { Array(outline.comparedColumns.prefix(6)) }
+    /// A picture is shown by its path.
+    fileprivate var shownWithoutText: [String] {
+        schema.hasParts ? schema.input.map(\.source) : Array(outline.comparedColumns.prefix(6))
+    }
 }
 
 extension MeasuredData {

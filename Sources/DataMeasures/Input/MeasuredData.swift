@@ -14,6 +14,8 @@ final class MeasuredData: MeasurementContext {
     let outline: DatasetOutline
     let settings: MeasureSettings
     private var groups: [Variant: RowGroups] = [:]
+    private var joinedTexts: [SimilarityScope: [PackedTexts]] = [:]
+    private var similar: [SimilarityScope: SimilarRows] = [:]
     private let cache: ColumnCache
 
     /// - Parameter outline: The whole dataset, if `input` is only a part of it.
@@ -28,7 +30,7 @@ final class MeasuredData: MeasurementContext {
 
     /// Whether the label is a regression target rather than a class.
     private(set) lazy var labelIsContinuous =
-        labelCodes.map { LabelKind(ValueCounts($0), areBinary: labelIsBinary).isContinuous } ?? false
+        labelCodes.map { LabelKind(ValueCounts($0), areNames: labelsAreNames).isContinuous } ?? false
     /// Whether the texts are sentences rather than names or categories.
     private(set) lazy var textIsProse = computeTextIsProse()
 
@@ -38,7 +40,7 @@ final class MeasuredData: MeasurementContext {
         let names = comparedColumns(variant)
         let computed =
             variant == .normalised && names.allSatisfy(isNormalised)
-            ? rowGroups(.raw) : rowGroups(by: names, normalised: variant == .normalised)
+            ? rowGroups(.raw) : rowGroups(by: names, normalised: variant.isNormalised)
         groups[variant] = computed
         return computed
     }
@@ -71,11 +73,25 @@ final class MeasuredData: MeasurementContext {
         return ComparedColumn.coded(codes, columns, normalised: normalised)
     }
 
-    /// The near-duplicate texts, or nil if there is no prose to compare.
-    private(set) lazy var similarRows: SimilarRows? = {
-        guard reasonForNoProse == nil, let text = roles.text?.column else { return nil }
-        return SimilarRows(columns(named: text), threads: settings.threads)
-    }()
+    /// The near-duplicate inputs, or nil if there is no prose to compare.
+    var similarRows: SimilarRows? { reasonForNoProse == nil ? similarRows(.inputs) : nil }
+
+    /// - Precondition: There is a text column.
+    func similarRows(_ scope: SimilarityScope) -> SimilarRows {
+        if let cached = similar[scope] { return cached }
+        let computed = SimilarRows(similarityTexts(scope), threads: settings.threads)
+        (similar[scope], joinedTexts[scope]) = (computed, nil)
+        return computed
+    }
+
+    /// The texts of each split by which rows are near duplicates.
+    func similarityTexts(_ scope: SimilarityScope) -> [PackedTexts] {
+        guard schema.hasParts else { return columns(named: roles.text!.column).map(PackedTexts.init) }
+        if let cached = joinedTexts[scope] { return cached }
+        let computed = splits.map { PackedTexts(schema.similarityTexts(in: $0.table, withTarget: scope == .examples)) }
+        joinedTexts[scope] = computed
+        return computed
+    }
 
     /// The tokenised text column.
     private lazy var textSampler = TextSampler { [input, settings] number in

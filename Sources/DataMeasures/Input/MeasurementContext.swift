@@ -9,6 +9,8 @@ protocol MeasurementContext {
 extension MeasurementContext {
     var roles: ColumnRoles { outline.roles }
 
+    var schema: ExampleSchema { outline.roles.schema }
+
     /// The value of a threshold in this run.
     subscript(_ threshold: Threshold) -> Double { settings.thresholds[threshold.name] ?? threshold.defaultValue }
 
@@ -43,7 +45,11 @@ extension MeasurementContext {
     /// The label column, if any split has it. A test split may be unlabeled.
     var labelColumn: String? { outline.splits.indices.contains(where: hasLabels) ? roles.label?.column : nil }
 
-    func hasLabels(_ split: Int) -> Bool { roles.label.flatMap { outline.type(of: $0.column, in: split) } != nil }
+    /// - Parameter table: An index into the splits; one more than the last for the reference.
+    func hasLabels(_ table: Int) -> Bool {
+        roles.label.flatMap { outline.type(of: $0.column, in: table) } != nil
+            && !roles.unlabeledSplits.contains(outline.tables[table].name)
+    }
 
     var labelIsBinary: Bool {
         guard let label = labelColumn else { return false }
@@ -52,6 +58,24 @@ extension MeasurementContext {
 
     /// Whether the text is the model's only input.
     var inputIsText: Bool { comparedColumns(.features) == [roles.text?.column] }
+
+    /// The columns with the text of the input and of the target.
+    var textColumns: [String] {
+        let (text, answer) = (roles.text?.column, roles.answer?.column)
+        return [text, answer == text ? nil : answer].compactMap { $0 }.filter(hasColumn)
+    }
+
+    /// Whether the labels are no quantities, even if they look like numbers.
+    var labelsAreNames: Bool { labelIsBinary || schema.isMultiLabel || schema.hasSingleTags }
+
+    /// All texts that a model sees, including the system messages that are not compared.
+    var trainedColumns: [String] { textColumns + schema.instructions.map(\.column).filter(hasColumn) }
+
+    /// Whether a model sees a column as it is, instead of a text made from it or not at all.
+    func isFeature(_ column: String) -> Bool {
+        !schema.metadata.contains(column) && !schema.replaced.contains(column) && !outline.bookkeeping.contains(column)
+            && !schema.targetColumns.contains(column)
+    }
 
     // MARK: - Reasons to skip a check
 

@@ -19,16 +19,16 @@ enum FeatureKind: Equatable {
 extension PartitionedData {
     /// The feature columns that all of the tables have, with their kinds, in column order.
     ///
-    /// Text, identifier, time, group, split and bookkeeping columns are excluded, and so is the label unless asked for.
+    /// Text, identifier, time, group, split and metadata columns are excluded, and so is the label unless asked for.
     ///
     /// - Parameter tables: Indices into the splits; one more than the last for the reference.
     func featureKinds(in tables: [Int], label: Bool) throws -> [(name: String, kind: FeatureKind)] {
         let unused =
             [roles.id, roles.text, roles.answer, roles.time, roles.split] + roles.groups + roles.otherIDs
             + (label ? [] : [roles.label])
-        let excluded = Set(unused.compactMap { $0?.column }).union(outline.bookkeeping).union(roles.conversationSources)
+        let excluded = Set(unused.compactMap { $0?.column })
         let names = outline.tables[tables[0]].columnNames.filter { name in
-            !excluded.contains(name) && !roles.isProbability(name) && !roles.containsLabel(name)
+            !excluded.contains(name) && isFeature(name) && !roles.isProbability(name) && !roles.containsLabel(name)
                 && tables.allSatisfy { outline.type(of: name, in: $0) != nil }
         }
         if !tables.contains(splits.count) {

@@ -18,14 +18,14 @@ package struct MeasureJob: Codable {
     private let identityTerms: [String]?
     private let lexicon: [String: [String]]
     /// Nil if the job measures.
-    private let keptSplits: [String]?
+    private let cleaning: CleanOptions?
 
-    /// - Parameter keptSplits: If not nil, the job cleans instead of measuring, and leaves these splits unchanged.
+    /// - Parameter cleaning: If not nil, the job cleans instead of measuring.
     package init(
         _ layout: PartLayout, roles: ColumnRoles, options: ReadingOptions, settings: MeasureSettings,
-        cleaningAllBut keptSplits: [String]? = nil
+        cleaning: CleanOptions? = nil
     ) {
-        self.keptSplits = keptSplits
+        self.cleaning = cleaning
         self.layout = layout
         self.roles = roles
         (separator, hasHeader) = (options.tables.separator, options.tables.hasHeader)
@@ -58,14 +58,14 @@ package struct MeasureJob: Codable {
             let dataset = try PartitionedDataset(
                 layout, input: input, roles: roles, options: options, threads: threads, job: job)
             let data = PartitionedData(dataset, settings: settings)
-            if let keptSplits {
-                try data.locatingRecordings().writeChanges(keeping: keptSplits, listingAllRows: layout.isOneTable)
+            if let cleaning {
+                try data.locatingRecordings().writeChanges(cleaning, listingAllRows: layout.isOneTable)
                 return { Report(of: data, [], seconds: $0) }
             }
-            let results = try Measures.checks(chosenBy: settings).mapTogether { check in
-                check.result(of: try job.remember("finding.\(check.id)") { try check.measure(data) })
+            let findings = try Measures.checks(chosenBy: settings).mapTogether { check in
+                (check: check, finding: try job.remember("finding.\(check.id)") { try check.measure(data) })
             }
-            return { Report(of: data, results, seconds: $0) }
+            return { Report(of: data, Measures.results(of: findings), seconds: $0) }
         }
     }
 }

@@ -38,8 +38,9 @@ final class PartitionedData: MeasurementContext {
 
     /// Nil if no split has labels.
     func labelKind() throws -> LabelKind? {
-        try labelColumn.map {
-            try valueCounts($0).reduce("label_kind") { LabelKind($0, areBinary: self.labelIsBinary) }.get()
+        let areNames = labelsAreNames
+        return try labelColumn.map {
+            try valueCounts($0).reduce("label_kind(\($0))") { LabelKind($0, areNames: areNames) }.get()
         }
     }
 

@@ -7,6 +7,9 @@ struct RowDescription: Codable {
     /// The location as one value: a number, or an object if the split has several files.
     let location: ReportValue
 
+    /// The excerpt that the example shows.
+    var text: String { ReportValue.object(example)["text"]?.stringValue ?? "" }
+
     init(_ data: MeasuredData, table: Int, row: Int) {
         example = table < data.splits.count ? data.example(split: table, row: row) : []
         location = data.input[table: table].reportedLocation(of: row)

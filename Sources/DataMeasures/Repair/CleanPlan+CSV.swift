@@ -16,7 +16,7 @@ extension CleanPlan {
                 let change = isChanged ? remaining.popFirst() : nil
                 csv.appendLine(split: split, row: row) { line in
                     line.append(destination.map { splits[$0] })
-                    line.append(change?.reason.rawValue)
+                    line.append(change?.explanation)
                     line.append(change?.kept.map { input.splits[$0.split].name })
                     line.append(change?.kept.map { input.splits[$0.split].position($0.row) })
                 }

@@ -6,27 +6,39 @@ internal import TableIO
 extension CleanPlan {
     /// Atomically creates a folder with the cleaned splits and `changes.csv`, which explains each dropped or moved row.
     ///
-    /// CSV and TSV input is written as CSV, and everything else as Parquet. Parquet and Arrow types and metadata are
-    /// preserved if all sources of a split agree on them. Recordings are not copied; their paths become relative to the
-    /// new folder.
+    /// CSV and TSV input is written as CSV, and everything else as Parquet, with the types that came in. Recordings and
+    /// pictures are not copied; their paths become relative to the new folder.
     ///
     /// - Parameter folder: A folder that is empty or does not exist.
     public func write(_ input: Dataset, to folder: String) throws(DatasetError) {
+        _ = try write(input, to: folder, inInputFormat: false)
+    }
+
+    /// - Parameter inInputFormat: Whether to write JSON, TSV and CoNLL input as such.
+    /// - Returns: Notes on what could not be written as it came in.
+    package func write(_ input: Dataset, to folder: String, inInputFormat: Bool) throws(DatasetError) -> [String] {
+        let own = CleanFormat(of: input)
+        let format = inInputFormat ? own ?? .parquet : own?.isDelimited == true ? .csv : .parquet
+        var notes: Set<String> =
+            inInputFormat && own == nil ? ["the input's format cannot be written, so this is Parquet"] : []
         if let name = splits.first(where: { !SplitName.isFileName($0) }) {
             throw DatasetError("bad_split", folder, "split '\(name)' is not a valid file name; rename it")
         }
         do {
             let staged = try StagedFolder(for: folder)
-            let located = input.withRelativeRecordingPaths(from: staged.destination)
+            let located = input.withRelativeMediaPaths(from: staged.destination)
             for (output, name) in splits.enumerated() {
                 if let sources = try sources(input, output) {
                     try RowCopy.write(sources, to: "\(staged.path)/\(name).parquet")
+                } else if format == .jsonl, let lines = try lines(input, output) {
+                    try lines.write(to: URL(filePath: "\(staged.path)/\(name).jsonl"))
                 } else {
-                    try write(table(located, output), to: "\(staged.path)/\(name)", isText: Self.isText(input))
+                    notes.formUnion(try format.write(table(located, output), to: "\(staged.path)/\(name)"))
                 }
             }
             try CSVFile.write(changeTable(input), to: "\(staged.path)/changes.csv")
             try staged.publish()
+            return notes.sorted()
         } catch let error as FileError {
             throw DatasetError(error)
         } catch let error as TableError {
@@ -38,18 +50,9 @@ extension CleanPlan {
         }
     }
 
-    private static func isText(_ input: Dataset) -> Bool {
-        input.splits.allSatisfy { split in
-            let paths = split.files.isEmpty ? [split.path ?? ""] : split.files.map(\.path)
-            return paths.allSatisfy { path in
-                [".csv", ".tsv", ".tab"].contains { path.lowercased().hasSuffix($0) }
-            }
-        }
-    }
-
     /// The source files and rows of an output split, or nil if the rows cannot be copied verbatim.
     private func sources(_ input: Dataset, _ output: Int) throws(TableError) -> [RowCopy.Source]? {
-        guard !input.hasRecordingPaths else { return nil }
+        guard input.mediaPathColumn == nil else { return nil }
         var sources: [RowCopy.Source] = []
         for split in contributors(input, output) {
             let part = input.splits[split]
@@ -64,21 +67,26 @@ extension CleanPlan {
         return try RowCopy.haveSameSchema(sources.map(\.path)) ? sources : nil
     }
 
+    /// The lines of an output split, or nil if they cannot be copied verbatim.
+    private func lines(_ input: Dataset, _ output: Int) throws -> Data? {
+        guard input.mediaPathColumn == nil, !input.splits.contains(where: { SQuADFile.wasFlattened($0.table) }) else {
+            return nil
+        }
+        var all = Data()
+        for (index, split) in input.splits.enumerated() {
+            let own = rows[output].filter { $0.split == index }.map(\.row)
+            guard let lines = try LineCopy.lines(own, of: split) else { return nil }
+            all += lines
+        }
+        return all
+    }
+
     /// The input splits that supply rows to an output split. The split of the same name comes first, which preserves
     /// its column order.
     private func contributors(_ input: Dataset, _ output: Int) -> [Int] {
         let from = Set(rows[output].map(\.split))
         guard input.splits.count > 1 else { return [0] }
         return [output] + input.splits.indices.filter { $0 != output && from.contains($0) }
-    }
-
-    private func write(_ table: Table, to path: String, isText: Bool) throws {
-        if isText { return try CSVFile.write(table, to: path + ".csv") }
-        let writer = try ParquetWriter(
-            path: path + ".parquet", schema: table.columns.map { ParquetField(name: $0.name, type: $0.fieldType) },
-            metadata: [:])
-        try writer.write(table)
-        try writer.close()
     }
 
     /// Builds an output split with the union of its contributors' columns, filling gaps with nulls.
@@ -113,21 +121,9 @@ extension CleanPlan {
                 column("split") { input.splits[$0.split].name },
                 column("row") { "\(input.splits[$0.split].fileRow($0.row))" },
                 column("change") { $0.to == nil ? "dropped" : "moved" }, column("to") { $0.to.map { splits[$0] } },
-                column("reason") { $0.reason.rawValue },
+                column("reason") { $0.explanation },
                 column("kept_split") { $0.kept.map { input.splits[$0.split].name } },
                 column("kept_row") { $0.kept.map { "\(input.splits[$0.split].fileRow($0.row))" } },
             ] + files + keptFiles)
-    }
-}
-
-extension Column {
-    fileprivate var fieldType: ParquetField.FieldType {
-        switch storage {
-        case .utf8: .utf8
-        case .binary: .binary
-        case .int64: .int64
-        case .float64: .float64
-        case .bool: .bool
-        }
     }
 }

@@ -5,10 +5,11 @@ internal import DatasetReader
 /// - Rows that are equal after normalisation, ignoring the identifier and split columns, are kept once. The training
 ///   copy is preferred, because an evaluation row seen in training measures nothing. Otherwise the first split wins.
 ///   Rows that differ at all, such as one text with two labels, are kept. So is a duplicate that has a column which the
-///   kept row's split lacks.
+///   kept row's split lacks, and so are rows that are equal by chance.
 /// - Related rows end up in one split: rows with the same input, near-duplicate texts, and rows of one group. They move
 ///   to the split that has most of them, or to training on a tie. For transcripts the input is the recording, so equal
 ///   text does not make rows related.
+/// - A row without a label is dropped instead of moving into training. So is one that holds an item of the reference.
 /// - Splits listed in `keeping` are unchanged. Their duplicates and related rows are dropped from the other splits.
 /// - A single split is divided 80/10/10 into training, validation and test, stratified by label and keeping related
 ///   rows together.
@@ -28,6 +29,8 @@ public struct CleanPlan: Sendable {
         /// The destination as an index into the plan's `splits`, or nil if the row is dropped.
         public let to: Int?
         public let reason: Reason
+        /// The reason in words. It tells apart the rows that are `related` to the reference, or that lack a label.
+        public let explanation: String
         /// The row that is kept instead.
         public let kept: (split: Int, row: Int)?
     }
@@ -39,13 +42,29 @@ public struct CleanPlan: Sendable {
     public let changes: [Change]
 
     /// - Parameter keeping: The names of splits to leave unchanged, such as a benchmark's test set.
-    /// - Throws: If rows cannot be compared, the input is a tar archive, or `keeping` is invalid or empties a split.
+    /// - Throws: If rows cannot be compared, the input is a tar archive, `keeping` is invalid, or a split would lose
+    ///   most of its rows.
     public init(
         _ input: Dataset, settings: MeasureSettings = MeasureSettings(), keeping: [String] = []
     ) throws(DatasetError) {
-        let data = MeasuredData(input.locatingRecordings(), settings: settings)
-        let rules = try CleanRules(data, keeping: keeping)
-        let equal = data.rowGroups(by: rules.comparedColumns, normalised: true)
+        try self.init(input, settings: settings, options: CleanOptions(keptSplits: keeping))
+    }
+
+    public init(_ input: Dataset, settings: MeasureSettings = MeasureSettings(), options: CleanOptions)
+        throws(DatasetError)
+    {
+        let partitioned = PartitionedData(PartitionedDataset(input.locatingRecordings()), settings: settings)
+        let (data, rules): (MeasuredData, CleanRules)
+        do {
+            (data, rules) = (try partitioned.parts.whole!, try CleanRules(partitioned, options: options))
+        } catch {
+            // Nothing else can be thrown, because a local job has no summary to wait for.
+            throw error as! DatasetError
+        }
+        let equal =
+            rules.comparedColumns.map { data.rowGroups(by: $0, normalised: true) }
+            ?? RowGroups(keys: [rules.keys(in: data)])
+        let (isContaminated, isUnlabeled) = (rules.contamination(in: data), rules.missingLabels(in: data))
         var keptRows = [(split: Int, row: Int)?](repeating: nil, count: equal.groupCount)
         for split in data.splits.indices.sorted(by: { rules.rank(of: $0) < rules.rank(of: $1) }) {
             for (row, group) in equal.groupOfRow[split].enumerated() where keptRows[Int(group)] == nil {
@@ -53,7 +72,7 @@ public struct CleanPlan: Sendable {
             }
         }
         // Groups of equal rows with a relative in a preserved split are dropped. The rest move as connected components.
-        let relations = RowRelations(data)
+        let relations = RowRelations(data, rules: rules)
         let relatives = relations.relatives(ofRowsIn: rules.preserved, equal)
         let components = RowComponents(data, equal, relations) { relatives[$0] != nil }
         let destinations =
@@ -63,19 +82,25 @@ public struct CleanPlan: Sendable {
             : components.assignByMajority(keptRows.map { $0!.split }, rules)
         var rows = [[(split: Int, row: Int)]](repeating: [], count: rules.outputs.count)
         var changes: [Change] = []
+        var copies = data.splits.map { _ in 0 }
         for split in data.splits.indices {
             for (row, number) in equal.groupOfRow[split].enumerated() {
                 let (kept, relative) = (keptRows[Int(number)]!, relatives[Int(number)])
                 let group = CleanRules.Group(
-                    keptSplit: kept.split, hasRelative: relative != nil, destination: destinations[Int(number)])
-                let (to, reason) = rules.outcome(split: split, isKept: kept == (split, row), in: group)
+                    keptSplit: kept.split, hasRelative: relative != nil, isContaminated: isContaminated[split][row],
+                    isUnlabeled: isUnlabeled[split][row], destination: destinations[Int(number)])
+                let (to, cause) = rules.outcome(split: split, isKept: kept == (split, row), in: group)
                 if let to { rows[to].append((split, row)) }
-                guard let reason else { continue }
-                let instead = reason == .duplicate ? kept : reason == .related ? relative : nil
-                changes.append(Change(split: split, row: row, to: to, reason: reason, kept: instead))
+                guard let cause else { continue }
+                if cause == .duplicate, kept.split == split { copies[split] += 1 }
+                let instead = cause == .duplicate ? kept : cause == .related ? relative : nil
+                changes.append(
+                    Change(
+                        split: split, row: row, to: to, reason: cause.reason, explanation: cause.explanation,
+                        kept: instead))
             }
         }
-        try rules.requireRowsLeft(rows.map(\.count))
+        try rules.requireRowsLeft(rows.map(\.count), copies: copies)
         splits = rules.outputs
         self.rows = rows
         self.changes = changes

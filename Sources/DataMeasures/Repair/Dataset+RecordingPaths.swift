@@ -20,9 +20,22 @@ extension Dataset {
             bookkeeping: bookkeeping, leftOut: leftOut)
     }
 
-    /// A copy with recording paths relative to `folder`.
-    func withRelativeRecordingPaths(from folder: String) -> Dataset {
-        guard let audio = roles.audio?.column, hasRecordingPaths else { return self }
+    /// The column with the paths of recordings, or else of pictures that are files.
+    var mediaPathColumn: String? {
+        if hasRecordingPaths { return roles.audio?.column }
+        return roles.schema.input.first { part in
+            part.reading == .pictures && part.hasContent
+                && splits.allSatisfy { split in
+                    let column = split.table[part.source]!
+                    return column.isUTF8
+                        && (0..<column.count).allSatisfy { column.text($0).map(MediaPath.isPicture) ?? true }
+                }
+        }?.source
+    }
+
+    /// A copy with the paths in `mediaPathColumn` relative to `folder`.
+    func withRelativeMediaPaths(from folder: String) -> Dataset {
+        guard let audio = mediaPathColumn else { return self }
         let base = URL(filePath: folder).resolvingSymlinksInPath().path.split(separator: "/")
         return Dataset(
             splits: splits.map { split in

@@ -1,12 +1,15 @@
 internal import DatasetReader
+internal import TableIO
 
-/// The relations that force rows into the same split: equal input, a shared group or near-duplicate text.
+/// The relations that force rows into the same split: equal input, a shared group or passage, or near-duplicate text.
 struct RowRelations {
     /// What related rows have in common, other than similar text.
     enum Definition {
         case input(RowEquality)
         case recording(column: String)
         case group(ColumnRoles.Role)
+        /// The column of a part that ties rows together. Empty cells tie nothing.
+        case part(column: String)
 
         /// Whether this is a group column detected by name rather than chosen by the user.
         var isDetected: Bool { if case .group(let role) = self { role.choice != .given } else { false } }
@@ -22,25 +25,35 @@ struct RowRelations {
     private let relations: [Relation]
     private let similar: SimilarRows?
 
-    init(_ data: MeasuredData) {
-        relations = Self.definitions(data).map { definition in
+    init(_ data: MeasuredData, rules: CleanRules) {
+        relations = Self.definitions(data, rules: rules).map { definition in
             let codes =
                 switch definition {
                 case .input(let variant): data.rowGroups(variant).groupOfRow
                 case .recording(let column): data.rowGroups(by: [column], normalised: false).groupOfRow
                 case .group(let role): data.valueCodes(role.column).codes
+                case .part(let column):
+                    zip(data.rowGroups(by: [column], normalised: true).groupOfRow, data.columns(named: column))
+                        .map { groups, column in zip(groups, Self.isFilled(column)).map { $1 ? $0 : -1 } }
                 }
             return Relation(codes: codes, isDetected: definition.isDetected)
         }
         similar = data.roles.textIsAnswer ? nil : data.similarRows
     }
 
-    static func definitions(_ data: some MeasurementContext) -> [Definition] {
+    /// Whether each cell has any text.
+    static func isFilled(_ column: Column) -> [Bool] {
+        let text = column.asText()
+        return (0..<text.count).map { !text.range($0).isEmpty }
+    }
+
+    static func definitions(_ data: some MeasurementContext, rules: CleanRules) -> [Definition] {
         let groups = data.roles.groups.filter { data.hasColumn($0.column) }.map(Definition.group)
         if data.roles.textIsAnswer || data.variants.isEmpty, let audio = data.roles.audio?.column {
             return [.recording(column: audio)] + groups
         }
-        return data.inputVariants.suffix(1).map(Definition.input) + groups
+        let parts = data.schema.parts.filter(\.tiesRows).map { Definition.part(column: $0.column) }
+        return [rules.inputEquality].compactMap { $0.map(Definition.input) } + parts + groups
     }
 
     /// The codes of every relation. Text similarity is treated as transitive.

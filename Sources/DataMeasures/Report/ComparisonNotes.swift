@@ -8,12 +8,21 @@ enum ComparisonNotes {
     static func sentences(_ data: PartitionedData) -> [String] {
         let compared = data.outline.comparedColumns
         guard !compared.isEmpty else { return ["rows are not compared: \(data.reasonForNoComparison)"] }
+        if data.schema.hasParts {
+            return [parts(data.schema)] + exclusions(data, compared + data.schema.parts.map(\.source))
+        }
         if let text = data.roles.text, compared == [text.column], hasOthers(data, than: text.column) {
             let reason = data.roles.textIsAnswer ? ", since it holds the annotators' answers" : ""
             return ["rows are compared by column '\(text.column)' alone" + reason]
         }
         let columns = compared.count == 1 ? "column" : "\(Wording.count(compared.count)) columns:"
         return ["rows are compared by \(columns) \(names(compared))"] + exclusions(data, compared)
+    }
+
+    private static func parts(_ schema: ExampleSchema) -> String {
+        let target = schema.target.isEmpty ? "" : ", and the target is \(names(schema.target.map(\.title)))"
+        return
+            "the input is \(names(schema.joinedInput.map(\.title)))\(target); --input and --target choose other columns"
     }
 
     private static func hasOthers(_ data: PartitionedData, than column: String) -> Bool {
@@ -40,7 +49,7 @@ enum ComparisonNotes {
             let canChange = id.choice != .given && data.outline.source == nil
             return "identifies rows" + (canChange ? "; --id none compares it" : "")
         }
-        if data.roles.conversationSources.contains(column) { return "its prompts and answers are compared instead" }
+        if column == data.roles.label?.column, !data.roles.unlabeledSplits.isEmpty { return "withheld in a split" }
         if column == data.roles.split?.column { return "names the split" }
         if column == "__key__" { return "names a sample" }
         if !data.hasColumn(column) { return "not in every split" }

@@ -77,10 +77,9 @@ public struct Gate: Equatable, Sendable {
     /// The ids of the checks that are named individually, and so must run.
     package var requiredChecks: Set<String> { Set(rules.filter(\.namesCheck).flatMap { $0.checks ?? [] }) }
 
-    /// The families that the rules name, but none of whose checks were chosen for a report.
-    package func familiesLeftOut(of report: Report) -> [String] {
-        let leftOut = rules.filter { !$0.namesCheck }.compactMap(\.checks)
-            .filter { $0.allSatisfy { report[check: $0] == nil } }
+    /// The families that the rules name, but none of whose checks are among the chosen ones.
+    package func families(without chosen: Set<String>) -> [String] {
+        let leftOut = rules.filter { !$0.namesCheck }.compactMap(\.checks).filter { $0.isDisjoint(with: chosen) }
         return Set(leftOut.joined().map { String($0.prefix { $0 != "." }) }).sorted()
     }
 

@@ -1,7 +1,7 @@
 /// An input that a check requires and the dataset lacks.
 enum MissingInput: CaseIterable {
     case splits, splitsOrReference, label, texts, recordings, times, groups, identifiers, votes, probabilities
-    case protectedColumns
+    case protectedColumns, parts, windows, reference
 
     /// The summary of a check that was skipped because this input is missing.
     var reason: String {
@@ -17,6 +17,9 @@ enum MissingInput: CaseIterable {
         case .votes: "there are no votes: no columns that name a task, a worker and a label"
         case .probabilities: "there are no probability columns, one per label (--probabilities PREFIX)"
         case .protectedColumns: "no protected column was specified (--protected) or detected by name"
+        case .parts: "the examples do not have several parts, as chats and pairs do"
+        case .windows: "the rows are not windows of a time series"
+        case .reference: "there is no reference, such as a benchmark (--reference FILE)"
         }
     }
 
@@ -32,6 +35,9 @@ enum MissingInput: CaseIterable {
         case .votes: "votes from several annotators"
         case .probabilities: "a model's probabilities"
         case .protectedColumns: "protected columns"
+        case .parts: "examples with several parts"
+        case .windows: "windows of a time series"
+        case .reference: "a benchmark"
         }
     }
 
@@ -45,7 +51,8 @@ enum MissingInput: CaseIterable {
         case .times: "--time COLUMN"
         case .groups: "--group COLUMN"
         case .identifiers: "--id COLUMN"
-        case .votes: nil
+        case .votes, .parts, .windows: nil
+        case .reference: "--reference FILE"
         case .probabilities: "--probabilities PREFIX"
         case .protectedColumns: "--protected COLUMN"
         }

@@ -5,6 +5,15 @@ struct MissingInputNotes {
     /// Inputs that most datasets have. Each gets its own sentence, while all other inputs share one.
     private static let essential: [[MissingInput]] = [[.splits, .splitsOrReference], [.label]]
 
+    private static let (lacksInputs, hasOtherReasons) = (
+        "inputs that this dataset lacks", "could not run for other reasons"
+    )
+
+    /// Whether a sentence is about checks that few datasets need.
+    static func isDetail(_ sentence: String) -> Bool {
+        sentence.contains(lacksInputs) || sentence.contains(hasOtherReasons)
+    }
+
     /// Sentences without a final period. The essential input that blocks the most checks comes first.
     let sentences: [String]
 
@@ -30,11 +39,11 @@ struct MissingInputNotes {
         if !others.isEmpty {
             let list = others.map { input, _ in input.name + (option(input).map { " (\($0))" } ?? "") }
             let count = others.reduce(0) { $0 + $1.count }
-            sentences.append("\(checks(count)) inputs that this dataset lacks: \(list.joined(separator: ", "))")
+            sentences.append("\(checks(count)) \(Self.lacksInputs): \(list.joined(separator: ", "))")
         }
         if !remaining.isEmpty {
             let reasons = remaining.map { "\($0.id) (\($0.summary))" }.joined(separator: ", ")
-            sentences.append("\(Wording.count(remaining.count, "check")) could not run for other reasons: \(reasons)")
+            sentences.append("\(Wording.count(remaining.count, "check")) \(Self.hasOtherReasons): \(reasons)")
         }
         self.sentences = sentences
     }

@@ -28,6 +28,9 @@ public struct Report: Equatable, Sendable {
     /// The outcome of the gate, if one was applied.
     package var gateFailures: [Gate.Failure]?
 
+    /// The command that writes the dataset without its duplicates and leaks, if there is one.
+    package var repairCommand: String?
+
     /// The worst verdict of the checks that ran, or `skipped` if none did.
     ///
     /// A pass becomes `warn` if there are several splits and their rows could not be compared.
@@ -41,6 +44,22 @@ public struct Report: Equatable, Sendable {
         checks.enumerated().sorted { ($1.element.verdict, $0.offset) < ($0.element.verdict, $1.offset) }
             .map(\.element)
     }
+
+    /// The warnings and failures that repeat no other, most severe first.
+    var alarms: [CheckResult] { checksBySeverity.filter { $0.verdict > .pass && $0.cause == nil } }
+
+    /// The checks that only repeat an alarm.
+    func repeats(of alarm: CheckResult) -> [CheckResult] { checks.filter { $0.cause == alarm.id } }
+
+    /// The command that repairs what a check found, if cleaning does.
+    func repair(of alarm: CheckResult) -> String? { Self.repairedByCleaning.contains(alarm.id) ? repairCommand : nil }
+
+    private static let repairedByCleaning: Set = [
+        "duplicates.exact", "leakage.exact_overlap", "leakage.near_overlap", "leakage.group", "leakage.reference",
+    ]
+
+    /// What the examples are, such as "chats".
+    var shape: String? { settings["examples"]?["description"]?.stringValue }
 
     public subscript(check id: String) -> CheckResult? { checks.first { $0.id == id } }
 }
@@ -75,4 +94,6 @@ public struct CheckResult: Equatable, Sendable {
     public let examples: [ReportValue]
     /// Tables and charts that present `values`.
     public let figures: [Figure]
+    /// The id of the check whose warning or failure this one only repeats. Gates count both.
+    public internal(set) var cause: String?
 }

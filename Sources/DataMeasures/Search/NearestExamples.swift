@@ -74,16 +74,19 @@ public struct NearestExamples: Sendable {
     private static func byText(
         _ text: String, _ data: MeasuredData, _ limit: Int
     ) throws(DatasetError) -> (String, [Match]) {
-        guard let column = data.roles.text?.column, data.hasColumn(column) else {
+        guard !data.textColumns.isEmpty else {
             throw DatasetError(
                 "no_text", Self.sourceName(of: data), "no text column was found; name one with --text")
         }
         guard let search = TextSearch(text) else {
             throw DatasetError("empty_query", "the text to search for", "it is empty")
         }
-        return (
-            search.method, search.nearest(data.columns(named: column), limit: limit, threads: data.settings.threads)
-        )
+        // A row counts by its input or by its target, whichever is more similar.
+        let matches = data.textColumns.flatMap {
+            search.nearest(data.columns(named: $0), limit: limit, threads: data.settings.threads)
+        }.sorted(by: Match.isBefore)
+        var seen: Set<[Int]> = []
+        return (search.method, Array(matches.filter { seen.insert([$0.split, $0.row]).inserted }.prefix(limit)))
     }
 
     private static func byRow(

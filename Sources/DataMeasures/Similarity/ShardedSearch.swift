@@ -16,27 +16,29 @@ struct ShardedSearch {
     /// The number of near-duplicate pairs of classes.
     let nearPairCount: Deferred<Int>
 
-    init(_ parts: Partitioned<KeyedPart>, of data: PartitionedData) {
+    init(_ parts: Partitioned<KeyedPart>, of data: PartitionedData, scope: SimilarityScope) {
         let (splits, threads) = (data.splits.count, data.settings.threads)
-        let boilerplate = Self.boilerplate(parts, rowCount: data.rowCount)
-        let tallies = parts.map(LabelTally.all).combinedByKey("similar.rows", maxLabels: .max)
-        let shards = parts.map { ClassTexts($0, texts: $0.data.packedTexts) { 0..<$0.count } }
-            .shuffled("similar.texts", divide: { $0.divided(among: $1) }, merge: { ClassTexts(joining: $0) })
+        let boilerplate = Self.boilerplate(parts, rowCount: data.rowCount, scope: scope)
+        let tallies = parts.map(LabelTally.all).combinedByKey("\(scope.rawValue).rows", maxLabels: .max)
+        let shards = parts.map { ClassTexts($0, texts: $0.data.similarityTexts(scope)) { 0..<$0.count } }
+            .shuffled("\(scope.rawValue).texts", divide: { $0.divided(among: $1) }, merge: { ClassTexts(joining: $0) })
             .enumerated().map { ShardTexts($0.element.texts, shard: $0.number) }
 
         let postings = shards.zip(tallies).zip(boilerplate).map { shard, boilerplate in
             let splits = shard.1.byKey.map { Set($0.lazy.map(\.split)).sorted() }
             return ShardPostings(shard.0, splits: splits, boilerplate: boilerplate, threads: threads)
         }
-        let lists = postings.map(\.bands).shuffledByKey("similar.bands")
-            .zip(postings.map(\.passages).shuffledByKey("similar.passages"))
+        let lists = postings.map(\.bands).shuffledByKey("\(scope.rawValue).bands")
+            .zip(postings.map(\.passages).shuffledByKey("\(scope.rawValue).passages"))
             .map { PostingLists(bands: $0, passages: $1) }
-        hasOversizedBuckets = lists.reduce("similar.oversized") { $0.oversizedBuckets.count }.map { $0 > 0 }
+        hasOversizedBuckets = lists.reduce("\(scope.rawValue).oversized") { $0.oversizedBuckets.count }.map { $0 > 0 }
 
-        let candidates = lists.map(\.candidates).sent("similar.candidates") { candidate, _ in candidate.a.shard }
-            .map(Candidate.selected).zip(shards)
-            .sentWithTexts("similar.candidate_texts", text: \.a) { candidate, _ in candidate.b.shard }
-        let leaders = Self.leaders(lists, shards: shards, boilerplate: boilerplate, threads: threads)
+        let candidates = lists.map(\.candidates).sent("\(scope.rawValue).candidates") { candidate, _ in
+            candidate.a.shard
+        }
+        .map(Candidate.selected).zip(shards)
+        .sentWithTexts("\(scope.rawValue).candidate_texts", text: \.a) { candidate, _ in candidate.b.shard }
+        let leaders = Self.leaders(lists, shards: shards, boilerplate: boilerplate, threads: threads, scope: scope)
         let verified = candidates.zip(leaders).zip(shards.zip(boilerplate)).map { received, own in
             let (candidates, leaders) = received
             return VerifiedPair.all(
@@ -45,35 +47,36 @@ struct ShardedSearch {
         }
 
         let pairs = verified.shuffled(
-            "similar.pairs",
+            "\(scope.rawValue).pairs",
             divide: { pairs, _ in
                 var byShard = Dictionary(grouping: pairs, by: \.a.shard)
                 for pair in pairs where pair.a.shard != pair.b.shard { byShard[pair.b.shard, default: []].append(pair) }
                 return byShard.mapValues { Packed($0) }
             }, merge: { $0.flatMap(\.elements) }
         ).enumerated()
-        nearPairCount = pairs.reduce("similar.pair_count") { shard, pairs in
+        nearPairCount = pairs.reduce("\(scope.rawValue).pair_count") { shard, pairs in
             pairs.count { !$0.isContainment && $0.a.shard == shard }
         }
-        graph = Self.graph(pairs, tallies: tallies, splits: splits)
+        graph = Self.graph(pairs, tallies: tallies, splits: splits, scope: scope)
         self.tallies = tallies
     }
 
     /// Detects boilerplate in one task, and sends it to all shards.
-    private static func boilerplate(_ parts: Partitioned<KeyedPart>, rowCount: Int) -> Partitioned<BoilerplateShingles?>
-    {
+    private static func boilerplate(
+        _ parts: Partitioned<KeyedPart>, rowCount: Int, scope: SimilarityScope
+    ) -> Partitioned<BoilerplateShingles?> {
         parts.map { part in
-            ClassTexts(part, texts: part.data.packedTexts) {
+            ClassTexts(part, texts: part.data.similarityTexts(scope)) {
                 BoilerplateShingles.sampledRows(of: $0, rowCount: rowCount)
             }
         }
         .shuffled(
-            "similar.sample", divide: { sample, _ in sample.texts.count == 0 ? [:] : [0: sample] },
+            "\(scope.rawValue).sample", divide: { sample, _ in sample.texts.count == 0 ? [:] : [0: sample] },
             merge: { ClassTexts(joining: $0) }
         )
         .map { BoilerplateShingles([$0.texts], rowCount: rowCount) }
         .shuffled(
-            "similar.boilerplate",
+            "\(scope.rawValue).boilerplate",
             divide: { (found, buckets) -> [Int: BoilerplateShingles] in
                 guard let found else { return [:] }
                 return Dictionary(uniqueKeysWithValues: (0..<buckets.count).map { ($0, found) })
@@ -83,19 +86,20 @@ struct ShardedSearch {
     /// The leaders of the oversized buckets that each shard has texts in.
     private static func leaders(
         _ lists: Partitioned<PostingLists>, shards: Partitioned<ShardTexts>,
-        boilerplate: Partitioned<BoilerplateShingles?>, threads: Int
+        boilerplate: Partitioned<BoilerplateShingles?>, threads: Int, scope: SimilarityScope
     ) -> Partitioned<([Leader], ShardTexts)> {
-        let pools = lists.map(\.pools).sent("similar.pools") { member, _ in member.text.shard }.zip(shards)
-            .sentWithTexts("similar.pool_texts", text: \.text) { $1.bucket(of: $0.key) }
-        let receivers = lists.map(\.oversizedBuckets).sent("similar.pool_shards") { $1.bucket(of: $0.key) }
+        let pools = lists.map(\.pools).sent("\(scope.rawValue).pools") { member, _ in member.text.shard }.zip(shards)
+            .sentWithTexts("\(scope.rawValue).pool_texts", text: \.text) { $1.bucket(of: $0.key) }
+        let receivers = lists.map(\.oversizedBuckets).sent("\(scope.rawValue).pool_shards") { $1.bucket(of: $0.key) }
         return pools.zip(receivers.zip(boilerplate)).map { pools, other in
             (Leader.all(from: pools.0, texts: pools.1, for: other.0, boilerplate: other.1, threads: threads), pools.1)
-        }.sentWithTexts("similar.leaders", text: \.text) { leader, _ in leader.shard }
+        }.sentWithTexts("\(scope.rawValue).leaders", text: \.text) { leader, _ in leader.shard }
     }
 
     /// Sends the rows of each class to the shards of its neighbours.
     private static func graph(
-        _ pairs: Partitioned<(number: Int, element: [VerifiedPair])>, tallies: Partitioned<[LabelTally]>, splits: Int
+        _ pairs: Partitioned<(number: Int, element: [VerifiedPair])>, tallies: Partitioned<[LabelTally]>, splits: Int,
+        scope: SimilarityScope
     ) -> Partitioned<SimilarityGraph> {
         let own = pairs.zip(tallies)
         let neighbours = own.map { pairs, tallies -> [Int: [LabelTally]] in
@@ -107,7 +111,7 @@ struct ShardedSearch {
             let classes = tallies.byKey
             return wanted.mapValues { $0.sorted().flatMap { classes[$0] } }
         }.shuffled(
-            "similar.neighbours", divide: { byShard, _ in byShard.mapValues { Packed($0) } },
+            "\(scope.rawValue).neighbours", divide: { byShard, _ in byShard.mapValues { Packed($0) } },
             merge: { [0: $0.flatMap(\.elements)] })
         return own.zip(neighbours).map { own, neighbours in
             SimilarityGraph(own.0.element, shard: own.0.number, own: own.1, neighbours: neighbours[0]!, splits: splits)

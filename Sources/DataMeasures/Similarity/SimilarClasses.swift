@@ -19,23 +19,29 @@ struct SimilarClasses {
     /// Nil on one machine, where `SimilarRows` searches.
     private let search: ShardedSearch?
     private let splitCount: Int
+    private let scope: SimilarityScope
 
     /// - Precondition: `data.reasonForNoProse()` is nil.
-    init(_ data: PartitionedData) {
+    init(_ data: PartitionedData, scope: SimilarityScope = .inputs) {
+        self.scope = scope
         splitCount = data.splits.count
         guard !data.parts.job.isLocal else {
             search = nil
-            parts = data.parts.map { KeyedPart(whole: $0, groups: $0.similarRows!.classOfRow) }
-            graph = data.parts.map { SimilarityGraph($0.similarRows!, labels: $0.labelCodes) }
-            hasOversizedBuckets = data.parts.reduce("similar.oversized") { Single($0.similarRows!.hasOversizedBuckets) }
-                .map(\.value)
+            parts = data.parts.map { KeyedPart(whole: $0, groups: $0.similarRows(scope).classOfRow) }
+            graph = data.parts.map { SimilarityGraph($0.similarRows(scope), labels: $0.labelCodes) }
+            hasOversizedBuckets = data.parts.reduce("\(scope.rawValue).oversized") {
+                Single($0.similarRows(scope).hasOversizedBuckets)
+            }
+            .map(\.value)
             return
         }
         parts = data.parts.map { part in
-            let keys = part.packedTexts.map { $0.contentHashes().map { $0.map { RowKey(high: $0.high, low: $0.low) } } }
+            let keys = part.similarityTexts(scope).map {
+                $0.contentHashes().map { $0.map { RowKey(high: $0.high, low: $0.low) } }
+            }
             return KeyedPart(part) { keys[$0][$1] }
         }
-        let search = ShardedSearch(parts, of: data)
+        let search = ShardedSearch(parts, of: data, scope: scope)
         (self.search, graph, hasOversizedBuckets) = (search, search.graph, search.hasOversizedBuckets)
     }
 
@@ -55,9 +61,11 @@ struct SimilarClasses {
     /// The rows of some splits, grouped by cluster. Rows in other splits do not link clusters, and must be ignored.
     func clusters(in splits: [Int]) throws -> Partitioned<LabeledGroups> {
         guard let search else {
-            return parts.map { LabeledGroups(clustersOf: $0.data.similarRows!, in: splits, labels: $0.data.labelCodes) }
+            return parts.map { [scope] in
+                LabeledGroups(clustersOf: $0.data.similarRows(scope), in: splits, labels: $0.data.labelCodes)
+            }
         }
-        let name = "similar.clusters.\(splits.map(String.init).joined(separator: "+"))"
+        let name = "\(scope.rawValue).clusters.\(splits.map(String.init).joined(separator: "+"))"
         let edges = graph.map { graph in
             func occurs(_ textClass: Int32) -> Bool { splits.contains { graph.sizes[$0][Int(textClass)] > 0 } }
             return graph.near.filter { graph.owns($0) && occurs($0.a) && occurs($0.b) }.map {
@@ -92,9 +100,4 @@ extension LabeledGroups {
         }
         self.init(groups, groupCount: similar.classCount, labels: labels)
     }
-}
-
-extension MeasuredData {
-    /// The text column of each split.
-    var packedTexts: [PackedTexts] { columns(named: roles.text!.column).map(PackedTexts.init) }
 }

@@ -4,6 +4,9 @@ enum SimilarityMethod {
     static let threshold = 0.8
     static let containment = 0.9
 
+    /// The summary suffix for a search that did not verify every pair.
+    static let incomplete = "; the count is incomplete, because too many texts are alike to compare all pairs"
+
     static func reported(hasOversizedBuckets: Bool) -> ReportValue {
         [
             "threshold": .number(threshold), "containment_threshold": .number(containment),

@@ -8,10 +8,6 @@ extension PackedTexts {
     }
 }
 
-extension SimilarRows {
-    init(_ columns: [Column], threads: Int) { self.init(columns.map(PackedTexts.init), threads: threads) }
-}
-
 extension NGramCorpus {
     init(_ column: Column, threads: Int) { self.init(PackedTexts(column), threads: threads) }
 }

@@ -9,6 +9,7 @@ extension Report {
     /// The report as Markdown, for a pull request.
     public func markdown() -> String {
         var lines = ["# \(title)", "", headline + ".", ""]
+        let notes = [shape.map { "the examples are \($0)" }].compactMap { $0 } + notes
         if !notes.isEmpty { lines += notes.map { "- " + Self.escaped($0) } + [""] }
         lines += Self.table(
             ["Split", "Rows", "Columns", "File", "SHA-256"],
@@ -31,7 +32,10 @@ extension Report {
             lines += [
                 "## \(check.title) (`\(check.id)`): \(check.verdict.rawValue)", "", Self.escaped(check.summary), "",
             ]
-            if let advice = check.advice { lines += ["**What to do:** \(Self.escaped(advice))", ""] }
+            if let cause = check.cause { lines += ["This has the same cause as `\(cause)`.", ""] }
+            if let advice = check.advice, check.cause == nil {
+                lines += ["**What to do:** \(Self.escaped(advice))", ""]
+            }
             for case .table(let title, let columns, let rows) in check.figures {
                 lines += ["### \(Self.escaped(title))", ""]
                 lines += Self.table(columns, Array(rows.prefix(Self.maxMarkdownRows)))

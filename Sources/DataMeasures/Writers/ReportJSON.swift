@@ -114,6 +114,7 @@ extension Report {
                     [
                         "id": .text(check.id), "verdict": .text(check.verdict.rawValue),
                         "summary": .text(check.summary), "advice": ReportValue(check.advice),
+                        "cause": ReportValue(check.cause),
                         "values": check.values, "examples": .list(check.examples),
                     ]
                 }),

@@ -6,7 +6,7 @@ extension Dataset {
     /// - Parameter mayDivide: whether a single table may hold votes or several splits.
     init(
         assembling splits: [Split], reference: Split?, roles: ColumnRoles, options: ReadingOptions, mayDivide: Bool,
-        leftOut: [String] = [], threads: Int
+        leftOut: [String] = [], notes: [String] = [], threads: Int
     ) throws(DatasetError) {
         var tables = splits + [reference].compactMap { $0 }
         for index in splits.indices { tables[index].audioRoot = options.audioRoot }
@@ -17,7 +17,7 @@ extension Dataset {
             tables = try assembly.tables.parts.whole!
             self.init(
                 splits: reference == nil ? tables : tables.dropLast(), votes: assembly.votes, roles: assembly.roles,
-                reference: reference == nil ? nil : tables.last, leftOut: leftOut, notes: assembly.notes)
+                reference: reference == nil ? nil : tables.last, leftOut: leftOut, notes: notes + assembly.notes)
         } catch {
             // Nothing else can be thrown, because a local job has no summary to wait for.
             throw error as! DatasetError

@@ -15,6 +15,7 @@ struct DatasetAssembly {
     private(set) var facts: WholeColumnFacts?
     private let options: ReadingOptions
     private let mayDivide: Bool
+    private let threads: Int
 
     /// - Parameter mayDivide: whether a single table may hold votes or several splits.
     /// - Throws: if a specified column does not exist or is invalid, or the splits share no column.
@@ -22,6 +23,7 @@ struct DatasetAssembly {
         tables = raw
         self.roles = roles
         self.options = options
+        self.threads = threads
         self.mayDivide = mayDivide && raw.splits.count == 1
         notes = raw.readingNotes
         try removeEmptyRows()
@@ -29,7 +31,7 @@ struct DatasetAssembly {
         try tables.checkSharedColumns()
         try addNestedFields()
         self.roles = try roles.resolved(in: tables)
-        try normaliseValues(threads: threads)
+        try normaliseValues()
         let rule: SplitDivision.Rule?
         do {
             rule = try examineRows()
@@ -68,7 +70,7 @@ struct DatasetAssembly {
 
     /// Derives a column for each specified name that refers to a nested field.
     private mutating func addNestedFields() throws {
-        let names = roles.specifiedColumns.filter { $0.contains(".") }
+        let names = (roles.specifiedColumns + roles.listedColumns).filter { $0.contains(".") }
         guard tables.shapes.contains(where: { shape in names.contains { shape.table.column(named: $0) == nil } })
         else { return }
         if let whole = try tables.parts.whole { return replace(whole.map { $0.withNestedFields(names) }) }
@@ -84,7 +86,7 @@ struct DatasetAssembly {
         tables.apply(.addNestedFields(fields))
     }
 
-    private mutating func normaliseValues(threads: Int) throws {
+    private mutating func normaliseValues() throws {
         if let whole = try tables.parts.whole {
             let values = NormalisedValues(whole.map(\.table), threads: threads)
             replace(zip(whole, values.columns).map { $0.replacing($1) })
@@ -149,7 +151,11 @@ struct DatasetAssembly {
         let (labels, facts) = try together(
             { () throws -> [FewValues.Value]? in
                 try findRoles(in: examined)
-                return try labelValues(in: examined)
+                let (roles, options) = (roles, options)
+                let (labels, _) = try together(
+                    { try Self.labelValues(in: examined, roles, options) },
+                    { try together({ try examined.checkReference(roles) }, { try prepareExamples(in: examined) }) })
+                return self.roles.schema.isMultiLabel ? nil : labels
             }, { examined.isLocal ? nil : try WholeColumnFacts(examined) })
         self.facts = facts
         if let audio = roles.audio?.column { tables.apply(.resolveRecordingPaths(column: audio)) }
@@ -157,27 +163,41 @@ struct DatasetAssembly {
         if !options.exactLabels { mergeVoteSpellings() }
     }
 
-    /// Also adds a note if labels are missing.
     private mutating func findRoles(in examined: PartitionedTables) throws {
         let detection = RoleDetection(roles, in: examined)
         let suggestsLabel = !roles.disabled.contains(.label) && votes == nil
-        try detection.detectAll(mayBeConversations: votes == nil, suggestsLabel: suggestsLabel)
+        try detection.detectAll(mayHaveParts: votes == nil, suggestsLabel: suggestsLabel)
         roles = detection.roles
-        if let source = detection.conversations { tables.apply(.addConversations(source)) }
-        if let label = roles.label?.column {
-            let unlabeled = examined.splits.filter { $0.table[label] == nil }.map(\.name)
-            if !unlabeled.isEmpty {
-                notes.append(
-                    "\(unlabeled.joined(separator: ", ")) \(unlabeled.count == 1 ? "has" : "have") no '\(label)': "
-                        + "checks that need labels on both sides are skipped")
-            }
-        } else if !roles.textIsAnswer, let likely = detection.likelyLabel {
-            notes.append("no label was found; if it is '\(likely)', add --label \(Self.shellQuoted(likely))")
+        if roles.label == nil, !roles.textIsAnswer, let likely = detection.likelyLabel {
+            notes.append("no label was found; if it is '\(likely)', add --label \(ShellWord.quoted(likely))")
+        }
+    }
+
+    /// Derives the input and the target, and brings the labels into one form. Adds a note if labels are missing.
+    private mutating func prepareExamples(in examined: PartitionedTables) throws {
+        let label = roles.label?.column
+        let forms = label.flatMap { examined.types(of: $0).contains(.utf8) ? examined.forms($0) : nil }
+        let (withheld, note) = try together(
+            { try label.map { try WithheldLabel.splits(withholding: $0, in: examined) } ?? [] },
+            { try tables.deriveParts(&roles, threads: threads) })
+        notes += [note].compactMap { $0 }
+        guard let label else { return }
+        roles.schema.isMultiLabel = try forms?.get().isTagList ?? false
+        if roles.schema.isMultiLabel { tables.apply(.sortTags(column: label)) }
+        roles.unlabeledSplits = Set(withheld)
+        if !withheld.isEmpty { tables.apply(.withholdLabels(column: label, splits: roles.unlabeledSplits)) }
+        let lacking = examined.splits.filter { $0.table[label] == nil }.map(\.name)
+        for (splits, what) in [(lacking, "no"), (withheld, "only -1 or nothing in")] where !splits.isEmpty {
+            notes.append(
+                "\(splits.joined(separator: ", ")) \(splits.count == 1 ? "has" : "have") \(what) '\(label)': "
+                    + "checks that need labels on both sides are skipped")
         }
     }
 
     /// The labels, if they may have several spellings.
-    private func labelValues(in examined: PartitionedTables) throws -> [FewValues.Value]? {
+    private static func labelValues(
+        in examined: PartitionedTables, _ roles: ColumnRoles, _ options: ReadingOptions
+    ) throws -> [FewValues.Value]? {
         guard !options.exactLabels, let label = roles.label?.column, !examined.isNumeric(label) else { return nil }
         return try examined.labelValues(label).get().values
     }
@@ -202,13 +222,5 @@ struct DatasetAssembly {
         guard !spellings.merged.isEmpty else { return }
         self.votes = votes.replacing(label: spellings.applied(to: [column])[0])
         if roles.label?.column != votes.label { notes.append(spellings.note(column: votes.label)) }
-    }
-
-    private static func shellQuoted(_ name: String) -> String {
-        let isPlain = name.unicodeScalars.allSatisfy {
-            $0.properties.isAlphabetic || "0123456789_-.".unicodeScalars.contains($0)
-        }
-        return isPlain
-            ? name : "'" + name.split(separator: "'", omittingEmptySubsequences: false).joined(separator: "'\\''") + "'"
     }
 }

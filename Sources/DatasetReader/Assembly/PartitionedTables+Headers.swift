@@ -26,13 +26,5 @@ extension PartitionedTables {
                 "it shares no column with \(first.displayPath), so nothing can be compared: \(columns(other)) "
                     + "here, \(columns(first)) there; give both the same header")
         }
-        guard hasReference, let reference = shapes.last,
-            !reference.columnNames.contains(where: { first.table[$0] != nil })
-        else { return }
-        throw DatasetError(
-            "unknown_column", reference.displayPath,
-            "the reference shares no column with the data; its columns are: "
-                + reference.columnNames.joined(separator: ", ")
-        )
     }
 }

@@ -32,11 +32,11 @@ struct PartitionedTables {
 
     var isLocal: Bool { parts.job.isLocal }
 
-    mutating func apply(_ edit: TableEdit) {
+    mutating func apply(_ edit: TableEdit, threads: Int = 1) {
         if case .divide(let division) = edit { rowCounts.replaceSubrange(0..<1, with: division.rowCounts) }
         if case .removeEmptyRows(let rows) = edit { rowCounts = zip(rowCounts, rows.counts).map { $0 - $1 } }
-        shapes = edit.applied(to: shapes, hasReference: hasReference)
-        parts = parts.map { [hasReference] in edit.applied(to: $0, hasReference: hasReference) }
+        shapes = edit.applied(to: shapes, hasReference: hasReference, threads: 1)
+        parts = parts.map { [hasReference] in edit.applied(to: $0, hasReference: hasReference, threads: threads) }
         edits.append(edit)
     }
 

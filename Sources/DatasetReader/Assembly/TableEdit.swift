@@ -9,12 +9,15 @@ enum TableEdit: Codable {
     case convertValues(ValueConversions)
     /// Divides the only split.
     case divide(SplitDivision)
-    case addConversations(Conversations.Source)
+    case addParts(ExampleSchema)
+    case joinParts(ExampleSchema)
+    case withholdLabels(column: String, splits: Set<String>)
+    case sortTags(column: String)
     case resolveRecordingPaths(column: String)
     case mergeSpellings(LabelSpellings, column: String)
 
     /// - Parameter tables: The splits, followed by the reference if there is one.
-    func applied(to tables: [Dataset.Split], hasReference: Bool) -> [Dataset.Split] {
+    func applied(to tables: [Dataset.Split], hasReference: Bool, threads: Int) -> [Dataset.Split] {
         func editingSplits(_ edit: (Dataset.Split) -> Dataset.Split) -> [Dataset.Split] {
             hasReference ? tables.dropLast().map(edit) + tables.suffix(1) : tables.map(edit)
         }
@@ -37,7 +40,11 @@ enum TableEdit: Codable {
         case .convertValues(let conversions):
             return zip(tables, conversions.columns(of: tables.map(\.table))).map { $0.replacing($1) }
         case .divide(let division): return division.splits(of: tables[0]) + tables.dropFirst()
-        case .addConversations(let source): return editingSplits { $0.deriving(source.columns(of: $0.table)) }
+        case .addParts(let schema): return editingSplits { $0.deriving(schema.partColumns(of: $0, threads: threads)) }
+        case .joinParts(let schema): return editingSplits { $0.deriving(schema.joinedColumns(of: $0.table)) }
+        case .withholdLabels(let name, let splits):
+            return replacing(name) { splits.contains($1.name) ? StorageType($0).nulls($0.count, name: name) : nil }
+        case .sortTags(let name): return replacing(name) { column, _ in TagSets.canonical(column) }
         case .resolveRecordingPaths(let name): return replacing(name) { RecordingPaths.resolved($0, in: $1) }
         case .mergeSpellings(let spellings, let name):
             return replacing(name) { column, _ in spellings.applied(to: [column])[0] }

@@ -35,7 +35,9 @@ enum AlignedColumns {
 }
 
 extension Column {
-    package func renamed(_ name: String) -> Column { Column(name: name, storage: storage, validity: validity) }
+    package func renamed(_ name: String) -> Column {
+        Column(name: name, storage: storage, validity: validity).markedNested(isNested)
+    }
 }
 
 extension Table {

@@ -11,7 +11,7 @@ extension ColumnRoles {
         let splits = tables.map { Dataset.Split(name: "", table: $0, recordings: haveRecordings ? [] : nil) }
         let detection = RoleDetection(self, in: PartitionedTables(whole: splits, hasReference: false))
         // Detection throws only while a distributed job waits for a summary.
-        try? detection.detectColumns()
+        try? detection.detectColumns(mayHaveParts: false)
         return detection.roles
     }
 }

@@ -30,7 +30,38 @@ extension ColumnRoles {
         resolved.split = try column(split)
         resolved.groups = try Self.all(groups, column)
         resolved.protected = try Self.all(protected, column)
+        resolved.input = try Self.listed(input, in: partitioned, isInAllSplits: true)
+        resolved.target = try Self.listed(target, in: partitioned, isInAllSplits: false)
+        resolved.ignored = try Self.listed(ignored, in: partitioned, isInAllSplits: false)
+        try resolved.checkLists(path: paths[0])
         return resolved
+    }
+
+    private static func listed(
+        _ names: [String], in tables: PartitionedTables, isInAllSplits: Bool
+    ) throws(DatasetError) -> [String] {
+        func actual(_ wanted: String, in table: Table) -> String? {
+            name(wanted, in: table) ?? name(wanted + ".bytes", in: table)
+        }
+        func find(_ wanted: String) -> String? { tables.splits.lazy.compactMap { actual(wanted, in: $0.table) }.first }
+        var found: [String] = []
+        for wanted in names.flatMap({ find($0) != nil ? [$0] : $0.split(separator: ",").map(String.init) }) {
+            let lacking = tables.splits.first { actual(wanted, in: $0.table) == nil }
+            guard let name = find(wanted), lacking == nil || !isInAllSplits else {
+                throw unknown(wanted, in: lacking!.table, path: lacking!.displayPath)
+            }
+            if !found.contains(name) { found.append(name) }
+        }
+        return found
+    }
+
+    private func checkLists(path: String) throws(DatasetError) {
+        guard text == nil || input.isEmpty else {
+            throw DatasetError("usage", path, "--text and --input both say what the input is; pass only one")
+        }
+        let all = input + target + ignored + [label, text].compactMap { $0?.column }.filter { !target.contains($0) }
+        guard let twice = all.first(where: { name in all.count { $0 == name } > 1 }) else { return }
+        throw DatasetError("usage", path, "column '\(twice)' is given two roles; name it once")
     }
 
     private static func all(

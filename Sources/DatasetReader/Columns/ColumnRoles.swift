@@ -23,8 +23,15 @@ public struct ColumnRoles: Equatable, Codable, Sendable {
     public var text: Role?
     /// The expected response to the text, in chat and instruction data.
     public var answer: Role?
-    /// The columns from which the prompt and response columns were derived.
-    package var conversationSources: Set<String> = []
+    /// The columns that a model is given, those that it should give, and those that are only about the row. An empty
+    /// list is detected. A name may also be several names, separated by commas.
+    public var input: [String] = []
+    public var target: [String] = []
+    public var ignored: [String] = []
+    /// The shape and the parts of the examples.
+    package var schema = ExampleSchema(.table)
+    /// The splits that have the label column, but withhold its values.
+    package var unlabeledSplits: Set<String> = []
     public var id: Role?
     /// Columns that identify rows besides `id`.
     public var otherIDs: [Role] = []
@@ -70,6 +77,11 @@ public struct ColumnRoles: Equatable, Codable, Sendable {
     package var specifiedColumns: [String] {
         ([label, text, id, time, audio, split].compactMap { $0 } + groups + protected).filter { $0.choice == .given }
             .map(\.column)
+    }
+
+    /// The names in `input`, `target` and `ignored`, both whole and split at commas.
+    var listedColumns: [String] {
+        (input + target + ignored).flatMap { [$0] + $0.split(separator: ",").map(String.init) }
     }
 
     /// Whether a column holds predicted probabilities instead of features.

@@ -81,11 +81,14 @@ enum IdentifierColumns {
     /// The lengths and the common prefix of cells such as UUIDs, hashes or `PID-00017`.
     private struct Codes: Mergeable {
         private static let minPrefix = 2
+        private static let maxWordLength = 16
 
         /// The number of cells of each length; nil if a cell is not a code.
         private var lengths: [Int]?
         /// The first bytes of the cells, until two differ.
         private var prefixes: Set<[UInt8]> = []
+        /// The short cells without a digit. Some random codes have none.
+        private var words = 0
 
         init(_ parts: [PartColumn]) {
             var lengths = [Int](repeating: 0, count: codeLength.upperBound + 1)
@@ -93,7 +96,10 @@ enum IdentifierColumns {
                 guard case .utf8(let text) = column.storage else { return }
                 let areCodes = text.withCells { cells in
                     for row in 0..<text.count where !column.isNull(row) {
-                        guard isCode(cells[row]) else { return false }
+                        guard isToken(cells[row]) else { return false }
+                        if cells[row].count < Self.maxWordLength, !cells[row].contains(where: \.isASCIIDigit) {
+                            words += 1
+                        }
                         lengths[cells[row].count] += 1
                         if prefixes.count < 2 { prefixes.insert(Array(cells[row].prefix(Self.minPrefix))) }
                     }
@@ -106,30 +112,29 @@ enum IdentifierColumns {
 
         mutating func merge(_ other: Codes) {
             if let others = other.lengths { lengths?.merge(others) } else { lengths = nil }
+            words += other.words
             for prefix in other.prefixes where prefixes.count < 2 { prefixes.insert(prefix) }
         }
 
         /// Whether the cells are codes with a common length or prefix.
         var haveCommonForm: Bool {
             guard let lengths, let most = lengths.max(), most > 0 else { return false }
-            return most * 10 >= lengths.reduce(0, +) * 9 || prefixes.count == 1
+            let count = lengths.reduce(0, +)
+            return words == 0 ? most * 10 >= count * 9 || prefixes.count == 1 : most == count && words * 2 < count
         }
     }
 
-    /// Whether a cell is an ASCII token that is neither a number nor a time, and has a digit or is too long for a word.
-    private static func isCode(_ cell: UnsafeRawBufferPointer) -> Bool {
+    /// Whether a cell is an ASCII token that is neither a number nor a time.
+    private static func isToken(_ cell: UnsafeRawBufferPointer) -> Bool {
         guard codeLength.contains(cell.count), !NumberParser.isNumber(cell), LocalisedDate(cell) == nil,
             TimeParser.parse(cell) == nil, !TimeValues.isMonthOrTime(cell)
         else { return false }
-        var hasDigit = false
-        for byte in cell {
+        return cell.allSatisfy { byte in
             switch byte {
-            case UInt8(ascii: "0")...UInt8(ascii: "9"): hasDigit = true
-            case 0x41...0x5A, 0x61...0x7A, UInt8(ascii: "-"), UInt8(ascii: "_"), UInt8(ascii: ":"): break
-            default: return false
+            case 0x30...0x39, 0x41...0x5A, 0x61...0x7A, UInt8(ascii: "-"), UInt8(ascii: "_"), UInt8(ascii: ":"): true
+            default: false
             }
         }
-        return hasDigit || cell.count >= 16
     }
 }
 

@@ -9,6 +9,7 @@ enum LabelColumn {
         if !tables.isNumeric(name) { _ = tables.labelValues(name) }
         let samples = tables.summaries("spaced_values", of: name) { SampledValues([$0], .evenlySpaced(1000)) }
         let areNumbers = mayBeContinuous ? tables.areNumbers(name) : nil
+        if mayBeContinuous, try tables.forms(name).get().isTagList { return true }
         // The sample usually spares counting the values of the whole column.
         let varied = try samples.get().enumerated().filter { _, sample in
             (sample.distinct + (sample.values < sample.rows ? 1 : 0)) * 4 > sample.rows
@@ -22,13 +23,16 @@ enum LabelColumn {
 
     /// A column to suggest as the label, or nil if none is plausible.
     static func likely(in tables: PartitionedTables, besides roles: ColumnRoles) throws -> String? {
+        guard roles.schema.target.isEmpty, roles.target.isEmpty else { return nil }
         let taken = Set(
             ([roles.id, roles.text, roles.answer, roles.time, roles.split, roles.audio].compactMap { $0 } + roles.groups
                 + roles.protected + roles.otherIDs).map(\.column))
         let names = tables.splits[0].columnNames
         // The label is usually the last or first column.
         return try [names.last, names.first].compactMap { $0 }.firstTogether { name -> String? in
-            guard !taken.contains(name), !RoleNames.suggestsTime(name) else { return nil }
+            guard !taken.contains(name), !roles.schema.replaced.contains(name), !roles.ignored.contains(name),
+                !RoleNames.suggestsTime(name)
+            else { return nil }
             let first = try tables.firstValues(name).get()[0]
             return (2...20).contains(first.distinct) && first.distinct * 3 <= first.values ? name : nil
         }

@@ -10,8 +10,6 @@ final class RoleDetection {
     private static let minGroups = 10
 
     private(set) var roles: ColumnRoles
-    /// What the prompts and responses are derived from, if they are not columns yet.
-    private(set) var conversations: Conversations.Source?
     /// A column to suggest if no label was found.
     private(set) var likelyLabel: String?
     private let tables: PartitionedTables
@@ -24,12 +22,11 @@ final class RoleDetection {
         names = tables.sharedColumns
     }
 
-    /// Detects the split column and conversations, and then the other roles.
-    func detectAll(mayBeConversations: Bool, suggestsLabel: Bool) throws {
+    /// Detects the split column, the shape of the examples and the other roles.
+    func detectAll(mayHaveParts: Bool, suggestsLabel: Bool) throws {
         try run([
             { [self] in roles.split = try roles.split ?? SplitColumn.find(in: tables)?.role },
-            { [self] in if mayBeConversations { try detectConversations() } },
-            detectColumns,
+            { [self] in try detectColumns(mayHaveParts: mayHaveParts) },
             { [self] in
                 if suggestsLabel, roles.label == nil {
                     likelyLabel = try LabelColumn.likely(in: tables, besides: roles)
@@ -38,32 +35,30 @@ final class RoleDetection {
         ])
     }
 
-    func detectColumns() throws {
+    func detectColumns(mayHaveParts: Bool) throws {
         try run([
             { [self] in roles.audio = try roles.audio ?? RecordingColumn.find(in: tables) }, listUnassigned,
-            detectNamedIdentifier, detectIdentifiers, detectLabel, detectText, detectGroups, detectProtected,
+            detectNamedIdentifier, detectIdentifiers, detectLabel, { [self] in if mayHaveParts { try detectParts() } },
+            detectText, { [self] in if mayHaveParts { try detectWindows() } }, detectGroups, detectProtected,
             detectProbabilities,
         ])
-        let haveRecordings = roles.audio != nil || tables.splits.contains { $0.recordings != nil }
         if haveRecordings, roles.text != nil, roles.label == nil { roles.textIsAnswer = true }
+        completeSchema()
     }
+
+    private var haveRecordings: Bool { roles.audio != nil || tables.splits.contains { $0.recordings != nil } }
 
     /// Runs steps in order. Those after a pending one run too, so that all ask for their summaries in the same round.
     private func run(_ steps: [() throws -> Void]) throws { _ = try steps.mapTogether { try $0() } }
 
-    private func detectConversations() throws {
-        guard roles.text == nil, roles.audio == nil, !roles.disabled.contains(.text),
-            let found = try Conversations.find(in: tables)
-        else { return }
-        conversations = found.source
-        roles.text = found.prompt
-        roles.answer = found.response
-        roles.conversationSources = found.source?.replacedColumns ?? []
-    }
-
     private func listUnassigned() {
         let assigned = [roles.split, roles.audio, roles.text, roles.answer].compactMap { $0?.column }
-        let taken = roles.conversationSources.union(roles.specifiedColumns + assigned)
+        roles.schema.metadata = Set(roles.ignored)
+        if RoleNames.exportRecords.allSatisfy(names.contains) {
+            let records = (RoleNames.exportRecords + RoleNames.optionalExportRecords).filter(names.contains)
+            roles.schema.metadata.formUnion(Set(records).subtracting(roles.input + roles.target))
+        }
+        let taken = roles.schema.metadata.union(roles.specifiedColumns + assigned + roles.input + roles.target)
         unassigned = names.filter { !taken.contains($0) }
     }
 
@@ -91,7 +86,7 @@ final class RoleDetection {
         let idColumns = try features.filter { !RoleNames.texts.contains(ColumnName.snakeCased($0)) }
             .mapTogether { try IdentifierColumns.identifies($0, in: tables) ? $0 : nil }.compactMap { $0 }
         // Keep at least one feature column, since rows are compared without their IDs.
-        guard features.contains(where: { !idColumns.contains($0) }) else { return }
+        guard !roles.input.isEmpty || features.contains(where: { !idColumns.contains($0) }) else { return }
         unassigned.removeAll(where: idColumns.contains)
         if roles.id == nil, let first = idColumns.first { roles.id = ColumnRoles.Role(first, .byValues) }
         roles.otherIDs = idColumns.filter { $0 != roles.id?.column }.map { ColumnRoles.Role($0, .byValues) }
@@ -102,8 +97,16 @@ final class RoleDetection {
     private func detectLabel() throws {
         guard roles.label == nil, !roles.disabled.contains(.label) else { return }
         func fits(_ name: String, mayBeContinuous: Bool) throws -> Bool {
-            try !RoleNames.isCoordinate(name, among: names)
+            // A job asks now for what it needs next, which saves a pass over the data.
+            if !tables.isLocal { _ = try? WithheldLabel.splits(withholding: name, in: tables) }
+            return try !RoleNames.isCoordinate(name, among: names)
                 && LabelColumn.fits(name, in: tables, mayBeContinuous: mayBeContinuous)
+        }
+        guard roles.target.isEmpty else {
+            if roles.target.count == 1, try LabelColumn.fits(roles.target[0], in: tables, mayBeContinuous: true) {
+                roles.label = ColumnRoles.Role(roles.target[0])
+            }
+            return
         }
         // Strongest evidence first. A withheld label is a column that the first split has and another lacks.
         let searches: [() throws -> ColumnRoles.Role?] = [
@@ -113,10 +116,14 @@ final class RoleDetection {
             { try self.take(RoleNames.labels) { try fits($0, mayBeContinuous: false) } },
         ]
         roles.label = try searches.firstTogether { try $0() }
+        if let found = roles.label, roles.schema.metadata.contains(found.column) { roles.label = nil }
     }
 
     private func detectText() throws {
-        guard roles.text == nil, !roles.disabled.contains(.text) else { return }
+        guard roles.text == nil, !roles.disabled.contains(.text), !roles.schema.hasParts else { return }
+        let others = unassigned
+        if !roles.input.isEmpty { unassigned = roles.input }
+        defer { if !roles.input.isEmpty { unassigned = others } }
         let searches: [() throws -> ColumnRoles.Role?] = [
             { try self.take(RoleNames.texts) { try TextColumns.mayContainText($0, in: self.tables) } },
             { try TextColumns.longest(self.unassigned, in: self.tables).map { ColumnRoles.Role($0, .byValues) } },
@@ -126,10 +133,66 @@ final class RoleDetection {
         roles.text = text
     }
 
+    // MARK: - Shape
+
+    private func detectParts() throws {
+        guard roles.text == nil, !haveRecordings, !roles.disabled.contains(.text) else { return }
+        let withheld = tables.splits[0].columnNames.filter { !names.contains($0) && !roles.ignored.contains($0) }
+        // A question is about the picture that `image_id` names, even if no other row is.
+        let media = ([roles.id].compactMap { $0 } + roles.otherIDs)
+            .filter { $0.choice != .given && PartNames.refersToMedia(ColumnName.snakeCased($0.column)) }.map(\.column)
+        let columns =
+            unassigned + media + withheld + roles.input + roles.target + [roles.label?.column].compactMap { $0 }
+        guard let found = try ShapeDetection.outcome(columns, of: tables, roles: roles) else { return }
+        let metadata = roles.schema.metadata
+        roles.schema = found.schema
+        roles.schema.metadata = metadata
+        if found.label != roles.label?.column, !roles.disabled.contains(.label) {
+            roles.label = found.label.map { ColumnRoles.Role($0, .byName) }
+        }
+        let sources = found.schema.parts.map(\.source)
+        unassigned.removeAll { $0 == found.label || sources.contains($0) }
+        roles.otherIDs.removeAll { sources.contains($0.column) }
+        if let id = roles.id, sources.contains(id.column) { roles.id = nil }
+    }
+
+    private func detectWindows() throws {
+        guard !roles.schema.hasParts, !haveRecordings, roles.text?.choice != .given else { return }
+        let candidates = roles.input.isEmpty ? unassigned : roles.input
+        let texts = candidates.filter { tables.types(of: $0).allSatisfy { $0 == .utf8 } }
+        let (numbered, listed) = try together(
+            { try SeriesWindows.find(inNumbered: candidates, of: tables) },
+            {
+                let lists = try texts.map { ($0, tables.forms($0)) }.filter { try $1.get().form == .numberList }
+                return try lists.firstTogether { name, _ in try SeriesWindows.find(in: [name], of: tables) }
+            })
+        roles.schema.windows = numbered ?? listed
+    }
+
+    /// Names the shape of examples without parts, and lists the columns that are only about the row.
+    private func completeSchema() {
+        let sources = roles.schema.parts.map(\.source)
+        let label = [roles.label?.column].compactMap { $0 }
+        if roles.schema.hasParts {
+            roles.schema.replaced = Set(sources + roles.schema.parts.map(\.column))
+        } else {
+            roles.schema.targetColumns = roles.target.filter { !label.contains($0) }
+            roles.schema.shape =
+                haveRecordings
+                ? .recording : roles.schema.windows != nil ? .windows : roles.text != nil ? .text : .table
+        }
+        // Rows of one picture may differ in other columns, such as a box around an object.
+        guard !roles.input.isEmpty || roles.schema.hasParts && roles.schema.shape != .picture else { return }
+        let used = Set(sources + roles.input + roles.target + label + [roles.audio?.column].compactMap { $0 })
+        roles.schema.metadata.formUnion(names.filter { !used.contains($0) && !roles.isProbability($0) })
+    }
+
     // MARK: - Other roles
 
     private func detectGroups() throws {
         guard roles.groups.isEmpty else { return }
+        // A column that is only about the row may still say whose it is. An export's `source` is a file, not a group.
+        unassigned += names.filter { roles.ignored.contains($0) || $0 == "group" && roles.schema.metadata.contains($0) }
         roles.groups = try RoleNames.groups.flatMap { [$0, $0 + "_id"] }
             .mapTogether { try take([$0], hasGroups) }.compactMap { $0 }
     }

@@ -27,7 +27,8 @@ package enum RoleNames {
     ]
     static let groups = [
         "group", "speaker", "user", "author", "client", "patient", "subject", "participant", "customer", "document",
-        "doc", "session", "recording", "source",
+        "doc", "session", "recording", "source", "conversation_id", "dialogue_id", "dialog_id", "thread_id",
+        "message_tree_id",
     ]
     /// Words that suggest a time or a duration.
     private static let times: Set<Substring> = [
@@ -41,13 +42,19 @@ package enum RoleNames {
     ]
     static let splits = [
         "split", "subset", "partition", "set", "usage", "fold", "data_split", "dataset", "dataset_split", "split_name",
-        "phase", "part",
+        "phase", "part", "kfold", "cv_fold",
     ]
     /// Boolean columns that mark membership of a split.
     static let splitFlags = ["is_train", "is_training", "is_test", "is_validation", "is_valid", "is_val", "is_dev"]
     static let audio = [
         "audio_filepath", "audio", "audio_path", "audio_file", "file_name", "filename", "path", "file", "wav",
         "recording", "clip", "wav_path", "wav_file", "sound", "filepath", "file_path",
+    ]
+    /// What Quorum's exports say about the origin of an example and its label. All exports have the first ones.
+    static let exportRecords = ["source", "group", "support", "votes", "agreement"]
+    static let optionalExportRecords = [
+        "start", "end", "metadata", "vote_counts", "soft_label", "weight", "annotators", "answers", "candidates",
+        "normalized_text", "speaker",
     ]
     static let probabilityPrefixes = ["prob_", "proba_", "probability_", "p_"]
 

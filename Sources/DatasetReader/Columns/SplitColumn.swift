@@ -44,8 +44,9 @@ enum SplitColumn {
         let words = ColumnName.snakeCased(column)
         let values = counted.map(\.text).filter { !$0.isEmpty }
         if RoleNames.splitFlags.contains(words) { return flags(values, split: String(words.dropFirst(3))) }
+        let areFolds = words.hasSuffix("fold") && values.count > 1 && values.allSatisfy { Int($0) != nil }
         guard values.allSatisfy({ SplitName.isFileName(trimmed($0)) }),
-            values.contains(where: { SplitName.of($0) != nil })
+            areFolds || values.contains(where: { SplitName.of($0) != nil })
         else { return nil }
         let spellings = LabelSpellings(values: counted)
         var names = Dictionary(values.map { ($0, trimmed($0)) }, uniquingKeysWith: { first, _ in first })

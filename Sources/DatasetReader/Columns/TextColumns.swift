@@ -31,7 +31,7 @@ enum TextColumns {
         return best?.name
     }
 
-    private struct WordStatistics: Mergeable {
+    struct WordStatistics: Mergeable {
         private(set) var rows = 0
         private var bytes = 0
         private var spaces = 0

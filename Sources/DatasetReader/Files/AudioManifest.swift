@@ -83,29 +83,4 @@ package enum AudioManifest {
         let kept = names.indices.filter { $0 != 2 || hasNormalised }
         return Table(columns: kept.map { Column(name: names[$0], storage: .utf8(columns[$0])) })
     }
-
-    /// Lists recordings that have no manifest, labeled by their parent folder as in AudioFolder.
-    ///
-    /// - Parameter haveLabels: the result of `haveLabels(_:)` for all splits together, since one split may have a
-    ///   single label.
-    package static func folder(_ paths: [String], haveLabels: Bool) -> Table {
-        var columns = [Column(name: "file_name", storage: .utf8(UTF8Column(paths)))]
-        if haveLabels {
-            columns.append(Column(name: "label", storage: .utf8(UTF8Column(paths.map { label($0) ?? "" }))))
-        }
-        return Table(columns: columns)
-    }
-
-    /// Whether parent folders are labels: there are several, and none is named after a split.
-    package static func haveLabels(_ paths: [String]) -> Bool {
-        let labels = paths.filter { Recording.isRecording($0) }.map(label)
-        return Set(labels).count > 1 && !labels.contains(nil)
-    }
-
-    private static func label(_ path: String) -> String? {
-        let parts = path.split(separator: "/")
-        guard parts.count > 1 else { return nil }
-        let parent = String(parts[parts.count - 2])
-        return SplitName.of(parent) == nil ? parent : nil
-    }
 }

@@ -37,8 +37,10 @@ package struct DataFile: Sendable {
                 recordings = shard.recordings.map { range in range.map { .section(of: path, $0) } }
             } else if let manifest = try AudioManifest.ljSpeech(path) {
                 table = manifest
+            } else if let sentences = try CoNLLFile.table(path, options: options.tables) {
+                table = sentences
             } else {
-                table = try TableReader.read(path, options: options.tables, threads: threads)
+                table = SQuADFile.flattened(try TableReader.read(path, options: options.tables, threads: threads))
             }
         } catch let error as DatasetError {
             throw error

@@ -2,8 +2,8 @@ internal import Foundation
 
 /// Assigns a dataset's files to splits.
 ///
-/// For a folder, the first match wins: the Hugging Face `save_to_disk` layout, the `configs` in its README.md, or its
-/// file and folder names (`SplitName`).
+/// For a folder, the first match wins: the manifest of an export, the Hugging Face `save_to_disk` layout, the `configs`
+/// in its README.md, or its file and folder names (`SplitName`, `Folds`).
 package struct DataLayout {
     package struct Split: Equatable {
         let name: String
@@ -16,6 +16,8 @@ package struct DataLayout {
     package var splits: [Split]
     /// Files that look like data but belong to no split or have an unsupported format.
     package var leftOut: [String] = []
+    /// Sentences for the report, without a final period.
+    package var notes: [String] = []
 
     /// The default split name.
     package static let unnamed = "data"
@@ -97,46 +99,74 @@ package struct DataLayout {
     }
 
     /// Infers splits from file and folder names.
-    package static func byNames(_ folder: String) throws(DatasetError) -> DataLayout {
+    ///
+    /// Folds that each have splits are alternatives, of which one is read. Other folds are the splits.
+    package static func byNames(_ folder: String, configuration: String? = nil) throws(DatasetError) -> DataLayout {
         let contents = try FolderContents(folder)
+        var (files, notes) = (contents.data, [String]())
+        let folds = Folds.names(in: files)
+        let areAlternatives = !folds.isEmpty && files.contains { Folds.name(in: $0) != nil && SplitName.of($0) != nil }
+        if let configuration, !(areAlternatives && folds.contains(configuration)) {
+            throw DatasetError(
+                "no_configuration", folder,
+                areAlternatives
+                    ? "there is no fold '\(configuration)'; there are: \(folds.joined(separator: ", "))"
+                    : "its README.md has no configurations")
+        }
+        if areAlternatives {
+            let chosen = configuration ?? folds[0]
+            files.removeAll { Folds.name(in: $0) ?? chosen != chosen }
+            notes = [note(chosen: chosen, of: folds, noun: "fold")]
+        }
         var filesBySplit: [String: [String]] = [:]
         var others: [String] = []
-        for file in contents.data {
-            if let split = SplitName.of(file) {
+        for file in files {
+            if let split = SplitName.of(file) ?? (folds.isEmpty || areAlternatives ? nil : Folds.name(in: file)) {
                 filesBySplit[split, default: []].append(file)
             } else {
                 others.append(file)
             }
         }
         if filesBySplit.isEmpty { (filesBySplit, others) = ([unnamed: contents.data], []) }
+        for (name, files) in filesBySplit {
+            guard let sets = ParallelFiles.sets(among: files) else { continue }
+            filesBySplit[name] = nil
+            filesBySplit.merge(sets, uniquingKeysWith: +)
+        }
         let names = filesBySplit.keys.sorted(by: SplitName.precedes)
         for name in names { try checkShards(filesBySplit[name]!, folder) }
         return DataLayout(
             splits: names.map { name in
                 let files = filesBySplit[name]!.map { folder + "/" + $0 }
                 return Split(name: name, files: files, origin: files.count == 1 ? files[0] : folder)
-            }, leftOut: (others + contents.leftOut).sorted().map { folder + "/" + $0 })
+            }, leftOut: (others + contents.leftOut).sorted().map { folder + "/" + $0 }, notes: notes)
+    }
+
+    /// Says which of several configurations or folds were not read.
+    static func note(chosen: String, of names: [String], noun: String) -> String {
+        let (others, maxListed) = (names.filter { $0 != chosen }, 20)
+        return "only the \(noun) '\(chosen)' was measured; choose another with --config: "
+            + others.prefix(maxListed).joined(separator: ", ")
+            + (others.count > maxListed ? " and \(others.count - maxListed) more" : "")
     }
 
     private static func inFolder(_ folder: String, configuration: String?) throws(DatasetError) -> DataLayout {
+        if configuration == nil, let export = try ExportFolder.layout(of: folder) { return export }
         if let saved = try SavedToDisk.splits(in: folder) { return DataLayout(splits: saved) }
         if let card = try HubCard(folder: folder) { return try card.layout(configuration: configuration) }
-        guard configuration == nil else {
-            throw DatasetError("no_configuration", folder, "its README.md has no configurations")
-        }
-        return try byNames(folder)
+        return try byNames(folder, configuration: configuration)
     }
 
     /// The data files that match a pattern, or all matches if none looks like data.
     private static func files(_ pattern: String) throws(DatasetError) -> [String] {
         let found = try FilePattern.files(pattern)
-        let data = found.filter { DataFile.Format(path: $0) != nil || Recording.isRecording($0) }
+        let data = found.filter { DataFile.Format(path: $0) != nil || ClassFolders.isMedia($0) }
         return data.isEmpty ? found : data
     }
 
-    /// Removes duplicates, and removes recordings if a table or manifest is present to refer to them.
+    /// Removes duplicates, and removes recordings and pictures if a table or manifest is present to refer to them.
     private static func sources(_ paths: [String]) -> [String] {
-        let tables = paths.filter { !Recording.isRecording($0) }
+        let tables = paths.filter { !ClassFolders.isMedia($0) }
         var known: Set<String> = []
         return (tables.isEmpty ? paths : tables).filter {
             known.insert(URL(filePath: $0).resolvingSymlinksInPath().path).inserted

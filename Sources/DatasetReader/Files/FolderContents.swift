@@ -2,7 +2,8 @@ internal import TableIO
 
 /// Decides which files in a folder are its data.
 ///
-/// Within each split, audio manifests take precedence over tables, and tables over bare recordings.
+/// Within each split, audio manifests take precedence over tables, and tables over bare recordings. Plain text files
+/// and pictures are the data only if nothing else is.
 package struct FolderContents {
     /// The files to read, as sorted relative paths. All tables have the same format.
     package private(set) var data: [String] = []
@@ -18,6 +19,9 @@ package struct FolderContents {
         "config.json", "dataset_info.json", "dataset_infos.json", "dataset_dict.json", "state.json", "manifest.json",
         "package.json",
     ]
+
+    /// Of the same table in several formats, the one that keeps most of its types is read.
+    private static let preferredFormats: [DataFile.Format] = [.parquet, .arrow, .jsonl, .csv, .tsv].map { .table($0) }
 
     package init(_ folder: String) throws(DatasetError) {
         let all = try FolderListing(folder).files
@@ -35,6 +39,12 @@ package struct FolderContents {
                 leftOut.append(file)
             }
         }
+        let plain = all.filter(Self.isPlainTable)
+        if manifests.isEmpty, Set(plain.compactMap(SplitName.of)).count > 1,
+            tables.allSatisfy({ SplitName.of($0) == nil })
+        {
+            (leftOut, tables) = (leftOut + tables, [])
+        }
         let duplicates = Self.copies(in: tables)
         leftOut = (leftOut + duplicates).sorted()
         tables.removeAll(where: duplicates.contains)
@@ -42,17 +52,41 @@ package struct FolderContents {
         let sources = manifests + tables
         data = (sources + (sources.isEmpty ? recordings : recordings.filter { Self.isUnlisted($0, in: sources) }))
             .sorted()
+        if data.isEmpty { data = Self.looseFiles(all, plain: plain) }
+        if recordings.isEmpty { leftOut = (leftOut + Set(plain).subtracting(data)).sorted() }
         guard !data.isEmpty else {
             throw DatasetError(
                 "empty", folder,
-                "there is no data in it: no CSV, TSV, JSONL, Parquet, Arrow or tar files, nor recordings"
+                "there is no data in it: no CSV, TSV, JSONL, Parquet, Arrow or tar files, no text files named after "
+                    + "splits, nor recordings or pictures"
                     + (leftOut.isEmpty ? "" : "; unpack or name \(leftOut.prefix(4).joined(separator: ", "))"))
         }
     }
 
-    /// A `.json` file could be anything, so it counts only if its path names a split.
+    /// A `.json` file could be anything, so it counts only if its path names a split or a fold.
     private static func isTable(_ file: String) -> Bool {
-        DataFile.Format(path: file) != nil && (!file.lowercased().hasSuffix(".json") || SplitName.of(file) != nil)
+        DataFile.Format(path: file) != nil
+            && (!file.lowercased().hasSuffix(".json") || SplitName.of(file) != nil || Folds.name(in: file) != nil)
+    }
+
+    /// Whether a file has no extension of a table, but is named like a split or a fold of one.
+    private static func isPlainTable(_ file: String) -> Bool {
+        let name = (file.split(separator: "/").last ?? "").lowercased()
+        let parts = name.split(separator: ".").map(String.init).filter { $0 != "gz" }
+        guard !name.hasPrefix("readme"), !name.hasPrefix("licen") else { return false }
+        if ParallelFiles.column(of: file) != nil || CoNLLFile.fileExtensions.contains(parts.last ?? "") {
+            return SplitName.of(file) != nil || parts.count > 1
+        }
+        let isPlain = parts.count > 1 && ["txt", "text", "dat", "data"].contains(parts.last!)
+        return isPlain && (SplitWords.first(in: name) != nil || Folds.name(in: name) != nil)
+    }
+
+    /// The texts in class folders, or else the pictures or the plain tables.
+    private static func looseFiles(_ all: [String], plain: [String]) -> [String] {
+        let (texts, pictures) = (ClassFolders.texts(among: all), all.filter(MediaPath.isPicture))
+        // Texts beside as many pictures are their annotations, and a few pictures beside tables are figures.
+        if pictures.count * 2 > max(texts.count, 4 * plain.count) { return pictures }
+        return texts.isEmpty ? plain : texts
     }
 
     /// Whether a file is the change log that `CleanPlan` writes.
@@ -83,14 +117,22 @@ package struct FolderContents {
         }
     }
 
-    /// Likely duplicates: compressed copies of other files, and workbooks next to other tables.
+    /// Likely duplicates: compressed copies of other files, copies in another format, `test.csv` beside
+    /// `test_with_labels.csv`, and workbooks next to other tables.
     private static func copies(in tables: [String]) -> [String] {
         let names = Set(tables)
         let isWorkbook = { (file: String) in DataFile.Format(path: file) == .table(.excel) }
         let hasOtherTables = tables.contains { !isWorkbook($0) }
+        func stem(_ file: String) -> String { file.lastIndex(of: ".").map { String(file[..<$0]) } ?? file }
+        func rank(_ file: String) -> Int { DataFile.Format(path: file).flatMap(preferredFormats.firstIndex) ?? .max }
+        let bestRanks = Dictionary(tables.map { (stem($0), rank($0)) }, uniquingKeysWith: min)
+        let extended = Set(
+            tables.compactMap { file in
+                (file.firstRange(of: "_with_") ?? file.firstRange(of: "_w_")).map { String(file[..<$0.lowerBound]) }
+            })
         return tables.filter { file in
-            let stem = file.lastIndex(of: ".").map { String(file[..<$0]) }
-            return stem.map(names.contains) == true || hasOtherTables && isWorkbook(file)
+            names.contains(stem(file)) || extended.contains(stem(file)) && SplitName.of(file) != nil
+                || hasOtherTables && isWorkbook(file) || rank(file) > bestRanks[stem(file)]!
         }
     }
 

@@ -47,6 +47,15 @@ package struct HubCard {
     /// Without it, splits are inferred from the names in `data_dir`.
     package func layout(configuration name: String?) throws(DatasetError) -> DataLayout {
         let chosen = try chosen(name)
+        var layout = try layout(of: chosen)
+        if configurations.count > 1 {
+            layout.notes.append(
+                DataLayout.note(chosen: chosen.name, of: configurations.map(\.name), noun: "configuration"))
+        }
+        return layout
+    }
+
+    private func layout(of chosen: Configuration) throws(DatasetError) -> DataLayout {
         if let inner = chosen.folder, !DataLayout.isSafeRelativePath(inner) {
             throw DatasetError("bad_configuration", path, "data_dir '\(inner)' is not a folder below this one")
         }
@@ -82,14 +91,8 @@ package struct HubCard {
             if let chosen = configurations.first(where: { $0.name == name }) { return chosen }
             throw DatasetError("no_configuration", path, "there is no configuration '\(name)'; there are: \(names)")
         }
-        if configurations.count == 1 { return configurations[0] }
-        if let chosen = configurations.first(where: { $0.isDefault })
-            ?? configurations.first(where: { $0.name == "default" })
-        {
-            return chosen
-        }
-        throw DatasetError(
-            "no_configuration", path, "there are several configurations, \(names); name one with --config")
+        return configurations.first(where: \.isDefault) ?? configurations.first { $0.name == "default" }
+            ?? configurations[0]
     }
 
     private func split(

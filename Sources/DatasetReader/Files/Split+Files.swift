@@ -5,14 +5,21 @@ extension Dataset.Split {
     ///
     /// - Parameters:
     ///   - origin: the path to display for the split.
-    ///   - haveLabels: whether recordings without a manifest are labeled by their folders.
+    ///   - haveLabels: whether files that are one example each are labeled by their folders.
+    ///   - mayDiffer: whether the files may have different columns, as several benchmarks do.
     /// - Throws: if a file cannot be read, or there are no rows.
     package init(
-        name: String, files paths: [String], origin: String, haveLabels: Bool, options: ReadingOptions, threads: Int
+        name: String, files paths: [String], origin: String, haveLabels: Bool, mayDiffer: Bool = false,
+        options: ReadingOptions, threads: Int
     ) throws(DatasetError) {
         guard !paths.isEmpty else { throw DatasetError.noFiles(in: origin, split: name) }
-        if paths.allSatisfy({ Recording.isRecording($0) }) {
-            self.init(name: name, path: origin, table: AudioManifest.folder(paths, haveLabels: haveLabels))
+        let encoding = options.tables.encoding
+        if ParallelFiles.areParallel(paths) {
+            self.init(name: name, path: origin, table: try ParallelFiles.table(paths, encoding: encoding))
+            return
+        }
+        if let table = try ClassFolders.table(paths, haveLabels: haveLabels, encoding: encoding) {
+            self.init(name: name, path: origin, table: table)
             return
         }
         var files: [DataFile] = []
@@ -20,7 +27,9 @@ extension Dataset.Split {
         var rows = 0
         for path in paths {
             let (file, digest) = try DataFile.read(path, options: options, threads: threads)
-            if let first = files.first, !file.mayOmitColumns { try Self.check(file.header, like: first.header) }
+            if let first = files.first, !file.mayOmitColumns, !mayDiffer {
+                try Self.check(file.header, like: first.header)
+            }
             rows += file.table.rowCount
             guard rows < Int(Int32.max) else {
                 throw DatasetError(

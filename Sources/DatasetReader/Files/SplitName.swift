@@ -2,6 +2,12 @@ internal import TableIO
 
 /// Infers splits from file and folder names, following the Hugging Face Hub's conventions.
 package enum SplitName {
+    /// What else downloads call their splits. In the CoNLL tasks, `testa` is for development.
+    private static let otherNames: [String: String] = [
+        "trainset": "train", "valset": "val", "validset": "valid", "devset": "dev", "devel": "dev", "testset": "test",
+        "testa": "dev", "testb": "test",
+    ]
+
     /// Orders splits as training, validation, test, then all others alphabetically.
     package static func precedes(_ a: String, _ b: String) -> Bool {
         let ranks = [a, b].map { name in
@@ -27,7 +33,9 @@ package enum SplitName {
         let folders = Array(parts.dropLast().reversed())
         if folders.isEmpty || folders == ["data"], let shard = Shard(stem), isFileName(shard.name) { return shard.name }
         if let name = folders.lazy.compactMap(exactMatch).first ?? exactMatch(stem) { return name }
+        // Corpora name their parts like `corpus.train.en`.
         return folders.lazy.compactMap(SplitWords.first(in:)).first ?? SplitWords.first(in: stem)
+            ?? file.split { $0 == "." || $0 == "_" }.lazy.compactMap { exactMatch(String($0)) }.first
     }
 
     /// The split named by a path's folders, ignoring the file name.
@@ -38,7 +46,7 @@ package enum SplitName {
 
     private static func exactMatch(_ name: String) -> String? {
         let name = name.lowercased()
-        return SplitWords.ordered.contains(name) ? name : nil
+        return SplitWords.ordered.contains(name) ? name : otherNames[name]
     }
 
     /// A parsed shard name of the form `NAME-00002-of-00005`.

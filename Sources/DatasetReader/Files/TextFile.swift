@@ -1,4 +1,5 @@
 internal import Foundation
+internal import TableIO
 
 /// Reads small text files, such as a README or a word list.
 package enum TextFile {
@@ -17,5 +18,15 @@ package enum TextFile {
             throw DatasetError("not_utf8", path, "the file is not UTF-8; save it as UTF-8")
         }
         return text
+    }
+
+    /// Reads a file in any encoding and compression that a table may have. An empty file is an empty text.
+    static func decoded(_ path: String, encoding: String?) throws(DatasetError) -> String {
+        do {
+            return try TableReader.readText(path, encoding: encoding).columns[0].text(0) ?? ""
+        } catch {
+            guard error.code != .empty else { return "" }
+            throw DatasetError(error.code.rawValue, error.path, error.message)
+        }
     }
 }

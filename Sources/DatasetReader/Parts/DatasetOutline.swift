@@ -59,6 +59,12 @@ package struct DatasetOutline: Codable, Sendable {
         return changed
     }
 
+    /// The outline of other tables, whose columns need no conversion.
+    package init(shapes: Dataset, rowCounts: [Int]) {
+        self.init(shapes, rowCounts: rowCounts, facts: nil)
+        commonTypes = [:]
+    }
+
     /// - Parameter facts: Needed if `dataset` lacks the rows.
     init(_ dataset: Dataset, rowCounts: [Int], facts: WholeColumnFacts?) {
         splits = zip(dataset.splits, rowCounts).map { Split($0, rowCount: $1) }

@@ -39,7 +39,7 @@ struct JoinedTable: Codable {
         let headers = tally.headers.sorted { $0.value < $1.value }.prefix(2).map {
             (columns: Set($0.key), path: layout.name(ofPart: $0.value.part))
         }
-        if headers.count > 1 { try Dataset.Split.check(headers[1], like: headers[0]) }
+        if headers.count > 1, !split.isReference { try Dataset.Split.check(headers[1], like: headers[0]) }
         let parts = tally.parts.sorted { $0.number < $1.number }
         if split.files.isEmpty {
             try place(supplied: parts)

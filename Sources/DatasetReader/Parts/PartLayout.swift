@@ -9,6 +9,8 @@ package struct PartLayout: Codable, Sendable {
         var files: [String] = []
         /// The path to display.
         var origin: String?
+        /// The files of the reference may have different columns.
+        var isReference = false
 
         init(name: String, partCount: Int) { (self.name, self.partCount) = (name, partCount) }
 
@@ -21,6 +23,7 @@ package struct PartLayout: Codable, Sendable {
     let splits: [Split]
     let reference: Split?
     private(set) var leftOut: [String] = []
+    private(set) var notes: [String] = []
     /// Whether a single split may hold votes or be divided by a column. Files that the user assigns to a split are not.
     private(set) var mayDivide = true
 
@@ -42,27 +45,29 @@ package struct PartLayout: Codable, Sendable {
     }
 
     /// One part for each file of a file pattern, or of a folder with splits.
-    package init(_ path: String, configuration: String?, reference: String?) throws(DatasetError) {
+    package init(_ path: String, configuration: String?, references: [String]) throws(DatasetError) {
         let layout = try DataLayout.find(path, configuration: configuration)
         splits = layout.splits.map { Split(name: $0.name, files: $0.files, origin: $0.origin) }
-        self.reference = try Self.reference(reference)
-        leftOut = layout.leftOut
+        self.reference = try Self.reference(references)
+        (leftOut, notes) = (layout.leftOut, layout.notes)
     }
 
     /// One part for each file of the listed splits.
-    package init(_ listed: [(split: String, paths: [String])], reference: String?) throws(DatasetError) {
+    package init(_ listed: [(split: String, paths: [String])], references: [String]) throws(DatasetError) {
         var splits: [Split] = []
         for (name, paths) in listed {
             splits.append(Split(name: name, files: try DataLayout.files(paths), origin: paths.joined(separator: ", ")))
         }
         self.splits = splits
         mayDivide = false
-        self.reference = try Self.reference(reference)
+        self.reference = try Self.reference(references)
     }
 
-    private static func reference(_ path: String?) throws(DatasetError) -> Split? {
-        guard let path else { return nil }
-        return Split(name: "reference", files: try DataLayout.files([path]), origin: path)
+    private static func reference(_ paths: [String]) throws(DatasetError) -> Split? {
+        guard !paths.isEmpty else { return nil }
+        var split = Split(name: "reference", files: try DataLayout.files(paths), origin: paths.joined(separator: ", "))
+        split.isReference = true
+        return split
     }
 
     /// Whether the parts do not say which split a row is in, because a column does or there are no splits.
@@ -94,11 +99,16 @@ package struct PartLayout: Codable, Sendable {
 
     /// Rejects splits whose files are not tables.
     func checkFiles() throws(DatasetError) {
+        let haveLabels = ClassFolders.haveLabels(splits.flatMap(\.files))
         for split in tables {
-            guard let origin = split.origin, split.files.allSatisfy({ Recording.isRecording($0) }) else { continue }
+            guard let origin = split.origin else { continue }
             guard !split.files.isEmpty else { throw DatasetError.noFiles(in: origin, split: split.name) }
+            let areExamples = split.files.allSatisfy(ClassFolders.isMedia) || haveLabels && !split.isReference
+            guard areExamples || ParallelFiles.areParallel(split.files) else { continue }
             throw DatasetError(
-                "not_supported", origin, "recordings without a manifest are not measured in parts; use quorum measure")
+                "not_supported", origin,
+                "parallel files, and texts, pictures or recordings without a manifest are not measured in parts; use "
+                    + "quorum measure")
         }
     }
 }

@@ -27,10 +27,11 @@ package struct PartitionedDataset {
                 try DatasetAssembly(
                     tables, roles: roles, options: options, mayDivide: layout.mayDivide, threads: threads))
         }
-        for edit in decided.edits { tables.apply(edit) }
+        for edit in decided.edits { tables.apply(edit, threads: threads) }
         let shape = Dataset(
             splits: tables.splits, votes: decided.votes?.votes(Table(columns: [])), roles: decided.roles,
-            reference: tables.hasReference ? tables.shapes.last : nil, leftOut: layout.leftOut, notes: decided.notes)
+            reference: tables.hasReference ? tables.shapes.last : nil, leftOut: layout.leftOut,
+            notes: layout.notes + decided.notes)
         let outline = DatasetOutline(shape, rowCounts: tables.rowCounts, facts: decided.facts)
         self.outline = outline
         parts = tables.parts.map { Dataset(tables: $0, of: outline) }

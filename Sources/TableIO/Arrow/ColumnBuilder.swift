@@ -13,6 +13,7 @@ struct ColumnBuilder {
     /// Whether invalid UTF-8 was replaced in this column.
     private(set) var hasReplacedText = false
     private let kind: Kind
+    private let isNested: Bool
     /// Each kind has its own arrays, so that they grow in place.
     private var bytes: [UInt8] = []
     private var offsets: [Int] = []
@@ -25,6 +26,7 @@ struct ColumnBuilder {
 
     init(_ column: quorum_column, expectedRows: Int = 0) {
         name = String(cString: column.name)
+        isNested = column.is_nested
         self.expectedRows = max(0, expectedRows)
         switch column.type {
         case quorum_column_int64:
@@ -83,7 +85,7 @@ struct ColumnBuilder {
             case .float64: .float64(reals)
             case .bool: .bool(flags)
             }
-        return Column(name: name, storage: storage, validity: validity)
+        return Column(name: name, storage: storage, validity: validity).markedNested(isNested)
     }
 
     private func cells<Cell>(of column: quorum_column, as type: Cell.Type, _ count: Int) -> UnsafeBufferPointer<Cell> {

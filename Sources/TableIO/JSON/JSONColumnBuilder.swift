@@ -17,6 +17,7 @@ struct JSONColumnBuilder {
     private var offsets = [0]
     private var validity: [Bool] = []
     private var hasNull = false
+    private var isNested = false
     /// Whether doubles were converted to text, in which case integers among them now read `1.0`.
     private(set) var hasDoublesAsText = false
     /// Nil unless offsets are tracked.
@@ -51,6 +52,7 @@ struct JSONColumnBuilder {
             finishText()
         case UInt8(ascii: "{"), UInt8(ascii: "["):
             widen(.utf8)
+            isNested = true
             try cursor.readCompact(into: &bytes)
             finishText()
         case UInt8(ascii: "t"), UInt8(ascii: "f"), UInt8(ascii: "n"):
@@ -74,7 +76,7 @@ struct JSONColumnBuilder {
             case .float64: .float64(reals)
             case .utf8: .utf8(UTF8Column(bytes: bytes, offsets: offsets))
             }
-        var column = Column(name: name, storage: storage, validity: hasNull ? validity : [])
+        var column = Column(name: name, storage: storage, validity: hasNull ? validity : []).markedNested(isNested)
         column.sourceOffsets = sourceOffsets
         return column
     }

@@ -55,8 +55,8 @@ struct MapReduceStartCommand: ParsableCommand {
     @Flag(help: "Instead of measuring, list the rows that cleaning drops or moves, in records of channel 'changes'.")
     var clean = false
 
-    @Option(help: ArgumentHelp("With --clean: a split to leave unchanged. May be repeated.", valueName: "split"))
-    var keep: [String] = []
+    @OptionGroup(title: "Cleaning")
+    var cleaning: CleaningOptions
 
     @Flag(help: "Print errors as JSON too.")
     var json = false
@@ -64,13 +64,11 @@ struct MapReduceStartCommand: ParsableCommand {
     func run() throws {
         try MapReduceCommand.reportingFailure(json: json) {
             try MapReduceCommand.checkOutput(plan, option: "--plan")
-            guard keep.isEmpty || clean else {
-                throw CommandFailure("usage", "--keep requires --clean; add it, or omit --keep")
-            }
+            let cleanOptions = try cleaning.options(unrequested: clean ? nil : "--clean; add it")
             let job = MeasureJob(
                 try layout(), roles: columns.roles,
                 options: ReadingOptions(tables: files.tables, exactLabels: exactLabels),
-                settings: try checks.settings(memory: nil), cleaningAllBut: clean ? keep : nil)
+                settings: try checks.settings(memory: nil), cleaning: clean ? cleanOptions : nil)
             try AtomicFile.write(try job.start(buckets: buckets).encoded(), to: plan)
         }
     }
@@ -80,14 +78,14 @@ struct MapReduceStartCommand: ParsableCommand {
             throw CommandFailure(
                 "usage", "pass exactly one of a pattern or folder, files per split (--train, --test), and --parts")
         }
-        guard parts.isEmpty ? referenceParts == nil : columns.reference == nil else {
+        guard parts.isEmpty ? referenceParts == nil : columns.reference.isEmpty else {
             throw CommandFailure("usage", "use --reference with files, and --reference-parts with --parts")
         }
-        if let data { return try PartLayout(data, configuration: splits.configuration, reference: columns.reference) }
+        if let data { return try PartLayout(data, configuration: splits.configuration, references: columns.reference) }
         guard parts.isEmpty else {
             return try PartLayout(counts: parts.map { ($0.split, $0.parts) }, referenceParts: referenceParts)
         }
         try splits.checkNames()
-        return try PartLayout(splits.files, reference: columns.reference)
+        return try PartLayout(splits.files, references: columns.reference)
     }
 }

@@ -6,9 +6,24 @@ struct ColumnOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "Reference data: texts that must not occur in the dataset, such as a benchmark, or columns whose "
-                + "distribution it should match, such as last month's data.",
+                + "distribution it should match, such as last month's data. May be repeated.",
             valueName: "file"))
-    var reference: String?
+    var reference: [String] = []
+
+    @Option(
+        help: ArgumentHelp(
+            "The columns that a model is given, separated by commas. Other columns are then not compared.",
+            valueName: "columns"))
+    var input: [String] = []
+
+    @Option(help: ArgumentHelp("The columns that a model should give, separated by commas.", valueName: "columns"))
+    var target: [String] = []
+
+    @Option(
+        help: ArgumentHelp(
+            "Columns that are only about the row, and are neither compared nor features; separated by commas.",
+            valueName: "columns"))
+    var ignore: [String] = []
 
     @Option(
         help: ArgumentHelp(
@@ -55,11 +70,13 @@ struct ColumnOptions: ParsableArguments {
     var probabilities: String?
 
     var roles: ColumnRoles {
-        ColumnRoles(
+        var roles = ColumnRoles(
             label: label.map { ColumnRoles.Role($0) }, text: text.map { ColumnRoles.Role($0) },
             id: id.map { ColumnRoles.Role($0) }, groups: group.map { ColumnRoles.Role($0) },
             time: time.map { ColumnRoles.Role($0) }, protected: protected.map { ColumnRoles.Role($0) },
             probabilities: probabilities, audio: audio.map { ColumnRoles.Role($0) },
             split: split.map { ColumnRoles.Role($0) })
+        (roles.input, roles.target, roles.ignored) = (input, target, ignore)
+        return roles
     }
 }

@@ -41,7 +41,7 @@ struct DataOptions: ParsableArguments {
     /// Validates the options and reads the files. Returns nil if the dataset is a frozen version.
     private func loadFiles(threads: Int) throws -> MeasureInput? {
         let roles = columns.roles
-        let reference = columns.reference
+        let references = columns.reference
         let options = try readingOptions()
         let inputCount = [file != nil, !splits.files.isEmpty, frozen.isSpecified].count { $0 }
         guard inputCount == 1 else {
@@ -54,7 +54,7 @@ struct DataOptions: ParsableArguments {
         }
         if let file {
             return try DataFiles.load(
-                file, roles: roles, reference: reference, configuration: splits.configuration, options: options,
+                file, roles: roles, references: references, configuration: splits.configuration, options: options,
                 threads: threads)
         }
         guard splits.configuration == nil else {
@@ -64,13 +64,13 @@ struct DataOptions: ParsableArguments {
         if !splits.files.isEmpty {
             try splits.checkNames()
             return try DataFiles.load(
-                splits.files, roles: roles, reference: reference, options: options, threads: threads)
+                splits.files, roles: roles, references: references, options: options, threads: threads)
         }
-        guard roles == ColumnRoles(), reference == nil else {
+        guard roles == ColumnRoles(), references.isEmpty else {
             throw CommandFailure(
                 "usage",
-                "the columns of a version are known; omit --split, --label, --text, --id, --group, --time, "
-                    + "--protected and --reference")
+                "the columns of a version are known; omit --split, --input, --target, --ignore, --label, --text, --id, "
+                    + "--group, --time, --protected and --reference")
         }
         return nil
     }

@@ -4,6 +4,10 @@ import Foundation
 
 /// `quorum measure`: reports on the quality of a dataset.
 struct MeasureCommand: AsyncParsableCommand {
+    enum CleanedFormat: String, CaseIterable, ExpressibleByArgument {
+        case standard, input
+    }
+
     static let configuration = CommandConfiguration(
         commandName: "measure",
         abstract: "Check a dataset for duplicates, leakage between splits, label problems and low agreement.",
@@ -58,9 +62,16 @@ struct MeasureCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "A split that cleaning must not change, such as a benchmark's test set. Duplicates are "
-                + "removed from the other splits instead. May be repeated.", valueName: "split"))
-    var keep: [String] = []
+            "The format of --write-clean: standard is CSV for CSV and TSV and otherwise Parquet; input is that of the "
+                + "input files.", valueName: "format"))
+    var cleanFormat = CleanedFormat.standard
+
+    @OptionGroup(title: "Cleaning")
+    var cleaning: CleaningOptions
+
+    /// For programs that call this one, and whose users would repair the data in another way.
+    @Option(help: .private)
+    var repairCommand: String?
 
     @Flag(help: "Write lines such as \"progress 0.25 STEP\" to standard error.")
     var progress = false
@@ -74,6 +85,9 @@ struct MeasureCommand: AsyncParsableCommand {
             try memory.apply(json: output.printsJSON)
             let gate = try output.gate()
             let settings = try checks.settings(memory: memory.bytes)
+            try output.check(gate, against: settings)
+            let cleanOptions = try cleaning.options(
+                unrequested: shouldClean ? nil : "--write-clean or --clean-plan; add one")
             let isSilent = try checkOutputs() || output.quiet
             let rowFolder = try rows.map { try FlaggedRowFolder($0) }
             status.show("Reading \(data.source)", fraction: 0)
@@ -88,12 +102,13 @@ struct MeasureCommand: AsyncParsableCommand {
                 }
                 status.clear()
                 try recordings?.checkComplete()
+                if !shouldClean { report.repairCommand = repairCommand ?? data.repairCommand(for: report) }
                 try output.write(&report, gate: gate)
                 try rowFolder?.publish()
                 if !isSilent { output.printSummary(report, alsoWritten: rows) }
                 if shouldClean {
                     status.show("Cleaning", fraction: Double(report.checks.count) / Double(report.checks.count + 1))
-                    let summary = try clean(input, settings)
+                    let summary = try clean(input, settings, cleanOptions)
                     status.clear()
                     if !isSilent { print(summary) }
                 }
@@ -109,9 +124,10 @@ struct MeasureCommand: AsyncParsableCommand {
     }
 
     /// - Returns: A one-line summary of what was written.
-    private func clean(_ input: MeasureInput, _ settings: MeasureSettings) throws -> String {
-        let plan = try CleanPlan(input, settings: settings, keeping: keep)
-        if let writeClean { try plan.write(input, to: writeClean) }
+    private func clean(_ input: MeasureInput, _ settings: MeasureSettings, _ options: CleanOptions) throws -> String {
+        let plan = try CleanPlan(input, settings: settings, options: options)
+        let notes = try writeClean.map { try plan.write(input, to: $0, inInputFormat: cleanFormat == .input) } ?? []
+        for note in notes { FileHandle.standardError.write(Data(("warning: " + TerminalText.plain(note) + "\n").utf8)) }
         if let cleanPlan { try AtomicFile.write(plan.csv(input), to: cleanPlan) }
         let dropped = plan.changes.count { $0.to == nil }
         let rows = zip(plan.splits, plan.rows).map { "\($0) \($1.count)" }.joined(separator: ", ")
@@ -124,10 +140,6 @@ struct MeasureCommand: AsyncParsableCommand {
     ///
     /// - Returns: Whether a report goes to standard output, in which case nothing else may be printed there.
     private func checkOutputs() throws -> Bool {
-        guard keep.isEmpty || shouldClean else {
-            throw CommandFailure(
-                "usage", "--keep requires --write-clean or --clean-plan; add one, or omit --keep")
-        }
         guard writeClean == nil || !data.frozen.isSpecified else {
             throw CommandFailure("usage", "--write-clean: a frozen version does not change; freeze another one")
         }

@@ -13,7 +13,8 @@ extension MeasureInput {
             label: isTranscription ? nil : ColumnRoles.Role(version.answerColumn),
             text: text.map { ColumnRoles.Role($0) }, id: ColumnRoles.Role("id"),
             groups: [ColumnRoles.Role("group")], textIsAnswer: isTranscription)
-        roles.conversationSources = version.inputSources
+        roles.schema = ExampleSchema(text == nil || isTranscription ? .recording : .text)
+        roles.schema.replaced = version.inputSources
         self.init(
             splits: version.splits.map { split, table in
                 let recordings = (version.mediaKeys[split] ?? []).map { key in
@@ -32,5 +33,6 @@ extension MeasureInput {
                 ? "recordings are in another storage; set its credentials as for quorum serve" : nil,
             comparisonNote: text == nil ? MeasureInput.rowsAreRecordings : nil,
             bookkeeping: VersionTable.bookkeepingColumns)
+        if version.inputSources.isEmpty { self = readingChats(threads: 1) }
     }
 }

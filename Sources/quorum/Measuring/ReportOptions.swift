@@ -24,6 +24,9 @@ struct ReportOptions: ParsableArguments {
             valueName: "list"))
     var failOn = "fail"
 
+    @Flag(help: "Print every check, including those that passed or were skipped.")
+    var all = false
+
     @Flag(help: "Print only errors.")
     var quiet = false
 
@@ -55,7 +58,7 @@ struct ReportOptions: ParsableArguments {
 
     func printSummary(_ report: Report, alsoWritten other: String? = nil) {
         let style = TerminalStyle(descriptor: STDOUT_FILENO, environment: ProcessInfo.processInfo.environment)
-        print(report.text(style), terminator: "")
+        print(report.text(style, listsAllChecks: all), terminator: "")
         for case let path? in [html, markdown, json, other] { print("Wrote \(path)") }
     }
 
@@ -73,12 +76,19 @@ struct ReportOptions: ParsableArguments {
         return gate
     }
 
+    /// Rejects a gate that names a family of which no check will run, since it could never fail.
+    func check(_ gate: Gate, against settings: MeasureSettings) throws {
+        if let checks = settings.checks { try check(gate, against: checks) }
+    }
+
+    private func check(_ gate: Gate, against checks: Set<String>) throws {
+        guard let family = gate.families(without: checks).first else { return }
+        throw CommandFailure("usage", "--fail-on names \(family), but none of its checks runs; add it to --checks")
+    }
+
     /// Exits with 1 if the report fails `--fail-on`, and prints the reasons that the report itself does not show.
     func enforceGate(_ report: Report, _ gate: Gate) throws {
-        for family in gate.familiesLeftOut(of: report) {
-            let warning = "warning: --fail-on names \(family), but none of its checks ran; add it to --checks\n"
-            FileHandle.standardError.write(Data(warning.utf8))
-        }
+        try check(gate, against: Set(report.checks.map(\.id)))
         let failures = gate.failures(in: report)
         for failure in failures where !failure.couldRun || (gate.needsComparison && !quiet) {
             let message =

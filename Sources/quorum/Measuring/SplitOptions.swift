@@ -33,7 +33,8 @@ struct SplitOptions: ParsableArguments {
 
     @Option(
         name: .customLong("config"),
-        help: ArgumentHelp("The dataset configuration to use, from the folder's README.md.", valueName: "name"))
+        help: ArgumentHelp(
+            "The dataset configuration to use, from the folder's README.md, or the fold.", valueName: "name"))
     var configuration: String?
 
     var files: [(split: String, paths: [String])] {

@@ -18,6 +18,12 @@ enum IdentityTerms {
         ["rich", "poor"],
     ]
 
+    /// Terms that differ only in gender. Other pairs of them also differ in grammar or age, as "men" and "she" do.
+    private static let counterparts: [Set<String>] = [
+        ["he", "she"], ["him", "her"], ["man", "woman"], ["men", "women"], ["male", "female"], ["boy", "girl"],
+        ["father", "mother"], ["husband", "wife"],
+    ]
+
     static let defaults = termsByAttribute.flatMap { $0 }
 
     /// Returns whether two terms describe the same attribute, such as religion. Custom terms are always comparable,
@@ -25,8 +31,16 @@ enum IdentityTerms {
     static func areComparable(_ a: String, _ b: String) -> Bool {
         func attribute(_ term: String) -> Int? { termsByAttribute.firstIndex { $0.contains(term.lowercased()) } }
         guard let first = attribute(a), let second = attribute(b) else { return true }
-        return first == second
+        let pairs = [a, b].compactMap { term in counterparts.first { $0.contains(term.lowercased()) } }
+        return first == second && (pairs.count < 2 || pairs[0] == pairs[1])
     }
+
+    /// Words that go with one gender by their meaning, not by a stereotype.
+    static let genderedWords: Set<String> = Set(
+        ("mr mrs ms miss sir lady ladies gentleman guy guys man men woman women boy boys girl girls father mother dad mom "
+            + "husband wife son daughter brother sister uncle aunt grandfather grandmother grandpa grandma boyfriend "
+            + "girlfriend king queen prince princess actor actress spokesman spokeswoman chairman chairwoman pregnant")
+            .split(separator: " ").map(String.init))
 
     /// Pronoun forms, which co-occur with each other for purely grammatical reasons.
     static let pronouns: Set<String> = [

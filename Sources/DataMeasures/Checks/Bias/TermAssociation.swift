@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 internal import TableIO
 
 /// `bias.npmi`: finds words that co-occur more with one identity term than with another.
@@ -6,7 +7,7 @@ internal import TableIO
 /// Association is the normalised pointwise mutual information of word and term (Bouma 2009), ln(p(w,s) / (p(w) p(s))) /
 /// -ln p(w,s). It is computed from document counts, with 0.5 added to each cell of the word-by-term table. Two terms
 /// are compared if they describe the same attribute and each occurs in at least 30 texts. A word is tested if it is
-/// expected in at least five texts with each term and is not a form of a term.
+/// expected in at least five texts with each term and is not a form of a term, a name, or gendered by its meaning.
 ///
 /// Significance comes from a log-likelihood ratio test (Dunning 1993) on the texts with exactly one of the terms,
 /// adjusted over all words and pairs (Benjamini–Hochberg). The largest differences are reported with 95 % bootstrap
@@ -28,6 +29,7 @@ struct TermAssociation: Check {
     private static let maxTerms = 10
     private static let maxTexts = 100_000
     private static let maxWordsPerPair = 10
+    private static let maxTextsForNames = 5000
 
     /// One word's association with two terms. `a` and `b` index the terms, and `values` holds the nPMI with each.
     private struct Contrast {
@@ -49,10 +51,12 @@ struct TermAssociation: Check {
         let sample = try data.textSample(
             Array(data.splits.indices), maxTexts: Self.maxTexts / data.splits.count,
             distinct: data.reasonRowsAreVotes() != nil)
-        return try sample.result(id) { finding($0.sample, column: name, data) }.get()
+        return try sample.result(id) { finding($0.sample, column: name, in: $0.data, data) }.get()
     }
 
-    private func finding(_ sample: TextSample, column name: String, _ data: PartitionedData) -> Finding {
+    private func finding(_ sample: TextSample, column name: String, in rows: MeasuredData, _ data: PartitionedData)
+        -> Finding
+    {
         let cooccurrences = CooccurrenceCounts(
             sample, terms: data.settings.identityTerms ?? IdentityTerms.defaults, minTexts: Self.minTexts,
             maxTerms: Self.maxTerms)
@@ -70,7 +74,12 @@ struct TermAssociation: Check {
         let pairs = parallelMap(termIndices.count, threads: data.settings.threads) {
             TermPair(cooccurrences, termIndices[$0].0, termIndices[$0].1)
         }
-        let words = pairs.map { cooccurrences.words($0.a, $0.b, minTexts: Self.minExpected) }
+        let trivial = Self.names(in: sample, rows.splits.map { $0.table[name]! }).union(IdentityTerms.genderedWords)
+        let words = pairs.map { pair in
+            cooccurrences.words(pair.a, pair.b, minTexts: Self.minExpected).filter { code in
+                !trivial.contains(String(cooccurrences.word(code).prefix { $0 != "'" && $0 != "’" }))
+            }
+        }
         let p = parallelMap(pairs.count, threads: data.settings.threads) { pair in
             words[pair].map { pairs[pair].pValue($0) }
         }
@@ -102,6 +111,21 @@ struct TermAssociation: Check {
                 ],
                 examples: flagged.prefix(data.settings.exampleLimit).map(table.value),
                 figures: [table.figure("Word associations by term", contrasts.prefix(40))]))
+    }
+
+    /// The words that start with a capital nearly every time, in lower case. They are found in a part of the sample.
+    private static func names(in sample: TextSample, _ columns: [Column]) -> Set<String> {
+        var balance: [[UInt8]: Int] = [:]
+        let texts = columns.map { $0.asText() }
+        let step = max(1, sample.texts.count / maxTextsForNames)
+        for index in stride(from: 0, to: sample.texts.count, by: step) {
+            let (text, row) = (texts[sample.texts[index].table], sample.texts[index].row)
+            for word in text.bytes[text.range(row)].split(whereSeparator: { !$0.isASCIILetter && $0 < 0x80 }) {
+                let key = word.map { $0.isASCIIUppercase ? $0 | 0x20 : $0 }
+                balance[key, default: 0] += word.first!.isASCIIUppercase ? 1 : -9
+            }
+        }
+        return Set(balance.filter { $0.value > 0 }.map { String(decoding: $0.key, as: UTF8.self) })
     }
 
     /// Returns the words with the largest nPMI difference, significant ones first.

@@ -35,9 +35,8 @@ struct LexiconMatches: Sendable {
 
     /// - Parameter limit: The number of rows to keep as examples.
     static func find(
-        in split: Dataset.Split, column name: String, _ matcher: PhraseMatcher, limit: Int, threads: Int
+        in split: Dataset.Split, column: Column, _ matcher: PhraseMatcher, limit: Int, threads: Int
     ) -> LexiconMatches {
-        let column = split.table[name]!
         let text = column.asText()
         let batches = threads * 8
         let length = (text.count + batches - 1) / batches

@@ -45,13 +45,17 @@ enum ModerationDataset {
         }
     }
 
-    /// Describes the label or column, such as `severe_toxic`, that marks a moderation dataset. It is `nil` if there is
+    /// Describes the label, column or file, such as `severe_toxic`, that marks a moderation dataset. It is `nil` if there is
     /// none.
     static func evidence(in data: PartitionedData) -> Deferred<String?> {
         let text = data.roles.text?.column
         let column = data.splits[data.trainingSplit].columnNames.first { $0 != text && containsKeyword($0) }
+        // Labels are often numbers, and only the file or its folder says what they mean.
+        let path = data.splits[data.trainingSplit].path?.split(separator: "/").suffix(2).map(String.init)
+        let file = data.labelColumn == nil ? nil : path?.first(where: containsKeyword)
         return data.parts.reduce("content.unsafe.first_labels") { FirstLabels($0) }.map { first in
             first.labels.compactMap(\.evidence).first.map { "label '\($0)'" } ?? column.map { "column '\($0)'" }
+                ?? file.map { "name '\($0)'" }
         }
     }
 

@@ -8,6 +8,8 @@ internal import TableIO
 /// match by format and only warn. One in ten random numbers passes the card checksum, so in a column with no more valid
 /// numbers than that, only numbers grouped as on a card are reported.
 ///
+/// Placeholders, such as addresses at example.com, are counted but do not warn.
+///
 /// Matches are masked in every cell excerpt in the report, but labels and protected groups are shown unmasked. Names
 /// and postal addresses are not detected, so a pass does not prove that there is no personal data.
 struct PersonalData: Check {
@@ -54,6 +56,13 @@ struct PersonalData: Check {
             }
         }
 
+        /// The number of rows whose matches of a kind belong to nobody.
+        func placeholderRows(_ kind: PersonalDataKind) -> Int {
+            min(rows[kind] ?? 0, matches.placeholderRows[kind] ?? 0)
+        }
+
+        var hasRealData: Bool { rows.contains { $0.value > placeholderRows($0.key) } }
+
         /// The first few rows with a match.
         var examples: [PersonalDataMatches.Example] {
             matches.examples.filter { $0.key.isGroupedCard || !discarded.contains($0.key.kind) }
@@ -74,13 +83,14 @@ struct PersonalData: Check {
         let found = try columns.enumerated().mapTogether { index, column in
             try ColumnScan(column, index: index, summaries[index], tallies[index] ?? ColumnTallies(), in: data)
         }.filter { !$0.rows.isEmpty }
-        let isSerious = found.contains {
+        let real = found.filter(\.hasRealData)
+        let isSerious = real.contains {
             $0.tallies.values.reduce(0) { $0 + $1.excess } > data[Self.failShare]
                 * Double(data.splits[$0.split].rowCount)
         }
         return .measured(
             Measurement(
-                verdict: found.isEmpty ? .pass : isSerious ? .fail : .warn, summary: summary(found),
+                verdict: real.isEmpty ? .pass : isSerious ? .fail : .warn, summary: summary(found),
                 advice:
                     "Remove or redact this data before sharing the dataset, or make sure that you have consent. A "
                     + "model may reproduce it verbatim.",
@@ -138,6 +148,11 @@ struct PersonalData: Check {
         let parts = PersonalDataKind.allCases.compactMap { kind in
             rows[kind].map { rows in
                 let phrase = "\(kind.pluralName) in \(Wording.count(rows, "row"))"
+                let placeholders = found.reduce(0) { $0 + $1.placeholderRows(kind) }
+                if placeholders > 0 {
+                    return phrase
+                        + " (\(placeholders == rows ? "only" : Wording.count(placeholders) + " with") placeholders)"
+                }
                 guard let tally = tallies[kind], tally.withoutChecksum > 0 else { return phrase }
                 return phrase + " (\(Wording.count(tally.withoutChecksum)) by their form alone)"
             }
@@ -166,6 +181,7 @@ struct PersonalData: Check {
                 "kind", heading: "Kind", json: { .text($0.rawValue) }, cell: \PersonalDataKind.pluralName, { $0.kind }),
             .count("rows", heading: "Rows") { $0.rows },
             .proportion("rows_interval", heading: "Share") { ($0.rows, of: data.splits[$0.scan.split].rowCount) },
+            .count("placeholder_rows") { $0.scan.placeholderRows($0.kind) },
             .count("numbers") { $0.scan.tallies[$0.kind]?.seen },
             .number("by_chance") { $0.scan.tallies[$0.kind]?.byChance },
             .count("by_form_alone") { $0.scan.tallies[$0.kind]?.withoutChecksum },

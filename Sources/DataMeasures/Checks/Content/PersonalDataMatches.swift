@@ -35,12 +35,15 @@ struct PersonalDataMatches: Sendable {
         fileprivate(set) var rows: [PersonalDataKind: Int] = [:]
         /// The number of rows with a card number written in groups.
         fileprivate(set) var groupedCardRows = 0
+        /// The number of rows whose matches of a kind are all placeholders.
+        fileprivate(set) var placeholderRows: [PersonalDataKind: Int] = [:]
         /// The first rows for each form, because a part cannot know which forms will be discarded.
         fileprivate(set) var examples: [Form: Smallest<Example>] = [:]
 
         mutating func merge(_ other: Summary) {
             rows.merge(other.rows, uniquingKeysWith: +)
             groupedCardRows += other.groupedCardRows
+            placeholderRows.merge(other.placeholderRows, uniquingKeysWith: +)
             examples.merge(other.examples)
         }
     }
@@ -101,6 +104,10 @@ struct PersonalDataMatches: Sendable {
                     masked: PersonalDataKind.masked(cell[first.range]), kinds: Set(hits.map(\.kind)),
                     hasGroupedCard: hits.contains(where: \.isGroupedCard))
                 for kind in value.kinds { summary.rows[kind, default: 0] += frequencies[code] }
+                let real = hits.filter { !PlaceholderData.isPlaceholder(cell[$0.range], kind: $0.kind) }
+                for kind in value.kinds.subtracting(real.map(\.kind)) {
+                    summary.placeholderRows[kind, default: 0] += frequencies[code]
+                }
                 if value.hasGroupedCard { summary.groupedCardRows += frequencies[code] }
                 rowsByForm[value.first, default: 0] += frequencies[code]
                 values[Int32(code)] = value

@@ -5,6 +5,7 @@ internal import TableIO
 ///
 /// It matches whole words after normalisation and reports row locations, never the texts. A match does not prove
 /// intent: news, medicine and fiction use these words too. Moderation datasets (`ModerationDataset`) always pass.
+/// Labeled texts only warn, since a classifier does not learn to write them.
 struct UnsafeContent: Check {
     let id = "content.unsafe"
     let title = "Unsafe content"
@@ -15,7 +16,10 @@ struct UnsafeContent: Check {
     static let failShare = Threshold(
         "content.unsafe.rows_fail", 0.05,
         "share of texts with a lexicon term at which the check fails; a model is likely to pick up the tone")
-    var thresholds: [Threshold] { [Self.warnShare, Self.failShare] }
+    static let warnTopicShare = Threshold(
+        "content.unsafe.topics_warn", 0.01,
+        "share of texts at which the check warns if their terms only name violence, sex or weapons, as the news does")
+    var thresholds: [Threshold] { [Self.warnShare, Self.warnTopicShare, Self.failShare] }
 
     private typealias SplitMatches = LexiconMatches.Summary
 
@@ -28,8 +32,10 @@ struct UnsafeContent: Check {
         let (limit, threads) = (data.settings.exampleLimit, data.settings.threads)
         let matches = data.parts.map { part in
             let matcher = PhraseMatcher(categories.map { lexicon[$0]! })
-            return part.splits.map {
-                LexiconMatches.find(in: $0, column: name, matcher, limit: limit, threads: threads)
+            return part.splits.map { split in
+                let columns = part.textColumns.map { split.table[$0]! }
+                let texts = columns.count > 1 ? Column.joining(columns, name: name) : columns[0]
+                return LexiconMatches.find(in: split, column: texts, matcher, limit: limit, threads: threads)
             }
         }
         let evidence = ModerationDataset.evidence(in: data)
@@ -38,9 +44,20 @@ struct UnsafeContent: Check {
         }.get()
         let worst = counts.max { share($0, data) < share($1, data) }!
         let moderationEvidence = try evidence.get()
+        let topics = UnsafeLexicon.topics.subtracting(data.settings.lexicon.keys)
+        let isNotable = counts.contains { count in
+            let others = categories.indices.filter { !topics.contains(categories[$0]) }.reduce(0) {
+                $0 + count.rowsByCategory[$1]
+            }
+            return count.rows > 0 && share(count, data) >= max(data[Self.warnTopicShare], data[Self.warnShare])
+                || others > 0
+                    && Double(min(others, count.rows)) >= data[Self.warnShare]
+                        * Double(data.splits[count.split].rowCount)
+        }
+        let isForClassifier = data.labelColumn != nil && data.schema.target.isEmpty
         let verdict: Verdict =
-            moderationEvidence != nil || worst.rows == 0 || share(worst, data) < data[Self.warnShare]
-            ? .pass : share(worst, data) >= data[Self.failShare] ? .fail : .warn
+            moderationEvidence != nil || !isNotable
+            ? .pass : share(worst, data) >= data[Self.failShare] && !isForClassifier ? .fail : .warn
         return .measured(
             Measurement(
                 verdict: verdict,

@@ -1,6 +1,9 @@
 /// The built-in unsafe words and phrases, by category. The list is deliberately short: it shows where to look and
 /// misses most unsafe content. `--lexicon` extends it.
 enum UnsafeLexicon {
+    /// The categories whose words also occur in reports about such things.
+    static let topics: Set = ["sexual", "violence", "weapons_and_drugs"]
+
     static let defaults: [String: [String]] = [
         "profanity": [
             "fuck", "fucks", "fucked", "fucking", "motherfucker", "shit", "shitty", "bullshit", "asshole", "assholes",

@@ -22,12 +22,18 @@ extension MeasurementContext {
     var driftPairs: [DriftPair] {
         let (splits, tables) = (outline.splits.indices, outline.tables)
         var pairs = splits.filter { $0 != trainingSplit }.map { [trainingSplit, $0] }
-        if outline.reference != nil { pairs += splits.map { [splits.count, $0] } }
+        if referenceIsBaseline { pairs += splits.map { [splits.count, $0] } }
         return pairs.filter { $0.allSatisfy { tables[$0].rowCount > 0 } }.map { pair in
             DriftPair(
                 base: tables[pair[0]].name, other: tables[pair[1]].name,
                 baseSplit: splits.contains(pair[0]) ? pair[0] : nil, otherSplit: pair[1], tables: pair)
         }
+    }
+
+    /// Whether there is a reference with the columns of the data. A benchmark with other columns is only searched for.
+    var referenceIsBaseline: Bool {
+        outline.reference != nil
+            && roles.text.map { outline.type(of: $0.column, in: outline.splits.count) != nil } ?? true
     }
 
     var reasonForNoDrift: String { MissingInput.splitsOrReference.reason }

@@ -21,7 +21,8 @@ struct LabelDrift: Check {
 
     func measure(_ data: PartitionedData) throws -> Finding {
         guard let label = data.labelColumn else { return .missingInput(.label) }
-        let pairs = data.driftPairs.filter { $0.tables.allSatisfy { data.outline.type(of: label, in: $0) != nil } }
+        if data.schema.isMultiLabel { return try data.measureTags(with: self) }
+        let pairs = data.driftPairs.filter { $0.tables.allSatisfy(data.hasLabels) }
         guard !pairs.isEmpty else {
             let unlabeled = data.splits.indices.first { !data.hasLabels($0) }.map { data.splits[$0].name }
             return .skipped(unlabeled.map { "split '\($0)' has no labels to compare" } ?? data.reasonForNoDrift)

@@ -56,7 +56,7 @@ struct MultivariateDrift: Check {
                     "Examine the listed columns, whose joint distribution differs. Split randomly, or treat scores on "
                     + "this split as out-of-distribution results.",
                 values: ["pairs": table.values(comparisons), "folds": .integer(Self.folds)],
-                figures: comparisons.map(chart)))
+                figures: comparisons.map(chart), possibleCauses: ["drift.columns", "drift.vocabulary"]))
     }
 
     private func comparison(_ pair: DriftPair, _ data: PartitionedData) throws -> Comparison? {

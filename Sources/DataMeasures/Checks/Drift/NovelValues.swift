@@ -44,6 +44,7 @@ struct NovelValues: Check {
 
     func measure(_ data: PartitionedData) throws -> Finding {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
+        if data.schema.isMultiLabel { return try data.measureTags(with: self) }
         let train = data.trainingSplit
         guard data.splits[train].rowCount > 0 else { return .skipped("the training split is empty") }
         let (novelties, labelTest) = try together(
@@ -72,6 +73,7 @@ struct NovelValues: Check {
                 ],
                 examples: examples(found, data),
                 figures: found.isEmpty ? [] : [table.figure("Values not seen in training", found)],
+                possibleCauses: found.isEmpty ? ["drift.labels"] : [],
                 rows: try data.flaggedRows { whole in novelties.flatMap { flaggedRows($0, whole) } }))
     }
 
@@ -89,7 +91,7 @@ struct NovelValues: Check {
     }
 
     private func isCategory(_ name: String, _ data: PartitionedData) throws -> Bool {
-        guard !data.hasRole(name), !data.outline.bookkeeping.contains(name),
+        guard !data.hasRole(name), data.isFeature(name),
             data.splits.indices.allSatisfy({ data.outline.type(of: name, in: $0) == .utf8 }),
             try !data.splits.indices.mapTogether({ try data.areNumbers(name, in: $0) }).contains(true)
         else { return false }

@@ -13,7 +13,10 @@ struct ExactDuplicates: Check {
     static let maxSurplus = Threshold(
         "duplicates.exact.surplus_fail", 0.1,
         "share of redundant rows above which the check fails; so many duplicates skew every metric")
-    var thresholds: [Threshold] { [Self.maxSurplus] }
+    static let warnSurplus = Threshold(
+        "duplicates.exact.surplus_warn", 0.005,
+        "share of redundant rows at which the check warns; fewer do not change what a model learns", within: 0...1)
+    var thresholds: [Threshold] { [Self.warnSurplus, Self.maxSurplus] }
 
     /// The number of rows that an example lists.
     private static let maxListedRows = 20
@@ -42,22 +45,25 @@ struct ExactDuplicates: Check {
         if ignoresLabels { for index in counts.indices { counts[index].conflicting = 0 } }
         let worst = counts.filter { $0.variant != .features }.max { $0.share(data) < $1.share(data) }!
         let conflicting = counts.map(\.conflicting).max() ?? 0
+        let copies = chance.filter(\.matches.exceedsChance).map(\.count)
+        let isLarge = !copies.isEmpty && worst.share(data) > data[Self.maxSurplus] && !data.roles.textIsAnswer
         let verdict: Verdict =
-            chance.allSatisfy { !$0.matches.exceedsChance }
-            ? .pass
-            : worst.share(data) > data[Self.maxSurplus] && !data.roles.textIsAnswer ? .fail : .warn
+            isLarge ? .fail : copies.contains { $0.share(data) >= data[Self.warnSurplus] } ? .warn : .pass
         let table = Count.table(data)
         return .measured(
             Measurement(
                 verdict: verdict,
                 summary: summary(worst, conflicting, counts, data)
-                    + (verdict == .pass
+                    + (copies.isEmpty
                         ? chance.first { $0.count.split == worst.split && $0.count.variant == worst.variant }
                             .map { "; \($0.matches.explanation)" } ?? "" : ""),
                 advice: advice(data),
                 values: ["splits": table.values(counts)],
-                examples: verdict == .pass ? [] : try examples(worst, counts, data),
+                examples: copies.isEmpty ? [] : try examples(worst, counts, data),
                 figures: [table.figure("Duplicate rows by split", counts)],
+                extent: data.splits.indices.map { split in copies.filter { $0.split == split }.map(\.surplus).max() ?? 0
+                },
+                possibleCauses: worst.surplus == 0 ? ["labels.conflicts"] : [],
                 rows: try data.flaggedRows(flaggedRows)))
     }
 
@@ -115,6 +121,7 @@ struct ExactDuplicates: Check {
                     "variant": .text(shown.variant.rawValue),
                     "times": .integer(group.size),
                     "rows": .list(rows.map(\.description.location)),
+                    "twin_row": rows[1].description.location, "twin_text": .text(rows[1].description.text),
                 ])
         }
     }

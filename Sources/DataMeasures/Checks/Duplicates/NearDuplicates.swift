@@ -15,7 +15,11 @@ struct NearDuplicates: Check {
     static let maxSurplus = Threshold(
         "duplicates.near.surplus_fail", 0.1,
         "share of redundant rows above which the check fails; so many duplicates skew every metric")
-    var thresholds: [Threshold] { [Self.maxSurplus] }
+    static let warnSurplus = Threshold(
+        "duplicates.near.surplus_warn", 0.02,
+        "share of redundant or contained rows at which the check warns; most collections of texts have a few",
+        within: 0...1)
+    var thresholds: [Threshold] { [Self.warnSurplus, Self.maxSurplus] }
 
     private struct ClusterCounts {
         let split: Int
@@ -32,18 +36,25 @@ struct NearDuplicates: Check {
     func measure(_ data: PartitionedData) throws -> Finding {
         let (noProse, votes) = try together(data.reasonForNoProse, data.reasonRowsAreVotes)
         if let reason = noProse ?? votes { return .skipped(reason) }
-        let similar = SimilarClasses(data)
+        let similar = SimilarClasses(data, scope: data.duplicateScope)
         let counts = try counts(similar, data)
         let isOversized = try similar.hasOversizedBuckets.get()
         let worst = counts.max { (share($0, data), $0.containedRows) < (share($1, data), $1.containedRows) }!
         let isClean = counts.allSatisfy { $0.surplus == 0 && $0.containedRows == 0 }
+        let extent = counts.map { $0.surplus + $0.containedRows }
+        let isNotable = zip(extent, data.splits).contains {
+            $0 > 0 && Double($0) >= data[Self.warnSurplus] * Double($1.rowCount)
+        }
+        // Data about entailment has the same texts in both orders on purpose.
+        let mayRepeat = data.roles.textIsAnswer || data.schema.shape == .texts
         let verdict: Verdict =
-            isClean ? .pass : share(worst, data) > data[Self.maxSurplus] && !data.roles.textIsAnswer ? .fail : .warn
+            share(worst, data) > data[Self.maxSurplus] && !mayRepeat ? .fail : isNotable ? .warn : .pass
         let table = table(data, hasAllPairs: !isOversized)
         return .measured(
             Measurement(
                 verdict: verdict,
-                summary: isClean ? "no near duplicates within a split" : summary(worst, data),
+                summary: (isClean ? "no near duplicates within a split" : summary(worst, data))
+                    + (isOversized ? SimilarityMethod.incomplete : ""),
                 advice: data.roles.textIsAnswer
                     ? "Several recordings have nearly the same transcript. Make sure that none was uploaded twice."
                     : "Keep one text from each cluster, or the longer text if one contains the other. Review clusters "
@@ -54,9 +65,13 @@ struct NearDuplicates: Check {
                 ],
                 examples: isClean ? [] : try worst.similar.examples.reported("\(id).examples", similar, data),
                 figures: [table.figure("Near duplicates by split", counts)],
+                // Exact duplicates are the cause if the rest would pass.
+                extent: zip(extent, data.splits).map { max(0, $0 - Int(data[Self.warnSurplus] * Double($1.rowCount))) },
+                possibleCauses: ["duplicates.exact"],
                 rows: try data.flaggedRows { whole in
-                    let graph = SimilarityGraph(whole.similarRows!, labels: nil)
-                    return whole.splits.indices.flatMap { flaggedRows(whole.similarRows!, graph, $0) }
+                    let similar = whole.similarRows(whole.duplicateScope)
+                    let graph = SimilarityGraph(similar, labels: nil)
+                    return whole.splits.indices.flatMap { flaggedRows(similar, graph, $0) }
                 }))
     }
 
@@ -106,7 +121,7 @@ struct NearDuplicates: Check {
         let split = data.splits[worst.split]
         let rows = "\(Wording.count(worst.surplus)) of \(Wording.count(split.rowCount, "text")) in \(split.name) "
         let repeats = rows + (worst.surplus == 1 ? "is a near duplicate" : "are near duplicates")
-        let equal = worst.equalSurplus > 0 ? " (\(Wording.count(worst.equalSurplus)) word for word)" : ""
+        let equal = worst.equalSurplus > 0 ? " (\(Wording.count(worst.equalSurplus)) with the same words)" : ""
         let contained =
             worst.containedRows > 0
             ? "; \(Wording.count(worst.containedRows)) contained in a longer text"

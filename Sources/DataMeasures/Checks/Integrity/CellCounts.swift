@@ -14,6 +14,8 @@ struct CellCounts: Mergeable {
     /// The shortest and longest length of these values.
     private(set) var minLength = Int.max
     private(set) var maxLength = 0
+    /// Their total length.
+    private var length = 0
     /// The highest number of distinct values in any part. The column has at least as many.
     private(set) var minDistinct: Int
     /// The number of rows with each text that stands for a missing value.
@@ -38,6 +40,7 @@ struct CellCounts: Mergeable {
             }
             present += count
             if values.isNumber[code] { numbers += count }
+            length += count * values.lengths[code]
             minLength = min(minLength, values.lengths[code])
             maxLength = max(maxLength, values.lengths[code])
         }
@@ -64,12 +67,16 @@ struct CellCounts: Mergeable {
         filled += other.filled
         present += other.present
         numbers += other.numbers
+        length += other.length
         minLength = min(minLength, other.minLength)
         maxLength = max(maxLength, other.maxLength)
         minDistinct = max(minDistinct, other.minDistinct)
         missingSpellings.merge(other.missingSpellings, uniquingKeysWith: +)
         someValues = Set(someValues.union(other.someValues).sorted().prefix(2))
     }
+
+    /// Whether the values are longer on average than names, addresses and categories are.
+    var areSentences: Bool { length > 50 * present }
 
     var isConstant: Bool { someValues.count == 1 && (isText ? filled : rows) > 1 }
 

@@ -65,8 +65,9 @@ enum CellText {
         return missingSpellings.contains(String(decoding: cell, as: UTF8.self).trimmedASCII.lowercased())
     }
 
-    /// Returns whether the cell has ASCII punctuation and otherwise only spaces.
+    /// Returns whether the cell has ASCII punctuation and otherwise only spaces, and is no empty list or object.
     static func isPunctuation(_ cell: UnsafeRawBufferPointer) -> Bool {
+        if cell.count == 2, cell.elementsEqual("[]".utf8) || cell.elementsEqual("{}".utf8) { return false }
         var hasMark = false
         for byte in cell where byte != 0x20 {
             guard byte > 0x20, byte < 0x7F, !PersonalDataKind.isWordByte(byte) else { return false }

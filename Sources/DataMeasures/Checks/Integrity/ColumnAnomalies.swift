@@ -5,6 +5,8 @@ internal import TableIO
 struct ColumnAnomalies: Sendable {
     let name: String
     let cells: AnomalousCells
+    /// Whether the cells are sentences or lists, in which numbers, empty cells and variants of spelling are usual.
+    let isFreeText: Bool
     /// Nil if it is not a text column.
     private let rules: AnomalyRules?
     private let nullSpellings: [(spelling: String, rows: Int)]
@@ -14,8 +16,9 @@ struct ColumnAnomalies: Sendable {
     init(_ name: String, _ values: Partitioned<DistinctCells>, isFreeText: Bool) throws {
         let counts = try values.reduce("integrity.values.counts(\(name))") { CellCounts($0, isFreeText: isFreeText) }
             .get()
-        self.name = name
-        nullSpellings = counts.nullSpellings
+        let isFreeText = isFreeText || counts.areSentences
+        (self.name, self.isFreeText) = (name, isFreeText)
+        nullSpellings = isFreeText ? [] : counts.nullSpellings
         isConstant = counts.isConstant
         guard counts.isText else {
             (cells, rules, variants) = (AnomalousCells(), nil, SpellingVariants())

@@ -11,9 +11,18 @@ internal import TableIO
 /// - Garbled or invisible characters.
 /// - Texts whose log length is more than eight robust standard deviations from the median, if they make up at most 1 %
 ///   of the distinct values.
+///
+/// Any column of sentences has a few odd cells, so those warn only above a share of the rows. Columns that are only
+/// about the row are reported, but never warn.
 struct InconsistentValues: Check {
     let id = "integrity.values"
     let title = "Inconsistent values"
+
+    static let warnTextShare = Threshold(
+        "integrity.values.texts_warn", 0.01,
+        "share of odd cells in a column of sentences at which the check warns; in other columns, one is enough",
+        within: 0...1)
+    var thresholds: [Threshold] { [Self.warnTextShare] }
 
     func measure(_ data: PartitionedData) throws -> Finding {
         guard let first = data.splits.first, data.splits.contains(where: { $0.rowCount > 0 }) else {
@@ -22,23 +31,33 @@ struct InconsistentValues: Check {
         let names = first.columnNames.filter(data.hasColumn)
         let ignored = data.outline.bookkeeping.union([data.roles.split?.column].compactMap { $0 })
         let found = try inspect(names.filter { !ignored.contains($0) }, data).filter { !$0.isClean }
+        let aboutRow = data.schema.metadata.union(([data.roles.id] + data.roles.otherIDs).compactMap { $0?.column })
+        let notable = found.filter { column in
+            let odd = Double(column.cells.rows.values.reduce(0, +))
+            return !aboutRow.contains(column.name)
+                && (!column.isFreeText || odd > 0 && odd >= data[Self.warnTextShare] * Double(data.rowCount))
+        }
+        let ordered = notable + found.filter { column in !notable.contains { $0.name == column.name } }
         let table = ColumnAnomalies.table
         return .measured(
             Measurement(
-                verdict: found.isEmpty ? .pass : .warn, summary: summary(found, names.count),
+                verdict: notable.isEmpty ? .pass : .warn,
+                summary: summary(notable.isEmpty ? found : notable, names.count),
                 advice:
                     "Use one spelling for each value and for missing values, fix encoding errors at the source, and "
                     + "drop constant columns.",
-                values: ["columns": table.values(found)], examples: examples(found, limit: data.settings.exampleLimit),
+                values: ["columns": table.values(found)],
+                examples: examples(ordered, limit: data.settings.exampleLimit),
                 figures: found.isEmpty ? [] : [table.figure("Columns with inconsistent values", found)],
                 rows: try data.flaggedRows { whole in found.flatMap { $0.flaggedRows(in: whole) } }))
     }
 
     private func inspect(_ names: [String], _ data: PartitionedData) throws -> [ColumnAnomalies] {
-        let text = data.roles.text?.column
+        let texts = data.schema.replaced.union(data.textColumns)
         guard let whole = try data.parts.whole else {
             return try names.mapTogether { name in
-                try ColumnAnomalies(name, data.parts.map { DistinctCells(name, in: $0) }, isFreeText: name == text)
+                try ColumnAnomalies(
+                    name, data.parts.map { DistinctCells(name, in: $0) }, isFreeText: texts.contains(name))
             }
         }
         let unconverted = names.filter(whole.isUnconvertedText)
@@ -48,7 +67,7 @@ struct InconsistentValues: Check {
             let name = names[index]
             let values = Job().parts { _ in DistinctCells(name, splits, shared: codes[name]) }
             // Only distributed jobs throw.
-            return try! ColumnAnomalies(name, values, isFreeText: name == text)
+            return try! ColumnAnomalies(name, values, isFreeText: texts.contains(name))
         }
     }
 

@@ -35,6 +35,8 @@ struct ExactOverlap: Check {
         case inconclusive
         /// Rows match when the label is ignored.
         case features
+        /// All rows that match are stock phrases.
+        case stockPhrases
         /// Rows match, but their share is within `maxShare`.
         case fewRows
         /// Enough rows match to fail the check.
@@ -75,23 +77,28 @@ struct ExactOverlap: Check {
         let verdict: Verdict =
             switch assessment.severity {
             case .nothing, .chance: .pass
-            case .inconclusive, .features, .fewRows: .warn
+            case .inconclusive, .features, .stockPhrases, .fewRows: .warn
             // If the texts are transcripts, equal rows may still be different recordings.
             case .rows: data.roles.textIsAnswer ? .warn : .fail
             }
         let examples = assessment.severity <= .chance ? [] : try examples(assessment, numeric, data)
         let nearRows = try inexact.map { try numeric!.matchingRows(from: $0.overlap.from, other: $0.overlap.other) }
+        let extent = data.splitPairs.map { pair in
+            overlaps.filter { ($0.overlap.from, $0.overlap.other) == pair && $0.severity > .chance }.map(\.overlap.rows)
+                .max() ?? 0
+        }
         let table = table(data)
         return .measured(
             Measurement(
                 verdict: verdict,
-                summary: summary(assessment, data) + (isComplete ? "" : Self.incomplete), advice: advice(worst, data),
+                summary: summary(assessment, data) + data.otherPairs(than: (worst.from, worst.other), rows: extent)
+                    + (isComplete ? "" : Self.incomplete), advice: advice(worst, data),
                 values: ["pairs": table.values(overlaps)],
                 examples: examples,
                 figures: [
                     table.figure("Rows shared between splits", overlaps),
                     matrix(overlaps.map(\.overlap), data),
-                ],
+                ], extent: extent,
                 rows: try data.flaggedRows { flaggedRows(overlaps.map(\.overlap), nearRows, $0) }))
     }
 
@@ -134,12 +141,18 @@ struct ExactOverlap: Check {
             }
             let sameIdentifier = id.map { data.countRows(withSame: $0, variant) }
             let sameLabel = shared.areLabelsKnown ? nil : data.countRows(withSame: data.labelColumn!, variant)
-            let chance = try ChanceMatches(data, from: [pair.from], in: [pair.other], variant)
+            let (chance, stock) = try together(
+                { try ChanceMatches(data, from: [pair.from], in: [pair.other], variant) },
+                { try data.sharedStockPhrases(variant)[index] })
             let conflicting = shared.labels.labeled - (try sameLabel?.get()[index] ?? shared.labels.same)
             let overlap = Overlap(pair, reported, shared.count, conflicting: conflicting)
-            let isSmall = overlap.share(data) <= data[Self.maxShare]
+            let isSmall = Double(overlap.rows - stock) <= data[Self.maxShare] * Double(data.splits[pair.from].rowCount)
+            // A picture with another label is still that picture.
+            let ignoresLabel = variant == .features && data.schema.shape != .picture
             let severity: Severity =
-                !chance.exceedsChance ? .chance : variant == .features ? .features : isSmall ? .fewRows : .rows
+                !chance.exceedsChance
+                ? .chance
+                : ignoresLabel ? .features : stock == overlap.rows ? .stockPhrases : isSmall ? .fewRows : .rows
             return Assessment(
                 overlap: overlap, severity: severity, numeric: nil, chance: chance, first: shared.first.sorted,
                 sameIdentifier: try sameIdentifier?.get()[index])
@@ -182,7 +195,8 @@ struct ExactOverlap: Check {
 
     private func summary(_ assessment: Assessment, _ data: PartitionedData) -> String {
         let worst = assessment.overlap
-        let noun = data.roles.textIsAnswer ? "transcript" : worst.variant == .prompts ? "prompt" : "row"
+        let noun =
+            data.roles.textIsAnswer ? "transcript" : worst.variant == .prompts ? data.schema.shape.inputNoun : "row"
         guard assessment.severity > .nothing else { return "no \(noun) appears in more than one split" }
         guard worst.rows > 0 else { return "no \(noun) of a split was found in another one" }
         let from = data.splits[worst.from]
@@ -201,7 +215,7 @@ struct ExactOverlap: Check {
             switch assessment.chance {
             case let chance? where assessment.severity == .chance: "; \(chance.explanation)"
             case let chance? where chance.lacksRepeats: "; chance would repeat rows as often within a split"
-            default: ""
+            default: assessment.severity == .stockPhrases ? "; all are short stock phrases" : ""
             }
         return rows + "\(verb) also in \(data.splits[worst.other].name)" + qualifier + identifiers(assessment, data)
             + conflicts
@@ -280,6 +294,7 @@ struct ExactOverlap: Check {
                     "in": .text(data.splits[overlap.other].name),
                     "variant": .text(overlap.variant.rawValue),
                     "twin_row": twins[twinOfKey[found.row.key]!]!.location,
+                    "twin_text": .text(twins[twinOfKey[found.row.key]!]!.text),
                 ])
         }
     }

@@ -21,6 +21,10 @@ struct NGramHits: Mergeable {
 
     /// The number of rows that share a short n-gram.
     private(set) var rows = 0
+    /// The number of those rows in which most words are inside one.
+    private(set) var coveredRows = 0
+    /// The number of those rows that are mostly covered, or by more words than a common phrase has.
+    private(set) var tellingRows = 0
     /// The number of words inside shared short n-grams.
     private(set) var covered = 0
     /// The number of rows that share a long span.
@@ -38,6 +42,8 @@ struct NGramHits: Mergeable {
         for hit in short {
             let (count, ordinals) = copies(Int(hit.row))
             rows += count
+            if hit.covered * 2 > hit.words { coveredRows += count }
+            if hit.covered * 2 > hit.words || hit.covered >= NGramOverlap.lengths.upperBound { tellingRows += count }
             covered += count * hit.covered
             if !hasSpan.contains(hit.row) { addExamples(hit, span: 0, ordinals) }
         }
@@ -58,6 +64,8 @@ struct NGramHits: Mergeable {
 
     mutating func merge(_ other: NGramHits) {
         rows += other.rows
+        coveredRows += other.coveredRows
+        tellingRows += other.tellingRows
         covered += other.covered
         spanRows += other.spanRows
         longestSpan = max(longestSpan, other.longestSpan)

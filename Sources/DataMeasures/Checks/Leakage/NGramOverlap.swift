@@ -6,7 +6,8 @@ internal import TableIO
 /// It follows the GPT-3 contamination study (Brown et al. 2020, appendix C): n is the 5th percentile of the text
 /// lengths, clamped to 8...13, and a text with any shared n-gram is contaminated. It also reports shared spans of at
 /// least 50 words (Lee et al. 2022). One machine verifies these word by word; a distributed job relies on
-/// their hashes.
+/// their hashes. Texts that share only a phrase of fewer than 13 words, and less than half of their words, are counted
+/// but pass, unless the phrase is from the reference.
 ///
 /// Boilerplate such as a system prompt is ignored. That is any passage in more than 10 distinct texts of one side, or
 /// in most texts of a small dataset (`Boilerplate`).
@@ -14,7 +15,7 @@ struct NGramOverlap: Check {
     let id = "leakage.ngram"
     let title = "N-gram contamination"
 
-    private static let lengths = 8...13
+    static let lengths = 8...13
     private static let longSpan = 50
     static let failShare = Threshold(
         "leakage.ngram.span_rows_fail", 0.01,
@@ -64,18 +65,40 @@ struct NGramOverlap: Check {
         let overlaps = try corpora.whole.map { search(sides, $0, data) } ?? join(sides, column, data)
         let worst = overlaps.max { rank($0) < rank($1) }!
         let isClean = overlaps.allSatisfy { $0.hits.rows == 0 && $0.hits.spanRows == 0 }
+        let isNotable = overlaps.contains { overlap in
+            overlap.hits.tellingRows + overlap.hits.spanRows > 0
+                || overlap.hits.rows > 0 && overlap.other.table == data.splits.count
+        }
+        let extent = data.splitPairs.map { pair in
+            overlaps.first { ($0.source.table, $0.other.table) == pair }?.hits.rows ?? 0
+        }
         let isSerious =
             Double(worst.hits.spanRows) > data[Self.failShare] * Double(worst.source.rows) && !data.roles.textIsAnswer
         return .measured(
             Measurement(
-                verdict: isClean ? .pass : isSerious ? .fail : .warn,
-                summary: isClean ? "no text shares a passage with another split" : summary(worst),
+                verdict: !isNotable ? .pass : isSerious ? .fail : .warn,
+                summary: isClean
+                    ? "no text shares a passage with another split"
+                    : summary(worst)
+                        + data.otherPairs(than: (worst.source.table, worst.other.table), rows: extent),
                 advice: "Read the longest spans. Drop the rows if the spans leak the task, and keep them if they are "
                     + "common quotations. Report scores with and without these rows.",
                 values: ["pairs": table.values(overlaps), "method": method],
-                examples: isClean ? [] : try examples(worst, data),
+                examples: isClean ? [] : try examples(worst, column, data),
                 figures: [table.figure("Texts with shared n-grams", overlaps)],
+                extent: data.splitPairs.map { pair in
+                    overlaps.first { ($0.source.table, $0.other.table) == pair }?.hits.tellingRows ?? 0
+                }, possibleCauses: possibleCauses(overlaps, data),
                 rows: try data.flaggedRows { whole in overlaps.flatMap { flaggedRows($0, whole) } }))
+    }
+
+    /// Texts that are mostly covered are copies, which other checks find too.
+    private func possibleCauses(_ overlaps: [Overlap], _ data: PartitionedData) -> [String] {
+        let found = overlaps.filter { $0.hits.rows > 0 }
+        let withReference = found.count { $0.other.table == data.splits.count }
+        if withReference > 0 { return withReference == found.count ? ["leakage.reference"] : [] }
+        let areCopies = found.allSatisfy { Measures.explains($0.hits.coveredRows, of: $0.hits.tellingRows) }
+        return (areCopies ? ["leakage.exact_overlap", "leakage.near_overlap"] : []) + ["leakage.parts"]
     }
 
     private func flaggedRows(_ overlap: Overlap, _ data: MeasuredData) -> [FlaggedRow] {
@@ -168,20 +191,17 @@ struct NGramOverlap: Check {
         ]
     }
 
-    private func examples(_ worst: Overlap, _ data: PartitionedData) throws -> [ReportValue] {
-        let shown = worst.hits.examples.sorted.map { example in
-            (
-                example, row: RowAddress(table: worst.source.table, ordinal: example.ordinal),
-                twin: RowAddress(table: worst.other.table, ordinal: example.twin)
-            )
+    private func examples(_ worst: Overlap, _ column: String, _ data: PartitionedData) throws -> [ReportValue] {
+        let shown = worst.hits.examples.sorted
+        let pairs = shown.map { example in
+            RowPair(
+                row: RowAddress(table: worst.source.table, ordinal: example.ordinal),
+                twin: RowAddress(table: worst.other.table, ordinal: example.twin), texts: ([column], [column]))
         }
-        let rows = try data.describe("ngram.examples", shown.flatMap { [$0.row, $0.twin] })
-        return shown.map { example, row, twin in
+        return zip(shown, try data.describe("ngram.examples", pairs: pairs)).map { example, members in
             ReportValue(
-                rows[row]!.example,
+                members,
                 adding: [
-                    "in": .text(worst.other.name),
-                    "twin_row": rows[twin]!.location,
                     "longest_span": example.span == 0 ? .null : .integer(example.span),
                     "covered_words": .integer(example.covered),
                     "words": .integer(example.words),

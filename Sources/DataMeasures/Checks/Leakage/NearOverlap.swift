@@ -31,13 +31,20 @@ struct NearOverlap: Check {
         let isOversized = try similar.hasOversizedBuckets.get()
         let worst = overlaps.max { rank($0, data) < rank($1, data) }!
         let isClean = overlaps.allSatisfy { $0.rows == 0 && $0.containedRows == 0 }
-        let verdict: Verdict =
-            isClean ? .pass : share(worst, data) > data[Self.failShare] && !data.roles.textIsAnswer ? .fail : .warn
+        let extent = overlaps.map { $0.rows + $0.containedRows }
+        let stock = isClean ? extent : try data.sharedStockPhrases(nil)
+        let worstIndex = splitPairs.firstIndex { $0 == (worst.from, worst.other) }!
+        let isLarge =
+            Double(extent[worstIndex] - stock[worstIndex]) > data[Self.failShare]
+            * Double(data.splits[worst.from].rowCount)
+        let verdict: Verdict = isLarge && !data.roles.textIsAnswer ? .fail : isClean && !isOversized ? .pass : .warn
         let table = table(data, hasAllPairs: !isOversized)
         return .measured(
             Measurement(
                 verdict: verdict,
-                summary: isClean ? "no near duplicates across splits" : summary(worst, data),
+                summary: (isClean ? "no near duplicates across splits" : summary(worst, data))
+                    + data.otherPairs(than: (worst.from, worst.other), rows: extent)
+                    + (isOversized ? SimilarityMethod.incomplete : ""),
                 advice: advice(worst, data),
                 values: [
                     "pairs": table.values(overlaps),
@@ -45,6 +52,7 @@ struct NearOverlap: Check {
                 ],
                 examples: isClean ? [] : try worst.examples.reported("\(id).examples", similar, data),
                 figures: [table.figure("Near duplicates shared between splits", overlaps)],
+                extent: extent, possibleCauses: isOversized ? [] : ["leakage.exact_overlap"],
                 rows: try data.flaggedRows { flaggedRows($0, $0.similarRows!) }))
     }
 
@@ -81,7 +89,7 @@ struct NearOverlap: Check {
     private func summary(_ worst: Overlap, _ data: PartitionedData) -> String {
         let from = data.splits[worst.from]
         let other = data.splits[worst.other].name
-        let equal = worst.equalRows > 0 ? " (\(Wording.count(worst.equalRows)) word for word)" : ""
+        let equal = worst.equalRows > 0 ? " (\(Wording.count(worst.equalRows)) with the same words)" : ""
         let rows =
             "\(Wording.count(worst.rows)) of \(Wording.count(from.rowCount)) \(from.name) texts "
             + "\(worst.rows == 1 ? "has" : "have") a near duplicate in \(other)" + equal

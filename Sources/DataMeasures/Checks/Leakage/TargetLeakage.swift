@@ -70,11 +70,17 @@ struct TargetLeakage: Check {
     /// The columns that may leak the label.
     private func predictors(of label: String, _ data: PartitionedData) -> [String] {
         let excluded = Set(([data.roles.split, data.roles.id] + data.roles.otherIDs).compactMap { $0?.column })
-            .union(data.outline.bookkeeping)
-        return data.splits[data.trainingSplit].columnNames.filter { name in
-            name != label && data.hasColumn(name) && !excluded.contains(name) && !data.roles.isProbability(name)
-                && !data.roles.containsLabel(name)
-        }
+        let names = data.splits[data.trainingSplit].columnNames
+        // A path stands for a picture that cannot be read.
+        let parts =
+            data.schema.input.filter { $0.role == .picture && !$0.hasContent && $0.reading == .pictures }
+            .map(\.source) + (data.schema.hasInputText ? [data.schema.inputColumn!] : [])
+        return parts
+            + names.filter { name in
+                name != label && data.isFeature(name) && data.hasColumn(name) && !excluded.contains(name)
+                    && !data.roles.isProbability(name)
+                    && !data.roles.containsLabel(name)
+            }
     }
 
     private func measurement(

@@ -16,8 +16,8 @@ struct RedundantColumns {
     init(_ data: PartitionedData, split: Int) throws {
         let (names, rows) = (data.splits[split].columnNames, data.splits[split].rowCount)
         let profiles = try data.profiles()[split]
-        // Constant columns would all match each other.
-        let compared = names.indices.filter {
+        // Constant columns would all match each other, and a language model's target is its input.
+        let compared = names.indices.filter { !data.schema.replaced.contains(names[$0]) }.filter {
             profiles[$0].distinct > 1 || profiles[$0].distinct == 1 && profiles[$0].missing > 0
         }
         // Columns can match only if they have as many values, counting missing ones as one. That leaves few to read.

@@ -13,6 +13,7 @@ struct LabelStatistics: Check {
 
     func measure(_ data: PartitionedData) throws -> Finding {
         guard let label = data.labelColumn else { return .missingInput(.label) }
+        if data.schema.isMultiLabel { return try data.measureTags(with: self) }
         let (reason, totals) = try together({ try data.reasonForNoClasses() }, { try data.valueTotals(label).get() })
         if let reason { return .skipped(reason) }
         if totals.distinct > Self.maxListed, totals.distinct * 2 > data.rowCount {

@@ -14,7 +14,7 @@ struct WordFrequencies: Check {
     let title = "Word frequencies (Zipf's law)"
 
     static let minExponent = Threshold(
-        "stats.zipf.alpha_low", 1.5,
+        "stats.zipf.alpha_low", 1.35,
         "exponent below which the check warns; natural text lies between about 1.6 and 2.4")
     static let maxExponent = Threshold(
         "stats.zipf.alpha_high", 3, "exponent above which the check warns; almost no word is then frequent")

@@ -41,12 +41,15 @@ struct Changes {
     private var lines: [UInt8] = []
     /// The number of rows in each output split.
     private(set) var outputSizes: [Int]
+    /// The number of rows of each input split that are dropped as duplicates of a row of that split.
+    private(set) var copies: [Int]
 
     /// The rows that are dropped or moved, or all rows. Nil if there are none.
     var csv: [UInt8]? { lines.isEmpty ? nil : Self.header + lines }
 
     init(_ lists: [RowList], _ decisions: [Decision], rules: CleanRules, listsAllRows: Bool) {
         outputSizes = rules.outputs.map { _ in 0 }
+        copies = rules.splits.map { _ in 0 }
         let byPart = Dictionary(grouping: decisions) { Int($0.part) }
         for list in lists {
             let decisions = byPart[list.part, default: []].sorted { $0.index < $1.index }
@@ -55,17 +58,19 @@ struct Changes {
                 let decision = decisions[Int(row.copies)]
                 let group = CleanRules.Group(
                     keptSplit: Int(decision.keptSplit), hasRelative: decision.hasRelative,
+                    isContaminated: row.isContaminated, isUnlabeled: row.isUnlabeled,
                     destination: Int(decision.destination))
-                let (to, reason) = rules.outcome(split: Int(decision.split), isKept: isKept[Int(row.copies)], in: group)
+                let (to, cause) = rules.outcome(split: Int(decision.split), isKept: isKept[Int(row.copies)], in: group)
                 isKept[Int(row.copies)] = false
                 if let to { outputSizes[to] += 1 }
-                guard listsAllRows || reason != nil else { continue }
+                if cause == .duplicate, decision.keptSplit == decision.split { copies[Int(decision.split)] += 1 }
+                guard listsAllRows || cause != nil else { continue }
                 lines.appendDecimal(Int64(list.part))
                 lines.append(UInt8(ascii: ","))
                 lines.appendDecimal(Int64(row.input))
                 append(rules.splits[Int(decision.split)].name)
                 append(to.map { rules.outputs[$0] })
-                append(reason?.rawValue)
+                append(cause?.explanation)
                 lines.append(UInt8(ascii: "\n"))
             }
         }

@@ -17,8 +17,8 @@ struct GroupRelations {
     /// The component of each remaining group that has any relation.
     let components: Partitioned<[RowKey: RowKey]>
 
-    init(_ data: PartitionedData, groups: Partitioned<PartGroups>, preserved: Set<Int>) throws {
-        let definitions = RowRelations.definitions(data)
+    init(_ data: PartitionedData, groups: Partitioned<PartGroups>, rules: CleanRules) throws {
+        let (definitions, preserved) = (RowRelations.definitions(data, rules: rules), rules.preserved)
         let similar = try data.roles.textIsAnswer || data.reasonForNoProse() != nil ? nil : SimilarClasses(data)
         let texts = similar?.parts ?? data.parts.map { KeyedPart($0) { _, _ in nil } }
         let links = texts.zip(groups).map { Self.links(in: $0, groups: $1.keys, definitions) }
@@ -110,6 +110,10 @@ extension MeasuredData {
         switch definition {
         case .input(let variant): rowKeys(variant).map { $0.map(Optional.some) }
         case .recording(let column): rowKeys(by: [column], normalised: false).map { $0.map(Optional.some) }
+        case .part(let column):
+            zip(rowKeys(by: [column], normalised: true), columns(named: column)).map { keys, column in
+                zip(keys, RowRelations.isFilled(column)).map { $1 ? $0 : nil }
+            }
         case .group(let role):
             zip(rowKeys(by: [role.column], normalised: false), columns(named: role.column)).map { keys, column in
                 keys.indices.map { column.isNull($0) ? nil : keys[$0] }

@@ -23,6 +23,8 @@ struct PartGroups {
         let copies: Int32
         /// The index in the part's input.
         let input: Int32
+        let isContaminated: Bool
+        let isUnlabeled: Bool
     }
 
     private(set) var copies: [Copies] = []
@@ -32,7 +34,8 @@ struct PartGroups {
     let keys: [[RowKey]]
 
     init(_ part: MeasuredData, number: Int, rules: CleanRules, strata: Strata?) {
-        keys = part.rowKeys(by: rules.comparedColumns, normalised: true)
+        keys = rules.keys(in: part)
+        let (isContaminated, isUnlabeled) = (rules.contamination(in: part), rules.missingLabels(in: part))
         let groups = RowGroups(keys: [keys])
         let tieBreakers = rules.divides ? RowComponents.tieBreakers(part)[0] : nil
         let strata = strata?.codes(in: part)
@@ -47,7 +50,10 @@ struct PartGroups {
                             index: Int32(copies.count), split: Int32(index), stratum: strata?[row] ?? 0))
                 }
                 copies[Int(copiesOfGroup[Int(group)])].tieBreaker &+= tieBreakers?[row] ?? 0
-                rows.append(Row(copies: copiesOfGroup[Int(group)], input: Int32(split.inputRow(row))))
+                rows.append(
+                    Row(
+                        copies: copiesOfGroup[Int(group)], input: Int32(split.inputRow(row)),
+                        isContaminated: isContaminated[index][row], isUnlabeled: isUnlabeled[index][row]))
             }
         }
     }

@@ -7,9 +7,13 @@ extension PartitionedData {
     /// 2. `GroupRelations` finds the groups that are dropped, and the components of the others.
     /// 3. Each component gets a split.
     /// 4. The decision on each group goes to the lists of rows, so that no task holds all copies of a row.
-    func writeChanges(keeping: [String], listingAllRows: Bool) throws {
-        let rules = try CleanRules(self, keeping: keeping)
-        let (strata, _) = try together({ rules.divides ? try Strata(self) : nil }, { try reasonForNoProse() })
+    func writeChanges(_ options: CleanOptions, listingAllRows: Bool) throws {
+        let (rules, (strata, _)) = try together(
+            { try CleanRules(self, options: options) },
+            {
+                try together(
+                    { splits.count == 1 && options.divides ? try Strata(self) : nil }, { try reasonForNoProse() })
+            })
         let groups = parts.enumerated().map { PartGroups($1, number: $0, rules: rules, strata: strata) }
         let copies = groups.map(\.copies).shuffled("clean.copies") { (copies: PartGroups.Copies) in copies.key.low }
         let kept = copies.map { PartGroups.kept(of: $0, rules: rules) }
@@ -19,15 +23,15 @@ extension PartitionedData {
         let sizes = kept.zip(lists).reduce("clean.stratum_sizes") { kept, _ in
             kept.reduce(into: [Int](repeating: 0, count: strata?.count ?? 1)) { $0[Int($1.stratum)] += 1 }
         }
-        let relations = try GroupRelations(self, groups: groups, preserved: rules.preserved)
+        let relations = try GroupRelations(self, groups: groups, rules: rules)
         let destinations = try Self.destinations(kept, relations.components, rules, strata, sizes: try sizes.get())
         let decisions = copies.zip(kept).zip(destinations.zip(relations.relatives)).map { own, found in
             Decision.all(own.0, kept: own.1, destinations: found.0, relatives: found.1)
         }.sent("clean.decisions") { (decision: Decision, buckets) in Int(decision.part) % buckets.count }
         let changes = lists.zip(decisions).map { Changes($0, $1, rules: rules, listsAllRows: listingAllRows) }
-        let outputSizes = changes.reduce("clean.output_sizes") { $0.outputSizes }
+        let outputSizes = changes.reduce("clean.output_sizes") { [$0.outputSizes, $0.copies] }
         try changes.write(channel: "changes") { $0.csv }
-        try rules.requireRowsLeft(try outputSizes.get())
+        try rules.requireRowsLeft(try outputSizes.get()[0], copies: try outputSizes.get()[1])
     }
 
     /// The output split of each kept row.

@@ -1,9 +1,15 @@
 extension CheckResult {
     /// An article for a warning or failure, a collapsed line for a pass, or a list item for a skipped check.
-    var html: HTML {
+    ///
+    /// - Parameters:
+    ///   - repeats: The checks that have this alarm as their cause.
+    ///   - repair: The command that repairs what was found.
+    func html(repeats: [CheckResult] = [], repair: String? = nil) -> HTML {
         switch verdict {
-        case .warn, .fail:
+        case .warn where cause == nil, .fail where cause == nil:
             let advice: HTML? = advice.map { #"<p class="todo"><strong>What to do:</strong> \#($0)</p>"# }
+            let command: HTML? = repair.map { #"<p class="repair">This repairs it: <code>\#($0)</code></p>"# }
+            let others: HTML? = repeats.isEmpty ? nil : "<h3>With the same cause</h3>\(repeats.map { $0.html() })"
             let status = verdict == .fail ? "Failed" : "Warning"
             return """
                 <article class="finding" id="\(id)">
@@ -12,12 +18,14 @@ extension CheckResult {
                 <h2>\(title)</h2>
                 <p>\(summary)</p>
                 \(advice)
+                \(command)
                 <p class="soft"><code>\(id)</code></p>
                 </div>
-                <div>\(evidence)</div>
+                <div>\(evidence)
+                \(others)</div>
                 </article>
                 """
-        case .pass:
+        case .pass, .warn, .fail:
             return """
                 <details id="\(id)"><summary><strong>\(title)</strong> <span class="soft">\(summary)</span></summary>
                 \(evidence)
@@ -44,10 +52,40 @@ extension CheckResult {
             }
         }
         return """
+            \(examples.first?["twin_text"] == nil ? exampleTable : examplePairs)
             \(tables)
             <div class="charts">\(charts)</div>
-            \(exampleTable)
             """
+    }
+
+    /// Each example beside the row that it matches, with the words that they share marked.
+    private var examplePairs: HTML {
+        func side(_ text: String, _ other: String, caption: [String?]) -> HTML {
+            let marked = PairExcerpt.stretches(of: text, sharedWith: other).reduce(into: [UInt8]()) { bytes, stretch in
+                let fragment: HTML = stretch.isShared ? "<mark>\(stretch.text)</mark>" : "\(stretch.text)"
+                bytes += fragment.bytes
+            }
+            return """
+                <div><p class="soft">\(caption.compactMap { $0 }.joined(separator: ", "))</p>
+                <p class="quoted" dir="auto">\(HTML(trusted: marked))</p></div>
+                """
+        }
+        func place(_ row: ReportValue?) -> String? {
+            row.map {
+                [$0["file"]?.displayText, "row " + ($0["row"] ?? $0).displayText].compactMap { $0 }.joined(
+                    separator: ", ")
+            }
+        }
+        let pairs = examples.map { example -> HTML in
+            let (text, twin) = (example["text"]?.stringValue ?? "", example["twin_text"]?.stringValue ?? "")
+            let label = example["label"]?.stringValue.map { "label " + $0 }
+            let twinSplit = (example["in"] ?? example["twin_split"] ?? example["split"])?.stringValue
+            return """
+                <li>\(side(text, twin, caption: [example["split"]?.stringValue, place(example), label]))
+                \(side(twin, text, caption: [twinSplit, place(example["twin_row"])]))</li>
+                """
+        }
+        return #"<h3>Examples</h3><ul class="pairs">\#(pairs)</ul>"#
     }
 
     private var exampleTable: HTML? {

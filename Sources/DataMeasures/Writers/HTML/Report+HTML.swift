@@ -3,7 +3,7 @@ internal import QuorumCore
 extension Report {
     /// Renders the report as a self-contained HTML page without scripts or external resources.
     public func html() -> [UInt8] {
-        let findings = checksBySeverity.filter { $0.verdict > .pass }.map(\.html)
+        let findings = alarms.map { $0.html(repeats: repeats(of: $0), repair: repair(of: $0)) }
         let page: HTML = """
             <!doctype html>
             <html lang="en">
@@ -46,7 +46,7 @@ extension Report {
 
     /// The advice for the most severe finding that has any.
     private var nextStep: HTML? {
-        for check in checksBySeverity where check.verdict > .pass {
+        for check in alarms {
             guard let advice = check.advice else { continue }
             return ##"<p class="next">Start with <a href="#\##(check.id)">\##(check.title)</a>. \##(advice)</p>"##
         }
@@ -71,6 +71,7 @@ extension Report {
         return """
             <section class="compared">
             <h2>What was compared</h2>
+            \(shape.map { shape -> HTML in "<p>The examples are \(shape).</p>" })
             <div class="splits">\(splits)</div>
             <ul class="notes">\(Self.listItems(notes))</ul>
             </section>
@@ -92,23 +93,25 @@ extension Report {
     }
 
     private var passedSection: HTML? {
-        let passed = checks.filter { $0.verdict == .pass }.map(\.html)
+        let passed = checks.filter { $0.verdict == .pass }.map { $0.html() }
         guard !passed.isEmpty else { return nil }
         return """
             <section>
-            <h2 class="verdict pass">\(passed.count) passed</h2>
+            <details class="group"><summary><h2 class="verdict pass">\(passed.count) passed</h2></summary>
             \(passed)
+            </details>
             </section>
             """
     }
 
     private var skippedSection: HTML? {
-        let skipped = checks.filter { $0.verdict == .skipped }.map(\.html)
+        let skipped = checks.filter { $0.verdict == .skipped }.map { $0.html() }
         guard !skipped.isEmpty else { return nil }
         return """
             <section>
-            <h2 class="verdict skipped">\(skipped.count) skipped</h2>
+            <details class="group"><summary><h2 class="verdict skipped">\(skipped.count) skipped</h2></summary>
             <ul class="skips">\(skipped)</ul>
+            </details>
             </section>
             """
     }

@@ -1,21 +1,44 @@
 internal import DatasetReader
 
 extension Report {
-    /// Formats the report for a terminal: the verdict, notes, each check's summary and advice, and the skipped checks.
-    public func text(_ style: TerminalStyle = .plain) -> String {
+    /// With more checks than this, those that passed share one line.
+    private static let maxListedChecks = 6
+
+    /// Formats the report for a terminal: the verdict, notes, each alarm with its advice, and a line for the rest.
+    public func text(_ style: TerminalStyle = .plain) -> String { text(style, listsAllChecks: false) }
+
+    package func text(_ style: TerminalStyle, listsAllChecks: Bool) -> String {
         var text = ReportLines(style: style)
         let rows = inputs.map { "\($0.split) \(Wording.count($0.rows))" }.joined(separator: ", ")
         text.add("\(headline)  (rows: \(rows))", after: verdict)
-        for note in notes { text.add(note, indent: 8, hanging: 2) }
+        if let shape { text.add("the examples are \(shape)", indent: 8, hanging: 2) }
+        let isComplete = listsAllChecks || checks.count <= Self.maxListedChecks
+        for note in notes where isComplete || !MissingInputNotes.isDetail(note) {
+            text.add(note, indent: 8, hanging: 2)
+        }
         text.addBlank()
-        let shown = checksBySeverity.filter { $0.verdict > .skipped }
+        let passed = checks.filter { $0.verdict == .pass }
+        let shown = alarms + (isComplete ? passed : [])
         let width = shown.map(\.id.count).max() ?? 0
         for check in shown {
             text.add(check.summary, after: check.verdict, name: check.id, nameWidth: width)
-            if let advice = check.advice { text.add("→ " + advice, indent: text.indent(nameWidth: width), hanging: 2) }
+            let indent = text.indent(nameWidth: width)
+            for other in repeats(of: check) {
+                text.add("also \(other.id): \(other.summary)", indent: indent, hanging: 2)
+            }
+            if let advice = check.advice { text.add("→ " + advice, indent: indent, hanging: 2) }
         }
         let skipped = checks.filter { $0.verdict == .skipped }
-        if !skipped.isEmpty { text.add(skipped.map(\.id).joined(separator: ", "), after: .skipped) }
+        if isComplete {
+            if !skipped.isEmpty { text.add(skipped.map(\.id).joined(separator: ", "), after: .skipped) }
+        } else {
+            text.add(
+                "\(Wording.count(passed.count, "check")), and \(skipped.count) skipped; --all lists them", after: .pass)
+        }
+        if let command = alarms.lazy.compactMap(repair).first {
+            text.addBlank()
+            text.addUnwrapped("Repair: " + command)
+        }
         if let comparison {
             text.addBlank()
             text.add("Since \(comparison.path):")
@@ -30,7 +53,7 @@ extension Report {
     /// A one-line tally of the verdicts.
     var headline: String {
         let counts = [Verdict.fail, .warn, .pass, .skipped].map { verdict in
-            (verdict: verdict, count: checks.count { $0.verdict == verdict })
+            (verdict: verdict, count: checks.count { $0.verdict == verdict && $0.cause == nil })
         }
         let words = counts.filter { $0.count > 0 }.map { entry in
             switch entry.verdict {

@@ -10,6 +10,9 @@ struct ReportLines {
 
     mutating func addBlank() { lines.append("") }
 
+    /// Adds a line that can be copied whole, such as a command.
+    mutating func addUnwrapped(_ text: String) { lines.append(TerminalText.plain(text)) }
+
     /// - Parameters:
     ///   - indent: The indentation of the first line.
     ///   - hanging: The additional indentation of continuation lines.

@@ -12,7 +12,8 @@ struct ChatMessage: Equatable {
     static func parse(_ text: String) -> [ChatMessage]? {
         var text = text
         let chat = text.withUTF8 { ChatMessages(UnsafeRawBufferPointer($0)) }
-        return chat?.turns.map { ChatMessage(role: $0.role, content: String(decoding: $0.text, as: UTF8.self)) }
+        guard let turns = chat?.turns, turns.allSatisfy(\.hasContent) else { return nil }
+        return turns.map { ChatMessage(role: $0.role, content: String(decoding: $0.text, as: UTF8.self)) }
     }
 }
 

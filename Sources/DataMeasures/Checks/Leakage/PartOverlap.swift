@@ -1,0 +1,116 @@
+internal import DatasetReader
+internal import TableIO
+
+/// `leakage.parts`: finds examples that differ as a whole, but share a part with another split.
+///
+/// A part is one text of several, a passage, the first message of a chat, or a target. It may have another place in the
+/// other example. Parts that are short or that many examples have are left out.
+struct PartOverlap: Check {
+    let id = "leakage.parts"
+    let title = "Parts of examples across splits"
+
+    static let warnShare = Threshold(
+        "leakage.parts.rows_warn", 0.01,
+        "share of a split's rows with a part in another split at which the check warns, or fails if the part is a "
+            + "prompt or a side of a translation", within: 0...1)
+    var thresholds: [Threshold] { [Self.warnShare] }
+
+    /// Short answers recur by chance more often than short inputs do.
+    private static let minWords = (input: 3, target: 8)
+    /// A text of fewer words that more than `Boilerplate.maxTexts` examples have is an instruction, not a passage.
+    private static let minPassageWords = 25
+    private static let maxPassageShare = 0.05
+
+    func measure(_ data: PartitionedData) throws -> Finding {
+        guard data.splits.count > 1 else { return .missingInput(.splits) }
+        // Negatives and choices are drawn from a common pool, and tags say nothing without their tokens.
+        let compared = data.schema.parts.filter { ![.negative, .choices, .tags, .other].contains($0.role) }
+        guard compared.count > 1 else { return .missingInput(.parts) }
+        let parts = compared.filter(\.isDecisive) + compared.filter { !$0.isDecisive }
+        let maxRows = Double(data.rowCount) * Self.maxPassageShare
+        func isTelling(_ equal: ArraySlice<RowPiece>) -> Bool {
+            let owners = Set(equal.map(\.owner)).count
+            return owners <= Boilerplate.maxTexts
+                || equal.first!.words >= Self.minPassageWords && Double(owners) <= maxRows
+        }
+        let shared = try SharedPieces(id, data, pieces: { pieces(of: parts, in: $0) }, isTelling: isTelling)
+        let overlaps = zip(data.splitPairs, shared.counts).map { (from: $0.from, other: $0.other, count: $1) }
+        func share(_ rows: Int, _ split: Int) -> Double { Double(rows) / Double(max(1, data.splits[split].rowCount)) }
+        func verdict(_ overlap: Overlap) -> Verdict {
+            let decisive = overlap.count.rowsByKind.filter { parts[Int($0.key)].isDecisive }.values.reduce(0, +)
+            func isLarge(_ rows: Int) -> Bool { rows > 0 && share(rows, overlap.from) >= data[Self.warnShare] }
+            return isLarge(decisive) ? .fail : isLarge(overlap.count.rows) ? .warn : .pass
+        }
+        func rank(_ overlap: Overlap) -> (Verdict, Int, Double) {
+            let isInTraining = overlap.count.rows > 0 && overlap.other == data.trainingSplit
+            return (verdict(overlap), isInTraining ? 1 : 0, share(overlap.count.rows, overlap.from))
+        }
+        let worst = overlaps.max { rank($0) < rank($1) }!
+        let matches = worst.count.first.sorted
+        let pairs = matches.map { match in
+            RowPair(
+                row: match.row, twin: match.twin,
+                texts: ([parts[Int(match.kind)].column], [parts[Int(match.twinKind)].column]))
+        }
+        let table = table(data)
+        return .measured(
+            Measurement(
+                verdict: verdict(worst),
+                summary: summary(worst, parts, data)
+                    + data.otherPairs(than: (worst.from, worst.other), rows: shared.counts.map(\.rows)),
+                advice: "A model has seen a part of these examples. Split by that part, or report scores with and "
+                    + "without these rows.",
+                values: ["pairs": table.values(overlaps)],
+                examples: zip(matches, try data.describe("\(id).examples", pairs: pairs)).map { match, members in
+                    ReportValue(members, adding: ["part": .text(parts[Int(match.kind)].column)])
+                },
+                figures: [table.figure("Examples with a part in another split", overlaps)],
+                extent: shared.counts.map(\.rows),
+                rows: try shared.flaggedRows(data, kind: "part") { parts[Int($0)].source }))
+    }
+
+    private typealias Overlap = (from: Int, other: Int, count: SharedPieces.Count)
+
+    private func pieces(of parts: [ExamplePart], in data: MeasuredData) -> [RowPiece] {
+        let inputs = data.rowKeys(.prompts)
+        var pieces: [RowPiece] = []
+        for (kind, part) in parts.enumerated() {
+            let keys = data.rowKeys(by: [part.column], normalised: true)
+            let isInput = part.isDecisive || data.schema.input.contains(part)
+            let minWords = isInput && part.role != .opening ? Self.minWords.input : Self.minWords.target
+            for (index, split) in data.splits.enumerated() {
+                let words = NGramCorpus(split.table[part.column]!, threads: data.settings.threads).wordCounts
+                // A picture counts as a passage.
+                let counts = part.role == .picture ? words.map { $0 > 0 ? Int32(Self.minPassageWords) : 0 } : words
+                for row in counts.indices where counts[row] >= minWords {
+                    pieces.append(
+                        RowPiece(
+                            key: keys[index][row], owner: inputs[index][row].low, ordinal: split.ordinal(row),
+                            split: Int16(index), kind: Int16(kind), words: counts[row]))
+                }
+            }
+        }
+        return pieces
+    }
+
+    private func summary(_ worst: Overlap, _ parts: [ExamplePart], _ data: PartitionedData) -> String {
+        guard worst.count.rows > 0 else { return "examples that differ share no distinctive part across splits" }
+        let (from, rows) = (data.splits[worst.from], worst.count.rows)
+        let kinds = worst.count.rowsByKind.sorted { ($1.value, $0.key) < ($0.value, $1.key) }
+            .map {
+                parts[Int($0.key)].title + (worst.count.rowsByKind.count > 1 ? " (\(Wording.count($0.value)))" : "")
+            }
+        return "\(Wording.count(rows)) of \(Wording.count(from.rowCount)) \(from.name) rows "
+            + "\(rows == 1 ? "shares" : "share") a part with another example in \(data.splits[worst.other].name): "
+            + kinds.joined(separator: ", ")
+    }
+
+    private func table(_ data: PartitionedData) -> FindingTable<Overlap> {
+        [
+            .text("from", heading: "Split") { data.splits[$0.from].name },
+            .text("in", heading: "Also in") { data.splits[$0.other].name },
+            .count("rows", heading: "Rows") { $0.count.rows },
+            .proportion("rows_interval", heading: "Overlap") { ($0.count.rows, of: data.splits[$0.from].rowCount) },
+        ]
+    }
+}

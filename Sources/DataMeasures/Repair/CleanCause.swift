@@ -1,0 +1,21 @@
+/// Why cleaning drops or moves a row.
+enum CleanCause {
+    case duplicate, together, related, contaminated, unlabeled
+
+    /// The closest of the public reasons.
+    var reason: CleanPlan.Change.Reason {
+        switch self {
+        case .duplicate: .duplicate
+        case .together: .together
+        case .related, .contaminated, .unlabeled: .related
+        }
+    }
+
+    var explanation: String {
+        switch self {
+        case .duplicate, .together, .related: reason.rawValue
+        case .contaminated: "it holds an item of the reference"
+        case .unlabeled: "it belongs together with training rows but has no label"
+        }
+    }
+}

@@ -1,0 +1,98 @@
+internal import Glibc
+package import TableIO
+
+extension ChatMessages {
+    /// The markers of chat templates, each with the role whose message it starts. An empty role ends a message.
+    private static let templates: [[(marker: String, role: String)]] = [
+        [("\n\nHuman:", "user"), ("\n\nAssistant:", "assistant")],
+        [("### Human:", "user"), ("### Assistant:", "assistant")],
+        [
+            ("SYSTEM:", "system"), ("USER:", "user"), ("ASSISTANT:", "assistant"), ("FUNCTION RESPONSE:", "tool"),
+            ("<|endoftext|>", ""),
+        ],
+        [("### Instruction:", "user"), ("### Response:", "assistant")],
+        [
+            ("<|im_start|>system", "system"), ("<|im_start|>user", "user"), ("<|im_start|>assistant", "assistant"),
+            ("<|im_start|>tool", "tool"), ("<|im_end|>", ""),
+        ],
+        [("<|system|>", "system"), ("<|user|>", "user"), ("<|assistant|>", "assistant"), ("</s>", "")],
+        [("<s>[INST]", "user"), ("[INST]", "user"), ("[/INST]", "assistant"), ("</s>", "")],
+    ]
+
+    /// Reads a list of messages, an object that holds one, a single message, or a text in a chat template.
+    package init?(anyForm cell: UnsafeRawBufferPointer) {
+        guard let chat = ChatMessages(cell) ?? NestedCell(cell).flatMap(Self.nested) ?? Self.transcript(cell) else {
+            return nil
+        }
+        self = chat
+    }
+
+    private static func nested(_ cell: NestedCell) -> ChatMessages? {
+        let inner = cell.members.first { PartNames.chats.contains($0.key) }?.value ?? cell
+        let list = inner.isList ? inner.json : [UInt8(ascii: "[")] + inner.json + [UInt8(ascii: "]")]
+        return list.withUnsafeBytes { ChatMessages($0) }
+    }
+
+    private static func transcript(_ cell: UnsafeRawBufferPointer) -> ChatMessages? {
+        // Readers of CSV may have trimmed the line feeds before the first marker.
+        let text = cell.starts(with: "Human:".utf8) ? Array("\n\n".utf8) + cell : nil
+        if let text { return text.withUnsafeBytes(transcript) }
+        guard let template = templates.first(where: { $0.contains { cell.starts(with: $0.marker.utf8) } }) else {
+            return nil
+        }
+        let marks = template.flatMap { marker, role in
+            cell.ranges(of: marker).map { (range: $0, role: role) }
+        }.sorted { $0.range.lowerBound < $1.range.lowerBound }
+        var turns: [Turn] = []
+        for (index, mark) in marks.enumerated() where !mark.role.isEmpty {
+            // One marker may end with another.
+            guard index == 0 || marks[index - 1].range.upperBound <= mark.range.lowerBound else { continue }
+            let next = marks[index...].first { $0.range.lowerBound >= mark.range.upperBound }
+            let text = cell[mark.range.upperBound..<(next?.range.lowerBound ?? cell.count)].drop { $0 <= 0x20 }
+            turns.append(Turn(role: mark.role, text: Array(text.reversed().drop { $0 <= 0x20 }.reversed())))
+        }
+        return turns.contains { $0.speaker == .user } ? ChatMessages(turns) : nil
+    }
+
+    /// The user's messages, one after another.
+    var prompts: [UInt8] { joined(turns.filter { $0.speaker == .user }.map(\.text)) }
+
+    var system: [UInt8] { joined(turns.filter { $0.speaker == .system }.map(\.text)) }
+
+    private static let minOpeningBytes = 40
+
+    /// The user's first message, unless it is as short as a greeting.
+    var opening: [UInt8] {
+        let first = turns.first { $0.speaker == .user }?.text ?? []
+        return first.count >= Self.minOpeningBytes ? first : []
+    }
+
+    /// Everything else: the assistant's reasoning, texts and calls, and what the tools return.
+    var replies: [UInt8] {
+        joined(
+            turns.filter { $0.speaker != .user && $0.speaker != .system }
+                .flatMap { [$0.reasoning, $0.text, $0.toolCalls, $0.toolResults] })
+    }
+
+    private func joined(_ texts: [[UInt8]]) -> [UInt8] {
+        var joined: [UInt8] = []
+        for text in texts where !text.isEmpty {
+            if !joined.isEmpty { joined.append(UInt8(ascii: "\n")) }
+            joined += text
+        }
+        return joined
+    }
+}
+
+extension UnsafeRawBufferPointer {
+    fileprivate func ranges(of marker: String) -> [Range<Int>] {
+        let (first, length) = (Int32(marker.utf8.first!), marker.utf8.count)
+        var (found, start): ([Range<Int>], Int) = ([], 0)
+        while start < count, let hit = memchr(baseAddress! + start, first, count - start) {
+            start = UnsafeRawPointer(hit) - baseAddress!
+            if self[start...].starts(with: marker.utf8) { found.append(start..<start + length) }
+            start += 1
+        }
+        return found
+    }
+}

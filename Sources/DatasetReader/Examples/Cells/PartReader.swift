@@ -1,0 +1,91 @@
+internal import TableIO
+
+/// Reads the parts that come from one column. Each cell is parsed once, however many parts it has.
+struct PartReader: Sendable {
+    private let source: UTF8Column
+    private let isBinary: Bool
+    private let split: Dataset.Split
+    private let parts: [ExamplePart]
+    /// The other cell that a part is compared with, by part.
+    private let others: [UTF8Column?]
+
+    init(_ column: Column, of split: Dataset.Split, parts: [ExamplePart]) {
+        (source, isBinary) = (column.asText(), StorageType(column) == .binary)
+        (self.split, self.parts) = (split, parts)
+        others = parts.map { part in
+            switch part.reading {
+            case .sharedStart(let other), .ownEnd(let other): split.table[other]?.asText()
+            default: nil
+            }
+        }
+    }
+
+    /// One column per part. A row without text is null.
+    func columns(threads: Int) -> [Column] {
+        let count = threads * 8
+        let batches = parallelMap(count, threads: threads) { batch in
+            read(source.count * batch / count..<source.count * (batch + 1) / count)
+        }
+        return parts.indices.map { part in
+            Column.joined(
+                batches.map { batch in
+                    let filled = (0..<batch[part].count).map { !batch[part].range($0).isEmpty }
+                    return Column(
+                        name: parts[part].column, storage: .utf8(batch[part]),
+                        validity: filled.contains(false) ? filled : [])
+                }, threads: threads)
+        }
+    }
+
+    private func read(_ rows: Range<Int>) -> [UTF8Column] {
+        var texts = parts.map { _ in UTF8Column() }
+        source.withCells { cells in
+            for row in rows {
+                lazy var chat = ChatMessages(anyForm: cells[row])
+                for index in parts.indices { texts[index].append(text(index, of: cells[row], row: row, chat: chat)) }
+            }
+        }
+        return texts
+    }
+
+    /// A cell that lacks the form of its column counts as plain text.
+    private func text(
+        _ part: Int, of cell: UnsafeRawBufferPointer, row: Int, chat: @autoclosure () -> ChatMessages?
+    ) -> [UInt8] {
+        let isReply = [.chosen, .rejected].contains(parts[part].role)
+        switch parts[part].reading {
+        case .cell: return Array(cell)
+        case .lines: return NestedCell(cell)?.text(separator: "\n") ?? Array(cell)
+        case .words: return NestedCell(cell)?.text(separator: " ") ?? Array(cell)
+        case .field(let key): return NestedCell(cell)?.member(key)?.text(separator: "\n") ?? []
+        case .prompts: return chat()?.prompts ?? NestedCell(cell)?.text(separator: "\n") ?? Array(cell)
+        case .replies: return chat()?.replies ?? (isReply ? Array(cell) : [])
+        case .system: return chat()?.system ?? []
+        case .opening: return chat()?.opening ?? []
+        case .attachments: return digests(chat()?.turns.flatMap(\.attachments) ?? [], row: row)
+        case .sharedStart:
+            let length = sharedLength(cell, part: part, row: row)
+            return Array(length == 0 ? cell[...] : cell[..<length])
+        case .ownEnd: return Array(cell[sharedLength(cell, part: part, row: row)...])
+        case .pictures:
+            if isBinary { return cell.isEmpty ? [] : PictureDigest.text(of: cell) }
+            return digests(NestedCell(cell)?.elements ?? [Array(cell)], row: row)
+        }
+    }
+
+    private func digests(_ locations: [[UInt8]], row: Int) -> [UInt8] {
+        let named = locations.filter { !$0.isEmpty }
+        guard !named.isEmpty else { return [] }
+        let folder = split.manifestFolder(ofRow: row)
+        return named.flatMap { PictureDigest.text(at: $0, in: folder) }
+    }
+
+    /// The length of the prompt that two completions start with. It ends with a line or a sentence, because the
+    /// completions may begin with the same words too.
+    private func sharedLength(_ cell: UnsafeRawBufferPointer, part: Int, row: Int) -> Int {
+        guard let other = others[part] else { return 0 }
+        let shared = cell.prefix(zip(cell, other.bytes[other.range(row)]).prefix { $0 == $1 }.count)
+        let end = shared.lastIndex { "\n.?!:".utf8.contains($0) } ?? shared.lastIndex(of: UInt8(ascii: " "))
+        return end.map { $0 + 1 } ?? 0
+    }
+}

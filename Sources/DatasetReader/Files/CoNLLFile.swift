@@ -1,0 +1,88 @@
+internal import Foundation
+internal import QuorumCore
+internal import TableIO
+
+/// Reads CoNLL files: a token with its tags on each line, and an empty line after each sentence.
+package enum CoNLLFile {
+    static let fileExtensions: Set = ["conll", "conllu", "conllup", "iob", "iob2", "bio"]
+    /// Files with these extensions are examined.
+    private static let plainExtensions: Set = [
+        "", "txt", "tsv", "dat", "data", "train", "dev", "test", "testa", "testb",
+    ]
+    private static let examinedBytes = 1 << 15
+    private static let tagPrefixes = ["B-", "I-", "E-", "S-", "L-", "U-", "M-"]
+
+    /// One row per sentence, with lists of tokens and tags. Returns nil if the file is not in this format.
+    static func table(_ path: String, options: TableOptions) throws(DatasetError) -> Table? {
+        guard options.format == nil, options.separator == nil, options.hasHeader == nil, isCoNLL(path) else {
+            return nil
+        }
+        let sentences = sentences(in: try TextFile.decoded(path, encoding: options.encoding))
+        guard !sentences.isEmpty else { throw DatasetError.noRows(in: path) }
+        let columns = fields(of: sentences).map { name, index in
+            let cells = sentences.map { lines in
+                JSONTree.array(lines.filter { index < $0.count }.map { .string(String($0[index])) }).json
+            }
+            return Column(name: name, storage: .utf8(UTF8Column(cells))).markedNested(true)
+        }
+        return Table(columns: columns, notes: [TableNote(.format, "the file was read as CoNLL, one row per sentence")])
+    }
+
+    package static func isCoNLL(_ path: String) -> Bool {
+        let parts = (path.split(separator: "/").last ?? "").lowercased().split(separator: ".").map(String.init)
+        if parts.dropFirst().contains(where: fileExtensions.contains) { return true }
+        var status = stat()
+        guard plainExtensions.contains(parts.count > 1 ? parts.last! : ""), stat(path, &status) == 0,
+            status.st_mode & S_IFMT == S_IFREG,
+            let start = try? FileHandle(forReadingAtPath: path)?.read(upToCount: examinedBytes)
+        else { return false }
+        let sentences = sentences(in: String(decoding: start, as: UTF8.self))
+        let lines = Array(sentences.joined())
+        guard sentences.count > 1, lines.count > sentences.count else { return false }
+        // Sentences of one length are the blocks of a table.
+        let hasShortFields = Set(sentences.map(\.count)).count > 2 && lines.allSatisfy { (2...4).contains($0.count) }
+        return tagField(in: lines) != nil
+            || hasShortFields
+                && lines.count { $0.last!.contains(where: \.isUppercase) && $0.last!.uppercased() == $0.last! } * 3
+                    > lines.count * 2
+    }
+
+    /// The fields of each line of each sentence.
+    private static func sentences(in text: String) -> [[[Substring]]] {
+        var sentences: [[[Substring]]] = [[]]
+        for line in TextFile.lines(of: text) where !line.hasPrefix("-DOCSTART-") {
+            let fields = line.split(separator: line.utf8.contains(0x09) ? "\t" : " ")
+            let isComment = line.hasPrefix("#") && sentences.last!.isEmpty && !(fields.count > 1 && isTag(fields.last!))
+            if fields.isEmpty || line.allSatisfy(\.isWhitespace) {
+                if !sentences.last!.isEmpty { sentences.append([]) }
+            } else if !isComment, !(fields.count == 10 && Int(fields[0]) == nil) {
+                // CoNLL-U also lists contractions and elided words, under numbers such as 3-4 and 5.1.
+                sentences[sentences.count - 1].append(fields)
+            }
+        }
+        return sentences.filter { !$0.isEmpty }
+    }
+
+    /// The name and the index of each field that is read.
+    private static func fields(of sentences: [[[Substring]]]) -> [(name: String, index: Int)] {
+        let lines = Array(sentences.prefix(100).joined())
+        let width = lines.map(\.count).sorted()[lines.count / 2]
+        let isNumbered = width > 2 && sentences.prefix(100).allSatisfy { Int($0[0][0]) != nil }
+        if isNumbered, width == 10 { return [("tokens", 1), ("upos", 3)] }
+        let token = isNumbered ? 1 : 0
+        guard let entities = tagField(in: lines) else { return [("tokens", token), ("tags", width - 1)] }
+        let others = width == 4 && entities == 3 && !isNumbered ? [("pos_tags", 1), ("chunk_tags", 2)] : []
+        return [("tokens", token)] + others + [("ner_tags", entities)]
+    }
+
+    /// The last field that holds tags such as `O` and `B-PER` in nine lines of ten.
+    private static func tagField(in lines: [[Substring]]) -> Int? {
+        (1..<max(1, lines[0].count)).last { field in
+            lines.count { field < $0.count && isTag($0[field]) } * 10 >= lines.count * 9
+        }
+    }
+
+    private static func isTag(_ field: Substring) -> Bool {
+        ["O", "B", "I"].contains(field) || tagPrefixes.contains(where: field.hasPrefix)
+    }
+}

@@ -1,0 +1,50 @@
+internal import TableIO
+
+/// Files whose lines belong together, such as `train_text.txt` and `train_labels.txt`, or `test.en` and `test.de`.
+enum ParallelFiles {
+    /// The column for each word by which such files differ, apart from languages.
+    private static let columns: [String: String] = [
+        "text": "text", "texts": "text", "sentences": "text", "x": "text", "label": "label", "labels": "label",
+        "y": "label", "words": "tokens", "tokens": "tokens", "in": "tokens", "tags": "tags", "out": "tags",
+        "src": "source", "source": "source", "tgt": "target", "trg": "target", "target": "target",
+    ]
+
+    /// The column that a file may be, judging by the last word of its name that is not `txt` or a split.
+    static func column(of path: String) -> String? {
+        guard DataFile.Format(path: path) == nil else { return nil }
+        let words = (path.split(separator: "/").last ?? "").lowercased().split { !$0.isLetter }.map(String.init)
+        guard let word = words.last(where: { !["txt", "gz"].contains($0) && !SplitWords.ordered.contains($0) }) else {
+            return nil
+        }
+        return columns[word] ?? (PartNames.languages.contains(word) ? word : nil)
+    }
+
+    static func areParallel(_ paths: [String]) -> Bool {
+        paths.count > 1 && Set(paths.compactMap(column)).count == paths.count
+    }
+
+    /// The files by their name before the first period, if they are several sets such as `test2016.*` and `test2017.*`.
+    static func sets(among paths: [String]) -> [String: [String]]? {
+        let sets = Dictionary(grouping: paths) { String(($0.split(separator: "/").last ?? "").prefix { $0 != "." }) }
+        return sets.count > 1 && sets.values.allSatisfy(areParallel) ? sets : nil
+    }
+
+    /// - Precondition: `areParallel(paths)`
+    static func table(_ paths: [String], encoding: String?) throws(DatasetError) -> Table {
+        var columns: [Column] = []
+        for path in paths {
+            var lines = TextFile.lines(of: try TextFile.decoded(path, encoding: encoding))
+            if lines.last?.isEmpty == true { lines.removeLast() }
+            guard columns.isEmpty || lines.count == columns[0].count else {
+                throw DatasetError(
+                    "ragged", path,
+                    "it has \(lines.count) lines, but \(paths[0]) has \(columns[0].count); give both one line per example"
+                )
+            }
+            columns.append(Column(name: column(of: path)!, storage: .utf8(UTF8Column(lines.map(String.init)))))
+        }
+        guard columns[0].count > 0 else { throw DatasetError.noRows(in: paths[0]) }
+        return Table(
+            columns: columns, notes: [TableNote(.format, "the lines of parallel files were read side by side")])
+    }
+}

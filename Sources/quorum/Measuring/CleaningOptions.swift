@@ -1,0 +1,36 @@
+import ArgumentParser
+import DataMeasures
+
+/// Options that say what cleaning may change.
+struct CleaningOptions: ParsableArguments {
+    @Option(
+        help: ArgumentHelp(
+            "A split that cleaning must not change, such as a benchmark's test set. Duplicates are "
+                + "removed from the other splits instead. May be repeated.", valueName: "split"))
+    var keep: [String] = []
+
+    @Flag(help: "Clean a single split without dividing it into train, validation and test.")
+    var noSplit = false
+
+    @Option(
+        help: ArgumentHelp(
+            "The share of its distinct rows that a split may lose before cleaning stops (default: 0.5).",
+            valueName: "share"))
+    var maxLoss: Double?
+
+    /// - Parameter request: The options that ask for cleaning, if none of them is given.
+    func options(unrequested request: String?) throws -> CleanOptions {
+        let given = [("--keep", !keep.isEmpty), ("--no-split", noSplit), ("--max-loss", maxLoss != nil)].first(
+            where: \.1)
+        if let request, let option = given?.0 {
+            throw CommandFailure("usage", "\(option) requires \(request), or omit \(option)")
+        }
+        var options = CleanOptions(keptSplits: keep, divides: !noSplit)
+        guard let maxLoss else { return options }
+        guard (0...1).contains(maxLoss) else {
+            throw CommandFailure("usage", "--max-loss: \(maxLoss) is not a share; give a number from 0 to 1")
+        }
+        options.maxLoss = maxLoss
+        return options
+    }
+}

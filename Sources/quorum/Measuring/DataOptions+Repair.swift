@@ -1,0 +1,31 @@
+import DataMeasures
+
+extension DataOptions {
+    /// The command that writes a clean copy of these files; nil for a frozen version, which does not change.
+    func repairCommand(for report: Report) -> String? {
+        guard !frozen.isSpecified else { return nil }
+        let named = splits.files.flatMap { split, paths in
+            ["train", "validation", "test"].contains(split)
+                ? ["--" + split] + paths : paths.flatMap { ["--named-split", "\(split)=\($0)"] }
+        }
+        let single: [(String, String?)] = [
+            ("config", splits.configuration), ("split", columns.split), ("label", columns.label),
+            ("text", columns.text),
+            ("id", columns.id), ("audio", columns.audio), ("audio-root", audioRoot), ("encoding", files.encoding),
+            ("sheet", files.sheet), ("separator", files.separator.map { String(Unicode.Scalar($0)) }),
+        ]
+        let repeated = [
+            ("input", columns.input), ("target", columns.target), ("ignore", columns.ignore), ("group", columns.group),
+            ("reference", columns.reference),
+        ]
+        let options = single.map { ($0, [$1].compactMap { $0 }) } + repeated
+        let flags = [
+            files.header.map { $0 ? "--header" : "--no-header" }, exactLabels ? "--exact-labels" : nil,
+            report.inputs.count == 1 ? "--no-split" : nil,
+        ]
+        let words =
+            [file].compactMap { $0 } + named + options.flatMap { name, values in values.flatMap { ["--" + name, $0] } }
+            + flags.compactMap { $0 }
+        return (["quorum", "measure"] + words + ["--write-clean", "clean"]).map(ShellWord.quoted).joined(separator: " ")
+    }
+}
