@@ -10,6 +10,10 @@ package struct GateResult: Sendable, Hashable, Codable {
 
     /// The outcome of one check.
     package struct Check: Sendable, Hashable, Codable {
+        /// Stands for the checks that compare splits.
+        package static let singleSplit = Check(
+            id: "leakage.exact_overlap", verdict: .skipped, summary: "there is only one split")
+
         package let id: String
         package let verdict: Verdict
         /// The finding with its counts.
@@ -45,7 +49,7 @@ package struct GateResult: Sendable, Hashable, Codable {
     package let verdict: Verdict
     /// The rules, in the syntax of `--fail-on`.
     package let failOn: String
-    /// The checks that ran.
+    /// The checks that ran, and `Check.singleSplit` if leaks could not be looked for.
     package let checks: [Check]
     package let failures: [Failure]
     /// Why the failures were accepted; nil if there are none or they were not accepted.
@@ -55,11 +59,12 @@ package struct GateResult: Sendable, Hashable, Codable {
 
     /// The outcome in a few words, to follow "Quality gate: ".
     package var summary: String {
-        switch verdict {
+        let hasOneSplit = checks.contains(.singleSplit)
+        return switch verdict {
         case .pass: "passed"
-        case .warn: "passed with warnings"
+        case .warn: hasOneSplit ? "has warnings, and was not checked for leaks" : "passed with warnings"
         case .fail: stopsExport ? "failed" : "failed, exported anyway"
-        case .skipped: "no check applies"
+        case .skipped: hasOneSplit ? "not checked for leaks" : "no check applies"
         case .notChecked: "not checked"
         }
     }
@@ -67,7 +72,7 @@ package struct GateResult: Sendable, Hashable, Codable {
 
 extension GateResult {
     package init(failOn: String, checks: [Check], failures: [Failure], reason: String?) {
-        let worst = [Verdict.warn, .pass].first { verdict in checks.contains { $0.verdict == verdict } }
+        let worst = [Verdict.warn, .skipped, .pass].first { verdict in checks.contains { $0.verdict == verdict } }
         self.init(
             verdict: failures.isEmpty ? worst ?? .skipped : .fail, failOn: failOn, checks: checks, failures: failures,
             reason: failures.isEmpty ? nil : reason)

@@ -73,9 +73,11 @@ struct MeasuringGate: ExportGate {
                 check: failure.id, summary: failure.couldRun ? failure.reason : "it could not run: \(failure.reason)",
                 examples: ids[failure.id] ?? [])
         }
-        return GateResult(
-            failOn: failOn, checks: report.checks.compactMap { GateResult.Check($0) }, failures: failures,
-            reason: reason)
+        var checks = report.checks.compactMap { GateResult.Check($0) }
+        if input.splits.count < 2, rules.coveredChecks.contains(GateResult.Check.singleSplit.id) {
+            checks.append(.singleSplit)
+        }
+        return GateResult(failOn: failOn, checks: checks, failures: failures, reason: reason)
     }
 
     private func show(_ result: GateResult, seconds: Double) {

@@ -24,7 +24,7 @@ export function verdictOfVersion(jobs) {
   return jobs.find((job) => job.kind === "measure" && job.verdict)?.verdict ?? "unmeasured";
 }
 
-/** Lists a gate's failures or, if it has none, its warnings. Returns null if it has neither. */
+/** Lists a gate's failures or, if it has none, what it warns of or skipped. Returns null if it has neither. */
 export function gateFindings({ failures, checks }) {
   const finding = (id, summary, examples = []) =>
     element(
@@ -33,10 +33,11 @@ export function gateFindings({ failures, checks }) {
       element("p", { lang: "en", dir: "auto" }, element("code", {}, id), `: ${summary}.`),
       examples.length > 0 && element("p", { class: "muted" }, t("gate.examples", { examples: examples.join(", ") })),
     );
+  const isNotable = (check) => check.verdict === "warn" || check.verdict === "skipped";
   const items =
     failures.length > 0
       ? failures.map((failure) => finding(failure.check, failure.summary, failure.examples))
-      : checks.filter((check) => check.verdict === "warn").map((check) => finding(check.id, check.summary));
+      : checks.filter(isNotable).map((check) => finding(check.id, check.summary));
   return items.length > 0 ? element("ul", { class: "findings" }, items) : null;
 }
 
