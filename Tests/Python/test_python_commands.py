@@ -19,8 +19,10 @@ VOTES = {"item": [10, 10, 10, 9, 9, 9], "rater": [1, 2, 3] * 2, "answer": [True,
 def test_clean_drops_duplicates_and_moves_groups(make):
     original = make(TRAIN | {"author": list("abac")})
     test = {"text": [*TEST["text"], "too long"], "label": ["bad", "good", "bad"], "author": list("bdc")}
+    with pytest.raises(quorum_data.CommandError, match=r"only 1 of the 3 distinct rows in split 'test'.*max_loss="):
+        quorum_data.clean(original, make(test), group="author")
     with pytest.warns(quorum_data.QuorumWarning, match=r"test loses 2 of its 3 rows \(1 dropped, 1 moved\)"):
-        cleaned = quorum_data.clean(original, make(test), group="author")
+        cleaned = quorum_data.clean(original, make(test), group="author", max_loss=1)
     train, test = cleaned
     assert type(train) is type(test) is type(original)
     assert column(train, "text") == ["a great film", "a dull plot", "weak acting", "too long"]
@@ -48,10 +50,9 @@ def test_clean_warns_if_moved_rows_repeat_an_index_label():
         quorum_data.clean(train, test, group="author")
 
 
-def test_clean_warns_if_chance_duplicates_are_most_of_the_data():
+def test_clean_keeps_rows_that_are_equal_by_chance():
     rows = [{"a": n % 2, "b": n // 2 % 2, "label": n // 4 % 2} for n in range(400)]
-    with pytest.warns(quorum_data.QuorumWarning, match="data loses 392 of its 400 rows"):
-        quorum_data.clean(rows)
+    assert sum(map(len, quorum_data.clean(rows))) == 400
 
 
 # The last row of ORIGIN moves to DESTINATION.
@@ -87,9 +88,9 @@ def test_a_dataset_keeps_its_classes_and_format_when_rows_move(classes, expected
 
 @each_library
 def test_clean_warns_if_moved_rows_do_not_fit(make):
-    test = {"text": ORIGIN["text"], "author": ORIGIN["author"], "extra": [5] * 3, "weight": [0.5] * 3}
-    with pytest.warns(quorum_data.QuorumWarning, match="test to train have no 'label' and lose 'extra'.*keep="):
-        moved = after_move(make(DESTINATION | {"weight": [1, 1]}), make(test))
+    test = ORIGIN | {"extra": [5] * 3, "weight": [0.5] * 3}
+    with pytest.warns(quorum_data.QuorumWarning, match="test to train have no 'note' and lose 'extra'.*keep="):
+        moved = after_move(make(DESTINATION | {"weight": [1, 1], "note": [7, 8]}), make(test))
     assert column(moved, "weight") == [1, 1, 0.5]
     assert "extra" not in str(moved)
 

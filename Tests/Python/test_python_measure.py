@@ -120,7 +120,7 @@ def test_a_report_can_be_pickled_and_saved(splits, tmp_path):
     [
         ({}, TypeError, "there is no data"),
         ({"train": 5}, TypeError, "train must be a pandas or polars data frame, .* not int"),
-        ({"data": "a.csv", "test": "b.csv"}, TypeError, "pass it as train="),
+        ({"data": "a.csv", "validation": "b.csv"}, TypeError, "pass it as train="),
         ({"data": "a.csv", "label": pd.Series([1])}, TypeError, "label must be the name of one column"),
         ({"data": "missing.csv"}, quorum_data.CommandError, "^missing.csv: "),
         ({"data": "a.csv", "threads": "many"}, quorum_data.CommandError, "^The value 'many' is invalid"),

@@ -21,6 +21,7 @@ from ._chunk import chunk
 from ._clean import CleanResult, clean
 from ._consensus import ConsensusResult, consensus
 from ._errors import AmbiguousIndexWarning, CommandError, QuorumWarning
+from ._folds import FoldReports, measure_folds
 from ._generate import GeneratedData, generate
 from ._measure import measure
 from ._predict import predict
@@ -34,6 +35,7 @@ __all__ = [
     "Client",
     "CommandError",
     "ConsensusResult",
+    "FoldReports",
     "GeneratedData",
     "JobFailed",
     "QuorumError",
@@ -47,6 +49,7 @@ __all__ = [
     "consensus",
     "generate",
     "measure",
+    "measure_folds",
     "predict",
     "search",
     "testing",

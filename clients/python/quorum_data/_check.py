@@ -27,6 +27,7 @@ class CheckResult(Generic[FrameT]):
         verdict: `pass`, `warn`, `fail` or `skipped`.
         summary: What was found, or why the check was skipped.
         advice: What to do about it, if anything.
+        cause: The check whose warning or failure this one only repeats, if any.
         values: The measured values, as in the JSON report.
         examples: The few examples that the report shows.
 
@@ -45,6 +46,7 @@ class CheckResult(Generic[FrameT]):
         self.verdict: Verdict = result["verdict"]
         self.summary: str = result["summary"]
         self.advice: str | None = result["advice"]
+        self.cause: str | None = result.get("cause")
         self.values: dict[str, Any] = result["values"]
         self.examples: list[dict[str, Any]] = result["examples"]
         self._rows_csv = rows_csv

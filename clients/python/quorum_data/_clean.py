@@ -6,15 +6,15 @@ import warnings
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import Any, Generic, cast
+from typing import Any, Generic, Literal, cast
 
 from ._command import Command, expand
 from ._errors import AmbiguousIndexWarning, QuorumWarning
 from ._frames.base import Adapter, ColumnValues
-from ._inputs import Inputs, column_list, select
+from ._inputs import Inputs, add_references, select
 from ._output import parse_table
 from ._source import Source
-from ._types import Column, Columns, Data, FrameT, Split, StrPath
+from ._types import Column, Columns, Data, FrameT, References, Split, StrPath
 
 #: The splits into which the program divides a single table.
 NEW_SPLITS = ["train", "validation", "test"]
@@ -76,7 +76,14 @@ def clean(
     *,
     validation: Split[FrameT] | None = None,
     keep: str | Sequence[str] = (),
+    divide: bool = True,
+    max_loss: float | None = None,
     out: StrPath | None = None,
+    out_format: Literal["standard", "input"] | None = None,
+    reference: References | None = None,
+    input: Columns | None = None,
+    target: Columns | None = None,
+    ignore: Columns | None = None,
     label: Column | None = None,
     text: Column | None = None,
     id: Column | None = None,
@@ -103,6 +110,10 @@ def clean(
         train: The training split or, if no other split is passed, the whole dataset. A table without splits is
             divided 8:1:1 into train, validation and test.
         keep: Splits that must not change, such as a benchmark's test set.
+        divide: Whether to divide a table without splits. If not, the result has the one split `data`.
+        max_loss: The share of its distinct rows that a split may lose. The default is 0.5.
+        reference: Benchmarks. Training rows that hold one of their items are dropped.
+        out_format: `input` writes the files in `out` in the input's format, instead of CSV or Parquet.
         out: A new folder to write the splits to. It is required unless all splits are frames of one library.
 
     Returns:
@@ -110,7 +121,7 @@ def clean(
         their type and index. For other input, the splits are the paths of the files in `out`.
 
     Raises:
-        CommandError: The data cannot be cleaned.
+        CommandError: The data cannot be cleaned, or a split would lose too many rows.
 
     Warns:
         QuorumWarning: A split loses over half its rows, or moved rows do not fit the columns of their new split.
@@ -130,21 +141,23 @@ def clean(
         raise TypeError("pass out=, a folder for the cleaned files, or pass all splits as data frames of one library")
 
     with Command("measure", temporary) as command:
-        inputs.add_to(command, label=label, text=text, id=id, split=split, group=column_list(group), audio=audio)
+        roles = dict(input=input, target=target, ignore=ignore, label=label, text=text, id=id, split=split)
+        inputs.add_to(command, **roles, group=group, audio=audio)
+        add_references(command, reference)
         if isinstance(thresholds, Mapping):
             thresholds = command.write_json("thresholds", dict(thresholds))
         plan_file = command.folder / "plan.csv"
         command.add_paths(thresholds=thresholds, write_clean=out, clean_plan=plan_file)
         command.add_options(keep=[keep] if isinstance(keep, str) else list(keep), config=config, threads=threads)
-        command.add_options(checks="none", fail_on="none", json="-")
+        command.add_options(checks="none", fail_on="none", json="-", max_loss=max_loss, clean_format=out_format)
         command.add_file_options(header, separator, encoding, sheet)
         command.limit_memory(memory)
-        command.add_flags(exact_labels=exact_labels, progress=True)
+        command.add_flags(no_split=not divide, exact_labels=exact_labels, progress=True)
         report = command.run(progress, title="clean")
         plan = inputs.without_redundant_files(parse_table(command.read(plan_file)))
 
     names = list(inputs.sources) if inputs.has_named_splits else [part["split"] for part in report["inputs"]]
-    if len(names) == 1:
+    if len(names) == 1 and divide:
         names = NEW_SPLITS
     _warn_about_losses(plan)
     if out is not None and not returns_frames:
@@ -177,7 +190,7 @@ def warn_about_loss(split: str, size: int, dropped: int, moved: int, *, can_keep
         advice = ", and pass keep= for a split that must not change" if can_keep else ""
         warnings.warn(
             f"{split} loses {dropped + moved:,} of its {size:,} rows ({dropped:,} dropped, {moved:,} moved); "
-            f"rows that are equal by chance count as duplicates too, so review .changes{advice}",
+            f"review .changes{advice}",
             QuorumWarning,
             stacklevel=stacklevel,
         )

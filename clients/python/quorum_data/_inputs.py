@@ -6,6 +6,7 @@ import warnings
 from collections.abc import Iterable, Mapping, Sequence, Sized
 from typing import Any
 
+from ._arrays import COLUMN_OF_ROLE, as_table, index_levels, is_values, values_by_split, with_column
 from ._command import Command, expand
 from ._errors import QuorumWarning
 from ._frames import Adapter, column_name, default_adapter
@@ -14,13 +15,14 @@ from ._output import COLUMN_TYPES
 from ._source import Source
 from ._types import Column, Columns
 
-_ROLES_WITH_SEVERAL_COLUMNS = ("group", "protected", "worker")
+_ROLES_WITH_SEVERAL_COLUMNS = ("group", "protected", "worker", "input", "target", "ignore")
 
 
 class Inputs:
     """One source per split, or a single source that the program divides into splits."""
 
-    def __init__(self, data: object, **splits: object) -> None:
+    def __init__(self, data: object, values: Mapping[str, object] | None = None, **splits: object) -> None:
+        """`values` has `y`, `group` and `time`. Those that hold a value for each row become columns."""
         named = {name: value for name, value in splits.items() if value is not None}
         if data is not None and named:
             raise TypeError(f"the first argument is the whole dataset; to add {next(iter(named))}=, pass it as train=")
@@ -30,7 +32,16 @@ class Inputs:
         if not named and (data is None or isinstance(data, Mapping)):
             raise TypeError("there is no data; pass a data frame, a path, or splits as train= and test=")
         self.has_named_splits = bool(named)
-        self.sources = {name: Source(name, value) for name, value in (named or {"data": data}).items()}
+        passed = named or {"data": data}
+        tables = {name: as_table(value) for name, value in passed.items()}
+        #: The columns that were made for roles.
+        self.added = {"label": COLUMN_OF_ROLE["y"]} if any(map(_is_pair, passed.values(), tables.values())) else {}
+        for role, cells in (values or {}).items():
+            if cells is not None and (role == "y" or is_values(cells)):
+                for name, part in values_by_split(role, cells, list(tables)).items():
+                    tables[name] = with_column(tables[name], COLUMN_OF_ROLE[role], part)
+                self.added["label" if role == "y" else role] = COLUMN_OF_ROLE[role]
+        self.sources = {name: Source(name, table) for name, table in tables.items()}
         self._check_class_numbers()
 
     @property
@@ -41,11 +52,18 @@ class Inputs:
     def source(self, split: str) -> Source:
         return self.sources[split if self.has_named_splits else "data"]
 
-    def add_to(self, command: Command, **roles: Column | list[Column] | None) -> None:
+    def add_to(self, command: Command, **roles: Any) -> None:
         """Add the data and the column roles to a command. A role may name a level of a pandas index."""
-        names = {role: role_names(role, columns) for role, columns in roles.items()}
-        command.add_options(**names)
+        if "label" in self.added and roles.get("label") is not None:
+            raise TypeError("y and label both say what the labels are; pass only one")
+        several = {role: column_list(roles.get(role)) for role in _ROLES_WITH_SEVERAL_COLUMNS if role not in self.added}
+        names = {role: role_names(role, columns) for role, columns in (roles | several | self.added).items()}
         used = {name for columns in names.values() for name in columns}
+        # Times and groups in an index are checked for leaks, but are no features.
+        levels = set.intersection(*(set(index_levels(source.frame)) for source in self.sources.values())) - used
+        names["ignore"] += sorted(levels)
+        used |= levels
+        command.add_options(**names)
         for split, source in self.sources.items():
             if self.has_named_splits:
                 command.add_options(named_split=[f"{split}={path}" for path in source.files(command, used)])
@@ -105,6 +123,22 @@ class Inputs:
         """Return no rows, in columns with the usual types, so that the caller's filters still apply."""
         sample = {name: [COLUMN_TYPES.get(name, str)()] for name in details}
         return self.adapter.take(self._part(source, sample), [])
+
+
+def _is_pair(passed: object, table: object) -> bool:
+    """Whether a split was passed as `(X, y)`."""
+    return isinstance(passed, tuple) and table is not passed and not isinstance(passed[0], str | None)
+
+
+def add_references(command: Command, references: object) -> None:
+    """Add one table, or a list or mapping of several."""
+    if isinstance(references, Mapping):
+        tables = {str(name): table for name, table in references.items()}
+    elif isinstance(table := as_table(references), list | tuple) and not all(isinstance(row, Mapping) for row in table):
+        tables = {f"reference-{number}": each for number, each in enumerate(table, 1)}
+    else:
+        tables = {} if references is None else {"reference": references}
+    command.add_options(reference=[Source(name, as_table(each)).pattern(command) for name, each in tables.items()])
 
 
 def select(columns: ColumnValues, lines: Sequence[int]) -> dict[str, list[Any]]:

@@ -6,25 +6,28 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ._command import Command, comma_separated
-from ._inputs import Inputs, column_list
+from ._inputs import Inputs, add_references
 from ._report import Report
-from ._source import Source
-from ._types import Column, Columns, Data, FrameT, Split, StrPath, Table
+from ._types import Column, Columns, Data, FrameT, References, Split, StrPath, Values
 
 
 def measure(
     data: Data[FrameT] | None = None,
+    test: Split[FrameT] | None = None,
     *,
     train: Split[FrameT] | None = None,
     validation: Split[FrameT] | None = None,
-    test: Split[FrameT] | None = None,
-    reference: Table[Any] | None = None,
+    y: Values | None = None,
+    reference: References | None = None,
+    input: Columns | None = None,
+    target: Columns | None = None,
+    ignore: Columns | None = None,
     label: Column | None = None,
     text: Column | None = None,
     id: Column | None = None,
     split: Column | None = None,
-    group: Columns | None = None,
-    time: Column | None = None,
+    group: Columns | Values | None = None,
+    time: Column | Values | None = None,
     protected: Columns | None = None,
     audio: Column | None = None,
     probabilities: str | None = None,
@@ -48,21 +51,28 @@ def measure(
 ) -> Report[FrameT]:
     """Check a dataset for duplicates, leakage between splits, drift, label problems and more.
 
-    A table can be a pandas or polars data frame, an Arrow table, a `datasets.Dataset`, a list of dicts, or the path of
-    a file, folder or glob pattern. Column roles that you leave out are inferred.
+    A table can be a pandas or polars data frame, an Arrow table, a `datasets.Dataset`, a list of dicts or of texts, a
+    NumPy array, a pair `(X, y)`, or the path of a file, folder or glob pattern. Column roles that you leave out are
+    inferred.
 
     Args:
-        data: The whole dataset: one table, or a mapping of split names to tables, such as a `DatasetDict`.
+        data: The whole dataset: one table, or a mapping of split names to tables, such as a `DatasetDict`. If
+            there is a test split, this is the training split.
+        test: The test split.
         train: The training split, instead of `data`. A split can also be a list of paths.
         validation: The validation split.
-        test: The test split.
-        reference: Texts that must not occur in the dataset, or data whose distribution it should match.
+        y: The label of each row. For several splits, pass one array for each, in their order or by their names.
+        reference: Benchmarks that must not occur in the dataset: a table, or a list or mapping of several. Or data
+            whose distribution it should match.
+        input: The columns that a model is given. Other columns are then not compared.
+        target: The columns that a model should give.
+        ignore: Columns that are only about the row, and are neither compared nor features.
         label: The label column.
         text: The text column. Rows are then compared only by this column.
         id: The column that identifies rows. It is not compared.
         split: The column with each row's split, if `data` is one table.
-        group: Columns whose values must not cross splits, such as the speaker.
-        time: The timestamp column. Training rows must not be later than the others.
+        group: Columns whose values must not cross splits, such as the speaker. Or an array, as for `y`.
+        time: The timestamp column, or an array. Training rows must not be later than the others.
         protected: Columns with protected attributes.
         audio: The column with recordings or their paths.
         probabilities: The prefix of the columns with a model's class probabilities.
@@ -90,27 +100,31 @@ def measure(
     Example:
         >>> train = pd.DataFrame({"text": ["great", "dull", "fine"], "y": [1, 0, 1]})
         >>> test = pd.DataFrame({"text": ["dull", "superb"], "y": [0, 1]})
-        >>> report = quorum_data.measure(train=train, test=test, label="y")
+        >>> report = quorum_data.measure(train, test, label="y")
         >>> bool(report)
         False
         >>> report["leakage.exact_overlap"].summary
         '1 of 2 test rows is also in train'
     """
-    inputs = Inputs(data, train=train, validation=validation, test=test)
+    if test is not None and train is None and not isinstance(data, Mapping):
+        data, train = None, data
+    inputs = Inputs(data, {"y": y, "group": group, "time": time}, train=train, validation=validation, test=test)
     with Command("measure", temporary) as command:
         inputs.add_to(
             command,
+            input=input,
+            target=target,
+            ignore=ignore,
             label=label,
             text=text,
             id=id,
             split=split,
-            group=column_list(group),
+            group=group,
             time=time,
-            protected=column_list(protected),
+            protected=protected,
             audio=audio,
         )
-        if reference is not None:
-            command.add_options(reference=Source("reference", reference).pattern(command))
+        add_references(command, reference)
         if isinstance(compare, Report):
             compare = command.write_json("compare", compare.to_dict())
         if isinstance(thresholds, Mapping):
@@ -123,7 +137,11 @@ def measure(
         command.add_flags(exact_labels=exact_labels, progress=True)
 
         html, markdown, rows = (command.folder / name for name in ("report.html", "report.md", "rows"))
-        command.add_options(json="-", html=html, markdown=markdown, rows=rows)
+        command.add_options(json="-", html=html, markdown=markdown, rows=rows, repair_command=_repair_call(inputs))
         document = command.run(progress)
         rows_csv = {path.stem: command.read(path) for path in rows.glob("*.csv")}
         return Report(document, command.read(html), command.read(markdown), rows_csv, inputs)
+
+
+def _repair_call(inputs: Inputs) -> str:
+    return "quorum_data.clean(train, test)" if len(inputs.sources) > 1 else "quorum_data.clean(data, divide=False)"

@@ -11,6 +11,7 @@ from typing import Any, Generic
 from . import _html
 from ._check import CheckResult
 from ._inputs import Inputs
+from ._parameters import reworded_report
 from ._types import FrameT, StrPath, Verdict
 
 _OUTCOMES: dict[Verdict, str] = {"fail": "failed", "warn": "warned", "pass": "passed", "skipped": "skipped"}
@@ -26,6 +27,7 @@ class Report(Generic[FrameT]):
         passed: Whether the data passes the gate.
         failures: The reason for each check that fails the gate, by its name.
         notes: What was compared, and what was inferred about the data.
+        shape: What the examples are, such as `table`, `text`, `chat` or `preference`.
         splits: The number of rows in each split.
 
     Example:
@@ -39,6 +41,8 @@ class Report(Generic[FrameT]):
     def __init__(
         self, document: dict[str, Any], html: str, markdown: str, rows_csv: Mapping[str, str], inputs: Inputs | None
     ) -> None:
+        self._document = document
+        document = reworded_report(document)
         self.verdict: Verdict = document["verdict"]
         self.passed: bool = document["gate"]["passed"]
         self.failures: dict[str, str] = {
@@ -46,12 +50,12 @@ class Report(Generic[FrameT]):
             for failure in document["gate"]["failures"]
         }
         self.notes: list[str] = document["notes"]
+        self.shape: str = document["settings"]["examples"]["shape"]
         self.splits: dict[str, int] = {split["split"]: split["rows"] for split in document["inputs"]}
         self._checks: dict[str, CheckResult[FrameT]] = {
             check["id"]: CheckResult(check, rows_csv.get(check["id"]), inputs, list(self.splits))
             for check in document["checks"]
         }
-        self._document = document
         self._html = html
         self._markdown = markdown
 
@@ -123,7 +127,8 @@ class Report(Generic[FrameT]):
 
     def __repr__(self) -> str:
         findings = [f"{check.verdict}  {check.id}: {check.summary}" for check in self._with_verdict("fail", "warn")]
-        notes = [f"note  {note}" for note in self._gate_notes() + self.notes]
+        shape = f"the examples are {self._document['settings']['examples']['description']}"
+        notes = [f"note  {note}" for note in [*self._gate_notes(), shape, *self.notes]]
         return "\n".join([f"{self.verdict.upper()}  {self._headline()}", *findings, *notes])
 
     def _repr_html_(self) -> str:

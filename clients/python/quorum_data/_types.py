@@ -12,6 +12,15 @@ class Frame(Protocol):
     def shape(self) -> tuple[int, int]: ...
 
 
+class Array(Protocol):
+    """A NumPy array, a pandas Series or index, or a tensor."""
+
+    @property
+    def ndim(self) -> int: ...
+
+    def tolist(self) -> Any: ...
+
+
 class LazyFrame(Protocol):
     """A polars query."""
 
@@ -36,7 +45,10 @@ else:
 
 StrPath: TypeAlias = str | os.PathLike[str]
 Records: TypeAlias = Sequence[Mapping[str, Any]]
-Table: TypeAlias = FrameT | LazyFrame | Records | StrPath
+Table: TypeAlias = FrameT | LazyFrame | Array | Records | Sequence[str] | tuple[Any, Any] | StrPath
+References: TypeAlias = Table[Any] | Sequence[Table[Any]] | Mapping[str, Table[Any]]
+#: A value for each row of one split, or such values for each split.
+Values: TypeAlias = Array | Sequence[Any] | Mapping[str, Any]
 Split: TypeAlias = Table[FrameT] | Sequence[StrPath]
 Data: TypeAlias = Table[FrameT] | Mapping[str, Split[FrameT]]
 #: A column name. pandas also allows numbers, and tuples for several header levels.

@@ -9,6 +9,7 @@ from typing import Any
 
 import pandas as pd
 
+from .._arrays import index_levels
 from .base import Adapter, ColumnValues, column_name
 from .cells import write_json_lines
 
@@ -87,6 +88,9 @@ class PandasAdapter(Adapter):
             for level in frame.index.names
             if level is not None and level not in frame.columns and (names is None or column_name(level) in names)
         ]
+        if names is not None and "time" in names and "time" not in frame.columns and "time" not in frame.index.names:
+            times = index_levels(frame).get("time")
+            frame = frame if times is None else frame.assign(time=times)
         return frame.reset_index(levels) if levels else frame
 
 

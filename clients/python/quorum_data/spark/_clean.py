@@ -66,6 +66,12 @@ def clean(
     *,
     validation: DataFrame | None = None,
     keep: str | Sequence[str] = (),
+    divide: bool = True,
+    max_loss: float | None = None,
+    reference: DataFrame | None = None,
+    input: str | Sequence[str] | None = None,
+    target: str | Sequence[str] | None = None,
+    ignore: str | Sequence[str] | None = None,
     label: str | None = None,
     text: str | None = None,
     id: str | None = None,
@@ -94,10 +100,11 @@ def clean(
         >>> train.write.parquet("s3a://reviews/clean/train")
     """
     with Command("mapreduce start") as start, Command("mapreduce report") as report:
-        start.add_options(keep=[keep] if isinstance(keep, str) else list(keep), checks="none")
-        start.add_flags(clean=True, exact_labels=exact_labels)
-        dataset = Dataset("quorum clean", train, validation, test)
+        start.add_options(keep=[keep] if isinstance(keep, str) else list(keep), checks="none", max_loss=max_loss)
+        start.add_flags(clean=True, no_split=not divide, exact_labels=exact_labels)
+        dataset = Dataset("quorum clean", train, validation, test, reference)
         roles = dict(label=label, text=text, id=id, split=split, group=group)
+        roles |= dict(input=input, target=target, ignore=ignore)
         job, plan = dataset.start(start, roles, thresholds, buckets)
         with job:
             job.run()
@@ -118,7 +125,7 @@ def clean(
     # The split column would name the old split of each moved row.
     split_role = document["settings"]["columns"]["split"]
     frames = {}
-    for name in names if len(names) > 1 else NEW_SPLITS:
+    for name in names if len(names) > 1 or not divide else NEW_SPLITS:
         frame = _assemble(name, inputs, changes)
         frames[name] = frame.drop(quoted(split_role["column"])) if split_role else frame
     return CleanResult(frames, inputs, changes)

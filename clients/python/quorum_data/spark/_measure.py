@@ -17,6 +17,9 @@ def measure(
     *,
     validation: DataFrame | None = None,
     reference: DataFrame | None = None,
+    input: str | Sequence[str] | None = None,
+    target: str | Sequence[str] | None = None,
+    ignore: str | Sequence[str] | None = None,
     label: str | None = None,
     text: str | None = None,
     id: str | None = None,
@@ -56,6 +59,7 @@ def measure(
         >>> report.save("report.html")
     """
     roles = dict(label=label, text=text, id=id, split=split, group=group, time=time, protected=protected)
+    roles |= dict(input=input, target=target, ignore=ignore)
     with Command("mapreduce start") as start, Command("mapreduce report") as report:
         if isinstance(compare, Report):
             compare = report.write_json("compare", compare.to_dict())

@@ -1,0 +1,36 @@
+"""Rewording the program's notes, so that they name parameters instead of command-line options."""
+
+import re
+from typing import Any
+
+_COLUMN_OPTIONS = "label|text|id|split|group|time|protected|audio|input|target|ignore|probabilities|config|keep"
+_OTHER_OPTIONS = "reference|train|validation|test|checks|fail-on|compare|thresholds|separator|encoding|sheet|max-loss"
+_PHRASES = {
+    "--rows lists": ".rows lists",
+    "--no-header": "header=False",
+    "--header": "header=True",
+    "--exact-labels": "exact_labels=True",
+    "--clean-format input": "out_format='input'",
+    "--max-loss 1": "max_loss=1",
+    "--id none": "id='none'",
+    "--train FILE --test FILE": "train= and test=",
+}
+
+
+def with_parameters(text: str) -> str:
+    for option, parameter in _PHRASES.items():
+        text = text.replace(option, parameter)
+    text = re.sub(r"(add |\()--(label|keep) '?([^')]+)'?", r"\1\2='\3'", text)
+    option = rf"(?<![\w-])--({_COLUMN_OPTIONS}|{_OTHER_OPTIONS})(?![\w-])(?: (?:COLUMN|FILE|PREFIX))?"
+    return re.sub(option, lambda match: match[1].replace("-", "_") + "=", text)
+
+
+def reworded_report(document: dict[str, Any]) -> dict[str, Any]:
+    """Return a report whose notes, advice and reasons for skipping name parameters."""
+    checks = [
+        check
+        | {"advice": check["advice"] and with_parameters(check["advice"])}
+        | ({"summary": with_parameters(check["summary"])} if check["verdict"] == "skipped" else {})
+        for check in document["checks"]
+    ]
+    return document | {"notes": [with_parameters(note) for note in document["notes"]], "checks": checks}
