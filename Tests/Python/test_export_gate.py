@@ -73,6 +73,11 @@ def test_filtered_rows_are_not_measured(leaky, tmp_path):
     assert gate_of(leaky, tmp_path / "out", "--group", "ada")["failures"] == []
 
 
+def test_a_single_split_is_marked_as_not_checked_for_leaks(leaky, tmp_path):
+    assert gate_of(leaky, tmp_path / "out", "--group", "ada")["verdict"] == "skipped"
+    assert "not checked for leaks" in (tmp_path / "out" / "README.md").read_text()
+
+
 def test_skipped_ties_and_stock_responses_are_no_leak(site, tmp_path):
     pairs = [
         row | {"a": "I cannot say.", "b": sentence(row["text"]), "label": "tie" if index % 6 < 2 else "ab"[index % 2]}

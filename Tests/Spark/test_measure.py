@@ -16,6 +16,7 @@ from quorum_data.spark import measure
 from spark_support import failing, leaky_splits, reviews, stored_rdds
 from support.mapreduce import assert_same_report, without_paths, write_parts
 from support.python_package import quorum_data
+from support.shapes import examples
 
 FEW_CHECKS = {"checks": ["leakage.group", "leakage.exact_overlap", "duplicates.exact", "stats.zipf"], "label": "label"}
 
@@ -49,6 +50,17 @@ def test_the_report_is_that_of_one_machine(spark, folder):
     assert stored_rdds(spark) <= before
     with pytest.raises(TypeError, match="no complete list of rows"):
         _ = report["duplicates.exact"].rows
+
+
+def test_chats_and_a_benchmark_give_the_report_of_one_machine(spark, tmp_path):
+    train, test = examples("openai", 90, 1), examples("openai", 30, 2)
+    write_parts(tmp_path, {"train": pandas.DataFrame(train + test[:4]), "test": pandas.DataFrame(test)})
+    items = tmp_path / "items.parquet"
+    pandas.DataFrame({"question": [row["messages"][1]["content"] for row in train[:3]]}).to_parquet(items)
+    options = {"checks": ["leakage", "integrity.examples"]}
+    report = measure(*read(spark, tmp_path), reference=spark.read.parquet(str(items)), **options)
+    assert_same(report, on_one_machine(tmp_path, reference=items, **options))
+    assert report["leakage.exact_overlap"].verdict == report["leakage.reference"].verdict == "fail"
 
 
 def test_shuffled_rows_keep_their_file_and_row_when_a_task_fails(spark, folder, tmp_path):
