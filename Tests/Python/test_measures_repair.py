@@ -194,7 +194,7 @@ def test_types_and_features_survive(form, tmp_path):
         assert made.features == FEATURES and made.to_list() == dataset(numbers).to_list()
 
 
-def test_types_that_differ_become_texts(tmp_path):
+def test_lists_of_different_numbers_stay_lists(tmp_path):
     folder = tmp_path / "data"
     folder.mkdir()
     for name, kind, first in (("train", pyarrow.int32(), 0), ("test", pyarrow.float32(), 20)):
@@ -204,7 +204,7 @@ def test_types_that_differ_become_texts(tmp_path):
         pyarrow.parquet.write_table(table, folder / f"{name}.parquet")
     run(folder, "--group", "group", "--write-clean", tmp_path / "clean", "--checks", "stats.columns", expect=(0,))
     made = pyarrow.parquet.read_table(tmp_path / "clean" / "train.parquet")
-    assert made.num_rows == 60 and pyarrow.types.is_string(made.column("list").type)
+    assert made.num_rows == 60 and made.column("list")[-1].as_py() == [119]
 
 
 @pytest.mark.parametrize("kind", ["union", "interval"])
