@@ -39,7 +39,9 @@ import Testing
     }
 
     @Test func dropsDuplicatesFromTestByDefault() throws {
-        let (train, test) = (table([0, 1].map(sentence), ["a", "b"]), table([0, 2, 3].map(sentence), ["a", "c", "d"]))
+        let (train, test) = (
+            table([0, 1].map(sentence), ["a", "b"]), table([0, 2, 3].map(sentence), ["a", "c", "d"])
+        )
         let plan = try CleanPlan(Rows.input(["train": train, "test": test]))
         #expect(plan.changes.contains { $0.split == 1 && $0.reason == .duplicate })
     }

@@ -98,3 +98,12 @@ def test_the_page_shows_both_examples_with_what_they_share(tmp_path, new_page):
     assert not any(page.locator("article .scroll").evaluate_all("all => all.map(e => e.scrollWidth > e.clientWidth)"))
     assert not page.locator("[id='stats.columns']").is_visible()
     assert [fault for fault in faults_of(page) if not re.fullmatch("broken: [0-9a-f]{30}", fault)] == []
+
+
+def test_a_common_phrase_passes_and_a_longer_passage_warns(tmp_path):
+    generator = random.Random(9)
+    train, test = ([{"text": sentence(generator, 8)} for _ in range(40)] for _ in range(2))
+    for words, expected in ((8, "pass"), (14, "warn")):
+        shared = sentence(generator, words)
+        added = [[{"text": f"{shared} {sentence(generator, 6)}"}] for _ in range(2)]
+        assert verdict("leakage.ngram", *split_options(tmp_path, train + added[0], test + added[1])) == expected

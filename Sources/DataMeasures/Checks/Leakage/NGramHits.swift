@@ -23,7 +23,7 @@ struct NGramHits: Mergeable {
     private(set) var rows = 0
     /// The number of those rows in which most words are inside one.
     private(set) var coveredRows = 0
-    /// The number of those rows that are mostly covered, or by more words than a common phrase has.
+    /// The number of those rows that are nearly all covered, or by more words than a common phrase has.
     private(set) var tellingRows = 0
     /// The number of words inside shared short n-grams.
     private(set) var covered = 0
@@ -43,7 +43,9 @@ struct NGramHits: Mergeable {
             let (count, ordinals) = copies(Int(hit.row))
             rows += count
             if hit.covered * 2 > hit.words { coveredRows += count }
-            if hit.covered * 2 > hit.words || hit.covered >= NGramOverlap.lengths.upperBound { tellingRows += count }
+            if hit.covered * 10 >= hit.words * 9 || hit.covered >= NGramOverlap.lengths.upperBound {
+                tellingRows += count
+            }
             covered += count * hit.covered
             if !hasSpan.contains(hit.row) { addExamples(hit, span: 0, ordinals) }
         }
