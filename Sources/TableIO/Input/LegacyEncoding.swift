@@ -79,6 +79,10 @@ enum LegacyEncoding {
                 isLetter
                 ? isInWord && scalar.properties.isUppercase && !text[index - 1].properties.isUppercase
                 : isInWord && isBeforeLetter && scalar != "’" && scalar != "–"
+            // A letter of another script never stands alone inside a Latin word.
+            if isLetter, !isLatin, isInWord, isBeforeLetter, text[index - 1].isASCII, text[index + 1].isASCII {
+                continue
+            }
             let isCapital = isInWord && isLetter && scalar.properties.isUppercase
             // Accented Latin letters are rarely adjacent, and letters of other scripts rarely follow ASCII.
             let isRarePair = isLetter && isInWord && text[index - 1].isASCII != isLatin
