@@ -107,3 +107,12 @@ def test_a_common_phrase_passes_and_a_longer_passage_warns(tmp_path):
         shared = sentence(generator, words)
         added = [[{"text": f"{shared} {sentence(generator, 6)}"}] for _ in range(2)]
         assert verdict("leakage.ngram", *split_options(tmp_path, train + added[0], test + added[1])) == expected
+
+
+def test_swapped_premises_only_warn_and_copied_ones_fail(tmp_path):
+    rows = examples("inference", 60, 1)
+    swapped = [row | {"premise": row["hypothesis"], "hypothesis": row["premise"]} for row in rows]
+    both = save(rows + swapped, tmp_path / "a.jsonl")
+    assert verdict("duplicates.near", both) == "warn"
+    assert verdict("duplicates.exact", both) == "pass"
+    assert verdict("duplicates.exact", save(rows + rows, tmp_path / "b.jsonl")) == "fail"
