@@ -39,13 +39,14 @@ package struct FolderContents {
                 leftOut.append(file)
             }
         }
-        let plain = all.filter(Self.isPlainTable)
+        let allPlain = all.filter(Self.isPlainTable)
+        let plain = Set(allPlain).subtracting(Self.unlabeledCopies(in: allPlain)).sorted()
         if manifests.isEmpty, Set(plain.compactMap(SplitName.of)).count > 1,
             tables.allSatisfy({ SplitName.of($0) == nil })
         {
             (leftOut, tables) = (leftOut + tables, [])
         }
-        let duplicates = Self.copies(in: tables)
+        let duplicates = Set(Self.copies(in: tables) + Self.unlabeledCopies(in: tables))
         leftOut = (leftOut + duplicates).sorted()
         tables.removeAll(where: duplicates.contains)
         try Self.checkFormats(tables, folder)
@@ -53,7 +54,7 @@ package struct FolderContents {
         data = (sources + (sources.isEmpty ? recordings : recordings.filter { Self.isUnlisted($0, in: sources) }))
             .sorted()
         if data.isEmpty { data = Self.looseFiles(all, plain: plain) }
-        if recordings.isEmpty { leftOut = (leftOut + Set(plain).subtracting(data)).sorted() }
+        if recordings.isEmpty { leftOut = (leftOut + Set(allPlain).subtracting(data)).sorted() }
         guard !data.isEmpty else {
             throw DatasetError(
                 "empty", folder,
@@ -117,22 +118,32 @@ package struct FolderContents {
         }
     }
 
-    /// Likely duplicates: compressed copies of other files, copies in another format, `test.csv` beside
-    /// `test_with_labels.csv`, and workbooks next to other tables.
+    private static func stem(_ file: String) -> String { file.lastIndex(of: ".").map { String(file[..<$0]) } ?? file }
+
+    /// Files such as `test.csv` beside `test_with_labels.csv`, and `test_unlabeled.csv` beside `test.csv`.
+    private static func unlabeledCopies(in files: [String]) -> [String] {
+        func starts(of file: String, before marks: [String]) -> [String] {
+            marks.compactMap { file.firstRange(of: $0) }.map { String(file[..<$0.lowerBound]) }
+        }
+        let stems = Set(files.map(stem))
+        let extended = Set(files.flatMap { starts(of: $0, before: ["_with_", "_w_"]) })
+        return files.filter { file in
+            SplitName.of(file) != nil
+                && (extended.contains(stem(file))
+                    || starts(of: file, before: ["_masked", "_unlabel", "_no_label", "_without_", "_blind"])
+                        .contains(where: stems.contains))
+        }
+    }
+
+    /// Likely duplicates: compressed copies of other files, copies in another format, and workbooks next to other tables.
     private static func copies(in tables: [String]) -> [String] {
         let names = Set(tables)
         let isWorkbook = { (file: String) in DataFile.Format(path: file) == .table(.excel) }
         let hasOtherTables = tables.contains { !isWorkbook($0) }
-        func stem(_ file: String) -> String { file.lastIndex(of: ".").map { String(file[..<$0]) } ?? file }
         func rank(_ file: String) -> Int { DataFile.Format(path: file).flatMap(preferredFormats.firstIndex) ?? .max }
         let bestRanks = Dictionary(tables.map { (stem($0), rank($0)) }, uniquingKeysWith: min)
-        let extended = Set(
-            tables.compactMap { file in
-                (file.firstRange(of: "_with_") ?? file.firstRange(of: "_w_")).map { String(file[..<$0.lowerBound]) }
-            })
         return tables.filter { file in
-            names.contains(stem(file)) || extended.contains(stem(file)) && SplitName.of(file) != nil
-                || hasOtherTables && isWorkbook(file) || rank(file) > bestRanks[stem(file)]!
+            names.contains(stem(file)) || hasOtherTables && isWorkbook(file) || rank(file) > bestRanks[stem(file)]!
         }
     }
 

@@ -5,7 +5,7 @@ package enum SplitName {
     /// What else downloads call their splits. In the CoNLL tasks, `testa` is for development.
     private static let otherNames: [String: String] = [
         "trainset": "train", "valset": "val", "validset": "valid", "devset": "dev", "devel": "dev", "testset": "test",
-        "testa": "dev", "testb": "test",
+        "trainingset": "train", "validationset": "validation", "testingset": "test", "testa": "dev", "testb": "test",
     ]
 
     /// Orders splits as training, validation, test, then all others alphabetically.
@@ -35,7 +35,7 @@ package enum SplitName {
         if let name = folders.lazy.compactMap(exactMatch).first ?? exactMatch(stem) { return name }
         // Corpora name their parts like `corpus.train.en`.
         return folders.lazy.compactMap(SplitWords.first(in:)).first ?? SplitWords.first(in: stem)
-            ?? file.split { $0 == "." || $0 == "_" }.lazy.compactMap { exactMatch(String($0)) }.first
+            ?? file.split { "._-".contains($0) }.lazy.compactMap { exactMatch(String($0)) }.first
     }
 
     /// The split named by a path's folders, ignoring the file name.

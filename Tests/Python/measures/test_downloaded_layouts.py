@@ -61,9 +61,18 @@ def two_formats(folder, split, rows):
     save(rows, folder / f"{split}.jsonl")
 
 
+def masked_copies(folder, split, rows):
+    save(rows, folder / f"{split}_tweets.csv")
+    save([row | {"label": "a"} for row in rows], folder / f"{split}_tweets_masked_label.csv")
+
+
+def named_sets(folder, split, rows):
+    save(rows, folder / ("Notes-TrainingSet.csv" if split == "train" else "Notes-TestSet-2023.csv"))
+
+
 @pytest.mark.parametrize("layout", [
     plain_tables, parallel_files, parallel_languages, conll, folders_of_texts, folders_of_pictures,
-    pictures_with_metadata, two_formats,
+    pictures_with_metadata, two_formats, masked_copies, named_sets,
 ])
 def test_the_copies_are_found_and_cleaned(tmp_path, layout):
     for split, rows in SPLITS.items():
