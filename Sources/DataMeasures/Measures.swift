@@ -13,7 +13,8 @@ public enum Measures {
         TargetLeakage(), PreprocessingLeakage(),
         OrderLeakage(), IndexLeakage(), OversamplingLeakage(),
         CorrelatedColumns(), NovelValues(), ColumnDrift(), LabelDrift(), VocabularyDrift(), MultivariateDrift(),
-        LabelRate(), TermAssociation(), MalformedExamples(), InconsistentValues(), Outliers(), PersonalData(),
+        LabelRate(), TermAssociation(), MalformedExamples(), StuckSeries(), InconsistentValues(), Outliers(),
+        PersonalData(),
         UnsafeContent(),
         LabelAgreement(), AnnotatorReliability(), LabelConflicts(), LabelErrors(),
     ]

@@ -9,10 +9,6 @@ struct TimeLeakage: Check {
     let id = "leakage.time"
     let title = "Temporal leakage"
 
-    private static let timeColumnNames: Set<String> = [
-        "time", "timestamp", "date", "datetime", "created_at", "created", "published", "published_at", "updated_at",
-    ]
-
     /// A Unix time in 1973. In a column detected by name, smaller numbers are durations, such as days until an event.
     private static let minTimestamp = 1e8
 
@@ -30,10 +26,7 @@ struct TimeLeakage: Check {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
         let train = data.trainingSplit
         let specified = data.roles.time?.column
-        let names = data.splits[train].columnNames.filter { name in
-            specified.map { $0 == name } ?? Self.timeColumnNames.contains(name.lowercased()) && data.hasColumn(name)
-        }
-        let overlaps = try names.filter(data.hasColumn).mapTogether {
+        let overlaps = try data.timeColumns.mapTogether {
             try self.overlaps($0, data, isSpecified: specified != nil)
         }.flatMap { $0 }
         guard !overlaps.isEmpty else { return .missingInput(.times) }
