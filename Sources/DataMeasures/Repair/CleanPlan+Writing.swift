@@ -33,7 +33,11 @@ extension CleanPlan {
                 } else if format == .jsonl, let lines = try lines(input, output) {
                     try lines.write(to: URL(filePath: "\(staged.path)/\(name).jsonl"))
                 } else {
-                    notes.formUnion(try format.write(table(located, output), to: "\(staged.path)/\(name)"))
+                    let table = table(located, output)
+                    notes.formUnion(try format.write(table, to: "\(staged.path)/\(name)"))
+                    if own == .jsonl, let lines = try lines(input, output) {
+                        notes.formUnion(Self.conversionNotes(table, from: lines))
+                    }
                 }
             }
             try CSVFile.write(changeTable(input), to: "\(staged.path)/changes.csv")
@@ -47,6 +51,14 @@ extension CleanPlan {
             throw error
         } catch {
             throw DatasetError("unwritable", folder, "cannot be written: \(error)")
+        }
+    }
+
+    /// Notes on the plain columns whose JSON values the table holds as another type.
+    private static func conversionNotes(_ table: Table, from lines: Data) -> [String] {
+        NestedType.mixedMembers(of: Array(lines)).compactMap { table[$0] }.filter { !$0.isNested }.map { column in
+            "no Parquet type holds all values of '\(column.name)', so they are stored as "
+                + "\(column.isUTF8 ? "text" : "floats"); --clean-format input keeps JSON files as they are"
         }
     }
 

@@ -57,3 +57,11 @@ def test_values_of_mixed_types_are_kept_as_json_with_a_warning(tmp_path):
     last = pyarrow.parquet.read_table(tmp_path / "clean" / "data.parquet").to_pylist()[-1]["messages"]
     assert [message["role"] for message in last] == ["system", "user", "assistant"]
     assert last[1]["content"] == '[{"type":"text","text":"A part."}]'
+
+
+def test_values_that_parquet_cannot_hold_as_they_came_are_named(tmp_path):
+    rows = [row | {"hash": 2**63 + number, "size": [2**60 + 1, 0.5][number % 2], "score": [1, 0.5][number % 2]}
+            for number, row in enumerate(examples("text", 40, 1))]
+    done = run(save(rows, tmp_path / "a.jsonl"), "--checks", "none", "--write-clean", tmp_path / "clean")
+    assert "'hash', so they are stored as text" in done.stderr and "'size', so they are stored as floats" in done.stderr
+    assert "'score', so" not in done.stderr

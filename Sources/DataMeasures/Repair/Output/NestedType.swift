@@ -6,6 +6,8 @@ indirect enum NestedType {
     /// There have been only nulls.
     case unknown
     case bool, integer, real, string
+    /// Integers of which some are too large for a `Double` to hold exactly.
+    case wideInteger
     case list(NestedType)
     case structure([(key: [UInt8], type: NestedType)])
     /// The values have no common type, and are stored as JSON text.
@@ -35,6 +37,8 @@ indirect enum NestedType {
             switch (self, try Self.scalar(&cursor)) {
             case (.unknown, let scalar): self = scalar
             case (.integer, .real): self = .real
+            case (.integer, .wideInteger): self = .wideInteger
+            case (.wideInteger, .integer), (.wideInteger, .wideInteger): break
             case (.real, .integer), (.real, .real), (.integer, .integer), (.bool, .bool), (.string, .string): break
             default: self = .mixed
             }
@@ -51,7 +55,8 @@ indirect enum NestedType {
         default:
             let text = String(decoding: cursor.slice(from: start), as: UTF8.self)
             // An integer beyond 64 bits would lose digits.
-            return Int64(text) != nil ? .integer : text.contains { ".eE".contains($0) } ? .real : .mixed
+            guard let integer = Int64(text) else { return text.contains { ".eE".contains($0) } ? .real : .mixed }
+            return Double(exactly: integer) == nil ? .wideInteger : .integer
         }
     }
 
@@ -72,6 +77,20 @@ indirect enum NestedType {
         }
     }
 
+    /// The members of objects, one on each line, whose values have no common type.
+    static func mixedMembers(of lines: [UInt8]) -> [String] {
+        var type = NestedType.unknown
+        for line in lines.split(separator: UInt8(ascii: "\n")) {
+            line.withUnsafeBufferPointer { bytes in
+                var cursor = JSONCursor(bytes)
+                // The reader of datasets accepts NaN, which is not JSON. Such a line is read up to there.
+                try? type.include(&cursor)
+            }
+        }
+        guard case .structure(let members) = type else { return [] }
+        return members.compactMap { if case .mixed = $0.type { String(decoding: $0.key, as: UTF8.self) } else { nil } }
+    }
+
     func field(_ name: String) -> RowField {
         RowField(name, fieldType, extensionType: isText ? ("arrow.json", "") : nil)
     }
@@ -79,7 +98,7 @@ indirect enum NestedType {
     private var fieldType: RowField.FieldType {
         switch self {
         case .bool: .bool
-        case .integer: .int64
+        case .integer, .wideInteger: .int64
         case .real: .float64
         case .list(let element): .list(element.fieldType)
         case .structure(let members) where !isText:
@@ -121,7 +140,7 @@ indirect enum NestedType {
             let text = String(decoding: cursor.slice(from: start), as: UTF8.self)
             switch self {
             case .bool: writer.append(text == "true", to: node)
-            case .integer: writer.append(Int64(text)!, to: node)
+            case .integer, .wideInteger: writer.append(Int64(text)!, to: node)
             case .real: writer.append(Double(text)!, to: node)
             default: writer.append(text, to: node)
             }
