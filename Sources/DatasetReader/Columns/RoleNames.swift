@@ -10,7 +10,7 @@ package enum RoleNames {
         "survived", "outcome", "is_fraud", "fraud", "is_spam", "spam", "is_duplicate", "churn", "churned", "exited",
         "attrition", "default", "defaulted", "loan_status", "vote", "sentiment", "airline_sentiment", "intent",
         "emotion", "stance", "toxic", "hate", "sarcastic", "diagnosis", "disease", "quality", "verdict", "income",
-        "species", "rating", "stars",
+        "species", "rating", "stars", "intents", "emotions",
     ]
     /// Often features, so these are the last resort.
     private static let categories = ["class", "category", "topic", "answer", "tag"]
@@ -23,7 +23,8 @@ package enum RoleNames {
     ]
     static let identifiers = [
         "id", "uuid", "guid", "uid", "idx", "index", "example_id", "row_id", "key", "unnamed_0", "rownames",
-        "row_names", "level_0", "index_level_0", "sample_id", "record_id", "passenger_id",
+        "row_names", "level_0", "index_level_0", "sample_id", "record_id", "passenger_id", "sr_no", "s_no", "sl_no",
+        "serial_no", "row_number",
     ]
     static let groups = [
         "group", "speaker", "user", "author", "client", "patient", "subject", "participant", "customer", "document",

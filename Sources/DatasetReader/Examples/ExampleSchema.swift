@@ -53,6 +53,9 @@ package struct ExampleSchema: Codable, Equatable, Sendable {
     /// Whether the input has words, as opposed to pictures alone.
     package var hasInputText: Bool { input.contains { $0.role != .picture } }
 
+    /// Whether inputs share a long text, such as a passage, so that statistics of words must count it once.
+    package var hasBackground: Bool { input.contains { $0.isBackground && $0.role != .picture } }
+
     package func part(_ role: ExamplePart.Role) -> ExamplePart? { parts.first { $0.role == role } }
 
     private static func column(joining parts: [ExamplePart]) -> String? {

@@ -236,3 +236,11 @@ def test_a_benchmark_item_in_a_shared_system_message_is_found(tmp_path):
     reference = save(items, tmp_path / "b.jsonl")
     found = check("leakage.reference", save(rows, tmp_path / "a.jsonl"), "--reference", reference)
     assert found["summary"].startswith("1 of 30")
+
+
+def test_a_pair_of_sentences_is_found_beside_its_translation(tmp_path):
+    rows = [{"sentence_A_Ja": row["premise"], "sentence_B_Ja": row["hypothesis"], "image_ID": f"{number % 9}.jpg",
+             "sentence_A_En": None, "sentence_B_En": None, "label": row["label"]}
+            for number, row in enumerate(examples("inference", 60, 1))]
+    found = measure(save(rows, tmp_path / "a.csv"), "--checks", "none")["settings"]["examples"]
+    assert (found["shape"], found["input"][:2]) == ("pair", ["sentence_A_Ja", "sentence_B_Ja"])

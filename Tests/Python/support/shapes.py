@@ -1,5 +1,6 @@
 """Random examples of every shape that `quorum measure` knows."""
 
+import base64
 import json
 import random
 import struct
@@ -61,6 +62,7 @@ KINDS = {
         "conversations": [{"from": "human", "value": sentence(g)}, {"from": "gpt", "value": sentence(g)}]}),
     "gemini": ("chat", lambda g: {
         "contents": [{"role": role, "parts": [{"text": sentence(g)}]} for role in ("user", "model")]}),
+    "plain turns": ("chat", lambda g: {"data": [sentence(g) for _ in range(g.choice([2, 4]))]}),
     "tools": ("chat", tool_call),
     "documents": ("chat", lambda g: {"messages": turns("Sum this up.", sentence(g), system=sentence(g, 40))}),
     "preference": ("preference", lambda g: {"chosen": sentence(g), "rejected": sentence(g), "prompt": sentence(g)}),
@@ -70,6 +72,10 @@ KINDS = {
     "triplets": ("retrieval", lambda g: {"anchor": sentence(g), "positive": sentence(g), "negative": sentence(g)}),
     "translation": ("translation", lambda g: {"translation": {"de": sentence(g), "en": sentence(g)}}),
     "tokens": ("tokens", tagged),
+    "pictures": ("picture", lambda g: {
+        "image": "data:image/png;base64," + base64.b64encode(png(g.getrandbits(24))).decode(),
+        "label": g.choice("ab")}),
+    "windows": ("windows", lambda g: {f"lag_{step}": round(g.gauss(0, 1), 4) for step in range(6)}),
 }
 
 

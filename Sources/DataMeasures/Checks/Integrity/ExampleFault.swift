@@ -79,7 +79,7 @@ struct FaultyRows {
     private mutating func findChatFaults(_ column: Column) {
         column.asText().withCells { cells in
             for row in 0..<column.count {
-                guard let chat = ChatMessages(anyForm: cells[row]) else {
+                guard let chat = ChatMessages(inChatColumn: cells[row]) else {
                     rows[.noChat, default: []].append(row)
                     continue
                 }

@@ -27,6 +27,18 @@ extension ChatMessages {
         self = chat
     }
 
+    /// Reads a cell of a column of chats. There, a list of plain texts has the turns of the user and the assistant.
+    package init?(inChatColumn cell: UnsafeRawBufferPointer) {
+        if let chat = ChatMessages(anyForm: cell) {
+            self = chat
+            return
+        }
+        guard let list = NestedCell(cell), list.isList,
+            list.json.dropFirst().first(where: { $0 > 0x20 }) == UInt8(ascii: "\"")
+        else { return nil }
+        self.init(list.elements.enumerated().map { Turn(role: $0.isMultiple(of: 2) ? "user" : "assistant", text: $1) })
+    }
+
     private static func nested(_ cell: NestedCell) -> ChatMessages? {
         let inner = cell.members.first { PartNames.chats.contains($0.key) }?.value ?? cell
         let list = inner.isList ? inner.json : [UInt8(ascii: "[")] + inner.json + [UInt8(ascii: "]")]

@@ -41,7 +41,7 @@ struct PartReader: Sendable {
         var texts = parts.map { _ in UTF8Column() }
         source.withCells { cells in
             for row in rows {
-                lazy var chat = ChatMessages(anyForm: cells[row])
+                lazy var chat = ChatMessages(inChatColumn: cells[row])
                 for index in parts.indices { texts[index].append(text(index, of: cells[row], row: row, chat: chat)) }
             }
         }

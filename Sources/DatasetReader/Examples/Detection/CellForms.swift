@@ -19,6 +19,7 @@ struct CellForms: Mergeable {
     private var values: SampledValues
     /// The lists in which an element recurs or has a fraction, as in a one-hot vector.
     private var vectors = 0
+    private var listsOfSentences = 0
     /// The keys of the first object.
     private var firstKeys = Smallest<Keys>(limit: 1)
 
@@ -59,6 +60,7 @@ struct CellForms: Mergeable {
         }
         let areNumbers = elements.allSatisfy { $0.withUnsafeBytes(NumberParser.isNumber) }
         if Set(elements).count < elements.count || areNumbers && first.contains(UInt8(ascii: ".")) { vectors += 1 }
+        if elements.contains(where: { $0.count { $0 == 0x20 } >= 3 }) { listsOfSentences += 1 }
         return areNumbers ? .numberList : .list
     }
 
@@ -77,11 +79,14 @@ struct CellForms: Mergeable {
         words.merge(other.words)
         values.merge(other.values)
         vectors += other.vectors
+        listsOfSentences += other.listsOfSentences
         firstKeys.merge(other.firstKeys)
     }
 
+    /// The number of sampled cells with a value.
+    var filled: Int { counts.values.reduce(0, +) }
+
     var form: Form {
-        let filled = counts.values.reduce(0, +)
         guard filled > 0 else { return .empty }
         func count(_ forms: Form...) -> Double { Double(forms.reduce(0) { $0 + counts[$1, default: 0] }) }
         let needed = Self.minShare * Double(filled)
@@ -92,6 +97,9 @@ struct CellForms: Mergeable {
         if count(.number) == Double(filled) { return .number }
         return words.rows > 0 && words.areSentences ? .prose : .phrase
     }
+
+    /// Whether most lists have an element of several words.
+    var hasSentences: Bool { listsOfSentences * 2 > counts[.list, default: 0] }
 
     var keys: [String] { firstKeys.sorted.first?.names ?? [] }
 

@@ -1,9 +1,12 @@
 /// Common column names for the parts of examples, in snake case and in order of preference.
 package enum PartNames {
     static let chats = ["messages", "conversations", "conversation", "contents", "chat", "dialog", "dialogue"]
+    /// Names under which a list of sentences is a chat.
+    static let turnLists = ["messages", "conversations", "conversation", "chat", "dialog", "dialogue", "data"]
     package static let prompts = [
         "instruction", "instructions", "prompt", "question", "problem", "problem_statement", "query", "question_text",
-        "question_stem", "user_input", "inputs", "input", "input_text", "user", "human",
+        "question_stem", "user_input", "inputs", "input", "input_text", "user", "human", "mr",
+        "meaning_representation",
     ]
     /// Names that are a prompt only beside a response, and only if the cells are sentences.
     static let documents = ["document", "article", "dialogue", "text", "source", "src", "source_text", "context"]
@@ -18,7 +21,7 @@ package enum PartNames {
         "canonical_solution", "answer", "answers", "final_answer", "expected_answer", "best_answer", "long_answer",
         "multiple_choice_answer",
         "reply", "assistant", "target", "targets", "target_text", "output_text", "tgt", "summary", "highlights",
-        "translation", "generation", "generations", "code", "sql", "query", "chosen",
+        "translation", "generation", "generations", "code", "sql", "query", "chosen", "ref", "human_reference",
     ]
     /// Responses that may be numbers without being labels.
     static let numericResponses = ["answer", "final_answer", "expected_answer"]

@@ -151,7 +151,7 @@ extension ShapeDetection {
     }
 
     func texts() -> Outcome? {
-        let symmetric = pair(PartNames.symmetricPairs)
+        let symmetric = pair(PartNames.symmetricPairs) ?? suffixedPair()
         if let (a, b) = symmetric ?? pair(PartNames.orderedPairs), a.isInAllSplits, b.isInAllSplits,
             a.forms.isVaried || b.forms.isVaried
         {
@@ -176,6 +176,16 @@ extension ShapeDetection {
         let lengths = free.map(\.forms.meanLength)
         let areAlike = free.count == 2 && lengths.max()! * 4 <= lengths.min()! * 5
         return textsOutcome(free.sorted { $0.name < $1.name }, isUnordered: areAlike && !isAboutEntailment)
+    }
+
+    /// The fullest pair with names such as `sentence_a_ja` and `sentence_b_ja`.
+    private func suffixedPair() -> (Candidate, Candidate)? {
+        let names = shared.flatMap { column in
+            PartNames.symmetricPairs.filter { column.word.hasPrefix($0.0 + "_") }
+                .map { (column.word, $1 + column.word.dropFirst($0.count)) }
+        }
+        return names.sorted(by: <).compactMap { pair([$0]) }.filter { $0.forms.isFreeText && $1.forms.isFreeText }
+            .max { $0.0.forms.filled < $1.0.forms.filled }
     }
 
     private func textsOutcome(_ columns: [Candidate], isUnordered: Bool) -> Outcome {

@@ -11,7 +11,10 @@ struct ShapeDetection {
         /// Inputs must be in every split, while targets may be withheld.
         let isInAllSplits: Bool
 
-        var form: CellForms.Form { forms.form }
+        /// Some datasets store a chat as a list of plain texts.
+        var form: CellForms.Form {
+            forms.form == .list && PartNames.turnLists.contains(word) && forms.hasSentences ? .chat : forms.form
+        }
     }
 
     /// The schema, and the label that goes with it.
