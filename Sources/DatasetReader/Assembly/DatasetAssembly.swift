@@ -152,6 +152,7 @@ struct DatasetAssembly {
             { () throws -> [FewValues.Value]? in
                 try findRoles(in: examined)
                 let (roles, options) = (roles, options)
+                try examined.checkSharedColumns(roles)
                 let (labels, _) = try together(
                     { try Self.labelValues(in: examined, roles, options) },
                     { try together({ try examined.checkReference(roles) }, { try prepareExamples(in: examined) }) })

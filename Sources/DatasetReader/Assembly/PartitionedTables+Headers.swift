@@ -15,16 +15,26 @@ extension PartitionedTables {
     }
 
     /// Rejects splits that share no column, because checks that compare them would pass vacuously.
-    func checkSharedColumns() throws(DatasetError) {
-        guard let first = splits.first, splits.count > 1 else { return }
-        for other in splits.dropFirst() where !other.columnNames.contains(where: { first.table[$0] != nil }) {
+    ///
+    /// - Parameter roles: Once they are known, a shared label or identifier is not enough for splits that both have
+    ///   other columns.
+    func checkSharedColumns(_ roles: ColumnRoles? = nil) throws(DatasetError) {
+        guard let first = splits.first else { return }
+        let unusable = Set(roles.map { ([$0.label, $0.id] + $0.otherIDs).compactMap { $0?.column } } ?? [])
+        for other in splits.dropFirst() {
+            let shared = other.columnNames.filter { first.table[$0] != nil }
+            let haveOthers = min(first.columnNames.count, other.columnNames.count) > shared.count
+            guard shared.isEmpty || haveOthers && unusable.isSuperset(of: shared) && other.recordings == nil else {
+                continue
+            }
             func columns(_ split: Dataset.Split) -> String {
                 split.columnNames.prefix(8).joined(separator: ", ") + (split.columnNames.count > 8 ? ", …" : "")
             }
+            let exceptions = shared.isEmpty ? "" : " but " + shared.map { "'\($0)'" }.joined(separator: " and ")
             throw DatasetError(
                 "no_shared_column", other.displayPath,
-                "it shares no column with \(first.displayPath), so nothing can be compared: \(columns(other)) "
-                    + "here, \(columns(first)) there; give both the same header")
+                "it shares no column\(exceptions) with \(first.displayPath), so nothing can be compared: "
+                    + "\(columns(other)) here, \(columns(first)) there; give both the same header")
         }
     }
 }
