@@ -15,7 +15,7 @@ enum ReportNotes {
             check.verdict == .skipped && (isCompared || !comparesRows || check.summary != data.reasonForNoComparison)
         }
         return data.outline.notes + leftOut(data.outline) + (comparesRows ? ComparisonNotes.sentences(data) : [])
-            + label(data)
+            + label(data) + reference(data)
             + MissingInputNotes(skipped, suggestsOptions: data.outline.source == nil).sentences
     }
 
@@ -23,6 +23,14 @@ enum ReportNotes {
         guard !input.leftOut.isEmpty else { return [] }
         let more = input.leftOut.count > maxFiles ? " and \(Wording.count(input.leftOut.count - maxFiles)) more" : ""
         return ["files that were not measured: " + input.leftOut.prefix(maxFiles).joined(separator: ", ") + more]
+    }
+
+    private static func reference(_ data: PartitionedData) -> [String] {
+        guard data.outline.reference != nil, data.textColumns.isEmpty else { return [] }
+        return [
+            "the data has no texts, so the reference is only compared for drift; to find its rows in the data, pass it "
+                + "as the test split"
+        ]
     }
 
     private static func label(_ data: PartitionedData) -> [String] {

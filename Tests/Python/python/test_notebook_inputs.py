@@ -57,3 +57,54 @@ def test_ignore_reference_and_cleaning_without_splitting():
     assert not any("--" in text for text in [*report.notes, *(check.advice or "" for check in report)])
     [cleaned] = quorum_data.clean(frame, divide=False, ignore="seen", reference=references)
     assert cleaned.equals(frame.drop([10, 11, 20, 60, 61]))
+
+
+def test_splits_that_share_only_their_label_are_refused():
+    with pytest.raises(quorum_data.CommandError, match="shares no column but 'y'"):
+        quorum_data.measure(pandas.DataFrame(X[:45]), X[40:], y=(Y[:45], Y[40:]))
+    with pytest.raises(quorum_data.CommandError, match="shares no column but 'label'"):
+        quorum_data.measure(*(pandas.DataFrame({name: TEXTS, "label": Y}) for name in ("text", "sentence")))
+
+
+def test_a_reference_that_is_not_searched_for_is_said_to_be():
+    assert any("only compared for drift" in note for note in quorum_data.measure(X, reference=X).notes)
+    with pytest.warns(quorum_data.QuorumWarning, match="no row was dropped for the reference"):
+        quorum_data.clean(X, reference=X, divide=False)
+
+
+def test_folds_may_be_masks():
+    rows = numpy.arange(60)
+    sound, leaking = quorum_data.measure_folds(X, [(rows < 40, rows >= 40), (rows < 45, rows >= 40)], checks=EXACT)
+    assert sound and leaking[EXACT].summary == "5 of 20 test rows are also in train"
+
+
+def test_cleaning_returns_arrays_lists_and_pairs_as_they_came():
+    pixels = numpy.random.default_rng(2).integers(0, 255, (60, 3, 3)).astype("uint8")
+    (train, labels), (test, _) = quorum_data.clean((pixels[:45], Y[:45]), (pixels[40:], Y[40:]), keep="test")
+    assert train.dtype == "uint8" and numpy.array_equal(train, pixels[:40]) and numpy.array_equal(labels, Y[:40])
+    assert numpy.array_equal(test, pixels[40:])
+    assert list(quorum_data.clean(TEXTS + TEXTS[:3], divide=False)) == [TEXTS]
+
+
+def test_an_index_of_dates_is_one_of_times():
+    frame = pandas.DataFrame({"text": TEXTS}, index=pandas.date_range("2024-01-01", periods=60).date)
+    assert quorum_data.measure(frame[::2], frame[1::2], checks="leakage.time").verdict == "warn"
+
+
+def test_the_page_names_parameters_and_quotes_the_data_unchanged():
+    copied = ["run it with --label and --text and then see what it says"]
+    page = quorum_data.measure(TEXTS[:40] + copied, TEXTS[40:] + copied).to_html()
+    assert "--group" not in page and "--time" not in page and "group=" in page and "label and --text" in page
+
+
+@pytest.mark.parametrize(("call", "advice"), [
+    (lambda: quorum_data.measure(X, Y), "pass labels as y="),
+    (lambda: quorum_data.measure([["a", "b"], ["c"], ["d"]]), "name what each holds"),
+    (lambda: quorum_data.clean(X, group=Y), "add it to a data frame"),
+    (lambda: quorum_data.measure_folds(X, 2), r"KFold\(2\)"),
+    (lambda: quorum_data.measure_folds(X, KFold(2), group=Y), "as groups="),
+    (lambda: quorum_data.measure_folds(X, GroupKFold(2), groups="user"), "a value for each row"),
+])
+def test_habits_from_other_libraries_get_advice(call, advice):
+    with pytest.raises(TypeError, match=advice):
+        call()

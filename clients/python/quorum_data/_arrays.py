@@ -30,6 +30,33 @@ def as_table(value: Any) -> Any:
     return value
 
 
+def keeps_its_type(value: Any) -> bool:
+    """Whether `gather` takes rows of a split like this: a NumPy array, a list of texts or a pair `(X, y)`."""
+    if isinstance(value, tuple) and len(value) == 2 and all(map(_is_array, value)):
+        return all(isinstance(part, list) or _library(part) in ("numpy", "pandas") for part in value)
+    return _library(value) == "numpy" or (isinstance(value, list) and _are_texts(value))
+
+
+def gather(parts: Sequence[tuple[Any, list[int]]]) -> Any:
+    """Return some rows of each of several splits, joined, in the type that they all have."""
+    first = parts[0][0]
+    if isinstance(first, tuple):
+        return tuple(gather([(pair[side], rows) for pair, rows in parts]) for side in (0, 1))
+    if isinstance(first, list):
+        return [values[row] for values, rows in parts for row in rows]
+    if _library(first) == "pandas":
+        return sys.modules["pandas"].concat([values.iloc[rows] for values, rows in parts])
+    return sys.modules["numpy"].concatenate([values[rows] for values, rows in parts])
+
+
+def type_of_split(value: Any) -> tuple[type, ...]:
+    return tuple(map(type, value)) if isinstance(value, tuple) else (type(value),)
+
+
+def _library(value: object) -> str:
+    return type(value).__module__.partition(".")[0]
+
+
 def is_values(value: object) -> bool:
     """Whether an argument holds a value for each row, or such values for each split, instead of column names."""
     if isinstance(value, Mapping):
@@ -77,6 +104,8 @@ def index_levels(frame: Any) -> dict[str, Any]:
         values = frame.index.get_level_values(number)
         if isinstance(values, pandas.PeriodIndex):
             values = values.to_timestamp()
+        elif values.inferred_type == "date":
+            values = pandas.DatetimeIndex(values)
         if isinstance(values, pandas.DatetimeIndex):
             levels["time" if name is None else column_name(name)] = values
         elif name is not None and not values.is_unique:

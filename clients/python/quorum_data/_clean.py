@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any, Generic, Literal, cast
 
+from ._arrays import gather, is_values, keeps_its_type, type_of_split
 from ._command import Command, expand
 from ._errors import AmbiguousIndexWarning, QuorumWarning
 from ._frames.base import Adapter, ColumnValues
@@ -118,7 +119,8 @@ def clean(
 
     Returns:
         The splits, in the order train, validation, test, or in that of the mapping that was passed. Frames keep
-        their type and index. For other input, the splits are the paths of the files in `out`.
+        their type and index, and arrays, lists of texts and pairs `(X, y)` their type. For other input, the splits are
+        the paths of the files in `out`.
 
     Raises:
         CommandError: The data cannot be cleaned, or a split would lose too many rows.
@@ -133,6 +135,8 @@ def clean(
         >>> train["text"].tolist(), test["text"].tolist()
         (['great', 'weak'], ['dull', 'superb'])
     """
+    if is_values(group) and type(group).__name__ != "Index":
+        raise TypeError("group must name columns; to clean by an array of groups, add it to a data frame")
     is_whole = test is None and validation is None
     inputs = Inputs(train) if is_whole else Inputs(None, train=train, validation=validation, test=test)
     adapters = {source.adapter for source in inputs.sources.values()}
@@ -160,9 +164,20 @@ def clean(
     if len(names) == 1 and divide:
         names = NEW_SPLITS
     _warn_about_losses(plan)
+    if reference is not None and report["settings"]["columns"]["text"] is None:
+        message = "the data has no texts, so no row was dropped for the reference; pass it as test, with keep='test'"
+        warnings.warn(message, QuorumWarning, stacklevel=2)
     if out is not None and not returns_frames:
         files: dict[str, Any] = {file.stem: file for file in Path(expand(out)).iterdir()}
         return CleanResult({name: files[name] for name in names}, plan, inputs)
+
+    passed = inputs.passed
+    if all(map(keeps_its_type, passed.values())) and len(set(map(type_of_split, passed.values()))) == 1:
+        arrays = {
+            name: gather([(passed[source.name], rows) for source, rows in _positions(name, plan, inputs)])
+            for name in names
+        }
+        return CleanResult(arrays, plan, inputs)
 
     split_role = report["settings"]["columns"]["split"]
     frames = {}
@@ -196,16 +211,21 @@ def warn_about_loss(split: str, size: int, dropped: int, moved: int, *, can_keep
         )
 
 
-def _assemble(split: str, plan: ColumnValues, inputs: Inputs) -> Any:
-    """Return a split's remaining rows, followed by those that move to it from other frames."""
+def _positions(split: str, plan: ColumnValues, inputs: Inputs) -> list[tuple[Source, list[int]]]:
+    """Return the positions of a split's remaining rows, followed by those that move to it from other sources."""
     own = inputs.sources.get(split) or next(iter(inputs.sources.values()))
     positions: dict[Source, list[int]] = {own: []}
     for origin, position, destination in zip(plan["split"], plan["position"], plan["to"], strict=True):
         if destination == split:
             positions.setdefault(inputs.source(origin), []).append(position)
-    frame = inputs.adapter.take(own.frame, sorted(positions.pop(own)))
-    for source, rows in positions.items():
-        frame = _move(inputs.adapter, frame, own, source, sorted(rows))
+    return [(source, sorted(rows)) for source, rows in positions.items()]
+
+
+def _assemble(split: str, plan: ColumnValues, inputs: Inputs) -> Any:
+    (own, remaining), *moved = _positions(split, plan, inputs)
+    frame = inputs.adapter.take(own.frame, remaining)
+    for source, rows in moved:
+        frame = _move(inputs.adapter, frame, own, source, rows)
     if own.index is not None and own.index.is_unique and not frame.index.is_unique:
         message = f"rows that moved to {split} repeat its index labels; call reset_index() before selecting by label"
         warnings.warn(message, AmbiguousIndexWarning, stacklevel=3)

@@ -33,7 +33,7 @@ def measure_folds(
 
     Args:
         data: A table in memory.
-        cv: A splitter of scikit-learn, or pairs of training and test positions.
+        cv: A splitter of scikit-learn, or pairs of training and test rows, as positions or as masks.
         y: The label of each row.
         groups: The group of each row. It is passed to the splitter, and must not cross a fold's splits.
         options: Further arguments of `measure`.
@@ -44,11 +44,17 @@ def measure_folds(
         >>> [bool(report) for report in folds]
         [False, True]
     """
+    if not hasattr(cv, "split") and not isinstance(cv, Iterable):
+        raise TypeError(f"cv must be a splitter, such as KFold({cv!r}), or pairs of training and test rows")
+    if is_values(options.get("group")):
+        raise TypeError("pass the group of each row as groups=")
     frame = as_table(data)
     adapter = adapter_for(frame)
     if adapter is None:
         raise TypeError("data must be a table in memory, because folds name its rows by their positions")
     frame = adapter.snapshot(frame)
+    if isinstance(groups, str):
+        raise TypeError(f"groups takes a value for each row, as in groups=data[{groups!r}]")
     folds: Iterable[tuple[Sequence[int], Sequence[int]]] = cv.split(frame, y, groups) if hasattr(cv, "split") else cv
     times = options["time"] if is_values(options.get("time")) else None
     for role, column, values in (("label", "y", y), ("group", "group", groups), ("time", "time", times)):
@@ -57,8 +63,17 @@ def measure_folds(
             options[role] = COLUMN_OF_ROLE[column]
     reports = FoldReports()
     for fold in folds:
-        train, test = (adapter.take(frame, [int(row) for row in rows]) for rows in fold)
+        train, test = (adapter.take(frame, _positions(rows, len(frame))) for rows in fold)
         reports.append(measure(train, test, **options))
     if not len(reports):
         raise ValueError("cv has no folds; if it is a generator, it has been used already")
     return reports
+
+
+def _positions(rows: Any, count: int) -> list[int]:
+    values = rows.tolist() if hasattr(rows, "tolist") else list(rows)
+    if not values or not all(type(value).__name__ in ("bool", "bool_") for value in values):
+        return [int(row) for row in values]
+    if len(values) != count:
+        raise ValueError(f"a mask in cv has {len(values):,} values, but there are {count:,} rows")
+    return [row for row, is_in in enumerate(values) if is_in]

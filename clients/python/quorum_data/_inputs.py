@@ -32,7 +32,8 @@ class Inputs:
         if not named and (data is None or isinstance(data, Mapping)):
             raise TypeError("there is no data; pass a data frame, a path, or splits as train= and test=")
         self.has_named_splits = bool(named)
-        passed = named or {"data": data}
+        #: The splits as the caller passed them.
+        self.passed = passed = named or {"data": data}
         tables = {name: as_table(value) for name, value in passed.items()}
         #: The columns that were made for roles.
         self.added = {"label": COLUMN_OF_ROLE["y"]} if any(map(_is_pair, passed.values(), tables.values())) else {}

@@ -106,6 +106,8 @@ def measure(
         >>> report["leakage.exact_overlap"].summary
         '1 of 2 test rows is also in train'
     """
+    if getattr(test, "ndim", None) == 1 and len(getattr(data, "shape", ())) == 2 and not _has_fields(test):
+        raise TypeError("the second argument is the test split; pass labels as y=")
     if test is not None and train is None and not isinstance(data, Mapping):
         data, train = None, data
     inputs = Inputs(data, {"y": y, "group": group, "time": time}, train=train, validation=validation, test=test)
@@ -141,6 +143,10 @@ def measure(
         document = command.run(progress)
         rows_csv = {path.stem: command.read(path) for path in rows.glob("*.csv")}
         return Report(document, command.read(html), command.read(markdown), rows_csv, inputs)
+
+
+def _has_fields(array: object) -> bool:
+    return bool(getattr(getattr(array, "dtype", None), "names", None))
 
 
 def _repair_call(inputs: Inputs) -> str:

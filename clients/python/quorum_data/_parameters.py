@@ -1,6 +1,7 @@
 """Rewording the program's notes, so that they name parameters instead of command-line options."""
 
 import re
+from collections.abc import Callable
 from typing import Any
 
 _COLUMN_OPTIONS = "label|text|id|split|group|time|protected|audio|input|target|ignore|probabilities|config|keep"
@@ -34,3 +35,12 @@ def reworded_report(document: dict[str, Any]) -> dict[str, Any]:
         for check in document["checks"]
     ]
     return document | {"notes": [with_parameters(note) for note in document["notes"]], "checks": checks}
+
+
+def reworded_page(page: str, document: dict[str, Any], escape: Callable[[str], str]) -> str:
+    """Reword the same sentences in a rendering of the report. The data that it quotes stays as it is."""
+    texts = [*document["notes"], *(check["advice"] or "" for check in document["checks"])]
+    texts += [check["summary"] for check in document["checks"] if check["verdict"] == "skipped"]
+    for text in sorted({text for text in texts if "--" in text}, key=len, reverse=True):
+        page = page.replace(escape(text), escape(with_parameters(text)))
+    return page

@@ -11,7 +11,7 @@ from typing import Any, Generic
 from . import _html
 from ._check import CheckResult
 from ._inputs import Inputs
-from ._parameters import reworded_report
+from ._parameters import reworded_page, reworded_report
 from ._types import FrameT, StrPath, Verdict
 
 _OUTCOMES: dict[Verdict, str] = {"fail": "failed", "warn": "warned", "pass": "passed", "skipped": "skipped"}
@@ -56,7 +56,7 @@ class Report(Generic[FrameT]):
             check["id"]: CheckResult(check, rows_csv.get(check["id"]), inputs, list(self.splits))
             for check in document["checks"]
         }
-        self._html = html
+        self._html = reworded_page(html, self._document, _html.escaped_as_by_program)
         self._markdown = markdown
 
     def to_dict(self) -> dict[str, Any]:

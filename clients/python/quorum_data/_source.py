@@ -73,8 +73,10 @@ class Source:
 def _paths(name: str, value: object) -> list[str]:
     paths: list[Any] = list(value) if isinstance(value, list | tuple) else [value]
     if not all(isinstance(path, str | os.PathLike) for path in paths):
+        is_nested = isinstance(value, list | tuple) and isinstance(value[0], list | tuple)
         raise TypeError(
-            f"{name} must be a pandas or polars data frame, an Arrow table, a datasets.Dataset, a list of dicts "
-            f"or a path, not {type(value).__name__}"
+            f"{name} must be a pandas or polars data frame, an Arrow table, a datasets.Dataset, an array, a list of "
+            f"dicts or texts, or a path, not {type(value).__name__}"
+            + (" of lists; name what each holds, as in [{'messages': chat} for chat in chats]" if is_nested else "")
         )
     return [expand(path) for path in paths]
