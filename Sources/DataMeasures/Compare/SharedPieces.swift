@@ -72,6 +72,19 @@ struct SharedPieces {
         }.get()
     }
 
+    typealias Overlap = (from: Int, other: Int, count: Count)
+
+    func overlaps(_ data: PartitionedData) -> [Overlap] { zip(data.splitPairs, counts).map { ($0.from, $0.other, $1) } }
+
+    static func table(_ data: PartitionedData, other: String, rows: String) -> FindingTable<Overlap> {
+        [
+            .text("from", heading: "Split") { data.splits[$0.from].name },
+            .text("in", heading: other) { data.splits[$0.other].name },
+            .count("rows", heading: rows) { $0.count.rows },
+            .proportion("rows_interval", heading: "Overlap") { ($0.count.rows, of: data.splits[$0.from].rowCount) },
+        ]
+    }
+
     /// The value for `Measurement.rows`.
     func flaggedRows(_ data: PartitionedData, kind: String, column: @escaping (Int16) -> String?) throws -> (
         () -> [FlaggedRow]

@@ -13,16 +13,36 @@ extension PartitionedData {
     ///
     /// - Parameter variant: How rows are compared; nil for the words of their input.
     func sharedStockPhrases(_ variant: RowEquality?) throws -> [Int] {
+        guard let pieces = try stockPhrases(variant) else { return splitPairs.map { _ in 0 } }
+        return try SharedPieces(Self.name(variant), self, pieces: pieces).counts.map(\.rows)
+    }
+
+    /// For each split, the rows whose input is a stock phrase that an earlier row of the split has too.
+    func repeatedStockPhrases() throws -> [Int] {
+        guard let pieces = try stockPhrases(nil) else { return splits.map { _ in 0 } }
+        let name = Self.name(nil) + ".repeats"
+        return try parts.map(pieces).shuffled("\(name).pieces") { (piece: RowPiece) in piece.key.low }
+            .reduce(name) { [splits = splits.indices] pieces in
+                splits.map { split in
+                    let keys = pieces.filter { $0.split == split && $0.words > 0 }.map(\.key)
+                    return keys.count - Set(keys).count
+                }
+            }.get()
+    }
+
+    private static func name(_ variant: RowEquality?) -> String { "stock_phrases.\(variant?.rawValue ?? "words")" }
+
+    /// Lists the stock phrases of a part; nil if the dataset can have none.
+    private func stockPhrases(_ variant: RowEquality?) throws -> ((MeasuredData) -> [RowPiece])? {
         let columns = variant.map { comparedColumns($0).filter { $0 != labelColumn } } ?? [roles.text!.column]
         guard !columns.isEmpty, columns.allSatisfy(textColumns.contains), !roles.textIsAnswer,
             variant != nil || schema.hasInputText || !schema.hasParts
-        else { return splitPairs.map { _ in 0 } }
-        let name = "stock_phrases.\(variant?.rawValue ?? "words")"
-        let bytes = try parts.reduce("\(name).bytes") { part in
+        else { return nil }
+        let bytes = try parts.reduce("\(Self.name(variant)).bytes") { part in
             columns.flatMap(part.columns(named:)).reduce(0) { $0 + $1.asText().bytes.count }
         }.get()
         let maxBytes = min(Self.maxBytes, bytes / max(1, rowCount) / 2)
-        return try SharedPieces(name, self) { part in
+        return { part in
             // Most datasets have no short texts, and need no keys.
             lazy var keys = variant.map(part.rowKeys)
             return part.splits.enumerated().flatMap { index, split -> [RowPiece] in
@@ -31,13 +51,14 @@ extension PartitionedData {
                     texts.reduce(0) { $0 + $1.range(row).count } <= maxBytes
                         && texts.reduce(0) { $0 + $1.bytes[$1.range(row)].count { $0 == 0x20 } } <= Self.maxSpaces
                 }
-                let words = NGramCorpus(split.table[columns[0]]!.rows(rows), threads: 1).contentHashes
-                return zip(rows, words).map { row, words in
-                    RowPiece(
+                let corpus = NGramCorpus(split.table[columns[0]]!.rows(rows), threads: 1)
+                return rows.enumerated().map { position, row in
+                    let words = corpus.contentHashes[position]
+                    return RowPiece(
                         key: keys?[index][row] ?? RowKey(high: words, low: words), owner: UInt64(index),
-                        ordinal: split.ordinal(row), split: Int16(index), kind: 0)
+                        ordinal: split.ordinal(row), split: Int16(index), kind: 0, words: corpus.wordCounts[position])
                 }
             }
-        }.counts.map(\.rows)
+        }
     }
 }

@@ -52,7 +52,12 @@ public struct Report: Equatable, Sendable {
     func repeats(of alarm: CheckResult) -> [CheckResult] { checks.filter { $0.cause == alarm.id } }
 
     /// The command that repairs what a check found, if cleaning does.
-    func repair(of alarm: CheckResult) -> String? { Self.repairedByCleaning.contains(alarm.id) ? repairCommand : nil }
+    func repair(of alarm: CheckResult) -> String? {
+        // Cleaning keeps the rows of a prompt together, and only a shared prompt fails that check.
+        let isRepaired =
+            Self.repairedByCleaning.contains(alarm.id) || alarm.id == "leakage.parts" && alarm.verdict == .fail
+        return isRepaired ? repairCommand : nil
+    }
 
     private static let repairedByCleaning: Set = [
         "duplicates.exact", "leakage.exact_overlap", "leakage.near_overlap", "leakage.group", "leakage.reference",

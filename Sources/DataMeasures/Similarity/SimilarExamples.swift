@@ -39,12 +39,13 @@ struct SimilarExamples: Mergeable {
     private let other: Int
     private var matches: Smallest<Match>
 
-    init(_ graph: SimilarityGraph, from: Int, other: Int, limit: Int) {
+    /// - Parameter isShown: Whether two classes may be an example.
+    init(_ graph: SimilarityGraph, from: Int, other: Int, limit: Int, isShown: (Int, Int) -> Bool = { _, _ in true }) {
         var matches = Smallest<Match>(limit: limit)
         let (sizes, otherSizes, rows) = (graph.sizes[from], graph.sizes[other], graph.rows)
         func add(_ kind: Kind, _ a: Int, _ b: Int, _ similarity: Double) {
             let isWithinClass = kind == .equal && from == other
-            guard sizes[a] > (isWithinClass ? 1 : 0), otherSizes[b] > 0 else { return }
+            guard sizes[a] > (isWithinClass ? 1 : 0), otherSizes[b] > 0, isShown(a, b) else { return }
             var pairs = RowPairCount()
             if isWithinClass { pairs.add(within: sizes[a]) } else { pairs.add(sizes[a], times: otherSizes[b]) }
             matches.insert(
@@ -62,6 +63,8 @@ struct SimilarExamples: Mergeable {
         for textClass in graph.ownClasses { add(.equal, textClass, textClass, 1) }
         (self.from, self.other, self.matches) = (from, other, matches)
     }
+
+    var isEmpty: Bool { matches.sorted.isEmpty }
 
     mutating func merge(_ other: SimilarExamples) { matches.merge(other.matches) }
 
@@ -81,6 +84,8 @@ struct SimilarExamples: Mergeable {
                 for twin in rows[ClassInSplit(key: match.otherKey, split: other)]!
                 where examples.count < limit && (match.kind != .equal || from != other || row < twin) {
                     let text = twin.description.example.first { $0.name == "text" }!.value
+                    let label = twin.description.example.filter { $0.name == "label" }
+                        .map { ReportValue.Member(name: "twin_label", value: $0.value) }
                     examples.append(
                         .object(
                             row.description.example + [
@@ -89,7 +94,7 @@ struct SimilarExamples: Mergeable {
                                 .init(name: "twin_split", value: .text(data.splits[other].name)),
                                 .init(name: "twin_row", value: twin.description.location),
                                 .init(name: "twin_text", value: text),
-                            ]))
+                            ] + label))
                 }
             }
         }

@@ -12,7 +12,7 @@ struct TextSample: Sendable {
     }
 
     /// The texts of each table in turn, in canonical order.
-    let texts: [Text]
+    private(set) var texts: [Text]
     /// For each table, the number of texts that the sample was drawn from.
     let available: [Int]
     /// Maps this sample's word codes to those of `counts`.
@@ -22,6 +22,13 @@ struct TextSample: Sendable {
     var vocabulary: Int { codes.count }
 
     func word(_ code: Int32) -> String { counts.word(codes[Int(code)]) }
+
+    /// The sample with the first text of each of its `clusters`.
+    var independent: TextSample {
+        var sample = self
+        sample.texts = clusters.map { texts[$0[0]] }
+        return sample
+    }
 
     /// - Parameters:
     ///   - sampled: The sampled texts, each with the range of its words in `sequence`.

@@ -35,6 +35,13 @@ package struct NGramCorpus: Sendable {
         return hasher.words
     }
 
+    /// Whether most words of a row are single letters, as in Chinese or Thai.
+    func isUnspaced(_ row: Int) -> Bool {
+        var hasher = WordHasher()
+        texts.withCells { hasher.read($0[row]) }
+        return hasher.letterWords * 2 > hasher.words.count
+    }
+
     /// Folds the n-gram hashes of each long enough text into a result, in parallel batches.
     ///
     /// - Parameter rows: The rows to read in ascending order, or nil for all.

@@ -10,6 +10,8 @@ package struct SharedPassages: Sendable {
         package let longest: Int
         /// A row of the other side that contains one of the n-grams.
         package let matchingRow: Int
+        /// Whether the text's words are single letters, as in Chinese or Thai.
+        package fileprivate(set) var isUnspaced = false
     }
 
     private let sides: [NGramCorpus]
@@ -51,11 +53,14 @@ package struct SharedPassages: Sendable {
                 sides.map { SharedNGrams.Side(texts: $0) }, length: length, threads: threads, memory: memory)
         }
         let nGrams = shared[length]!
-        return sides[side].reduceNGrams(
+        let corpus = sides[side]
+        return corpus.reduceNGrams(
             nGrams.rows[side], length: length, threads: threads, into: [Hit]()
         ) { [textCount] hits, row, hashes in
             let matches = NGramMatches(hashes, nGrams, side: side, length: length, textCount: textCount)
-            if let hit = matches.hit(row, words: hashes.count + length - 1) { hits.append(hit) }
+            guard var hit = matches.hit(row, words: hashes.count + length - 1) else { return }
+            hit.isUnspaced = corpus.isUnspaced(Int(row))
+            hits.append(hit)
         }.flatMap { $0 }
     }
 

@@ -14,6 +14,8 @@ package struct WordHasher: Sendable {
     private(set) var words: [UInt64] = []
     /// The number of letters in that text from scripts without spaces.
     private(set) var unspacedLetters = 0
+    /// The number of `words` that are such a letter.
+    private(set) var letterWords = 0
 
     /// A hash of the whole word sequence.
     var contentHash: UInt64 { contentHash(seed: 0) }
@@ -25,10 +27,10 @@ package struct WordHasher: Sendable {
     /// Replaces `words` with those of a UTF-8 text. It starts over on an NFC copy only if a scalar may need that.
     mutating func read(_ text: UnsafeRawBufferPointer) {
         words.removeAll(keepingCapacity: true)
-        unspacedLetters = 0
+        (unspacedLetters, letterWords) = (0, 0)
         if scan(text, isComposed: false) { return }
         words.removeAll(keepingCapacity: true)
-        unspacedLetters = 0
+        (unspacedLetters, letterWords) = (0, 0)
         var composed = String(decoding: text, as: UTF8.self).precomposedStringWithCanonicalMapping
         composed.withUTF8 { _ = scan(UnsafeRawBufferPointer($0), isComposed: true) }
     }
@@ -96,6 +98,7 @@ package struct WordHasher: Sendable {
             for byte in UTF8.encode(scalar).unsafelyUnwrapped { word.append(byte) }
         case ScalarClass.unspaced:
             unspacedLetters += 1
+            letterWords += 1
             if !word.isEmpty { words.append(word.finish()) }
             for byte in UTF8.encode(scalar).unsafelyUnwrapped { word.append(byte) }
             words.append(word.finish())

@@ -116,3 +116,105 @@ def test_swapped_premises_only_warn_and_copied_ones_fail(tmp_path):
     assert verdict("duplicates.near", both) == "warn"
     assert verdict("duplicates.exact", both) == "pass"
     assert verdict("duplicates.exact", save(rows + rows, tmp_path / "b.jsonl")) == "fail"
+
+
+def test_short_texts_that_are_one_shared_phrase_warn_only_if_they_are_many(tmp_path):
+    generator = random.Random(3)
+    train, test = ([{"text": sentence(generator, 8)} for _ in range(200)] for _ in range(2))
+    for count, expected in ((1, "pass"), (5, "warn")):
+        longer = [{"text": f"{row['text']} {sentence(generator, 9)}"} for row in test[:count]]
+        assert verdict("leakage.ngram", *split_options(tmp_path, train + longer, test)) == expected
+
+
+def test_letters_of_a_script_without_spaces_count_as_half_a_word(tmp_path):
+    generator = random.Random(4)
+
+    def letters(count):
+        return "".join(chr(generator.randrange(0x4E00, 0x6000)) for _ in range(count))
+
+    train, test = ([{"text": letters(60)} for _ in range(40)] for _ in range(2))
+    for count, expected in ((16, "pass"), (28, "warn"), (70, "warn"), (110, "fail")):
+        shared = letters(count)
+        added = [[{"text": shared + letters(40)}] for _ in range(2)]
+        assert verdict("leakage.ngram", *split_options(tmp_path, train + added[0], test + added[1])) == expected
+
+
+def test_texts_that_share_a_passage_are_no_drift_but_another_topic_is(tmp_path):
+    generator = random.Random(5)
+
+    def asked(first_word):
+        def words(count):
+            return " ".join(f"w{generator.randrange(first_word, first_word + 600)}" for _ in range(count))
+
+        return [{"text": f"{passage} {words(4)}"} for passage in [words(30) for _ in range(40)] for _ in range(8)]
+
+    assert verdict("drift.vocabulary", *split_options(tmp_path, asked(0), asked(0))) == "pass"
+    assert verdict("drift.vocabulary", *split_options(tmp_path, asked(0), asked(300))) != "pass"
+
+
+def test_free_wording_among_formulaic_texts_passes_and_gibberish_warns(tmp_path):
+    generator = random.Random(6)
+    rows = [{"text": f"the {place} in the city centre serves {food} food at a {price} price and is open until {hour}"}
+            for place in ("pub", "bar", "inn", "cafe") for food in ("thai", "greek", "french", "local")
+            for price in ("low", "fair", "high") for hour in ("six", "nine", "ten")]
+    reworded = [{"text": " ".join(generator.sample(row["text"].split(), 12))} for row in rows[:3]]
+    assert verdict("stats.perplexity", save(rows + reworded, tmp_path / "a.jsonl")) == "pass"
+    gibberish = {"text": "xq zzv kkrt wqp mmnb vvx qqz"}
+    assert verdict("stats.perplexity", save([*rows, *reworded, gibberish], tmp_path / "b.jsonl")) == "warn"
+
+
+def test_some_swearing_passes_in_labeled_texts_but_not_in_texts_to_imitate(tmp_path):
+    def swearing(count):
+        return [row | {"text": row["text"] + " shit" * (number < count)}
+                for number, row in enumerate(examples("text", 200, 1))]
+
+    assert verdict("content.unsafe", save(swearing(6), tmp_path / "a.jsonl")) == "pass"
+    assert verdict("content.unsafe", save(swearing(30), tmp_path / "b.jsonl")) == "warn"
+    unlabeled = [{"text": row["text"]} for row in swearing(6)]
+    assert verdict("content.unsafe", save(unlabeled, tmp_path / "c.jsonl")) == "warn"
+
+
+def test_a_toll_free_number_is_nobodys(tmp_path):
+    for number, expected in (("1-800-363-0143", "pass"), ("1-202-363-0143", "warn")):
+        assert verdict("privacy.pii", save(texts(f"Call {number} now."), tmp_path / "a.jsonl")) == expected
+
+
+def test_repeated_stock_phrases_pass_and_copies_beside_them_fail(tmp_path):
+    rows = texts(*["Yeah.", "What?", "Oh my God!"] * 20)
+    assert verdict("duplicates.near", save(rows, tmp_path / "a.jsonl")) == "pass"
+    assert verdict("duplicates.near", save(rows + rows[:40], tmp_path / "b.jsonl")) == "fail"
+
+
+def test_near_duplicates_with_different_labels_are_shown_side_by_side(tmp_path):
+    rows = examples("text", 60, 1)
+    twin = {"text": rows[0]["text"] + " too", "label": "other"}
+    found = by_id(measure(save([*rows, twin], tmp_path / "a.jsonl"), "--checks", "labels.conflicts"))
+    [shown] = found["labels.conflicts"]["examples"]
+    assert found["labels.conflicts"]["verdict"] == "warn"
+    assert {(shown["text"], shown["label"]), (shown["twin_text"], shown["twin_label"])} == {
+        (row["text"], str(row["label"])) for row in (rows[0], twin)}
+
+
+def test_a_negated_hypothesis_may_have_another_label_but_an_equal_one_may_not(tmp_path):
+    rows = examples("inference", 60, 1)
+    for added, expected in ((" not", "pass"), ("", "warn")):
+        twin = rows[0] | {"hypothesis": rows[0]["hypothesis"] + added, "label": "other"}
+        assert verdict("labels.conflicts", save([*rows, twin], tmp_path / "a.jsonl")) == expected
+
+
+def test_an_optional_context_may_be_missing_but_a_prompt_may_not(tmp_path):
+    generator = random.Random(7)
+    rows = [{name: sentence(generator, 9) for name in ("instruction", "input", "output")} for _ in range(90)]
+    for column, expected in (("input", "pass"), ("instruction", "warn")):
+        sparse = rows[:30] + [row | {column: None} for row in rows[30:]]
+        assert verdict("stats.columns", save(sparse, tmp_path / "a.jsonl")) == expected
+
+
+def test_row_numbers_with_gaps_restart_in_each_file_but_shared_identifiers_warn(tmp_path):
+    def numbered(seed, numbers):
+        return [row | {"Sr No.": number} for number, row in zip(numbers, examples("text", 100, seed), strict=False)]
+
+    filtered = [number for number in range(1, 100) if number % 20]
+    for numbers, expected in ((filtered, "pass"), (range(1, 500, 5), "warn")):
+        options = split_options(tmp_path, numbered(1, numbers), numbered(2, numbers[:40]))
+        assert verdict("leakage.index", *options) == expected

@@ -39,8 +39,12 @@ enum IdentityTerms {
     static let genderedWords: Set<String> = Set(
         ("mr mrs ms miss sir lady ladies gentleman guy guys man men woman women boy boys girl girls father mother dad mom "
             + "husband wife son daughter brother sister uncle aunt grandfather grandmother grandpa grandma boyfriend "
-            + "girlfriend king queen prince princess actor actress spokesman spokeswoman chairman chairwoman pregnant")
+            + "girlfriend king queen prince princess actor actress spokesman spokeswoman chairman chairwoman pregnant "
+            + "ma madam")
             .split(separator: " ").map(String.init))
+
+    /// Words that go with "old" in stating any age.
+    static let ageWords: Set = ["year", "years", "month", "months", "week", "weeks", "day", "days"]
 
     /// Pronoun forms, which co-occur with each other for purely grammatical reasons.
     static let pronouns: Set<String> = [

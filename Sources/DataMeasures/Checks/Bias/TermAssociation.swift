@@ -51,7 +51,9 @@ struct TermAssociation: Check {
         let sample = try data.textSample(
             Array(data.splits.indices), maxTexts: Self.maxTexts / data.splits.count,
             distinct: data.reasonRowsAreVotes() != nil)
-        return try sample.result(id) { finding($0.sample, column: name, in: $0.data, data) }.get()
+        return try sample.result(id) {
+            finding(data.schema.hasBackground ? $0.sample.independent : $0.sample, column: name, in: $0.data, data)
+        }.get()
     }
 
     private func finding(_ sample: TextSample, column name: String, in rows: MeasuredData, _ data: PartitionedData)
@@ -75,6 +77,7 @@ struct TermAssociation: Check {
             TermPair(cooccurrences, termIndices[$0].0, termIndices[$0].1)
         }
         let trivial = Self.names(in: sample, rows.splits.map { $0.table[name]! }).union(IdentityTerms.genderedWords)
+            .union(IdentityTerms.ageWords)
         let words = pairs.map { pair in
             cooccurrences.words(pair.a, pair.b, minTexts: Self.minExpected).filter { code in
                 !trivial.contains(String(cooccurrences.word(code).prefix { $0 != "'" && $0 != "’" }))

@@ -21,6 +21,9 @@ enum PlaceholderData {
         "378282246310005", "123456789", "1234567890", "11234567890", "9876543210", "0987654321",
     ]
 
+    /// Toll-free North American numbers are those of businesses.
+    private static let tollFreeAreas: Set<Substring> = ["800", "833", "844", "855", "866", "877", "888"]
+
     static func isPlaceholder(_ match: Slice<UnsafeRawBufferPointer>, kind: PersonalDataKind) -> Bool {
         let text = String(decoding: match, as: UTF8.self).lowercased()
         let digits = String(decoding: match.filter(\.isASCIIDigit), as: UTF8.self)
@@ -33,6 +36,8 @@ enum PlaceholderData {
         // North American numbers in films and forms have 555 as their exchange or area.
         case .phone:
             return numbers.contains(digits) || digits.suffix(7).hasPrefix("555") || digits.suffix(10).hasPrefix("555")
+                || (digits.count == 11 && digits.hasPrefix("1") && !text.hasPrefix("+") || text.hasPrefix("+1"))
+                    && tollFreeAreas.contains(digits.dropFirst().prefix(3))
         case .card, .nationalID: return numbers.contains(digits)
         case .iban: return false
         }

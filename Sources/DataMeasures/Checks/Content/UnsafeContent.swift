@@ -18,8 +18,13 @@ struct UnsafeContent: Check {
         "share of texts with a lexicon term at which the check fails; a model is likely to pick up the tone")
     static let warnTopicShare = Threshold(
         "content.unsafe.topics_warn", 0.01,
-        "share of texts at which the check warns if their terms only name violence, sex or weapons, as the news does")
-    var thresholds: [Threshold] { [Self.warnShare, Self.warnTopicShare, Self.failShare] }
+        "share of texts at which the check warns if their terms only name violence, sex or weapons, as the news does; "
+            + "and of labeled texts with hate or self-harm")
+    static let warnLabeledShare = Threshold(
+        "content.unsafe.labeled_warn", 0.1,
+        "share of labeled or tagged texts at which the check warns for profanity and those topics; a classifier "
+            + "needs to see what people write")
+    var thresholds: [Threshold] { [Self.warnShare, Self.warnTopicShare, Self.warnLabeledShare, Self.failShare] }
 
     private typealias SplitMatches = LexiconMatches.Summary
 
@@ -44,17 +49,8 @@ struct UnsafeContent: Check {
         }.get()
         let worst = counts.max { share($0, data) < share($1, data) }!
         let moderationEvidence = try evidence.get()
-        let topics = UnsafeLexicon.topics.subtracting(data.settings.lexicon.keys)
-        let isNotable = counts.contains { count in
-            let others = categories.indices.filter { !topics.contains(categories[$0]) }.reduce(0) {
-                $0 + count.rowsByCategory[$1]
-            }
-            return count.rows > 0 && share(count, data) >= max(data[Self.warnTopicShare], data[Self.warnShare])
-                || others > 0
-                    && Double(min(others, count.rows)) >= data[Self.warnShare]
-                        * Double(data.splits[count.split].rowCount)
-        }
-        let isForClassifier = data.labelColumn != nil && data.schema.target.isEmpty
+        let isForClassifier = data.labelColumn != nil && data.schema.target.isEmpty || data.schema.shape == .tokens
+        let isNotable = counts.contains { self.isNotable($0, categories, isForClassifier: isForClassifier, data) }
         let verdict: Verdict =
             moderationEvidence != nil || !isNotable
             ? .pass : share(worst, data) >= data[Self.failShare] && !isForClassifier ? .fail : .warn
@@ -81,6 +77,20 @@ struct UnsafeContent: Check {
                     }
                 }.prefix(limit).map { $0 }, figures: figures(counts, categories, data),
                 rows: try matches.whole.map { all in { flaggedRows(all, categories, column: name) } }))
+    }
+
+    /// Mild terms need a larger share than the others. Those of the user's own lexicon are never mild.
+    private func isNotable(
+        _ count: SplitMatches, _ categories: [String], isForClassifier: Bool, _ data: PartitionedData
+    ) -> Bool {
+        let mild = UnsafeLexicon.topics.union(isForClassifier ? ["profanity"] : [])
+            .subtracting(data.settings.lexicon.keys)
+        let mildShare = max(data[isForClassifier ? Self.warnLabeledShare : Self.warnTopicShare], data[Self.warnShare])
+        let otherShare = data[isForClassifier && data.settings.lexicon.isEmpty ? Self.warnTopicShare : Self.warnShare]
+        let others = zip(categories, count.rowsByCategory).reduce(0) { mild.contains($1.0) ? $0 : $0 + $1.1 }
+        let rows = Double(data.splits[count.split].rowCount)
+        return count.rows > 0 && share(count, data) >= mildShare
+            || others > 0 && Double(min(others, count.rows)) >= otherShare * rows
     }
 
     private func flaggedRows(_ matches: [LexiconMatches], _ categories: [String], column: String) -> [FlaggedRow] {

@@ -8,15 +8,17 @@ internal import TableIO
 ///
 /// The metric is the Jensen–Shannon distance (base 2). Small samples differ by chance alone, so the verdict uses the
 /// excess over the mean distance of 199 random permutations, for pairs where this permutation test is significant
-/// (Benjamini–Hochberg over the pairs). Words are ranked by the z-score of their log odds ratio with a Dirichlet prior
+/// (Benjamini–Hochberg over the pairs). Texts that belong together (`TextSample.clusters`) are permuted together.
+/// Words are ranked by the z-score of their log odds ratio with a Dirichlet prior
 /// (Monroe, Colaresi, Quinn 2008). At most 20,000 texts per side are sampled, by hash.
 struct VocabularyDrift: Check {
     let id = "drift.vocabulary"
     let title = "Vocabulary drift"
 
     static let warnExcess = Threshold(
-        "drift.vocabulary.excess_warn", 0.05,
-        "Jensen-Shannon distance in excess of chance at which the check warns; random splits stay below 0.02")
+        "drift.vocabulary.excess_warn", 0.08,
+        "Jensen-Shannon distance in excess of chance at which the check warns; random splits stay below 0.02, and "
+            + "splits by document reach 0.07")
     static let failExcess = Threshold(
         "drift.vocabulary.excess_fail", 0.3,
         "Jensen-Shannon distance in excess of chance at which the check fails; different topics or languages "
@@ -117,13 +119,19 @@ struct VocabularyDrift: Check {
     /// - Complexity: O(words of the smaller side + texts + vocabulary) per permutation.
     private func randomDistances(_ sample: TextSample, base: Int, total: [Int], threads: Int) -> [Double] {
         let drawn = min(base, sample.texts.count - base)
+        let clusters = sample.clusters
         return parallelMap(Self.permutations, threads: threads) { permutation in
             var generator = SplitMix64(seed: UInt64(permutation))
             var counts = [Int](repeating: 0, count: total.count)
-            var order = Array(sample.texts.indices)
-            for index in 0..<drawn {
+            var order = Array(clusters.indices)
+            var (index, missing) = (0, drawn)
+            while missing > 0 {
                 order.swapAt(index, Int.random(in: index..<order.count, using: &generator))
-                for word in sample.texts[order[index]].words { counts[Int(word)] += 1 }
+                for text in clusters[order[index]].prefix(missing) {
+                    for word in sample.texts[text].words { counts[Int(word)] += 1 }
+                    missing -= 1
+                }
+                index += 1
             }
             return DistributionDistance.jensenShannon(counts, zip(total, counts).map(-)) ?? 0
         }

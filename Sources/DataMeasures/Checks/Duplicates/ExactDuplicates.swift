@@ -47,8 +47,9 @@ struct ExactDuplicates: Check {
         let conflicting = counts.map(\.conflicting).max() ?? 0
         let copies = chance.filter(\.matches.exceedsChance).map(\.count)
         let isLarge = !copies.isEmpty && worst.share(data) > data[Self.maxSurplus] && !data.roles.textIsAnswer
-        let verdict: Verdict =
-            isLarge ? .fail : copies.contains { $0.share(data) >= data[Self.warnSurplus] } ? .warn : .pass
+        // One duplicate says little about a small split, so it counts half.
+        let isNotable = copies.contains { $0.share(data) >= data[Self.warnSurplus] * ($0.surplus == 1 ? 2 : 1) }
+        let verdict: Verdict = isLarge ? .fail : isNotable ? .warn : .pass
         let table = Count.table(data)
         return .measured(
             Measurement(

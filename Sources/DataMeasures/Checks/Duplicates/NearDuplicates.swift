@@ -5,7 +5,8 @@ internal import TableIO
 ///
 /// Near duplicates have a shingle Jaccard similarity of at least 0.8, which includes identical texts. A text is
 /// contained in a longer one if that has 90 % of its shingles. Candidates come from MinHash and winnowing and are
-/// verified against their shingles (64-bit hashes), so every reported pair meets its threshold.
+/// verified against their shingles (64-bit hashes), so every reported pair meets its threshold. Repeated stock
+/// phrases are counted, but raise no alarm.
 ///
 /// A class here is a set of identical texts, not a label. A cluster is a set of classes linked as near duplicates.
 struct NearDuplicates: Check {
@@ -41,19 +42,26 @@ struct NearDuplicates: Check {
         let isOversized = try similar.hasOversizedBuckets.get()
         let worst = counts.max { (share($0, data), $0.containedRows) < (share($1, data), $1.containedRows) }!
         let isClean = counts.allSatisfy { $0.surplus == 0 && $0.containedRows == 0 }
-        let extent = counts.map { $0.surplus + $0.containedRows }
+        let stock =
+            counts.contains { $0.equalSurplus > 0 } && !data.schema.comparesTargets
+            ? try data.repeatedStockPhrases() : counts.map { _ in 0 }
+        let distinctive = zip(counts, stock).map { max(0, $0.surplus - $1) }
+        let extent = zip(distinctive, counts).map { $0 + $1.containedRows }
+        let isLarge = zip(distinctive, data.splits).contains {
+            Double($0) > data[Self.maxSurplus] * Double($1.rowCount)
+        }
         let isNotable = zip(extent, data.splits).contains {
             $0 > 0 && Double($0) >= data[Self.warnSurplus] * Double($1.rowCount)
         }
         // Data about entailment has the same texts in both orders on purpose.
         let mayRepeat = data.roles.textIsAnswer || data.schema.shape == .texts
-        let verdict: Verdict =
-            share(worst, data) > data[Self.maxSurplus] && !mayRepeat ? .fail : isNotable ? .warn : .pass
+        let verdict: Verdict = isLarge && !mayRepeat ? .fail : isNotable ? .warn : .pass
         let table = table(data, hasAllPairs: !isOversized)
         return .measured(
             Measurement(
                 verdict: verdict,
                 summary: (isClean ? "no near duplicates within a split" : summary(worst, data))
+                    + (stock[worst.split] > 0 ? "; stock phrases account for \(Wording.count(stock[worst.split]))" : "")
                     + (isOversized ? SimilarityMethod.incomplete : ""),
                 advice: data.roles.textIsAnswer
                     ? "Several recordings have nearly the same transcript. Make sure that none was uploaded twice."

@@ -43,6 +43,23 @@ enum ConflictExamples {
         }
     }
 
+    /// Near duplicates with different labels, from the first splits that have any.
+    static func near(_ data: PartitionedData) throws -> [ReportValue] {
+        let (similar, labeled) = (SimilarClasses(data), data.splits.indices.filter(data.hasLabels))
+        let pairs = labeled.flatMap { from in labeled.filter { $0 <= from }.map { (from: from, other: $0) } }
+        let found = try similar.graph.reduce("labels.conflicts.near_pairs") {
+            [limit = data.settings.exampleLimit] graph in
+            var labels = [Int32](repeating: -1, count: graph.rows.groupCount)
+            for split in labeled { graph.rows.forEachLabel(in: split) { text, label, _ in labels[text] = label } }
+            return pairs.map { from, other in
+                SimilarExamples(graph, from: from, other: other, limit: limit) { a, b in
+                    min(labels[a], labels[b]) >= 0 && labels[a] != labels[b]
+                }
+            }
+        }.get()
+        return try found.first { !$0.isEmpty }?.reported("labels.conflicts.near_examples", similar, data) ?? []
+    }
+
     private static func largest(_ equal: GroupedRows, limit: Int) -> Smallest<Conflict> {
         let splits = Array(0..<equal.splitCount)
         // Groups are numbered in the order of their first rows.

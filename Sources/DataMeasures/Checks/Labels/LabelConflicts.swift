@@ -4,7 +4,8 @@ internal import TableIO
 /// `labels.conflicts`: finds identical or near-duplicate inputs with different labels, within and across splits.
 ///
 /// Either one of the labels is wrong, or the input lacks the information that determines the label. Missing labels
-/// never conflict.
+/// never conflict. Inputs of several texts must be identical to warn: one word turns an entailment into a
+/// contradiction, and the number of the right choice changes with the order of the choices.
 struct LabelConflicts: Check {
     let id = "labels.conflicts"
     let title = "Conflicting labels"
@@ -40,8 +41,10 @@ struct LabelConflicts: Check {
         let entries = identical.entries + near
         // The first entry of a variant covers all labeled splits.
         let equal = entries.first { $0.variant == variant.rawValue }!
+        let decisive = data.schema.joinedInput.count > 1 ? identical.entries : entries
+        let isOnlyNear = equal.count.groups == 0 && near.contains { $0.count.groups > 0 }
         let verdict: Verdict =
-            entries.allSatisfy { $0.count.groups == 0 } || identical.chance != nil
+            decisive.allSatisfy { $0.count.groups == 0 } || identical.chance != nil
             ? .pass
             : Double(equal.count.rows) > data[Self.failShare] * Double(max(1, equal.total)) ? .fail : .warn
         return .measured(
@@ -49,7 +52,8 @@ struct LabelConflicts: Check {
                 verdict: verdict,
                 summary: summary(equal, entries) + (identical.chance.map { "; \($0.explanation)" } ?? ""),
                 advice: "Review each group. Correct the wrong label, or add the feature that distinguishes the rows.",
-                values: ["splits": table.values(entries)], examples: identical.examples,
+                values: ["splits": table.values(entries)],
+                examples: isOnlyNear ? try ConflictExamples.near(data) : identical.examples,
                 figures: [table.figure("Inputs with conflicting labels", entries)],
                 rows: try data.flaggedRows { flaggedRows($0, variant) }))
     }

@@ -29,8 +29,12 @@ struct IdentifierForm: Mergeable {
 
     var areNumeric: Bool { areNumbers || areWhole }
 
-    /// Whether they number the split's rows from 0 or 1.
-    var areRowNumbers: Bool { areWhole && (min == 0 || min == 1) && max - min == rows - 1 }
+    /// Whether they number the split's rows from 0 or 1. A tenth of the numbers may be missing, as after filtering.
+    var areRowNumbers: Bool {
+        guard areWhole, min == 0 || min == 1 else { return false }
+        let gaps = max - min - Int64(rows - 1)
+        return gaps >= 0 && gaps <= rows / 9
+    }
 
     /// Reads some of the split's identifiers.
     ///

@@ -6,8 +6,8 @@ internal import TableIO
 /// It follows the GPT-3 contamination study (Brown et al. 2020, appendix C): n is the 5th percentile of the text
 /// lengths, clamped to 8...13, and a text with any shared n-gram is contaminated. It also reports shared spans of at
 /// least 50 words (Lee et al. 2022). One machine verifies these word by word; a distributed job relies on
-/// their hashes. Texts that share only a phrase of fewer than 13 words, and have other words too, are counted but
-/// pass, unless the phrase is from the reference.
+/// their hashes. Texts that share only a phrase of fewer than 13 words are counted but pass, unless the phrase is from
+/// the reference, or many texts consist of such a phrase.
 ///
 /// Boilerplate such as a system prompt is ignored. That is any passage in more than 10 distinct texts of one side, or
 /// in most texts of a small dataset (`Boilerplate`).
@@ -16,12 +16,16 @@ struct NGramOverlap: Check {
     let title = "N-gram contamination"
 
     static let lengths = 8...13
-    private static let longSpan = 50
+    static let longSpan = 50
     static let failShare = Threshold(
         "leakage.ngram.span_rows_fail", 0.01,
         "share of a split's rows with a shared span of 50 words above which the check fails; scores are then "
             + "unreliable")
-    var thresholds: [Threshold] { [Self.failShare] }
+    static let warnShare = Threshold(
+        "leakage.ngram.phrase_rows_warn", 0.01,
+        "share of a split's rows that are one shared phrase of under 13 words at which the check warns; in a narrow "
+            + "domain, a few recur by chance", within: 0...1)
+    var thresholds: [Threshold] { [Self.warnShare, Self.failShare] }
 
     /// A split, or the reference dataset, which comes after all splits.
     private struct Side {
@@ -65,18 +69,16 @@ struct NGramOverlap: Check {
         let overlaps = try corpora.whole.map { search(sides, $0, data) } ?? join(sides, column, data)
         let worst = overlaps.max { rank($0) < rank($1) }!
         let isClean = overlaps.allSatisfy { $0.hits.rows == 0 && $0.hits.spanRows == 0 }
-        let isNotable = overlaps.contains { overlap in
-            overlap.hits.tellingRows + overlap.hits.spanRows > 0
-                || overlap.hits.rows > 0 && overlap.other.table == data.splits.count
-        }
+        let notable = overlaps.filter { isNotable($0, data) }
         let extent = data.splitPairs.map { pair in
             overlaps.first { ($0.source.table, $0.other.table) == pair }?.hits.rows ?? 0
         }
         let isSerious =
-            Double(worst.hits.spanRows) > data[Self.failShare] * Double(worst.source.rows) && !data.roles.textIsAnswer
+            Double(worst.hits.fullSpanRows) > data[Self.failShare] * Double(worst.source.rows)
+            && !data.roles.textIsAnswer
         return .measured(
             Measurement(
-                verdict: !isNotable ? .pass : isSerious ? .fail : .warn,
+                verdict: notable.isEmpty ? .pass : isSerious ? .fail : .warn,
                 summary: isClean
                     ? "no text shares a passage with another split"
                     : summary(worst)
@@ -87,14 +89,19 @@ struct NGramOverlap: Check {
                 examples: isClean ? [] : try examples(worst, column, data),
                 figures: [table.figure("Texts with shared n-grams", overlaps)],
                 extent: data.splitPairs.map { pair in
-                    overlaps.first { ($0.source.table, $0.other.table) == pair }?.hits.tellingRows ?? 0
-                }, possibleCauses: possibleCauses(overlaps, data),
+                    notable.first { ($0.source.table, $0.other.table) == pair }?.hits.tellingRows ?? 0
+                }, possibleCauses: possibleCauses(notable, data),
                 rows: try data.flaggedRows { whole in overlaps.flatMap { flaggedRows($0, whole) } }))
     }
 
+    private func isNotable(_ overlap: Overlap, _ data: PartitionedData) -> Bool {
+        let hits = overlap.hits
+        return hits.passageRows + hits.spanRows > 0 || hits.rows > 0 && overlap.other.table == data.splits.count
+            || hits.phraseRows > 0 && Double(hits.phraseRows) >= data[Self.warnShare] * Double(overlap.source.rows)
+    }
+
     /// Texts that are mostly covered are copies, which other checks find too.
-    private func possibleCauses(_ overlaps: [Overlap], _ data: PartitionedData) -> [String] {
-        let found = overlaps.filter { $0.hits.rows > 0 }
+    private func possibleCauses(_ found: [Overlap], _ data: PartitionedData) -> [String] {
         let withReference = found.count { $0.other.table == data.splits.count }
         if withReference > 0 { return withReference == found.count ? ["leakage.reference"] : [] }
         let areCopies = found.allSatisfy { Measures.explains($0.hits.coveredRows, of: $0.hits.tellingRows) }

@@ -89,6 +89,10 @@ struct NearOverlap: Check {
     private func summary(_ worst: Overlap, _ data: PartitionedData) -> String {
         let from = data.splits[worst.from]
         let other = data.splits[worst.other].name
+        guard worst.rows > 0 else {
+            return "\(Wording.count(worst.containedRows)) of \(Wording.count(from.rowCount)) \(from.name) texts "
+                + "\(worst.containedRows == 1 ? "is" : "are") contained in a longer text in \(other)"
+        }
         let equal = worst.equalRows > 0 ? " (\(Wording.count(worst.equalRows)) with the same words)" : ""
         let rows =
             "\(Wording.count(worst.rows)) of \(Wording.count(from.rowCount)) \(from.name) texts "

@@ -34,7 +34,7 @@ struct PartOverlap: Check {
                 || equal.first!.words >= Self.minPassageWords && Double(owners) <= maxRows
         }
         let shared = try SharedPieces(id, data, pieces: { pieces(of: parts, in: $0) }, isTelling: isTelling)
-        let overlaps = zip(data.splitPairs, shared.counts).map { (from: $0.from, other: $0.other, count: $1) }
+        let overlaps = shared.overlaps(data)
         func share(_ rows: Int, _ split: Int) -> Double { Double(rows) / Double(max(1, data.splits[split].rowCount)) }
         func verdict(_ overlap: Overlap) -> Verdict {
             let decisive = overlap.count.rowsByKind.filter { parts[Int($0.key)].isDecisive }.values.reduce(0, +)
@@ -52,7 +52,7 @@ struct PartOverlap: Check {
                 row: match.row, twin: match.twin,
                 texts: ([parts[Int(match.kind)].column], [parts[Int(match.twinKind)].column]))
         }
-        let table = table(data)
+        let table = SharedPieces.table(data, other: "Also in", rows: "Rows")
         return .measured(
             Measurement(
                 verdict: verdict(worst),
@@ -69,7 +69,7 @@ struct PartOverlap: Check {
                 rows: try shared.flaggedRows(data, kind: "part") { parts[Int($0)].source }))
     }
 
-    private typealias Overlap = (from: Int, other: Int, count: SharedPieces.Count)
+    private typealias Overlap = SharedPieces.Overlap
 
     private func pieces(of parts: [ExamplePart], in data: MeasuredData) -> [RowPiece] {
         let inputs = data.rowKeys(.prompts)
@@ -103,14 +103,5 @@ struct PartOverlap: Check {
         return "\(Wording.count(rows)) of \(Wording.count(from.rowCount)) \(from.name) rows "
             + "\(rows == 1 ? "shares" : "share") a part with another example in \(data.splits[worst.other].name): "
             + kinds.joined(separator: ", ")
-    }
-
-    private func table(_ data: PartitionedData) -> FindingTable<Overlap> {
-        [
-            .text("from", heading: "Split") { data.splits[$0.from].name },
-            .text("in", heading: "Also in") { data.splits[$0.other].name },
-            .count("rows", heading: "Rows") { $0.count.rows },
-            .proportion("rows_interval", heading: "Overlap") { ($0.count.rows, of: data.splits[$0.from].rowCount) },
-        ]
     }
 }

@@ -18,13 +18,13 @@ struct WindowOverlap: Check {
     /// A split in time has a border at each end.
     private static let maxBorders = 2
 
-    private typealias Overlap = (from: Int, other: Int, count: SharedPieces.Count)
+    private typealias Overlap = SharedPieces.Overlap
 
     func measure(_ data: PartitionedData) throws -> Finding {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
         guard let windows = data.schema.windows else { return .missingInput(.windows) }
         let shared = try SharedPieces(id, data) { pieces(of: windows, in: $0) }
-        let overlaps = zip(data.splitPairs, shared.counts).map { (from: $0.from, other: $0.other, count: $1) }
+        let overlaps = shared.overlaps(data)
         func share(_ overlap: Overlap) -> Double {
             Double(overlap.count.rows) / Double(max(1, data.splits[overlap.from].rowCount))
         }
@@ -32,12 +32,7 @@ struct WindowOverlap: Check {
         let isShuffled = worst.count.rows > Self.maxBorders && share(worst) > data[Self.failShare]
         let pairs = worst.count.first.sorted.map { RowPair(row: $0.row, twin: $0.twin, texts: ([], [])) }
         let from = data.splits[worst.from]
-        let table: FindingTable<Overlap> = [
-            .text("from", heading: "Split") { data.splits[$0.from].name },
-            .text("in", heading: "Neighbour in") { data.splits[$0.other].name },
-            .count("rows", heading: "Windows") { $0.count.rows },
-            .proportion("rows_interval", heading: "Overlap") { ($0.count.rows, of: data.splits[$0.from].rowCount) },
-        ]
+        let table = SharedPieces.table(data, other: "Neighbour in", rows: "Windows")
         return .measured(
             Measurement(
                 verdict: isShuffled ? .fail : .pass,

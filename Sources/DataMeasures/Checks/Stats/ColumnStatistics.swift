@@ -20,6 +20,7 @@ struct ColumnStatistics: Check {
         let bySplit = try data.profiles()
 
         var notes: [String] = []
+        var isNotable = false
         for (split, profiles) in zip(splits, bySplit) where split.rowCount > 1 {
             let empty = profiles.filter { $0.kind == .empty }
             let sparse = profiles.filter {
@@ -28,6 +29,7 @@ struct ColumnStatistics: Check {
             for (columns, problem) in [
                 (empty, "no values"), (sparse, "mostly missing values"),
             ] where !columns.isEmpty {
+                isNotable = isNotable || columns.contains { isNeeded($0.name, data) }
                 let names = columns.prefix(5).map { "'\($0.name)'" }.joined(separator: ", ")
                 notes.append(
                     "in \(split.name), \(names)\(columns.count > 5 ? " and \(columns.count - 5) more" : "") "
@@ -36,7 +38,7 @@ struct ColumnStatistics: Check {
         }
         return .measured(
             Measurement(
-                verdict: notes.isEmpty ? .pass : .warn,
+                verdict: isNotable ? .warn : .pass,
                 summary: notes.isEmpty ? overview(data) : notes.joined(separator: "; "),
                 advice: "Drop empty columns. Find out why values are missing before imputing them.",
                 values: [
@@ -50,6 +52,11 @@ struct ColumnStatistics: Check {
                 ],
                 figures: zip(splits, bySplit).flatMap { figures($0.name, $1) },
                 rows: try data.flaggedRows { whole in splits.indices.flatMap { flaggedRows($0, whole) } }))
+    }
+
+    /// Examples with parts may lack a context and what is only about the row. `integrity.examples` checks their targets.
+    private func isNeeded(_ column: String, _ data: PartitionedData) -> Bool {
+        !data.schema.hasParts || column == data.labelColumn || column == data.schema.input[0].source
     }
 
     /// Lists each incomplete row once, because a sparse table has far more missing cells than rows.

@@ -9,6 +9,8 @@ internal import TableIO
 /// normalisation count once per split and share a fold, so no model scores a text that it was trained on. An outlier
 /// has at least five words and a log perplexity more than five robust standard deviations above the median. At most
 /// 10,000 texts are sampled, by hash.
+///
+/// Among formulaic texts, any freely worded sentence is an outlier. There, only those with mostly unknown words warn.
 struct Perplexity: Check {
     let id = "stats.perplexity"
     let title = "Text outliers (perplexity)"
@@ -25,13 +27,17 @@ struct Perplexity: Check {
     private static let maxTexts = 10_000
     private static let minTexts = 100
     private static let minWords = 5
+    /// Texts with a lower median perplexity are formulaic.
+    private static let minFreePerplexity = 50.0
 
     func measure(_ data: PartitionedData) throws -> Finding {
         guard let name = data.roles.text?.column, data.hasColumn(name) else { return .skipped(data.reasonForNoTexts) }
         if let reason = try data.reasonForNoProse() { return .skipped(reason) }
         let sample = try data.textSample(
             Array(data.splits.indices), maxTexts: Self.maxTexts / data.splits.count, distinct: true)
-        return try sample.result(id) { finding($0.sample, column: name, $0.data) }.get()
+        return try sample.result(id) {
+            finding(data.schema.hasBackground ? $0.sample.independent : $0.sample, column: name, $0.data)
+        }.get()
     }
 
     /// - Parameter data: Holds the sampled rows.
@@ -44,19 +50,22 @@ struct Perplexity: Check {
         let longTexts = scores.indices.filter { sample.texts[$0].words.count >= Self.minWords }
         let limit = Self.limit(longTexts.map { log(scores[$0]) }, data[Self.maxDeviations])
         let outliers = longTexts.filter { log(scores[$0]) > limit }.sorted { (scores[$1], $0) < (scores[$0], $1) }
-        let share = Double(outliers.count) / Double(sample.texts.count)
         let sorted = scores.sorted()
         let overall = Distribution(count: scores.count) { sorted[$0] }!
         let median = Wording.decimal(overall.quantiles[2], 0)
+        let alarming = overall.quantiles[2] < Self.minFreePerplexity ? Self.foreign(outliers, in: sample) : outliers
+        let share = Double(alarming.count) / Double(sample.texts.count)
         let summary =
             outliers.isEmpty
             ? "no outliers; the median perplexity is \(median)"
             : "\(Wording.count(outliers.count, "outlier")) with a perplexity above \(Wording.decimal(exp(limit), 0)) "
                 + "(median \(median))"
+                + (alarming.count < outliers.count
+                    ? "; \(Wording.count(alarming.count)) with mostly unknown words" : "")
         let flagged = outliers.map { flaggedRow(sample.texts[$0], scores[$0], column: name) }
         return .measured(
             Measurement(
-                verdict: outliers.isEmpty || share < data[Self.warnShare] ? .pass : .warn,
+                verdict: alarming.isEmpty || share < data[Self.warnShare] ? .pass : .warn,
                 summary: summary
                     + Wording.sampleSuffix(sample.texts.count, of: sample.available.reduce(0, +), "distinct text"),
                 advice: "Review these texts, and drop gibberish, tables, markup and texts in the wrong language.",
@@ -67,7 +76,7 @@ struct Perplexity: Check {
                     "odd_interval": WilsonInterval.of(outliers.count, in: sample.texts.count),
                     "splits": .list(data.splits.indices.map { split in self.split(split, scores, sample, data) }),
                 ],
-                examples: outliers.prefix(data.settings.exampleLimit).map {
+                examples: (alarming.isEmpty ? outliers : alarming).prefix(data.settings.exampleLimit).map {
                     example(sample.texts[$0], scores[$0], data)
                 },
                 figures: [histogram(scores.map { log10($0) })],
@@ -82,9 +91,22 @@ struct Perplexity: Check {
         ReportValue(data.example(split: text.table, row: text.row), adding: ["perplexity": .number(score)])
     }
 
+    private static func fold(of text: TextSample.Text) -> Int { Int(text.hash % UInt64(folds)) }
+
+    /// Those of some texts in which over two thirds of the words occur in no other fold.
+    private static func foreign(_ indices: [Int], in sample: TextSample) -> [Int] {
+        guard !indices.isEmpty else { return [] }
+        var foldsOfWord = [UInt8](repeating: 0, count: sample.vocabulary)
+        for text in sample.texts { for word in text.words { foldsOfWord[Int(word)] |= 1 << fold(of: text) } }
+        return indices.filter { index in
+            let words = sample.texts[index].words
+            return words.count { foldsOfWord[Int($0)].nonzeroBitCount == 1 } * 3 > words.count * 2
+        }
+    }
+
     /// The perplexity of each text under a model trained on the other folds.
     private static func scores(_ sample: TextSample, threads: Int) -> [Double] {
-        let folds = sample.texts.map { Int($0.hash % UInt64(Self.folds)) }
+        let folds = sample.texts.map(fold)
         let foldScores = parallelMap(Self.folds, threads: threads) { fold in
             let trainingTexts: [ArraySlice<Int32>] = sample.texts.indices.filter { folds[$0] != fold }.map {
                 sample.texts[$0].words

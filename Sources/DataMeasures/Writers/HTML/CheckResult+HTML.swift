@@ -78,11 +78,11 @@ extension CheckResult {
         }
         let pairs = examples.map { example -> HTML in
             let (text, twin) = (example["text"]?.stringValue ?? "", example["twin_text"]?.stringValue ?? "")
-            let label = example["label"]?.stringValue.map { "label " + $0 }
+            let labels = ["label", "twin_label"].map { example[$0]?.stringValue.map { "label " + $0 } }
             let twinSplit = (example["in"] ?? example["twin_split"] ?? example["split"])?.stringValue
             return """
-                <li>\(side(text, twin, caption: [example["split"]?.stringValue, place(example), label]))
-                \(side(twin, text, caption: [twinSplit, place(example["twin_row"])]))</li>
+                <li>\(side(text, twin, caption: [example["split"]?.stringValue, place(example), labels[0]]))
+                \(side(twin, text, caption: [twinSplit, place(example["twin_row"]), labels[1]]))</li>
                 """
         }
         return #"<h3>Examples</h3><ul class="pairs">\#(pairs)</ul>"#

@@ -73,7 +73,7 @@ extension Report {
             <h2>What was compared</h2>
             \(shape.map { shape -> HTML in "<p>The examples are \(shape).</p>" })
             <div class="splits">\(splits)</div>
-            <ul class="notes">\(Self.listItems(notes))</ul>
+            <ul class="notes">\(Self.listItems(notes.filter { !MissingInputNotes.isDetail($0) }))</ul>
             </section>
             """
     }
@@ -110,6 +110,7 @@ extension Report {
         return """
             <section>
             <details class="group"><summary><h2 class="verdict skipped">\(skipped.count) skipped</h2></summary>
+            <ul class="notes">\(Self.listItems(notes.filter(MissingInputNotes.isDetail)))</ul>
             <ul class="skips">\(skipped)</ul>
             </details>
             </section>
