@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 
 from samples import SPEECH, encode_speech, reviews, run_every_job
+from support.models import ModelServer, transcribe_as
 from support.program import REPOSITORY
 from support.server import wait_for
 from support.storage import free_ports
@@ -27,8 +28,10 @@ COMMANDS = {
     "export --project Digits --version v1 --format webdataset --out shards --data service": "shards",
     "export --project Digits --version v1 --format parquet --features whisper-80 --out a.zip --data service": "a.zip",
     "lineage --project Digits --source digits.wav --data service": "webdataset",
-    "measure shards --fail-on none": "duplicates",
+    "measure shards --fail-on none --all": "duplicates",
     "search reviews.parquet --for 'watched this film 17 times'": "film 17 times",
+    "generate --like reviews.parquet --rows train=50,test=10 --out made && ls made": "train",
+    "mapreduce start made --plan plan && ls plan": "plan",
     "audit export --data service": "project",
     "backup --out backup --data service": "backup",
     "restore --from backup --data restored": "restored",
@@ -40,7 +43,7 @@ COMMANDS = {
 
 def test_every_command(system, tmp_path):
     listed = re.findall(r"^  ([a-z]+)  ", system.run("quorum --help"), re.MULTILINE)
-    assert set(listed) == {command.split()[0] for command in COMMANDS} | {"serve", "worker", "job"}
+    assert set(listed) == {command.split()[0] for command in COMMANDS} | {"serve", "worker", "job", "predict"}
 
     encode_speech(system.data / "talk.mp3")
     reviews()[["text"]].drop_duplicates().to_parquet(system.data / "reviews.parquet")
@@ -51,6 +54,9 @@ def test_every_command(system, tmp_path):
         run_every_job(server.create_admin(), tmp_path / "shards")
     for command, expected in COMMANDS.items():
         assert expected in system.run(f"quorum {command} 2>&1"), command
+    with ModelServer(transcribe_as("press one")) as model:
+        system.run(f"quorum predict talk.mp3 --endpoint {model.url} --model tiny --out heard.jsonl")
+    assert "press one" in system.run("cat heard.jsonl")
 
 
 @pytest.fixture

@@ -44,7 +44,7 @@ def test_labeling_a_recording_from_the_printed_link(system, page, tmp_path, reco
         with page.expect_file_chooser() as chooser:
             page.get_by_text("choose files").click()
         chooser.value.set_files(tmp_path / "talk.mp3")
-        expect(page.get_by_role("row", name=re.compile("talk.mp3"))).to_contain_text("ready")
+        expect(page.get_by_role("row", name=re.compile("talk.mp3"))).to_contain_text("Ready")
 
         page.goto(server.url)
         page.get_by_role("link", name="Label").click()
@@ -54,5 +54,5 @@ def test_labeling_a_recording_from_the_printed_link(system, page, tmp_path, reco
 
         page.get_by_label("What do you hear?").fill("press one to record your unavailable message")
         page.keyboard.press("Enter")
-        expect(page.locator("#counter")).to_have_text("1 answer")
+        expect(page.locator("#counter")).to_have_text("1 answer today")
         page.close()
