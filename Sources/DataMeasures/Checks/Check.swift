@@ -53,7 +53,7 @@ struct Measurement: Codable {
     var figures: [Figure] = []
     /// The number of rows that the finding is about, for each split or each of `splitPairs`.
     var extent: [Int] = []
-    /// The checks whose alarm this one only repeats, if theirs is as severe and its `extent` is no smaller.
+    /// The checks whose alarm this one only repeats, if theirs is as severe and explains most of this `extent`.
     var possibleCauses: [String] = []
     /// Lists all rows that the finding is about, on request. Nil if it is not about rows, or in a distributed job.
     var rows: (() -> [FlaggedRow])? = nil

@@ -1,6 +1,6 @@
 extension Measures {
-    /// Whether a cause of so many rows accounts for nine tenths of an alarm's rows.
-    static func explains(_ causeRows: Int, of rows: Int) -> Bool { 10 * causeRows >= 9 * rows }
+    /// Whether a cause of so many rows accounts for three quarters of an alarm's rows.
+    static func explains(_ causeRows: Int, of rows: Int) -> Bool { 4 * causeRows >= 3 * rows }
 
     /// The results of a run, in which each alarm that only repeats another names that as its cause.
     static func results(of findings: [(check: any Check, finding: Finding)]) -> [CheckResult] {
@@ -11,8 +11,10 @@ extension Measures {
         func cause(of id: String) -> String? {
             guard let alarm = alarms[id] else { return nil }
             let found = alarm.possibleCauses.first { other in
-                alarms[other].map { $0.verdict >= alarm.verdict && zip($0.extent, alarm.extent).allSatisfy(explains) }
-                    ?? false
+                guard let cause = alarms[other], cause.verdict >= alarm.verdict else { return false }
+                // Rows of the cause in one pair of splits explain nothing in another.
+                let extents = zip(cause.extent, alarm.extent)
+                return explains(extents.reduce(0) { $0 + min($1.0, $1.1) }, of: extents.reduce(0) { $0 + $1.1 })
             }
             return found.map { cause(of: $0) ?? $0 }
         }

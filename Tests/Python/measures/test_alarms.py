@@ -78,10 +78,12 @@ def test_one_cause_gives_one_alarm_and_a_command_that_repairs_it(tmp_path):
     assert failures(measure(tmp_path / "clean")) == []
 
 
-def test_a_further_near_copy_is_an_alarm_of_its_own(tmp_path):
+def test_further_near_copies_are_an_alarm_of_their_own_if_they_are_many(tmp_path):
     train, test = examples("text", 60, 1), examples("text", 60, 2)
-    train += test[:5] + [row | {"text": row["text"] + " too"} for row in test[5:8]]
-    assert by_id(measure(*split_options(tmp_path, train, test)))["leakage.near_overlap"]["cause"] is None
+    near = [row | {"text": row["text"] + " too"} for row in test[5:8]]
+    for count, cause in ((1, "leakage.exact_overlap"), (3, None)):
+        found = by_id(measure(*split_options(tmp_path, train + test[:5] + near[:count], test)))["leakage.near_overlap"]
+        assert (found["verdict"], found["cause"]) == ("fail", cause)
 
 
 def test_the_page_shows_both_examples_with_what_they_share(tmp_path, new_page):
