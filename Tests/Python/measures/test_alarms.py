@@ -5,6 +5,8 @@ import re
 import shlex
 import subprocess
 
+from playwright.sync_api import expect
+
 from support.browser import faults_of
 from support.measure import measure, run
 from support.program import quorum_binary
@@ -220,3 +222,29 @@ def test_row_numbers_with_gaps_restart_in_each_file_but_shared_identifiers_warn(
     for numbers, expected in ((filtered, "pass"), (range(1, 500, 5), "warn")):
         options = split_options(tmp_path, numbered(1, numbers), numbered(2, numbers[:40]))
         assert verdict("leakage.index", *options) == expected
+
+
+def test_one_duplicate_in_a_small_split_passes_and_two_warn(tmp_path):
+    rows = texts(count=150)
+    for count, expected in ((1, "pass"), (2, "warn")):
+        assert verdict("duplicates.exact", save(rows + rows[:count], tmp_path / "a.jsonl")) == expected
+
+
+def test_grave_terms_in_labeled_texts_warn_from_one_in_a_hundred(tmp_path):
+    for count, expected in ((1, "pass"), (3, "warn")):
+        rows = [row | {"text": row["text"] + " kill yourself" * (number < count)}
+                for number, row in enumerate(examples("text", 200, 1))]
+        assert verdict("content.unsafe", save(rows, tmp_path / "a.jsonl")) == expected
+
+
+def test_the_page_folds_away_why_checks_were_skipped(tmp_path, new_page):
+    rows = examples("text", 60, 1)
+    twin = {"text": rows[0]["text"] + " too", "label": "other"}
+    run(save([*rows, twin], tmp_path / "a.jsonl"), "--html", tmp_path / "report.html")
+    page = new_page(tmp_path.as_uri())
+    page.goto((tmp_path / "report.html").as_uri())
+    expect(page.locator("[id='labels.conflicts'] .pairs")).to_contain_text("label other")
+    reasons = page.get_by_text("inputs that this dataset lacks")
+    expect(reasons).to_be_hidden()
+    page.locator("summary", has_text=re.compile(r"^\d+ skipped")).press("Enter")
+    expect(reasons).to_be_visible()
