@@ -262,29 +262,70 @@ let package = Package(
             swiftSettings: strict
         ),
 
-        // The only module that knows HTTP.
+        // The rules and the JSON that the API and the commands share.
         .target(
             name: "CMarkdown",
             linkerSettings: [.linkedLibrary("cmark-gfm"), .linkedLibrary("cmark-gfm-extensions")]),
         .target(
+            name: "LabelServices",
+            dependencies: [
+                "QuorumCore", "CMarkdown", "Exporter", "LabelStore", "MediaStorage", "OutboundHTTP",
+                .product(name: "Crypto", package: "swift-crypto"),
+                .product(name: "CryptoExtras", package: "swift-crypto"),
+                .product(name: "NIOPosix", package: "swift-nio"),
+            ],
+            swiftSettings: strict
+        ),
+
+        // Jobs, model runs, webhook deliveries, housekeeping and backups.
+        .target(
+            name: "LabelWorker",
+            dependencies: [
+                "QuorumCore", "AudioChunker", "DurableFiles", "Exporter", "FileHashing", "LabelServices", "LabelStore",
+                "MediaStorage", "ModelClient", "OutboundHTTP", "Publishing",
+                .product(name: "AsyncHTTPClient", package: "async-http-client"),
+                .product(name: "Crypto", package: "swift-crypto"),
+                .product(name: "Logging", package: "swift-log"),
+                .product(name: "NIOCore", package: "swift-nio"),
+                .product(name: "NIOHTTP1", package: "swift-nio"),
+                .product(name: "_NIOFileSystem", package: "swift-nio"),
+                .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
+                .product(name: "Subprocess", package: "swift-subprocess"),
+                .product(name: "Tracing", package: "swift-distributed-tracing"),
+                .product(name: "UnixSignals", package: "swift-service-lifecycle"),
+            ],
+            swiftSettings: strict
+        ),
+
+        // Offers recordings to a model's server on this machine.
+        .target(
+            name: "LoopbackAudio",
+            dependencies: [
+                "LabelServices",
+                .product(name: "Hummingbird", package: "hummingbird"),
+                .product(name: "HTTPTypes", package: "swift-http-types"),
+                .product(name: "Logging", package: "swift-log"),
+                .product(name: "NIOCore", package: "swift-nio"),
+            ],
+            swiftSettings: strict
+        ),
+
+        // The HTTP API and the pages.
+        .target(
             name: "LabelServer",
             dependencies: [
-                "QuorumCore", "AudioChunker", "CMarkdown", "Consensus", "DurableFiles", "Exporter",
-                "FileHashing", "LabelStore", "MediaStorage", "ModelClient", "OTLPTracing", "OutboundHTTP", "Publishing",
+                "QuorumCore", "Consensus", "DurableFiles", "Exporter", "FileHashing", "LabelServices", "LabelStore",
+                "LabelWorker", "MediaStorage", "ModelClient", "OTLPTracing", "OutboundHTTP", "Publishing",
                 .product(name: "Hummingbird", package: "hummingbird"),
                 .product(name: "AsyncHTTPClient", package: "async-http-client"),
                 .product(name: "Crypto", package: "swift-crypto"),
-                .product(name: "CryptoExtras", package: "swift-crypto"),
                 .product(name: "HTTPTypes", package: "swift-http-types"),
                 .product(name: "JWTKit", package: "jwt-kit"),
                 .product(name: "Logging", package: "swift-log"),
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
                 .product(name: "_NIOFileSystem", package: "swift-nio"),
                 .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
-                .product(name: "Subprocess", package: "swift-subprocess"),
-                .product(name: "Tracing", package: "swift-distributed-tracing"),
                 .product(name: "UnixSignals", package: "swift-service-lifecycle"),
             ],
             swiftSettings: strict
@@ -296,8 +337,8 @@ let package = Package(
             dependencies: [
                 "QuorumCore", "AudioChunker", "AudioMeasures", "BoundedMemory", "Consensus", "CSystemCalls",
                 "DataGenerator", "DataMeasures",
-                "DatasetReader", "Exporter", "Importer", "LabelServer", "LabelStore", "MapReduce", "MediaStorage",
-                "ModelClient", "OTLPTracing", "Publishing", "TableIO",
+                "DatasetReader", "Exporter", "Importer", "LabelServer", "LabelServices", "LabelStore", "LabelWorker",
+                "LoopbackAudio", "MapReduce", "MediaStorage", "ModelClient", "OTLPTracing", "Publishing", "TableIO",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "Logging", package: "swift-log"),
                 .product(name: "Yams", package: "Yams"),
@@ -352,7 +393,8 @@ let package = Package(
         .testTarget(
             name: "LabelServerTests",
             dependencies: [
-                "QuorumCore", "Consensus", "LabelServer", "LabelStore", "MediaStorage", "OutboundHTTP", "quorum",
+                "QuorumCore", "Consensus", "LabelServer", "LabelServices", "LabelStore", "LabelWorker", "MediaStorage",
+                "OutboundHTTP", "quorum",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "Crypto", package: "swift-crypto"),
                 .product(name: "CryptoExtras", package: "swift-crypto"),

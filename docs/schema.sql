@@ -1,4 +1,4 @@
--- The current database schema, generated from the migrations in Sources/LabelStore/Schema. Do not edit it.
+-- The current database schema, generated from the migrations in Sources/LabelStore/Migrations. Do not edit it.
 -- Regenerate it with: make generate
 --
 -- This is the SQLite dialect. PostgreSQL has BIGINT for INTEGER, DOUBLE PRECISION for REAL and identity columns

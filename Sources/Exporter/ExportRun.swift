@@ -81,7 +81,7 @@ struct ExportRun {
     func checkNothingWasErased() async throws(ExportError) {
         let current: DatasetVersion
         do {
-            current = try await store.version(version.id)
+            current = try await store.versions.version(version.id)
         } catch {
             throw ExportError(store: error)
         }

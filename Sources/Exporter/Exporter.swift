@@ -23,7 +23,7 @@ package enum Exporter {
         try options.validate()
         let (version, project): (DatasetVersion, Project)
         do {
-            (version, project) = try await (store.version(id), store.project(of: id))
+            (version, project) = try await (store.versions.version(id), store.versions.project(of: id))
         } catch {
             throw ExportError(store: error)
         }

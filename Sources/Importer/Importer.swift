@@ -41,7 +41,7 @@ package struct Importer: Sendable {
         var rows = 0
         var seenItems = SeenItems()
         let leftOut = try await forEachBatch(of: path, named: name ?? path, format) { items in
-            try await store.check(items, into: project, &seenItems)
+            try await store.sources.check(items, into: project, &seenItems)
             rows += items.count
         }
         guard rows > 0 else {
@@ -71,7 +71,7 @@ package struct Importer: Sendable {
         var importedRows = 0
         do {
             _ = try await forEachBatch(of: path, named: name ?? path, format) { items in
-                counts += try await store.add(items, from: file, to: project.id, by: actor, at: now())
+                counts += try await store.sources.add(items, from: file, to: project.id, by: actor, at: now())
                 importedRows += items.count
                 progress(Double(importedRows) / Double(check.rows))
             }
@@ -96,7 +96,7 @@ package struct Importer: Sendable {
         let format = try Self.format(of: path, format)
         var recordings: RecordingIndex?
         if case .labelStudio = format, project.kind.medium == .audio {
-            recordings = RecordingIndex(tasks: try await store.recordingTasks(in: project.id))
+            recordings = RecordingIndex(tasks: try await store.sources.recordingTasks(in: project.id))
         }
         let batches = ItemBatches(
             try Self.reader(of: path, named: name, format, for: project, settings, recordings: recordings),

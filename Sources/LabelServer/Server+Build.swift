@@ -1,5 +1,7 @@
 package import Hummingbird
+import LabelServices
 package import LabelStore
+import LabelWorker
 package import Logging
 package import MediaStorage
 import NIOCore
@@ -14,64 +16,23 @@ package func buildApplication(
     _ settings: ServerSettings, store: LabelStore, media: any MediaStore, setUp: SetupService,
     spans: SpanQueue? = nil, logger: Logger, onRunning: @escaping @Sendable (Int) -> Void = { _ in }
 ) -> some ApplicationProtocol {
-    let data = DataDirectory(path: settings.data)
+    let data = DataDirectory(path: settings.work.data)
     let blobs = BlobStore(data: data, media: media, store: store)
-    let jobs = JobRunner(settings: settings, data: data, media: media, blobs: blobs, store: store, logger: logger)
-    let modelRuns = ModelRunner(settings: settings, store: store, media: media, logger: logger)
-    let housekeeping = buildHousekeeping(
-        settings, store: store, data: data, media: media, blobs: blobs, logger: logger)
-    // Apart from the other maintenance tasks, which a large project would hold up for minutes.
-    let batchedWork = Housekeeping(
-        tasks: [BatchedWork.relabelings(in: store), BatchedWork.copies(in: store)], interval: BatchedWork.interval,
-        logger: logger)
+    let work = BackgroundWork(settings.work, store: store, media: media, logger: logger)
     let feed = ProjectFeed(store: store, timing: settings.feedTiming, logger: logger)
-    let webhookSender = WebhookSender(
-        store: store, client: WebhookClient(allowsPrivate: settings.allowsPrivateWebhooks), logger: logger)
     let metrics = RequestMetrics()
     let controllers = buildControllers(
         settings, store: store, setUp: setUp, data: data, media: media, blobs: blobs, feed: feed,
-        metrics: metrics, spans: spans, logger: logger
-    ) {
-        jobs.wake()
-        modelRuns.wake()
-    }
+        metrics: metrics, spans: spans, logger: logger, onJobQueued: work.wake)
     let router = buildRouter(
         settings, store: store, controllers: controllers, metrics: metrics, isTracing: spans != nil)
     return Application(
         responder: TusMethodOverride(next: router.buildResponder()),
         server: .http1(configuration: .init(idleTimeout: .seconds(75))),
         configuration: ApplicationConfiguration(address: .hostname(settings.host, port: settings.port)),
-        services: settings.workers > 0
-            ? [jobs, modelRuns, housekeeping, batchedWork, feed, webhookSender] : [housekeeping, batchedWork, feed],
+        services: work.services + [feed],
         onServerRunning: { channel in onRunning(channel.localAddress?.port ?? settings.port) },
         logger: logger)
-}
-
-/// Assembles the maintenance tasks. A server without workers only maintains its data folder, the revocation log and the
-/// ownership marker.
-func buildHousekeeping(
-    _ settings: ServerSettings, store: LabelStore, data: DataDirectory, media: any MediaStore, blobs: BlobStore,
-    logger: Logger
-) -> Housekeeping {
-    let isWorker = settings.workers > 0
-    // Every process runs these, because it may be the only one that uses its data folder.
-    var tasks: [any MaintenanceTask] = [
-        UploadSweep(store: store, data: data), WorkFolderSweep(store: store, data: data),
-        RevocationSync(store: store, files: RevocationFiles(media, data), logger: logger),
-    ]
-    if isWorker {
-        tasks += [
-            ExpiredLinkSweep(store: store),
-            RetentionSweep(store: store), UnfinishedVersionSweep(store: store), ProjectPurge(store: store),
-            ErasedFileSweep(store: store, media: media, blobs: blobs, data: data), MultipartUploadSweep(media: media),
-        ]
-    }
-    tasks.append(
-        OrphanedFileSweep(
-            store: store, media: media, blobs: blobs,
-            owner: settings.owner(store: store, media: media, data: data, blobs: blobs),
-            age: isWorker ? settings.orphanGracePeriod : nil, logger: logger))
-    return Housekeeping(tasks: tasks, interval: settings.housekeepingInterval, logger: logger)
 }
 
 /// Routes the pages and the controllers' endpoints through the middleware.
@@ -83,7 +44,7 @@ func buildRouter(
     let router = Router(context: BaseRequestContext.self, options: .autoGenerateHeadEndpoints)
     if isTracing { router.add(middleware: TracingMiddleware()) }
     router.addMiddleware {
-        SecurityHeaders(mediaOrigin: settings.media.publicOrigin)
+        SecurityHeaders(mediaOrigin: settings.work.media.publicOrigin)
         RequestLog()
         RequestMetricsMiddleware(metrics: metrics)
         TusMiddleware()
@@ -115,11 +76,11 @@ func buildControllers(
     let resumable = ResumableUploads(
         store: store, data: data, blobs: blobs, limit: limit, lifetime: settings.uploadLifetime,
         onJobQueued: onJobQueued)
-    let imports = ImportService(settings, store: store, data: data, logger: logger)
+    let imports = ImportService(settings.work, limit: limit, store: store, data: data, logger: logger)
     let labeling = LabelingService(store: store, lease: settings.lease)
     let contexts = ContextService(store: store)
     let cuts = CutService(
-        store: store, contexts: contexts, recutter: Recutter(settings, data: data, media: media, logger: logger))
+        store: store, contexts: contexts, recutter: Recutter(settings.work, data: data, media: media, logger: logger))
     let search = TaskSearchService(store: store)
     let versions = VersionService(store: store, onJobQueued: onJobQueued, parseGate: settings.parseGate)
     let openID = settings.openID.map {
@@ -156,14 +117,14 @@ func buildControllers(
         TaskController(labeling: labeling, files: mediaFiles),
         CutController(contexts: contexts, cuts: cuts, files: mediaFiles),
         TaskSearchController(search: search),
-        LookupController(lookups: LookupService(settings, search: search, data: data, logger: logger)),
+        LookupController(lookups: LookupService(settings.work, search: search, data: data, logger: logger)),
         FlagController(flags: FlagService(store: store)),
         AdjudicationController(adjudication: AdjudicationService(store: store)),
         SpotCheckController(checks: SpotCheckService(store: store)),
         GroupController(groups: GroupService(store: store)),
         AcceptanceController(acceptances: AcceptanceService(store: store)),
         QualityController(service: QualityService(store: store)),
-        ModelController(models: ModelService(settings, store: store, onRunQueued: onJobQueued), files: mediaFiles),
+        ModelController(models: ModelService(settings.work, store: store, onRunQueued: onJobQueued), files: mediaFiles),
         RetrainingController(store: store),
         ModelReportController(service: ModelReportService(store: store)),
         PlanningController(planning: PlanningService(store: store)),
@@ -174,7 +135,7 @@ func buildControllers(
         ExportController(versions: versions),
         ArchiveController(versions: versions, media: mediaFiles.media),
         ResultController(versions: versions, files: mediaFiles),
-        WebhookController(webhooks: WebhookService(store: store, allowsPrivate: settings.allowsPrivateWebhooks)),
+        WebhookController(webhooks: WebhookService(store: store, allowsPrivate: settings.work.allowsPrivateWebhooks)),
     ]
     return controllers + [OpenAPIController(describing: controllers)]
 }

@@ -1,5 +1,8 @@
+import Glibc
 import Hummingbird
-package import LabelStore
+import LabelServices
+import LabelStore
+import LabelWorker
 package import Logging
 import MediaStorage
 import NIOCore
@@ -19,16 +22,16 @@ package enum Server {
         announce: @escaping @Sendable (ServerAddress) -> Void
     ) async throws {
         OpenFileLimit.raise()
-        let data = DataDirectory(path: settings.data)
+        let data = DataDirectory(path: settings.work.data)
         try prepare(settings)
-        let lock = try DataLock(data, as: settings.database == nil ? .soleServer : .server)
+        let lock = try DataLock(data, as: settings.work.database == nil ? .soleServer : .server)
         defer { withExtendedLifetime(lock) {} }
-        let database = try await LabelStore.open(settings.location)
-        let media = settings.openMedia()
+        let database = try await LabelStore.open(settings.work.location)
+        let media = settings.work.openMedia()
         let revocations = RevocationFiles(media, data)
         let store = database.publishingRevocations(to: revocations)
         do {
-            try await settings.validateMedia(with: store, media: media)
+            try await settings.work.validateMedia(with: store, media: media)
             try await RevocationSync(store: store, files: revocations, logger: logger).reconcileAtStartup()
             await media.logIfInaccessible(to: logger)
             try await serve(
@@ -44,7 +47,7 @@ package enum Server {
 
     /// Creates the data folder.
     package static func prepare(_ settings: ServerSettings) throws {
-        try DataDirectory(path: settings.data).prepare()
+        try DataDirectory(path: settings.work.data).prepare()
     }
 
     private static func serve(
@@ -60,14 +63,29 @@ package enum Server {
         }
         var configuration = ServiceGroupConfiguration(
             services: [application], gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)
-        configuration.maximumGracefulShutdownDuration = settings.shutdownDeadline
+        configuration.maximumGracefulShutdownDuration = settings.work.shutdownDeadline
         configuration.maximumCancellationDuration = .seconds(10)
         try await ServiceGroup(configuration: configuration).run()
     }
 }
 
-extension ServerSettings {
-    package var location: StoreLocation {
-        database.map { .postgres(url: $0) } ?? .sqlite(path: DataDirectory(path: data).database)
+extension ServerError {
+    /// Explains why the server cannot listen on its address, or else what stopped it.
+    fileprivate init(_ error: any Error, settings: ServerSettings) {
+        switch error {
+        case let error as IOError where error.errnoCode == EADDRINUSE:
+            self.init(
+                .addressInUse,
+                "Port \(settings.port) of \(settings.host) is in use by another program; "
+                    + "stop that program, or choose another port with --port.")
+        case let error as IOError where error.errnoCode == EACCES:
+            self.init(
+                .address, "This user may not bind port \(settings.port); choose one above 1023 with --port.")
+        case let error as IOError where error.errnoCode == EADDRNOTAVAIL:
+            self.init(.address, "\(settings.host) is not an address of this machine; give another with --host.")
+        case is SocketAddressError.UnknownHost:
+            self.init(.address, "\(settings.host) is not a known host; give an address of this machine with --host.")
+        default: self.init(error)
+        }
     }
 }

@@ -1,10 +1,7 @@
-internal import QuorumCore
-internal import Tracing
-
-/// The database of users, projects, sources, tasks, answers and versions.
+/// The database, as one store for each of its parts.
 ///
-/// Each method is one transaction unless it says otherwise. Schema constraints enforce the invariants, such as a task's
-/// answer limit and one answer per annotator; see docs/schema.sql. The caller always supplies the current time.
+/// Each method of a store is one transaction unless it says otherwise. Schema constraints enforce the invariants, such
+/// as a task's answer limit and one answer per annotator; see docs/schema.sql. The caller supplies the current time.
 ///
 /// Terms used throughout this module:
 ///
@@ -16,22 +13,27 @@ internal import Tracing
 /// - A *gold* task has a known correct answer and is used to grade annotators.
 /// - An answer is *set aside* if it is excluded from the vote because its annotator was paused.
 /// - *Freezing* creates a *version*: an immutable snapshot of the settled tasks, divided into splits.
-package final class LabelStore: Sendable {
-    let engine: any Engine
-    /// Held while a version is being frozen.
-    let freezeLock: KeyedLock
-    /// Where revocations are published. If nil, another process publishes them later.
-    let revocationLog: (any RevocationLog)?
+package struct LabelStore: Sendable {
+    let database: StoreDatabase
 
-    private init(engine: any Engine, freezeLock: KeyedLock = KeyedLock(), revocationLog: (any RevocationLog)? = nil) {
-        self.engine = engine
-        self.freezeLock = freezeLock
-        self.revocationLog = revocationLog
-    }
+    package var accounts: AccountStore { AccountStore(database: database) }
+    package var projects: ProjectStore { ProjectStore(database: database) }
+    package var sources: SourceStore { SourceStore(database: database) }
+    package var labeling: LabelingStore { LabelingStore(database: database) }
+    package var review: ReviewStore { ReviewStore(database: database) }
+    package var statistics: StatisticsStore { StatisticsStore(database: database) }
+    package var versions: VersionStore { VersionStore(database: database) }
+    package var jobs: JobStore { JobStore(database: database) }
+    package var models: ModelStore { ModelStore(database: database) }
+    package var webhooks: WebhookStore { WebhookStore(database: database) }
+    package var erasure: ErasureStore { ErasureStore(database: database) }
+    package var audit: AuditStore { AuditStore(database: database) }
 
     /// Returns a store on the same database that publishes each revocation to `revocationLog` before returning.
     package func publishingRevocations(to revocationLog: any RevocationLog) -> LabelStore {
-        LabelStore(engine: engine, freezeLock: freezeLock, revocationLog: revocationLog)
+        var database = database
+        database.revocationLog = revocationLog
+        return LabelStore(database: database)
     }
 
     /// Opens the database.
@@ -53,62 +55,27 @@ package final class LabelStore: Sendable {
             await engine.close()
             throw error
         }
-        return LabelStore(engine: engine)
+        return LabelStore(database: StoreDatabase(engine: engine))
     }
 
     /// - Parameter intoOneFile: Whether to checkpoint an SQLite database so that its main file can be copied alone.
     ///   Avoid this while another process uses the database, because it blocks writers.
     package func close(intoOneFile: Bool = false) async {
-        if intoOneFile { await engine.checkpoint() }
-        await engine.close()
+        if intoOneFile { await database.engine.checkpoint() }
+        await database.engine.close()
     }
 
-    /// Runs `body` in a read-only transaction.
+    /// Writes a consistent snapshot of a live database, of any schema, to a new file.
     ///
-    /// - Parameter operation: The name of the tracing span. Defaults to the calling method.
-    func read<Value: Sendable>(
-        operation: StaticString = #function, _ body: @escaping @Sendable (any Connection) throws(StoreError) -> Value
-    ) async throws(StoreError) -> Value {
-        let span = span(operation)
-        defer { span?.end() }
-        do throws(StoreError) {
-            return try await engine.read(body)
-        } catch {
-            span?.setStatus(SpanStatus(code: .error))
-            throw error
-        }
+    /// - Throws: `.invalid` for PostgreSQL, which is backed up with pg_dump.
+    package static func copy(_ location: StoreLocation, to path: String) async throws(StoreError) {
+        try await location.withEngine { (engine) throws(StoreError) in try await engine.copy(to: path) }
     }
 
-    /// Runs `body` in a write transaction, which may be retried.
+    /// Checks for corrupt pages, corrupt indexes and dangling foreign keys.
     ///
-    /// During a request with an idempotency key, the same transaction marks that request as applied.
-    @discardableResult
-    func write<Value: Sendable>(
-        operation: StaticString = #function, _ body: @escaping @Sendable (any Connection) throws(StoreError) -> Value
-    ) async throws(StoreError) -> Value {
-        let span = span(operation)
-        defer { span?.end() }
-        do throws(StoreError) {
-            guard let request = IdempotentRequest.current else { return try await engine.write(body) }
-            return try await engine.write { (db) throws(StoreError) in
-                try db.markApplied(request)
-                return try body(db)
-            }
-        } catch {
-            span?.setStatus(SpanStatus(code: .error))
-            throw error
-        }
-    }
-
-    /// Starts a span for a transaction. Returns nil outside a trace, for example when a worker polls for jobs.
-    private func span(_ operation: StaticString) -> (any Span)? {
-        guard let context = InstrumentationContext.current else { return nil }
-        let name = operation.description.prefix { $0 != "(" }
-        let span = startSpan("store \(name)", context: context, ofKind: .client)
-        span.updateAttributes {
-            $0["db.system.name"] = engine.dialect.hasSingleWriter ? "sqlite" : "postgresql"
-            $0["db.operation.name"] = String(name)
-        }
-        return span
+    /// - Returns: The database's error messages, or an empty array if it is intact.
+    package func checkIntegrity() async throws(StoreError) -> [String] {
+        try await database.engine.checkIntegrity()
     }
 }

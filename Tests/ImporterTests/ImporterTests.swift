@@ -121,7 +121,7 @@ struct ImporterTests {
             await expectError(row: 4501, field: "id", mentioning: "\"7\"") { _ = try await fixture.add(path) }
             #expect(try await fixture.tasks().isEmpty)
 
-            _ = try await fixture.store.createUser(
+            _ = try await fixture.store.accounts.createUser(
                 name: "stranger", passwordHash: "hash", role: .member, by: UserID(1), at: ImportFixture.now)
             let answers = (0..<4500).map { "\($0),Text \($0).,ann,positive" } + ["4500,Text.,stranger,positive"]
             let past = try fixture.write(

@@ -32,7 +32,7 @@ struct LabelStudioTests {
         try await ImportFixture.with { fixture in
             let counts = try await fixture.add(fixturePath("snapshot"))
             #expect((counts.items, counts.predictions, counts.annotations) == (3, 1, 4))
-            let names = try await fixture.store.users().map(\.name)
+            let names = try await fixture.store.accounts.users().map(\.name)
             #expect(names.contains("ann@example.com"))
         }
     }

@@ -4,6 +4,8 @@ import QuorumCore
 import Testing
 
 @testable import LabelServer
+@testable import LabelServices
+@testable import LabelWorker
 
 /// Calls every endpoint as every kind of user, in their own project and in another one.
 @Suite struct AccessMatrixTests {

@@ -2,6 +2,8 @@ import QuorumCore
 import Testing
 
 @testable import LabelServer
+@testable import LabelServices
+@testable import LabelWorker
 
 /// Restates every endpoint's access rule, so that widening one by accident fails a test.
 @Suite struct AccessRulesTests {

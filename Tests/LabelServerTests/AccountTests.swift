@@ -5,6 +5,8 @@ import QuorumCore
 import Testing
 
 @testable import LabelServer
+@testable import LabelServices
+@testable import LabelWorker
 
 @Suite struct AccountTests {
     @Test func setUpWorksOnceAndOnlyWithItsToken() async throws {

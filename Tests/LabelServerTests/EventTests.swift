@@ -6,6 +6,8 @@ import QuorumCore
 import Testing
 
 @testable import LabelServer
+@testable import LabelServices
+@testable import LabelWorker
 
 /// The server-sent events of a project.
 @Suite struct EventTests {

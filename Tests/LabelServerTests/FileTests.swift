@@ -3,6 +3,8 @@ import HTTPTypes
 import Testing
 
 @testable import LabelServer
+@testable import LabelServices
+@testable import LabelWorker
 
 @Suite struct FileTests {
     @Test func abandonedWorkFoldersAreRemoved() async throws {

@@ -3,6 +3,8 @@ import QuorumCore
 import Testing
 
 @testable import LabelServer
+@testable import LabelServices
+@testable import LabelWorker
 
 /// Verification of OpenID Connect ID tokens.
 @Suite struct IDTokenTests {

@@ -3,6 +3,8 @@ import Hummingbird
 import Testing
 
 @testable import LabelServer
+@testable import LabelServices
+@testable import LabelWorker
 
 /// POSTs with an `Idempotency-Key`.
 @Suite struct IdempotencyTests {

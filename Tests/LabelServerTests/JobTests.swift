@@ -1,5 +1,6 @@
 import Foundation
 import LabelServer
+import LabelWorker
 import Testing
 
 /// Jobs whose child process fails, crashes or hangs.
@@ -15,8 +16,8 @@ import Testing
         defer { program.remove() }
         try await TestServer.run(
             configure: {
-                $0.executable = program.path
-                $0.jobRetryDelay = .milliseconds(1)
+                $0.work.executable = program.path
+                $0.work.jobRetryDelay = .milliseconds(1)
             },
             asAdmin: { admin in
                 let project = try await admin.project()
@@ -38,7 +39,7 @@ import Testing
         let program = try StubExecutable("echo $$ > \"$0.process\"; exec sleep 600")
         defer { program.remove() }
         try await TestServer.run(
-            configure: { $0.executable = program.path },
+            configure: { $0.work.executable = program.path },
             asAdmin: { admin in
                 let project = try await admin.project()
                 _ = try await admin.upload(WaveFile.tones([1], pause: 0.5), as: "a.wav", to: project)
@@ -54,8 +55,8 @@ import Testing
         defer { program.remove() }
         try await TestServer.run(
             configure: {
-                $0.executable = program.path
-                $0.workers = 1
+                $0.work.executable = program.path
+                $0.work.workers = 1
             },
             asAdmin: { admin in
                 let project = try await admin.project()

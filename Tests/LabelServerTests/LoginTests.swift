@@ -5,6 +5,8 @@ import QuorumCore
 import Testing
 
 @testable import LabelServer
+@testable import LabelServices
+@testable import LabelWorker
 
 /// The parts of single sign-on that need no running provider. `test_oidc.py` covers the rest.
 @Suite struct LoginTests {

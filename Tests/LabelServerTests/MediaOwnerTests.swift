@@ -7,6 +7,8 @@ import Synchronization
 import Testing
 
 @testable import LabelServer
+@testable import LabelServices
+@testable import LabelWorker
 
 @Suite("Storage ownership")
 struct MediaOwnerTests {
@@ -19,7 +21,7 @@ struct MediaOwnerTests {
         /// - Parameter mediaPath: The storage folder, relative to `root`.
         init(_ name: String, in root: URL, mediaPath: String = "files") async throws {
             folder = root.appending(path: name).path
-            try Server.prepare(ServerSettings(data: folder, pages: nil, executable: "/none"))
+            try Server.prepare(ServerSettings(work: WorkerSettings(data: folder, executable: "/none"), pages: nil))
             store = try await LabelStore.open(.sqlite(path: "\(folder)/quorum.sqlite"))
             media = FolderMediaStore(path: root.appending(path: mediaPath).path)
         }
@@ -136,9 +138,9 @@ struct MediaOwnerTests {
         try await withRoot { root in
             let deployment = try await Deployment("a", in: root)
             _ = try await deployment.owner.renewOrClaim(surveying: false)
-            let known = try #require(try await deployment.store.ownershipRecord())
+            let known = try #require(try await deployment.store.sources.ownershipRecord())
             let before = try deployment.marker
-            try await deployment.store.prepareOwnershipMarker(
+            try await deployment.store.sources.prepareOwnershipMarker(
                 known.deployment, at: known.location, token: "the next one", isTakeover: false, at: .now)
             if isWritten {
                 let text = String(decoding: before, as: UTF8.self)

@@ -5,6 +5,8 @@ import QuorumCore
 import Testing
 
 @testable import LabelServer
+@testable import LabelServices
+@testable import LabelWorker
 
 /// Daily statistics of a model's predictions.
 @Suite struct ModelStatisticsTests {

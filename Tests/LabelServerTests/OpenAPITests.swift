@@ -4,6 +4,8 @@ import NIOCore
 import Testing
 
 @testable import LabelServer
+@testable import LabelServices
+@testable import LabelWorker
 
 /// The OpenAPI document matches the endpoints that are served.
 @Suite struct OpenAPITests {

@@ -3,6 +3,8 @@ import HTTPTypes
 import Testing
 
 @testable import LabelServer
+@testable import LabelServices
+@testable import LabelWorker
 
 /// Metrics and request IDs.
 @Suite struct OperationsTests {

@@ -4,6 +4,8 @@ import QuorumCore
 import Testing
 
 @testable import LabelServer
+@testable import LabelServices
+@testable import LabelWorker
 
 /// Changing one's own password.
 @Suite struct PasswordTests {
@@ -52,9 +54,9 @@ import Testing
         try await TestServer.run(asAdmin: { admin in
             let store = try await LabelStore.open(.sqlite(path: DataDirectory(path: admin.data).database))
             let identity = ExternalIdentity(issuer: "https://login.example.org", subject: "1")
-            let user = try await store.signUp(identity, named: "Cy", at: .now)
+            let user = try await store.accounts.signUp(identity, named: "Cy", at: .now)
             let session = Secret()
-            try await store.createSession(
+            try await store.accounts.createSession(
                 tokenHash: session.hash, user: user.id, expiresAt: .now.advanced(by: .seconds(600)), at: .now)
             await store.close()
             let cy = admin.with(token: session.text)

@@ -7,6 +7,8 @@ import QuorumCore
 import Testing
 
 @testable import LabelServer
+@testable import LabelServices
+@testable import LabelWorker
 
 /// Conformance to the tus 1.0 specification. `test_uploads.py` tests the same with the official client.
 @Suite struct ResumableUploadTests {

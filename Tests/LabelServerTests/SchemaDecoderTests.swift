@@ -3,6 +3,8 @@ import QuorumCore
 import Testing
 
 @testable import LabelServer
+@testable import LabelServices
+@testable import LabelWorker
 
 @Suite struct SchemaDecoderTests {
     private struct Example: Codable, ConstrainedSchema {

@@ -1,6 +1,8 @@
 import Testing
 
 @testable import LabelServer
+@testable import LabelServices
+@testable import LabelWorker
 
 struct ServerAddressTests {
     @Test(arguments: [

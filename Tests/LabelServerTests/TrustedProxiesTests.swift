@@ -3,6 +3,8 @@ import LabelStore
 import Testing
 
 @testable import LabelServer
+@testable import LabelServices
+@testable import LabelWorker
 
 /// Determining the client address behind reverse proxies.
 @Suite struct TrustedProxiesTests {

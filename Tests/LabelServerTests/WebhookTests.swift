@@ -3,6 +3,8 @@ import QuorumCore
 import Testing
 
 @testable import LabelServer
+@testable import LabelServices
+@testable import LabelWorker
 @testable import OutboundHTTP
 
 /// Validation of webhook URLs, and message signatures.

@@ -12,18 +12,18 @@ struct AdjudicationStoreTests {
         for (person, answer) in zip(world.people, ["Hello world", "hullo world", "yellow whirl"]) {
             try await world.answer(person, answer)
         }
-        #expect(try await store.task(world.tasks[0].id).task.state == .contested)
+        #expect(try await store.review.task(world.tasks[0].id).task.state == .contested)
         return world
     }
 
     private func queue(_ world: World, _ expert: User) async throws -> [ContestedTask] {
-        try await world.store.contestedTasks(in: world.project.id, for: expert.id, after: nil, limit: 10)
+        try await world.store.review.contestedTasks(in: world.project.id, for: expert.id, after: nil, limit: 10)
     }
 
     private func act(
         _ world: World, _ verdict: AdjudicationInput.Verdict, by expert: User? = nil, errors: [String] = []
     ) async throws -> AdjudicationOutcome {
-        try await world.store.adjudicate(
+        try await world.store.review.adjudicate(
             world.tasks[0].id, by: (expert ?? world.admin).id,
             AdjudicationInput(verdict, errors: errors, note: "heard twice"),
             at: World.now)
@@ -39,13 +39,13 @@ struct AdjudicationStoreTests {
             #expect(outcome.taskState == .settled)
             #expect(outcome.adjudication.errors == ["word misheard"])
             #expect(outcome.adjudication.note == "heard twice")
-            let consensus = try #require(try await store.task(world.tasks[0].id).consensus)
+            let consensus = try #require(try await store.review.task(world.tasks[0].id).consensus)
             #expect(consensus.label == "Hello world")
             #expect(consensus.method == ConsensusLabel.adjudicated)
             #expect(consensus.support == 1)
             #expect(consensus.votes == 3)
             #expect(try await queue(world, world.admin).isEmpty)
-            #expect(try await store.contestedCount(in: world.project.id) == 0)
+            #expect(try await store.review.contestedCount(in: world.project.id) == 0)
             await expectRefusal(.taskClosed) { _ = try await act(world, .discard) }
         }
     }
@@ -56,16 +56,18 @@ struct AdjudicationStoreTests {
             let world = try await contested(in: store)
             let decision = try await act(world, .write("Mellow word")).adjudication
             let version = try await world.freeze(ratios: SplitRatios(train: 1, validation: 0, test: 0))
-            let example = try #require(try await store.examples(of: version.id, after: -1, limit: 9).first)
+            let example = try #require(try await store.versions.examples(of: version.id, after: -1, limit: 9).first)
             #expect(example.label.label == "Mellow word")
             #expect(example.label.method == ConsensusLabel.adjudicated)
             #expect(example.label.support == 0)
             #expect(
-                try await store.adjudications(of: version.id, tasks: [world.tasks[0].id]).map(\.id) == [decision.id])
+                try await store.versions.adjudications(of: version.id, tasks: [world.tasks[0].id]).map(\.id) == [
+                    decision.id
+                ])
             // Undoing the decision does not change the version.
-            _ = try await store.undoAdjudication(decision.id, by: world.admin.id, at: World.now)
-            #expect(try await store.examples(of: version.id, after: -1, limit: 9).first == example)
-            #expect(try await store.task(world.tasks[0].id).task.state == .contested)
+            _ = try await store.review.undoAdjudication(decision.id, by: world.admin.id, at: World.now)
+            #expect(try await store.versions.examples(of: version.id, after: -1, limit: 9).first == example)
+            #expect(try await store.review.task(world.tasks[0].id).task.state == .contested)
             await expectRefusal(.conflict) { _ = try await world.freeze(seed: 9) }
         }
     }
@@ -74,7 +76,7 @@ struct AdjudicationStoreTests {
     func twoExperts(database: Database) async throws {
         try await database.withStore { store in
             let world = try await contested(in: store, experts: 2)
-            let other = try await store.createUser(
+            let other = try await store.accounts.createUser(
                 name: "Grace", passwordHash: "hash", role: .admin, by: world.admin.id, at: World.now)
             let first = try await act(world, .write("Hello, world!"))
             #expect(first.taskState == .contested)
@@ -84,11 +86,11 @@ struct AdjudicationStoreTests {
             #expect(seen.history.isEmpty)
             await expectRefusal(.conflict, mentioning: "already") { _ = try await act(world, .discard) }
             #expect(try await act(world, .write("yellow whirl"), by: other).taskState == .contested)
-            let theirs = try await store.adjudications(in: world.project.id, by: other.id, limit: 9)
-            _ = try await store.undoAdjudication(theirs[0].id, by: other.id, at: World.now)
+            let theirs = try await store.review.adjudications(in: world.project.id, by: other.id, limit: 9)
+            _ = try await store.review.undoAdjudication(theirs[0].id, by: other.id, at: World.now)
             #expect(try await act(world, .write("hello world"), by: other).taskState == .settled)
             let version = try await world.freeze()
-            #expect(try await store.adjudications(of: version.id, tasks: [world.tasks[0].id]).count == 2)
+            #expect(try await store.versions.adjudications(of: version.id, tasks: [world.tasks[0].id]).count == 2)
         }
     }
 
@@ -103,7 +105,7 @@ struct AdjudicationStoreTests {
             try await world.answer(world.people[3], "hello world")
             #expect(try await world.answer(world.people[4], "hello world")?.taskState == .settled)
             await expectRefusal(.conflict, mentioning: "More people") {
-                _ = try await store.undoAdjudication(outcome.adjudication.id, by: world.admin.id, at: World.now)
+                _ = try await store.review.undoAdjudication(outcome.adjudication.id, by: world.admin.id, at: World.now)
             }
         }
     }
@@ -121,7 +123,7 @@ struct AdjudicationStoreTests {
             try await world.answer(world.people[3], "a may bee")
             let last = try await world.answer(world.people[4], "hay may b")
             #expect(last?.taskState == .settled)
-            #expect(try await store.task(world.tasks[0].id).consensus?.label == "a may b")
+            #expect(try await store.review.task(world.tasks[0].id).consensus?.label == "a may b")
         }
     }
 
@@ -131,13 +133,13 @@ struct AdjudicationStoreTests {
             let world = try await contested(in: store)
             let outcome = try await act(world, .moreVotes(2))
             #expect(outcome.taskState == .open)
-            let undone = try await store.undoAdjudication(
+            let undone = try await store.review.undoAdjudication(
                 outcome.adjudication.id, by: world.admin.id, at: World.now)
             #expect(undone.taskState == .contested)
             #expect(try await world.serve(world.people[4]) == nil)
             #expect(try await queue(world, world.admin)[0].history.map(\.action) == [.moreVotes])
             await expectRefusal(.conflict, mentioning: "already") {
-                _ = try await store.undoAdjudication(outcome.adjudication.id, by: world.admin.id, at: World.now)
+                _ = try await store.review.undoAdjudication(outcome.adjudication.id, by: world.admin.id, at: World.now)
             }
         }
     }
@@ -148,16 +150,16 @@ struct AdjudicationStoreTests {
             let world = try await contested(in: store)
             let outcome = try await act(world, .discard)
             #expect(outcome.taskState == .discarded)
-            let listed = try await store.tasks(in: world.project.id, state: .discarded, after: nil, limit: 9)
+            let listed = try await store.review.tasks(in: world.project.id, state: .discarded, after: nil, limit: 9)
             #expect(listed.map(\.task.id) == [world.tasks[0].id])
-            #expect(try await store.tasks(in: world.project.id, state: .contested, after: nil, limit: 9).isEmpty)
-            #expect(try await store.progress(of: world.project.id).tasks == [.discarded: 1])
+            #expect(try await store.review.tasks(in: world.project.id, state: .contested, after: nil, limit: 9).isEmpty)
+            #expect(try await store.statistics.progress(of: world.project.id).tasks == [.discarded: 1])
             await expectRefusal(.conflict) { _ = try await world.freeze() }
-            _ = try await store.undoAdjudication(outcome.adjudication.id, by: world.admin.id, at: World.now)
+            _ = try await store.review.undoAdjudication(outcome.adjudication.id, by: world.admin.id, at: World.now)
             #expect(try await queue(world, world.admin).count == 1)
-            let events = try await store.auditEvents(after: 0, limit: 100)
+            let events = try await store.audit.auditEvents(after: 0, limit: 100)
             #expect(events.map(\.action).suffix(3) == ["task.discarded", "adjudication.undone", "task.contested"])
-            #expect(try await store.verifyAudit().faults.isEmpty)
+            #expect(try await store.audit.verifyAudit().faults.isEmpty)
         }
     }
 
@@ -172,12 +174,12 @@ struct AdjudicationStoreTests {
                 try #require(try await world.serve(world.people[2])),
             ]
             for (person, answer) in [(0, "a"), (1, "b")] {
-                _ = try await store.submit(
+                _ = try await store.labeling.submit(
                     held[person].assignment.id, by: world.people[person].id, answer: answer, at: World.now)
             }
             #expect(try await act(world, .write("b")).taskState == .settled)
             await expectRefusal(.taskClosed) {
-                _ = try await store.submit(
+                _ = try await store.labeling.submit(
                     held[2].assignment.id, by: world.people[2].id, answer: "b", at: World.now)
             }
         }
@@ -195,10 +197,10 @@ struct AdjudicationStoreTests {
             }
             await expectRefusal(.invalid) { _ = try await act(world, .write("\u{200B}")) }
             await expectRefusal(.notFound) {
-                _ = try await store.adjudicate(
+                _ = try await store.review.adjudicate(
                     TaskID(999), by: world.admin.id, AdjudicationInput(.discard), at: World.now)
             }
-            #expect(try await store.adjudications(in: world.project.id, by: world.admin.id, limit: 9).isEmpty)
+            #expect(try await store.review.adjudications(in: world.project.id, by: world.admin.id, limit: 9).isEmpty)
             #expect(try await queue(world, world.admin).count == 1)
         }
     }

@@ -13,11 +13,11 @@ struct AuditStoreTests {
             let store = try await LabelStore.open(location)
             let world = try await World.make(in: store, policy: "2/2", people: 2, chunks: 1)
             for person in world.people { try await world.answer(person, "Yes") }
-            #expect(try await store.verifyAudit().faults.isEmpty)
+            #expect(try await store.audit.verifyAudit().faults.isEmpty)
             await store.close()
             for statement in sql { try await Tampering.run(statement, at: location) }
             let again = try await LabelStore.open(location)
-            let found = try await again.verifyAudit(known: known)
+            let found = try await again.audit.verifyAudit(known: known)
             await again.close()
             return found
         }
@@ -56,8 +56,8 @@ struct AuditStoreTests {
                 "UPDATE audit_event SET detail = 'Ada' WHERE action = 'user.created' AND subject = 'user \(person.id)'",
                 at: location)
             let again = try await LabelStore.open(location)
-            #expect(try await again.verifyAudit().faults.count == 1)
-            #expect(try await again.erase(userNamed: person.name, at: World.now).events == 1)
+            #expect(try await again.audit.verifyAudit().faults.count == 1)
+            #expect(try await again.erasure.erase(userNamed: person.name, at: World.now).events == 1)
             await again.close()
             for statement in sql {
                 try await Tampering.run(
@@ -65,7 +65,7 @@ struct AuditStoreTests {
                         .replacing("OTHER", with: "'user \(other.id)'"), at: location)
             }
             let last = try await LabelStore.open(location)
-            let faults = try await last.verifyAudit().faults
+            let faults = try await last.audit.verifyAudit().faults
             await last.close()
             return faults
         }

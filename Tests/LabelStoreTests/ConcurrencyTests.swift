@@ -18,7 +18,7 @@ struct ConcurrencyTests {
                             continue
                         }
                         emptyPolls = 0
-                        _ = try await world.store.submit(
+                        _ = try await world.store.labeling.submit(
                             served.assignment.id, by: person.id, answer: choose(number, served.task.id), at: World.now)
                     }
                 }
@@ -38,7 +38,7 @@ struct ConcurrencyTests {
                 default: "answer \(person)"
                 }
             }
-            let details = try await store.tasks(in: world.project.id, state: nil, after: nil, limit: 100)
+            let details = try await store.review.tasks(in: world.project.id, state: nil, after: nil, limit: 100)
             #expect(details.count == 12)
             for detail in details {
                 #expect(detail.task.state != .open)
@@ -49,10 +49,10 @@ struct ConcurrencyTests {
                     #expect(detail.annotations.count == 3)
                 }
             }
-            let progress = try await store.progress(of: world.project.id)
+            let progress = try await store.statistics.progress(of: world.project.id)
             #expect(progress.annotations == details.reduce(0) { $0 + $1.annotations.count })
             #expect(progress.tasks.values.reduce(0, +) == 12)
-            #expect(try await store.verifyAudit().faults.isEmpty)
+            #expect(try await store.audit.verifyAudit().faults.isEmpty)
         }
     }
 
@@ -72,9 +72,11 @@ struct ConcurrencyTests {
             try await labeled
             #expect(versions.map(\.exampleCount) == versions.map(\.exampleCount).sorted())
             for version in versions {
-                let examples = try await store.examples(of: version.id, after: -1, limit: 999)
+                let examples = try await store.versions.examples(of: version.id, after: -1, limit: 999)
                 #expect(examples.count == version.exampleCount)
-                #expect(try await store.votes(of: version.id, after: nil, limit: 999).count == version.exampleCount)
+                #expect(
+                    try await store.versions.votes(of: version.id, after: nil, limit: 999).count == version.exampleCount
+                )
             }
         }
     }
@@ -96,21 +98,21 @@ struct ConcurrencyTests {
         try await database.withStore { store in
             let world = try await World.make(in: store, chunks: 1)
             for number in 10..<20 {
-                _ = try await store.addSource(
+                _ = try await store.sources.addSource(
                     World.newSource(number, in: world.project), by: world.admin.id, at: World.now)
             }
             let claimed = try await withThrowingTaskGroup(of: JobClaim?.self) { group in
                 for _ in 0..<10 {
-                    group.addTask { try await store.claimJob(by: "worker", for: World.lease, at: World.now) }
+                    group.addTask { try await store.jobs.claimJob(by: "worker", for: World.lease, at: World.now) }
                 }
                 return try await group.reduce(into: [JobID]()) { if let claim = $1 { $0.append(claim.job.id) } }
             }
             #expect(Set(claimed).count == claimed.count)
-            while try await store.claimJob(by: "worker", for: World.lease, at: World.now) != nil {}
-            let jobs = try await store.jobs(in: world.project.id, limit: 99)
+            while try await store.jobs.claimJob(by: "worker", for: World.lease, at: World.now) != nil {}
+            let jobs = try await store.jobs.all(in: world.project.id, limit: 99)
             #expect(jobs.filter { $0.state == .running }.count == 10)
             #expect(jobs.map(\.id) == jobs.map(\.id).sorted(by: >))
-            #expect(try await store.jobs(in: world.project.id, limit: 3) == Array(jobs.prefix(3)))
+            #expect(try await store.jobs.all(in: world.project.id, limit: 3) == Array(jobs.prefix(3)))
         }
     }
 }

@@ -56,7 +56,7 @@ private struct Schedule {
     private mutating func claim() async throws {
         let person = world.people.randomElement(using: &random)!.id
         let prefetches = Bool.random(using: &random)
-        let served = try await store.serve(
+        let served = try await store.labeling.serve(
             project: world.project.id, to: person, ServeOptions(lease: Self.lease, taskCount: prefetches ? 2 : 1),
             at: now)
         try verify(served, to: person, prefetches: prefetches)
@@ -106,7 +106,7 @@ private struct Schedule {
             accepts = model.acceptsRequest(from: person, model.tasks[index])
         }
         do {
-            let submission = try await store.submit(
+            let submission = try await store.labeling.submit(
                 assignment, by: person, answer: answer, serving: serving, at: now)
             #expect(accepts, "an answer to task \(task) was accepted")
             if case .answered = model.tasks[index].people[person] {} else { model.tasks[index].answers.append(answer) }
@@ -123,7 +123,7 @@ private struct Schedule {
     }
 
     private mutating func claim(for person: UserID, prefetches: Bool) async throws {
-        let served = try await store.serve(
+        let served = try await store.labeling.serve(
             project: world.project.id, to: person, ServeOptions(lease: Self.lease, taskCount: prefetches ? 2 : 1),
             at: now)
         try verify(served, to: person, prefetches: prefetches)
@@ -133,7 +133,7 @@ private struct Schedule {
         guard let (person, task, assignment) = assignments.randomElement(using: &random) else { return }
         let index = model.index(of: task)
         do {
-            try await store.skip(assignment, by: person, at: now)
+            try await store.labeling.skip(assignment, by: person, at: now)
             if case .answered = model.tasks[index].people[person] { Issue.record("an answered task was skipped") }
             model.tasks[index].people[person] = .skipped
         } catch {
@@ -150,7 +150,7 @@ private struct Schedule {
         let index = model.index(of: task)
         let accepts = model.acceptsRequest(from: person, model.tasks[index])
         do {
-            let renewed = try await store.renew(assignment, by: person, lease: Self.lease, at: now)
+            let renewed = try await store.labeling.renew(assignment, by: person, lease: Self.lease, at: now)
             #expect(accepts, "a heartbeat for task \(task) was accepted")
             model.tasks[index].people[person] = .live(until: renewed.expiresAt, assignment: assignment)
             model.extend(person, until: renewed.expiresAt)
@@ -169,14 +169,14 @@ private struct Schedule {
 
     /// Checks that every answer is stored once and in order, and that task states match the answers.
     func compare() async throws {
-        for detail in try await store.tasks(in: world.project.id, state: nil, after: nil, limit: 100) {
+        for detail in try await store.review.tasks(in: world.project.id, state: nil, after: nil, limit: 100) {
             let task = model.tasks[model.index(of: detail.task.id)]
             #expect(detail.annotations.map(\.answer) == task.answers)
             #expect(detail.task.state == model.verdict(task).state)
             #expect(detail.annotations.count <= model.maxAnswers)
             #expect(Set(detail.annotations.map(\.annotator)).count == detail.annotations.count)
         }
-        #expect(try await store.verifyAudit().faults.isEmpty)
+        #expect(try await store.audit.verifyAudit().faults.isEmpty)
     }
 
     func finish() async throws { await store.close() }

@@ -23,7 +23,7 @@ struct DispatchStoreTests {
             let first = try #require(try await world.serve(world.people[0]))
             try await world.answer(world.people[1], "a")
             try await world.answer(world.people[1], "a")
-            try await store.skip(first.assignment.id, by: world.people[0].id, at: World.now)
+            try await store.labeling.skip(first.assignment.id, by: world.people[0].id, at: World.now)
             #expect(try await world.serve(world.people[2])?.task.id == world.tasks[1].id)
         }
     }
@@ -36,10 +36,10 @@ struct DispatchStoreTests {
             let both = try await world.serveAhead(person)
             #expect(both.map(\.task.id) == [world.tasks[0].id, world.tasks[1].id])
             let later = World.now.advanced(by: .seconds(50))
-            _ = try await store.renew(both[0].assignment.id, by: person.id, lease: World.lease, at: later)
+            _ = try await store.labeling.renew(both[0].assignment.id, by: person.id, lease: World.lease, at: later)
             let after = World.now.advanced(by: .seconds(70))
             #expect(try await world.serve(world.people[1], at: after)?.task.id == world.tasks[2].id)
-            let submission = try await store.submit(
+            let submission = try await store.labeling.submit(
                 both[0].assignment.id, by: person.id, answer: "a",
                 serving: ServeOptions(lease: World.lease, taskCount: 2), at: after)
             #expect(submission.served.map(\.task.id) == [world.tasks[1].id])
@@ -54,7 +54,7 @@ struct DispatchStoreTests {
             let person = world.people[0]
             let first = try #require(try await world.serve(person))
             for _ in 0..<2 {
-                let submission = try await store.submit(
+                let submission = try await store.labeling.submit(
                     first.assignment.id, by: person.id, answer: "a", serving: ServeOptions(lease: World.lease),
                     at: World.now)
                 #expect(submission.served.map(\.task.id) == [world.tasks[1].id])
@@ -72,7 +72,7 @@ struct DispatchStoreTests {
                 var order: [Int] = []
                 while let served = try await world.serve(world.people[order.count % 3]) {
                     order.append(served.chunk.ordinal)
-                    _ = try await store.submit(
+                    _ = try await store.labeling.submit(
                         served.assignment.id, by: served.assignment.annotator, answer: "a", at: World.now)
                 }
                 orders.append(order)
@@ -90,7 +90,7 @@ struct DispatchStoreTests {
             let world = try await World.make(
                 in: store, policy: "2/2", chunks: 2, dispatch: DispatchPolicy(servesOwnUploads: false))
             #expect(try await world.serve(world.admin) == nil)
-            let other = try await store.createUser(
+            let other = try await store.accounts.createUser(
                 name: "Grace", passwordHash: "hash", role: .admin, by: world.admin.id, at: World.now)
             let theirs = try await World.addSource(7, chunks: 1, to: world.project, in: store, by: other)
             #expect(try await world.serve(world.admin)?.task.id == theirs[0].id)
@@ -111,7 +111,7 @@ struct DispatchStoreTests {
             var count = 0
             while let task = served {
                 count += 1
-                served = try await store.submit(
+                served = try await store.labeling.submit(
                     task.assignment.id, by: busy.id, answer: "a", serving: ServeOptions(lease: World.lease),
                     at: World.now
                 ).served.first

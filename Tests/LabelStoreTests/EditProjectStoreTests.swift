@@ -19,14 +19,14 @@ struct EditProjectStoreTests {
     }
 
     private func edit(_ world: World, policy: String) async throws {
-        let before = try await world.store.project(world.project.id)
+        let before = try await world.store.projects.project(world.project.id)
         let policy = try QuorumPolicy(parsing: policy, match: .answer)
-        _ = try await world.store.editProject(
+        _ = try await world.store.projects.editProject(
             from: before, to: changed(before, policy: policy), detail: "", by: world.admin.id, at: Self.now)
     }
 
     private func tasks(of world: World) async throws -> [TaskDetail] {
-        try await world.store.tasks(in: world.project.id, state: nil, after: nil, limit: 500)
+        try await world.store.review.tasks(in: world.project.id, state: nil, after: nil, limit: 500)
     }
 
     /// A project with one task and the given answers, each from a different annotator.
@@ -47,7 +47,7 @@ struct EditProjectStoreTests {
             let task = try #require(try await tasks(of: world).first)
             #expect(task.task.state == .settled)
             #expect(task.consensus?.label == "a" && task.consensus?.votes == 2)
-            let actions = try await world.store.auditEvents(before: .max, limit: 2).map(\.action)
+            let actions = try await world.store.audit.auditEvents(before: .max, limit: 2).map(\.action)
             #expect(actions == ["task.settled", "project.changed"])
         }
         try await withAnswers(database, policy: "3/5", ["a", "b", "c"]) { world in
@@ -80,7 +80,7 @@ struct EditProjectStoreTests {
     @Test("Experts' decisions and vote requests are kept", arguments: Database.available)
     func decisionsAreKept(database: Database) async throws {
         try await withAnswers(database, policy: "2/2", ["a", "b"]) { world in
-            _ = try await world.store.adjudicate(
+            _ = try await world.store.review.adjudicate(
                 world.tasks[0].id, by: world.admin.id, AdjudicationInput(.moreVotes(1), errors: [], note: ""),
                 at: Self.now)
             try await edit(world, policy: "2/4")
@@ -88,7 +88,7 @@ struct EditProjectStoreTests {
             #expect(try await world.answer(world.people[2], "c")?.taskState == .open)
             #expect(try await world.answer(world.people[3], "d")?.taskState == .open)
             #expect(try await world.answer(world.people[4], "e")?.taskState == .contested)
-            _ = try await world.store.adjudicate(
+            _ = try await world.store.review.adjudicate(
                 world.tasks[0].id, by: world.admin.id, AdjudicationInput(.discard, errors: [], note: ""), at: Self.now)
             try await edit(world, policy: "1/7")
             #expect(try await tasks(of: world).map(\.task.state) == [.discarded])
@@ -106,7 +106,7 @@ struct EditProjectStoreTests {
             try await edit(world, policy: "2/2")
             #expect(try await world.serve(world.people[3]) == nil)
             for (index, answer) in ["a", "b", "a"].enumerated() {
-                let done = try await store.submit(
+                let done = try await store.labeling.submit(
                     held[index], by: world.people[index].id, answer: answer, at: Self.now)
                 #expect(done.taskState == (index == 2 ? .settled : .open))
             }
@@ -122,10 +122,10 @@ struct EditProjectStoreTests {
                 held.append(try #require(try await world.serve(person)).assignment.id)
             }
             try await edit(world, policy: "1/1")
-            let done = try await store.submit(held[0], by: world.people[0].id, answer: "a", at: Self.now)
+            let done = try await store.labeling.submit(held[0], by: world.people[0].id, answer: "a", at: Self.now)
             #expect(done.taskState == .settled)
             await expectRefusal(.taskClosed) {
-                _ = try await store.submit(held[1], by: world.people[1].id, answer: "a", at: Self.now)
+                _ = try await store.labeling.submit(held[1], by: world.people[1].id, answer: "a", at: Self.now)
             }
             #expect(try await world.serve(world.people[1]) == nil)
         }
@@ -171,7 +171,7 @@ struct EditProjectStoreTests {
             let world = try await World.make(in: store)
             try await edit(world, policy: "1/2")
             await expectRefusal(.stale) {
-                _ = try await store.editProject(
+                _ = try await store.projects.editProject(
                     from: world.project, to: changed(world.project, labels: []), detail: "", by: world.admin.id,
                     at: Self.now)
             }
@@ -184,8 +184,8 @@ struct EditProjectStoreTests {
             let world = try await World.make(
                 in: store, policy: "2/3", kind: .classification, labels: ["x", "y"], chunks: 2)
             func give(_ labels: [String]) async throws {
-                let before = try await store.project(world.project.id)
-                _ = try await store.editProject(
+                let before = try await store.projects.project(world.project.id)
+                _ = try await store.projects.editProject(
                     from: before, to: changed(before, labels: labels), detail: "", by: world.admin.id, at: Self.now)
             }
             try await give(["u", "v"])
@@ -193,10 +193,10 @@ struct EditProjectStoreTests {
             await expectRefusal(.invalid, mentioning: "\"labels\" cannot change") { try await give(["v", "u"]) }
             try await give(["u", "v", "w"])
             #expect(try await world.answer(world.people[1], "w") != nil)
-            let before = try await store.project(world.project.id)
+            let before = try await store.projects.project(world.project.id)
             let policy = try QuorumPolicy(agree: 2, max: 3, normalisation: [])
             await expectRefusal(.invalid, mentioning: "\"normalisation\" cannot change") {
-                _ = try await store.editProject(
+                _ = try await store.projects.editProject(
                     from: before, to: changed(before, policy: policy), detail: "", by: world.admin.id, at: Self.now)
             }
         }
@@ -208,14 +208,14 @@ struct EditProjectStoreTests {
             let world = try await World.make(
                 in: store, policy: "2/3", kind: .classification, labels: ["x", "y"], people: 0, chunks: 2)
             let project = world.project.id
-            let group = try await store.propose(
+            let group = try await store.review.propose(
                 [world.tasks.map(\.id)], by: .text, in: project, requestedBy: world.admin.id, at: Self.now)[0]
             for (revision, verb) in [GroupAction.Operation.confirm, .settle("x", errors: [])].enumerated() {
-                _ = try await store.applyGroupAction(
+                _ = try await store.review.applyGroupAction(
                     to: group, in: project, by: world.admin.id, GroupAction(verb, revision: revision), at: Self.now)
             }
             await expectRefusal(.invalid, mentioning: "\"labels\" cannot change") {
-                _ = try await store.editProject(
+                _ = try await store.projects.editProject(
                     from: world.project, to: changed(world.project, labels: ["y", "z"]), detail: "", by: world.admin.id,
                     at: Self.now)
             }
@@ -228,7 +228,7 @@ struct EditProjectStoreTests {
             let world = try await World.make(in: store, policy: "1/1", chunks: 12)
             let begun = try #require(try await world.serve(world.people[0]))
             let order = DispatchPolicy(order: .random, seed: 5)
-            _ = try await store.editProject(
+            _ = try await store.projects.editProject(
                 from: world.project, to: changed(world.project, dispatch: order), detail: "", by: world.admin.id,
                 at: Self.now)
             var expected = try await tasks(of: world).filter { $0.task.id != begun.task.id }
@@ -239,7 +239,8 @@ struct EditProjectStoreTests {
             var served: [TaskID] = []
             while let next = try await world.serve(world.people[1]) {
                 served.append(next.task.id)
-                _ = try await store.submit(next.assignment.id, by: world.people[1].id, answer: "a", at: Self.now)
+                _ = try await store.labeling.submit(
+                    next.assignment.id, by: world.people[1].id, answer: "a", at: Self.now)
             }
             #expect(served == expected.map(\.task.id))
         }
@@ -252,12 +253,12 @@ struct EditProjectStoreTests {
                 in: store, policy: "2/2", chunks: 2, dispatch: DispatchPolicy(servesOwnUploads: false))
             try await world.answer(world.people[0], "a")
             #expect(try await world.serve(world.admin) == nil)
-            let before = try await store.project(world.project.id)
-            let open = try await store.editProject(
+            let before = try await store.projects.project(world.project.id)
+            let open = try await store.projects.editProject(
                 from: before, to: changed(before, dispatch: .default), detail: "", by: world.admin.id, at: Self.now)
             // The started task comes first.
             #expect(try await world.answer(world.admin, "a")?.taskState == .settled)
-            _ = try await store.editProject(
+            _ = try await store.projects.editProject(
                 from: open, to: before, detail: "", by: world.admin.id, at: Self.now)
             #expect(try await world.serve(world.admin) == nil)
             #expect(try await world.serve(world.people[1]) != nil)

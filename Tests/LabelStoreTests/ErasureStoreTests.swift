@@ -13,50 +13,51 @@ struct ErasureStoreTests {
             try await world.settleAll()
             let version = try await world.freeze()
             let subject = ErasureSubject.speaker("speaker-1")
-            let preview = try await store.previewErasure(of: subject, in: world.project.id)
-            let erasure = try await store.erase(subject, in: world.project.id, by: world.admin.id, at: now)
+            let preview = try await store.erasure.previewErasure(of: subject, in: world.project.id)
+            let erasure = try await store.erasure.erase(subject, in: world.project.id, by: world.admin.id, at: now)
             #expect(preview.id == nil)
             #expect(
                 [erasure.sources, erasure.chunks, erasure.answers, erasure.predictions, erasure.examples]
                     == [1, 3, 6, 0, 3])
             #expect(preview.answers == erasure.answers)
-            let tombstones = try await store.tombstones(of: world.project.id, limit: 10)
+            let tombstones = try await store.erasure.tombstones(of: world.project.id, limit: 10)
             #expect(tombstones.map(\.erased) == [erasure])
             #expect(tombstones.map(\.kind) == [.speaker] && tombstones.map(\.actor) == [world.admin.id])
-            #expect(try await store.tombstones(of: world.project.id, before: tombstones[0].id, limit: 10).isEmpty)
+            #expect(
+                try await store.erasure.tombstones(of: world.project.id, before: tombstones[0].id, limit: 10).isEmpty)
 
-            #expect(try await store.sources(in: world.project.id).count == 3)
-            let tasks = try await store.tasks(in: world.project.id, state: nil, after: nil, limit: 100)
+            #expect(try await store.sources.all(in: world.project.id).count == 3)
+            let tasks = try await store.review.tasks(in: world.project.id, state: nil, after: nil, limit: 100)
             #expect(tasks.map(\.task.id) == world.tasks.map(\.id).filter { !world.tasks[3..<6].map(\.id).contains($0) })
-            #expect(try await store.progress(of: world.project.id).annotations == 18)
-            #expect(try await store.personalData(ofSpeaker: "speaker-1").isEmpty)
-            #expect(try await !store.personalData(ofSpeaker: "speaker-2").isEmpty)
-            #expect(try await store.verifyAudit().faults.isEmpty)
+            #expect(try await store.statistics.progress(of: world.project.id).annotations == 18)
+            #expect(try await store.erasure.personalData(ofSpeaker: "speaker-1").isEmpty)
+            #expect(try await !store.erasure.personalData(ofSpeaker: "speaker-2").isEmpty)
+            #expect(try await store.audit.verifyAudit().faults.isEmpty)
             await expectRefusal(.notFound, mentioning: "speaker-1") {
-                _ = try await store.erase(subject, in: world.project.id, by: world.admin.id, at: now)
+                _ = try await store.erasure.erase(subject, in: world.project.id, by: world.admin.id, at: now)
             }
 
             // Apart from those examples, every page of the version is unchanged.
-            let after = try await store.version(version.id)
+            let after = try await store.versions.version(version.id)
             #expect(after.digest == version.digest)
             #expect([after.exampleCount, after.erasedCount] == [12, 3])
             var examples: [VersionExample] = []
-            while let page = try? await store.examples(
+            while let page = try? await store.versions.examples(
                 of: version.id, after: examples.last?.ordinal ?? -1, limit: 2), !page.isEmpty
             {
                 examples += page
             }
             #expect(examples.map(\.ordinal) == [0, 1, 2, 6, 7, 8, 9, 10, 11])
             #expect(examples.allSatisfy { $0.label.annotations.count == 2 })
-            #expect(try await store.votes(of: version.id, after: nil, limit: 100).count == 18)
+            #expect(try await store.versions.votes(of: version.id, after: nil, limit: 100).count == 18)
 
-            let files = Set(try await store.erasedFiles())
+            let files = Set(try await store.erasure.erasedFiles())
             let digest = World.newSource(1, in: world.project).sha256
             #expect(files == [.blob(digest), .media("2"), .result(version.digest)])
-            for file in files { try await store.confirmDeletion(file) }
-            #expect(try await store.erasedFiles().isEmpty)
+            for file in files { try await store.erasure.confirmDeletion(file) }
+            #expect(try await store.erasure.erasedFiles().isEmpty)
             // The same file can be uploaded again.
-            _ = try await store.addSource(World.newSource(1, in: world.project), by: world.admin.id, at: now)
+            _ = try await store.sources.addSource(World.newSource(1, in: world.project), by: world.admin.id, at: now)
         }
     }
 
@@ -65,15 +66,16 @@ struct ErasureStoreTests {
         try await database.withStore { store in
             let world = try await World.make(in: store, people: 2, sources: 1, chunks: 2)
             let served = try #require(try await world.serve(world.people[0]))
-            let source = try await store.sources(in: world.project.id)[0].id
-            let erasure = try await store.erase(.source(source), in: world.project.id, by: world.admin.id, at: now)
+            let source = try await store.sources.all(in: world.project.id)[0].id
+            let erasure = try await store.erasure.erase(
+                .source(source), in: world.project.id, by: world.admin.id, at: now)
             #expect([erasure.chunks, erasure.answers, erasure.examples] == [2, 0, 0])
             await expectRefusal(.notFound) {
-                _ = try await store.submit(served.assignment.id, by: world.people[0].id, answer: "x", at: now)
+                _ = try await store.labeling.submit(served.assignment.id, by: world.people[0].id, answer: "x", at: now)
             }
             #expect(try await world.serve(world.people[0]) == nil)
             await expectRefusal(.notFound) {
-                _ = try await store.erase(.source(source), in: world.project.id, by: world.admin.id, at: now)
+                _ = try await store.erasure.erase(.source(source), in: world.project.id, by: world.admin.id, at: now)
             }
         }
     }
@@ -84,12 +86,12 @@ struct ErasureStoreTests {
             let world = try await World.make(in: store, policy: "1/1", people: 1, sources: 2, chunks: 2)
             try await world.settleAll()
             let version = try await world.freeze()
-            _ = try await store.enqueue(
+            _ = try await store.jobs.enqueue(
                 .export, project: world.project.id, version: version.id, format: "jsonl", by: world.admin.id, at: now)
-            let claim = try #require(try await store.claimJob(by: "worker", for: World.lease, at: now))
-            _ = try await store.erase(.speaker("speaker-0"), in: world.project.id, by: world.admin.id, at: now)
-            #expect(try await !store.isValid(claim))
-            #expect(try await store.job(claim.job.id).failure?.contains("erased") == true)
+            let claim = try #require(try await store.jobs.claimJob(by: "worker", for: World.lease, at: now))
+            _ = try await store.erasure.erase(.speaker("speaker-0"), in: world.project.id, by: world.admin.id, at: now)
+            #expect(try await !store.jobs.isValid(claim))
+            #expect(try await store.jobs.job(claim.job.id).failure?.contains("erased") == true)
         }
     }
 
@@ -99,7 +101,7 @@ struct ErasureStoreTests {
             let world = try await World.make(
                 in: store, policy: "2/2", kind: .classification, labels: ["x", "y"], people: 2, sources: 0)
             let file = ImportFile(name: "items.csv", sha256: String(repeating: "a", count: 64), bytes: 1)
-            _ = try await store.add(
+            _ = try await store.sources.add(
                 (0..<6).map { row in
                     ImportedItem(
                         row: row, reference: .item("\(row)"),
@@ -108,20 +110,21 @@ struct ErasureStoreTests {
                 }, from: file, to: world.project.id, by: nil, at: now)
             // The first is contested and decided by an expert; a model settles the third and fourth.
             for (person, answer) in zip(world.people, ["x", "y"]) { _ = try await world.answer(person, answer) }
-            let tasks = try await store.tasks(in: world.project.id, state: nil, after: nil, limit: 10)
-            _ = try await store.adjudicate(
+            let tasks = try await store.review.tasks(in: world.project.id, state: nil, after: nil, limit: 10)
+            _ = try await store.review.adjudicate(
                 tasks[0].task.id, by: world.admin.id, AdjudicationInput(.write("y")), at: now)
-            _ = try await store.accept(
+            _ = try await store.models.accept(
                 AcceptanceRule(model: "m", threshold: 0, checkedShare: 0, seed: 3), in: world.project.id,
                 by: world.admin.id, at: now)
             let version = try await world.freeze()
-            let erasure = try await store.erase(.speaker("Ada"), in: world.project.id, by: world.admin.id, at: now)
+            let erasure = try await store.erasure.erase(
+                .speaker("Ada"), in: world.project.id, by: world.admin.id, at: now)
             #expect([erasure.sources, erasure.chunks, erasure.answers, erasure.predictions] == [0, 4, 2, 4])
-            #expect(try await store.version(version.id).erasedCount == 4)
-            let left = try await store.tasks(in: world.project.id, state: nil, after: nil, limit: 10)
+            #expect(try await store.versions.version(version.id).erasedCount == 4)
+            let left = try await store.review.tasks(in: world.project.id, state: nil, after: nil, limit: 10)
             #expect(left.map(\.task.id) == tasks[4...].map(\.task.id))
-            #expect(try await store.sources(in: world.project.id).count == 1)
-            #expect(try await store.erasedFiles() == [.result(version.digest)])
+            #expect(try await store.sources.all(in: world.project.id).count == 1)
+            #expect(try await store.erasure.erasedFiles() == [.result(version.digest)])
         }
     }
 
@@ -129,14 +132,15 @@ struct ErasureStoreTests {
     func record(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, sources: 0)
-            let source = try await store.addSource(World.newSource(3, in: world.project), by: world.admin.id, at: now)
-            let claim = try #require(try await store.claimJob(by: "worker", for: World.lease, at: now))
-            try await store.finish(claim, failure: "Ada Lovelace.wav is no recording.", at: now)
-            _ = try await store.erase(.source(source.id), in: world.project.id, by: world.admin.id, at: now)
-            let events = try await store.auditEvents(after: 0, limit: 100)
+            let source = try await store.sources.addSource(
+                World.newSource(3, in: world.project), by: world.admin.id, at: now)
+            let claim = try #require(try await store.jobs.claimJob(by: "worker", for: World.lease, at: now))
+            try await store.jobs.finish(claim, failure: "Ada Lovelace.wav is no recording.", at: now)
+            _ = try await store.erasure.erase(.source(source.id), in: world.project.id, by: world.admin.id, at: now)
+            let events = try await store.audit.auditEvents(after: 0, limit: 100)
             #expect(!events.contains { $0.detail.contains("Lovelace") })
             #expect(events.contains { $0.detail == "(erased)" })
-            #expect(try await store.verifyAudit().faults.isEmpty)
+            #expect(try await store.audit.verifyAudit().faults.isEmpty)
         }
     }
 
@@ -147,11 +151,11 @@ struct ErasureStoreTests {
             let project = world.project.id
             func expired(_ days: Int) async throws -> [Int64] {
                 let then = now.advanced(by: .seconds(86_400 * days))
-                return try await store.expiredSources(of: project, at: then).map(\.source.id.value)
+                return try await store.erasure.expiredSources(of: project, at: then).map(\.source.id.value)
             }
             var rules = StorageRules(retention: RetentionRules(mediaDays: 30, mediaAfter: .settled))
-            try await store.changeStorageRules(from: .none, to: rules, of: project, by: world.admin.id, at: now)
-            #expect(try await store.storageRules(of: project) == rules)
+            try await store.sources.changeStorageRules(from: .none, to: rules, of: project, by: world.admin.id, at: now)
+            #expect(try await store.sources.storageRules(of: project) == rules)
             for _ in 0..<3 { _ = try await world.answer(world.people[0], "words") }
             #expect(try await expired(29).isEmpty)
             // The second file has a task that is open.
@@ -160,26 +164,27 @@ struct ErasureStoreTests {
             #expect(try await expired(30) == [1, 2])
             let before = rules
             rules.retention.mediaAfter = .frozen
-            try await store.changeStorageRules(from: before, to: rules, of: project, by: world.admin.id, at: now)
+            try await store.sources.changeStorageRules(
+                from: before, to: rules, of: project, by: world.admin.id, at: now)
             #expect(try await expired(30).isEmpty)
             let version = try await world.freeze()
             #expect(try await expired(30) == [1, 2])
 
             let then = now.advanced(by: .seconds(86_400 * 30))
-            #expect(try await store.applyRetention(at: then) == 2)
-            #expect(try await store.applyRetention(at: then) == 0)
+            #expect(try await store.erasure.applyRetention(at: then) == 2)
+            #expect(try await store.erasure.applyRetention(at: then) == 0)
             let digests = (0..<2).map { World.newSource($0, in: world.project).sha256 }
             #expect(
-                Set(try await store.erasedFiles())
+                Set(try await store.erasure.erasedFiles())
                     == [.blob(digests[0]), .blob(digests[1]), .media("1"), .media("2"), .result(version.digest)])
-            #expect(try await !store.isInUse(sha256: digests[0]))
+            #expect(try await !store.sources.isInUse(sha256: digests[0]))
             // Labels are kept, and the version counts each lost example once.
-            #expect(try await store.progress(of: project).annotations == 4)
-            #expect(try await store.version(version.id).erasedCount == 4)
-            #expect(try await store.examples(of: version.id, after: -1, limit: 10).isEmpty)
-            _ = try await store.erase(.source(SourceID(1)), in: project, by: world.admin.id, at: then)
-            #expect(try await store.version(version.id).erasedCount == 4)
-            #expect(try await store.verifyAudit().faults.isEmpty)
+            #expect(try await store.statistics.progress(of: project).annotations == 4)
+            #expect(try await store.versions.version(version.id).erasedCount == 4)
+            #expect(try await store.versions.examples(of: version.id, after: -1, limit: 10).isEmpty)
+            _ = try await store.erasure.erase(.source(SourceID(1)), in: project, by: world.admin.id, at: then)
+            #expect(try await store.versions.version(version.id).erasedCount == 4)
+            #expect(try await store.audit.verifyAudit().faults.isEmpty)
         }
     }
 
@@ -191,13 +196,13 @@ struct ErasureStoreTests {
             let world = try await World.make(in: store, policy: "2/2", people: 2, sources: 1, chunks: 2)
             let project = world.project.id
             func expired(_ days: Int) async throws -> Int {
-                try await store.expiredSources(of: project, at: now.advanced(by: .seconds(86_400 * days))).count
+                try await store.erasure.expiredSources(of: project, at: now.advanced(by: .seconds(86_400 * days))).count
             }
             for person in world.people {
                 for _ in 0..<2 { _ = try await world.answer(person, "Words of \(person.name).") }
             }
             for (day, task) in world.tasks.enumerated() {
-                _ = try await store.adjudicate(
+                _ = try await store.review.adjudicate(
                     task.id, by: world.admin.id, AdjudicationInput(.discard),
                     at: now.advanced(by: .seconds(86_400 * day)))
             }
@@ -205,7 +210,8 @@ struct ErasureStoreTests {
             for start in [RetentionRules.Start.settled, .frozen] {
                 let before = rules
                 rules.retention = RetentionRules(mediaDays: 30, mediaAfter: start)
-                try await store.changeStorageRules(from: before, to: rules, of: project, by: world.admin.id, at: now)
+                try await store.sources.changeStorageRules(
+                    from: before, to: rules, of: project, by: world.admin.id, at: now)
                 #expect(try await expired(30) == 0)
                 #expect(try await expired(31) == 1)
             }
@@ -217,16 +223,16 @@ struct ErasureStoreTests {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "1/1", people: 1, sources: 1, chunks: 2)
             try await world.settleAll()
-            let own = try await store.personalData(ofUser: "PERSON-0")
+            let own = try await store.erasure.personalData(ofUser: "PERSON-0")
             #expect(
                 own.filter { $0.record == "answer" }.map { $0.values["answer"] }
                     == world.tasks.map { "Words of \($0.id)." })
             #expect(own.first?.values["name"] == "person-0")
-            let speakerRecords = try await store.personalData(ofSpeaker: "speaker-0")
+            let speakerRecords = try await store.erasure.personalData(ofSpeaker: "speaker-0")
             #expect(
                 speakerRecords.map(\.record) == ["source", "chunk", "chunk", "answer", "answer", "label", "label"])
             #expect(speakerRecords[0].values["filename"] == "recording 0.wav")
-            await expectRefusal(.notFound) { _ = try await store.personalData(ofUser: "nobody") }
+            await expectRefusal(.notFound) { _ = try await store.erasure.personalData(ofUser: "nobody") }
         }
     }
 
@@ -236,8 +242,8 @@ struct ErasureStoreTests {
             let world = try await World.make(in: store, policy: "2/2", people: 2, sources: 1, chunks: 2)
             for person in world.people { _ = try await world.answer(person, "Words of \(person.name).") }
             let act = AdjudicationInput(.write("What an expert heard."), note: "It is Ada.")
-            _ = try await store.adjudicate(world.tasks[0].id, by: world.admin.id, act, at: now)
-            _ = try await store.beginUpload(
+            _ = try await store.review.adjudicate(world.tasks[0].id, by: world.admin.id, act, at: now)
+            _ = try await store.sources.beginUpload(
                 NewUpload(
                     project: world.project.id, filename: "half.wav", details: SourceDetails(group: "speaker-0"),
                     sha256: nil, length: 10),
@@ -245,11 +251,11 @@ struct ErasureStoreTests {
             func fieldValues(_ records: [PersonalRecord], _ record: String, _ name: String) -> [String?] {
                 records.filter { $0.record == record }.map { $0.values[name] }
             }
-            let speakerRecords = try await store.personalData(ofSpeaker: "speaker-0")
+            let speakerRecords = try await store.erasure.personalData(ofSpeaker: "speaker-0")
             #expect(fieldValues(speakerRecords, "decision", "note") == ["It is Ada."])
             #expect(fieldValues(speakerRecords, "label", "label") == ["What an expert heard."])
             #expect(fieldValues(speakerRecords, "unfinished upload", "filename") == ["half.wav"])
-            let own = try await store.personalData(ofUser: world.admin.name)
+            let own = try await store.erasure.personalData(ofUser: world.admin.name)
             #expect(fieldValues(own, "decision", "label") == ["What an expert heard."])
             #expect(fieldValues(own, "unfinished upload", "group_name") == ["speaker-0"])
             #expect(fieldValues(own, "event about", "subject").allSatisfy { $0 == "user \(world.admin.id)" })
@@ -262,15 +268,15 @@ struct ErasureStoreTests {
         try await database.withStore { store in
             let world = try await World.make(in: store, sources: 0)
             let rules = StorageRules(retention: RetentionRules(draftDays: 7))
-            try await store.changeStorageRules(
+            try await store.sources.changeStorageRules(
                 from: .none, to: rules, of: world.project.id, by: world.admin.id, at: now)
-            _ = try await store.addSource(World.newSource(3, in: world.project), by: world.admin.id, at: now)
+            _ = try await store.sources.addSource(World.newSource(3, in: world.project), by: world.admin.id, at: now)
             // No worker ran, so it is chunked eight days after the upload.
             let failed = now.advanced(by: .seconds(8 * 86_400))
-            let claim = try #require(try await store.claimJob(by: "worker", for: World.lease, at: failed))
-            try await store.finish(claim, failure: "It is no recording.", at: failed)
-            #expect(try await store.applyRetention(at: failed) == 0)
-            #expect(try await store.applyRetention(at: failed.advanced(by: .seconds(7 * 86_400))) == 1)
+            let claim = try #require(try await store.jobs.claimJob(by: "worker", for: World.lease, at: failed))
+            try await store.jobs.finish(claim, failure: "It is no recording.", at: failed)
+            #expect(try await store.erasure.applyRetention(at: failed) == 0)
+            #expect(try await store.erasure.applyRetention(at: failed.advanced(by: .seconds(7 * 86_400))) == 1)
         }
     }
 
@@ -278,13 +284,14 @@ struct ErasureStoreTests {
     func unfinished(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, sources: 0)
-            _ = try await store.beginUpload(
+            _ = try await store.sources.beginUpload(
                 NewUpload(
                     project: world.project.id, filename: "half.wav", details: SourceDetails(group: "Carl"), sha256: nil,
                     length: 10), by: world.admin.id, for: .seconds(60), at: now)
-            let erasure = try await store.erase(.speaker("Carl"), in: world.project.id, by: world.admin.id, at: now)
+            let erasure = try await store.erasure.erase(
+                .speaker("Carl"), in: world.project.id, by: world.admin.id, at: now)
             #expect([erasure.sources, erasure.chunks] == [1, 0])
-            #expect(try await store.personalData(ofSpeaker: "Carl").isEmpty)
+            #expect(try await store.erasure.personalData(ofSpeaker: "Carl").isEmpty)
         }
     }
 
@@ -295,13 +302,13 @@ struct ErasureStoreTests {
             let silent = NewSource(
                 project: world.project.id, filename: "b.wav", sha256: String(repeating: "b", count: 64), bytes: 10,
                 details: SourceDetails(licence: "CC0-1.0"))
-            let source = try await store.addSource(silent, by: world.admin.id, at: now)
-            try await store.completeChunking(
+            let source = try await store.sources.addSource(silent, by: world.admin.id, at: now)
+            try await store.sources.completeChunking(
                 of: source.id, kind: .audio, duration: 2, chunks: [World.span(0)], at: now)
             try await world.settleAll()
             #expect(try await world.freeze().exampleCount == 3)
             let rules = StorageRules(needsConsent: true)
-            try await store.changeStorageRules(
+            try await store.sources.changeStorageRules(
                 from: .none, to: rules, of: world.project.id, by: world.admin.id, at: now)
             #expect(try await world.freeze().exampleCount == 2)
         }

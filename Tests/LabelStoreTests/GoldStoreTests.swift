@@ -19,7 +19,7 @@ struct GoldStoreTests {
                 in: store, policy: policy, kind: .classification, labels: ["x", "y"], people: 4, sources: 0,
                 gold: rules)
             for person in world.people {
-                _ = try await store.addMember(
+                _ = try await store.accounts.addMember(
                     named: person.name, to: world.project.id, as: .annotator, by: world.admin.id, at: World.now)
             }
             let rows = (0..<gold + items).map { row in
@@ -33,17 +33,17 @@ struct GoldStoreTests {
     }
 
     private func add(_ rows: [ImportedItem], to world: World) async throws -> ImportCounts {
-        try await world.store.add(rows, from: Self.file, to: world.project.id, by: nil, at: World.now)
+        try await world.store.sources.add(rows, from: Self.file, to: world.project.id, by: nil, at: World.now)
     }
 
     private func tasks(of world: World) async throws -> [TaskDetail] {
-        try await world.store.tasks(in: world.project.id, state: nil, after: nil, limit: 500)
+        try await world.store.review.tasks(in: world.project.id, state: nil, after: nil, limit: 500)
     }
 
     private func pause(
         _ person: User, in world: World, manageableRoles: [ProjectRole] = ProjectRole.owner.assignableRoles
     ) async throws {
-        try await world.store.pause(
+        try await world.store.labeling.pause(
             person.id, in: world.project.id, manageableRoles: manageableRoles, by: world.admin.id, at: World.now)
     }
 
@@ -58,7 +58,7 @@ struct GoldStoreTests {
                 let served = try #require(try await world.serve(world.people[0]))
                 seen.append(served.task.id)
                 if isGold(served, of: 100) { gold += 1 }
-                let done = try await world.store.submit(
+                let done = try await world.store.labeling.submit(
                     served.assignment.id, by: world.people[0].id, answer: "x", at: World.now)
                 #expect(done.feedback == nil)
                 #expect(!isGold(served, of: 100) || done.taskState == .open)
@@ -84,7 +84,7 @@ struct GoldStoreTests {
                 #expect(try await add([gold(number)], to: world).gold == 1)
                 let served = try #require(try await world.serve(world.people[0]))
                 #expect(served.chunk.ordinal == number)
-                _ = try await world.store.submit(
+                _ = try await world.store.labeling.submit(
                     served.assignment.id, by: world.people[0].id, answer: "x", at: World.now)
             }
         }
@@ -96,12 +96,13 @@ struct GoldStoreTests {
             try await world.settleAll(with: "x")
             let version = try await world.freeze()
             #expect(version.exampleCount == 4)
-            #expect(try await world.store.progress(of: world.project.id).tasks == [.settled: 4])
-            let whole = try await world.store.freeze(
+            #expect(try await world.store.statistics.progress(of: world.project.id).tasks == [.settled: 4])
+            let whole = try await world.store.versions.freeze(
                 project: world.project.id, ratios: .default, seed: 1, includingGold: true, by: world.admin.id,
                 at: World.now)
             #expect(whole.exampleCount == 7)
-            let methods = try await world.store.examples(of: whole.id, after: -1, limit: 10).map(\.label.method)
+            let methods = try await world.store.versions.examples(of: whole.id, after: -1, limit: 10).map(
+                \.label.method)
             #expect(methods.count { $0 == "gold" } == 3)
         }
     }
@@ -111,7 +112,7 @@ struct GoldStoreTests {
         try await withGold(database, gold: 2, items: 0, GoldPolicy(rate: 1, givesFeedback: true)) { world in
             for (answer, isRight) in [("x", true), ("y", false)] {
                 let served = try #require(try await world.serve(world.people[0]))
-                let done = try await world.store.submit(
+                let done = try await world.store.labeling.submit(
                     served.assignment.id, by: world.people[0].id, answer: answer, at: World.now)
                 #expect(done.feedback?.isCorrect == isRight)
                 #expect(done.feedback?.answer == "x")
@@ -134,7 +135,7 @@ struct GoldStoreTests {
                 }
             }
             #expect(paused)
-            #expect(try await world.store.pauses(in: world.project.id).map(\.annotator) == [bad.id])
+            #expect(try await world.store.labeling.pauses(in: world.project.id).map(\.annotator) == [bad.id])
             let before = try await tasks(of: world)
             let aside = before.filter { $0.chunk.ordinal >= 20 && !$0.annotations.isEmpty }
             #expect(!aside.isEmpty)
@@ -147,7 +148,7 @@ struct GoldStoreTests {
                 #expect(task.consensus?.votes == 2)
                 #expect(task.consensus?.label == "x")
             }
-            #expect(try await world.store.verifyAudit().faults.isEmpty)
+            #expect(try await world.store.audit.verifyAudit().faults.isEmpty)
         }
     }
 
@@ -164,7 +165,7 @@ struct GoldStoreTests {
             for other in world.people[1...2] { _ = try await world.answer(other, "x") }
             var tasks = try await tasks(of: world)
             #expect(tasks.count { $0.task.state == .settled } == 1)
-            try await world.store.resume(
+            try await world.store.labeling.resume(
                 annotator: person.id, in: world.project.id, manageableRoles: ProjectRole.owner.assignableRoles,
                 by: world.admin.id, at: World.now)
             tasks = try await self.tasks(of: world)
@@ -175,7 +176,7 @@ struct GoldStoreTests {
             while try await world.answer(world.people[3], "y") != nil {}
             #expect(try await self.tasks(of: world).count { $0.consensus?.label == "y" } == 2)
             await expectRefusal(.notFound) {
-                try await world.store.resume(
+                try await world.store.labeling.resume(
                     annotator: person.id, in: world.project.id, manageableRoles: ProjectRole.owner.assignableRoles,
                     by: world.admin.id, at: World.now)
             }
@@ -199,7 +200,7 @@ struct GoldStoreTests {
             }
             #expect(try await judged() == [false])
             // An existing lease is answered as gold.
-            _ = try await world.store.submit(
+            _ = try await world.store.labeling.submit(
                 held.assignment.id, by: world.people[1].id, answer: "x", at: World.now)
             #expect(try await judged() == [false, true])
             #expect(try await add([gold("y")], to: world).gold == 1)
@@ -230,7 +231,8 @@ struct GoldStoreTests {
                 dispatch: DispatchPolicy(servesOwnUploads: false), gold: GoldPolicy(rate: 1))
             let row = ImportedItem(
                 row: 0, reference: .item("a"), content: ImportedContent(text: "Text", group: "a"), gold: "x")
-            _ = try await store.add([row], from: Self.file, to: world.project.id, by: world.people[0].id, at: World.now)
+            _ = try await store.sources.add(
+                [row], from: Self.file, to: world.project.id, by: world.people[0].id, at: World.now)
             #expect(try await world.serve(world.people[0]) == nil)
             #expect(try await world.serve(world.people[1]) != nil)
         }
@@ -243,7 +245,7 @@ struct GoldStoreTests {
             let held = try #require(try await world.serve(person))
             try await pause(person, in: world)
             await expectRefusal(.forbidden) {
-                _ = try await world.store.renew(
+                _ = try await world.store.labeling.renew(
                     held.assignment.id, by: person.id, lease: World.lease, at: World.now)
             }
             #expect(try await world.serve(world.people[1])?.task.id == held.task.id)
@@ -262,7 +264,7 @@ struct GoldStoreTests {
                 row: 0, reference: .item("0"), content: nil,
                 annotations: [ImportedAnnotation(annotator: "elsewhere", answer: "x")])
             #expect(try await add([row], to: world).people == 1)
-            let nonMember = try #require(try await world.store.users().first { $0.name == "elsewhere" })
+            let nonMember = try #require(try await world.store.accounts.users().first { $0.name == "elsewhere" })
             try await pause(nonMember, in: world)
             #expect(try await tasks(of: world)[0].annotations.map(\.isSetAside) == [true])
             // Further answers are rejected during the pause.
@@ -274,7 +276,7 @@ struct GoldStoreTests {
     func progress(database: Database) async throws {
         try await withGold(database, gold: 2, items: 2, policy: "1/1", GoldPolicy(rate: 1)) { world in
             while try await world.answer(world.people[0], "x") != nil {}
-            let one = try #require(try await world.store.progress(of: world.project.id).annotators.first)
+            let one = try #require(try await world.store.statistics.progress(of: world.project.id).annotators.first)
             #expect((one.annotations, one.settledAnnotations, one.agreedWithConsensus) == (4, 2, 2))
         }
     }

@@ -31,18 +31,18 @@ struct GroupStoreTests {
             #expect(try await world.world.serve(world.world.people[2]) == nil, "nobody is asked any more")
 
             let version = try await world.world.freeze()
-            let decisions = try await world.store.adjudications(of: version.id, tasks: world.tasks)
+            let decisions = try await world.store.versions.adjudications(of: version.id, tasks: world.tasks)
             #expect(decisions.map(\.groupAction) == Array(repeating: settled.action.id, count: 4))
             #expect(decisions[0].errors == ["wrong label"] && decisions[0].note == "alike")
             await expectRefusal(.conflict, mentioning: "undo") { _ = try await world.act(group, .dissolve) }
             await expectRefusal(.conflict, mentioning: "action \(settled.action.id)") {
-                _ = try await world.store.undoAdjudication(decisions[0].id, by: world.expert, at: World.now)
+                _ = try await world.store.review.undoAdjudication(decisions[0].id, by: world.expert, at: World.now)
             }
             try await world.undo(settled.action.id)
             #expect(try await world.details().map(\.task.state) == [.contested, .open, .open, .open])
-            #expect(try await world.store.adjudications(of: version.id, tasks: world.tasks).count == 4)
+            #expect(try await world.store.versions.adjudications(of: version.id, tasks: world.tasks).count == 4)
             await expectRefusal(.conflict, mentioning: "already") { try await world.undo(settled.action.id) }
-            #expect(try await world.store.verifyAudit().faults.isEmpty)
+            #expect(try await world.store.audit.verifyAudit().faults.isEmpty)
         }
     }
 
@@ -53,11 +53,12 @@ struct GroupStoreTests {
             let group = try await world.propose([world.tasks])[0]
             _ = try await world.act(group, .confirm)
             _ = try await world.act(group, .settle("x", errors: ["wrong label"]))
-            let source = try #require(try await world.store.sources(in: project).first)
-            let erasure = try await world.store.erase(.source(source.id), in: project, by: world.expert, at: World.now)
+            let source = try #require(try await world.store.sources.all(in: project).first)
+            let erasure = try await world.store.erasure.erase(
+                .source(source.id), in: project, by: world.expert, at: World.now)
             #expect(erasure.chunks == 4)
             #expect(try await world.details().isEmpty)
-            let acts = try await world.store.groupActions(in: project, for: world.expert, limit: 10)
+            let acts = try await world.store.review.groupActions(in: project, for: world.expert, limit: 10)
             #expect(acts.map(\.label) == ["", nil])
             #expect(acts.map(\.taskCount) == [0, 0])
         }
@@ -74,7 +75,7 @@ struct GroupStoreTests {
                 var seen: Set<TaskID> = []
                 while let served = try await world.world.serve(person) {
                     #expect(seen.insert(served.task.id).inserted)
-                    _ = try await world.store.submit(
+                    _ = try await world.store.labeling.submit(
                         served.assignment.id, by: person.id, answer: "y", at: World.now)
                 }
             }
@@ -105,7 +106,7 @@ struct GroupStoreTests {
             #expect(try await world.groups() == [group: .confirmed])
             _ = try await world.act(group, .dissolve)
             #expect(try await world.groups().isEmpty)
-            let found = try await world.store.groupCandidates(in: world.world.project.id, by: .text, limit: 9)
+            let found = try await world.store.review.groupCandidates(in: world.world.project.id, by: .text, limit: 9)
             #expect(found.map(\.task) == tasks)
         }
     }
@@ -127,7 +128,7 @@ struct GroupStoreTests {
             }
             await expectRefusal(.notFound) { _ = try await world.act(group, .merge([TaskGroupID(999)])) }
             await expectRefusal(.conflict, mentioning: "since you loaded it") {
-                _ = try await world.store.applyGroupAction(
+                _ = try await world.store.review.applyGroupAction(
                     to: group, in: world.world.project.id, by: world.expert, GroupAction(.confirm, revision: 7),
                     at: World.now)
             }
@@ -152,7 +153,7 @@ struct GroupStoreTests {
     @Test("Two required experts must give the group the same label", arguments: Database.available)
     func twoExperts(database: Database) async throws {
         try await world(database, experts: 2) { world in
-            let second = try await world.store.createUser(
+            let second = try await world.store.accounts.createUser(
                 name: "Grace", passwordHash: "hash", role: .admin, by: world.expert, at: World.now)
             // The others stay open for annotators.
             for person in world.world.people[2...] { while try await world.world.answer(person, "x") != nil {} }
@@ -186,9 +187,10 @@ struct GroupStoreTests {
             let given = try await world.act(group, .settle("x", errors: []))
             let task = try await world.members(group)[0]
             for name in ["Grace", "Mary"] {
-                let expert = try await world.store.createUser(
+                let expert = try await world.store.accounts.createUser(
                     name: name, passwordHash: "hash", role: .admin, by: world.expert, at: World.now)
-                _ = try await world.store.adjudicate(task, by: expert.id, AdjudicationInput(.write("y")), at: World.now)
+                _ = try await world.store.review.adjudicate(
+                    task, by: expert.id, AdjudicationInput(.write("y")), at: World.now)
             }
             try await world.undo(given.action.id)
             let after = try #require(try await world.details([task]).first)
@@ -203,9 +205,9 @@ struct GroupStoreTests {
             for (person, answer) in zip(world.people, ["Hello there", "one two", "hello, there!"]) {
                 try await world.answer(person, answer)
             }
-            let found = try await store.groupCandidates(in: world.project.id, by: .answer, limit: 9)
+            let found = try await store.review.groupCandidates(in: world.project.id, by: .answer, limit: 9)
             #expect(found == [GroupCandidate(task: world.tasks[0].id, text: "Hello there")])
-            #expect(try await store.groupCandidates(in: world.project.id, by: .text, limit: 9).isEmpty)
+            #expect(try await store.review.groupCandidates(in: world.project.id, by: .text, limit: 9).isEmpty)
         }
     }
 
@@ -233,7 +235,7 @@ struct GroupStoreTests {
                 try await world.undo(step.act)
                 #expect(try await world.snapshot() == step.before, "seed \(seed)")
             }
-            #expect(try await world.store.verifyAudit().faults.isEmpty)
+            #expect(try await world.store.audit.verifyAudit().faults.isEmpty)
         }
     }
 }

@@ -13,7 +13,7 @@ struct IdempotencyStoreTests {
     private func begin(
         _ store: LabelStore, _ request: IdempotentRequest, fingerprint: String = "one", after: Duration = .zero
     ) async throws -> IdempotencyStatus {
-        try await store.begin(
+        try await store.accounts.beginRequest(
             request, fingerprint: fingerprint, lease: Self.lease, keeping: .seconds(3600),
             at: World.now.advanced(by: after))
     }
@@ -21,7 +21,7 @@ struct IdempotencyStoreTests {
     private func addUser(_ name: String, in store: LabelStore, for request: IdempotentRequest) async throws {
         try await IdempotentRequest.$current.withValue(request) {
             let admin = request.user
-            _ = try await store.createUser(
+            _ = try await store.accounts.createUser(
                 name: name, passwordHash: "hash", role: .member, by: admin, at: World.now)
         }
     }
@@ -30,7 +30,7 @@ struct IdempotencyStoreTests {
         _ database: Database, _ body: (LabelStore, UserID) async throws -> Void
     ) async throws {
         try await database.withStore { store in
-            let admin = try await store.createFirstAdmin(name: "Ada", passwordHash: "hash", at: World.now)
+            let admin = try await store.accounts.createFirstAdmin(name: "Ada", passwordHash: "hash", at: World.now)
             try await body(store, admin.id)
         }
     }
@@ -43,11 +43,11 @@ struct IdempotencyStoreTests {
             #expect(try await begin(store, attempt("b", by: admin)) == .inProgress)
             try await addUser("Bea", in: store, for: first)
             #expect(try await begin(store, attempt("b", by: admin)) == .inProgress)
-            try await store.save(response: "sealed", for: first)
+            try await store.accounts.saveResponse("sealed", for: first)
             #expect(try await begin(store, attempt("b", by: admin)) == .completed("sealed"))
             #expect(try await begin(store, attempt("b", by: admin), fingerprint: "two") == .keyReused)
             #expect(try await begin(store, attempt("c", by: admin, key: "other")) == .claimed)
-            let other = try #require(try await store.users().first { $0.name == "Bea" })
+            let other = try #require(try await store.accounts.users().first { $0.name == "Bea" })
             #expect(try await begin(store, attempt("d", by: other.id)) == .claimed)
             // The key eventually expires.
             #expect(try await begin(store, attempt("e", by: admin), after: .seconds(3600)) == .claimed)
@@ -62,10 +62,10 @@ struct IdempotencyStoreTests {
             #expect(try await begin(store, second, after: Self.lease) == .claimed)
             // The first attempt was only slow. Its late writes must have no effect.
             await expectRefusal(.conflict) { try await addUser("Bea", in: store, for: slow) }
-            #expect(try await store.users().map(\.name) == ["Ada"])
+            #expect(try await store.accounts.users().map(\.name) == ["Ada"])
             try await addUser("Bea", in: store, for: second)
-            try await store.save(response: "late", for: slow)
-            try await store.save(response: "right", for: second)
+            try await store.accounts.saveResponse("late", for: slow)
+            try await store.accounts.saveResponse("right", for: second)
             #expect(try await begin(store, slow) == .completed("right"))
         }
     }
@@ -76,7 +76,7 @@ struct IdempotencyStoreTests {
             let first = attempt("a", by: admin)
             #expect(try await begin(store, first) == .claimed)
             try await addUser("Bea", in: store, for: first)
-            try await store.abandon(first)
+            try await store.accounts.abandonRequest(first)
             #expect(try await begin(store, attempt("b", by: admin), after: Self.lease) == .responseLost)
         }
     }
@@ -87,7 +87,7 @@ struct IdempotencyStoreTests {
             let first = attempt("a", by: admin)
             #expect(try await begin(store, first) == .claimed)
             await expectRefusal(.conflict) { try await addUser("Ada", in: store, for: first) }
-            try await store.abandon(first)
+            try await store.accounts.abandonRequest(first)
             #expect(try await begin(store, attempt("b", by: admin)) == .claimed)
         }
     }
@@ -95,10 +95,10 @@ struct IdempotencyStoreTests {
     @Test("Erasing a user deletes their keys", arguments: Database.available)
     func erased(database: Database) async throws {
         try await withAdmin(database) { store, admin in
-            let bea = try await store.createUser(
+            let bea = try await store.accounts.createUser(
                 name: "Bea", passwordHash: "hash", role: .member, by: admin, at: World.now)
             #expect(try await begin(store, attempt("a", by: bea.id)) == .claimed)
-            _ = try await store.erase(userNamed: "Bea", at: World.now)
+            _ = try await store.erasure.erase(userNamed: "Bea", at: World.now)
             #expect(try await begin(store, attempt("b", by: bea.id)) == .claimed)
         }
     }

@@ -31,12 +31,12 @@ struct ImportStoreTests {
     }
 
     private func add(_ items: [ImportedItem], to world: World) async throws -> ImportCounts {
-        try await world.store.add(
+        try await world.store.sources.add(
             items, from: Self.file, to: world.project.id, by: world.admin.id, at: World.now)
     }
 
     private func tasks(of world: World) async throws -> [TaskDetail] {
-        try await world.store.tasks(in: world.project.id, state: nil, after: nil, limit: 1000)
+        try await world.store.review.tasks(in: world.project.id, state: nil, after: nil, limit: 1000)
     }
 
     @Test("Items become tasks, once", arguments: Database.available)
@@ -54,9 +54,9 @@ struct ImportStoreTests {
             #expect(texts[599] == "Tab\t, line\n, back\\slash \\N, né 日 599")
             #expect(tasks[7].source.details.licence == "CC0-1.0")
             #expect(try await world.serve(world.people[0])?.task.id == tasks[0].task.id)
-            let events = try await world.store.auditEvents(after: 0, limit: 1000)
+            let events = try await world.store.audit.auditEvents(after: 0, limit: 1000)
             #expect(events.count { $0.action == "rows.imported" } == 2)
-            #expect(try await world.store.verifyAudit().faults.isEmpty)
+            #expect(try await world.store.audit.verifyAudit().faults.isEmpty)
         }
     }
 
@@ -82,7 +82,7 @@ struct ImportStoreTests {
             _ = try await add((0..<10).map { item($0) }, to: world)
             while try await world.answer(world.people[0], "x") != nil {}
             let version = try await world.freeze(ratios: try SplitRatios(train: 0.5, validation: 0, test: 0.5))
-            let examples = try await world.store.examples(of: version.id, after: -1, limit: 20)
+            let examples = try await world.store.versions.examples(of: version.id, after: -1, limit: 20)
             #expect(Set(examples.map(\.group)).count == 10)
             #expect(examples.count { $0.split == .train } == 5)
         }
@@ -114,7 +114,7 @@ struct ImportStoreTests {
             var order: [Int] = []
             while let served = try await world.serve(world.people[0]) {
                 order.append(served.chunk.ordinal)
-                _ = try await world.store.submit(
+                _ = try await world.store.labeling.submit(
                     served.assignment.id, by: world.people[0].id, answer: "x", at: World.now)
             }
             #expect(order == [3, 2, 1, 0, 4])
@@ -128,7 +128,7 @@ struct ImportStoreTests {
                 let row = ImportedItem(row: 4, reference: reference, content: nil)
                 var names = SeenItems()
                 do {
-                    try await world.store.check([row], into: world.project, &names)
+                    try await world.store.sources.check([row], into: world.project, &names)
                     Issue.record("It was not refused.")
                 } catch let error as StoreError {
                     #expect(error.row == 4)
@@ -145,7 +145,7 @@ struct ImportStoreTests {
                     ImportedAnnotation(annotator: $0, answer: String($1), at: World.now)
                 }
             }
-            _ = try await world.store.addMember(
+            _ = try await world.store.accounts.addMember(
                 named: "person-1", to: world.project.id, as: .annotator, by: world.admin.id, at: World.now)
             let items = [
                 item(0, annotations: answered("xx")), item(1, annotations: answered("xyy")),
@@ -166,7 +166,7 @@ struct ImportStoreTests {
             #expect(try await world.serve(world.people[0])?.task.id == tasks[2].task.id)
             let again = try await add(items, to: world)
             #expect((again.annotations, again.annotationsPresent, again.people) == (0, 10, 0))
-            #expect(try await world.store.credentials(of: "Ann")?.passwordHash == "")
+            #expect(try await world.store.accounts.credentials(of: "Ann")?.passwordHash == "")
         }
     }
 
@@ -174,7 +174,7 @@ struct ImportStoreTests {
     func foreignNames(database: Database) async throws {
         try await withProject(database) { world in
             for person in world.people {
-                _ = try await world.store.createUser(
+                _ = try await world.store.accounts.createUser(
                     name: "other-\(person.id)", passwordHash: "hash", role: .member, by: world.admin.id, at: World.now)
             }
             let foreign = ImportedAnnotation(annotator: "Other-\(world.people[0].id)", answer: "x")
@@ -203,8 +203,8 @@ struct ImportStoreTests {
     func files(database: Database) async throws {
         try await withProject(database) { world in
             _ = try await add([item(0)], to: world)
-            #expect(try await world.store.uploadsInUse().isEmpty)
-            #expect(try await !world.store.isInUse(sha256: Self.file.sha256))
+            #expect(try await world.store.sources.uploadsInUse().isEmpty)
+            #expect(try await !world.store.sources.isInUse(sha256: Self.file.sha256))
         }
     }
 
@@ -225,12 +225,12 @@ struct ImportStoreTests {
     func claimed(database: Database) async throws {
         try await withProject(database) { world in
             _ = try await add([item(0, annotations: [ImportedAnnotation(annotator: "Zed", answer: "x")])], to: world)
-            let zed = try await world.store.createUser(
+            let zed = try await world.store.accounts.createUser(
                 name: "zed", passwordHash: "hash", role: .member, by: world.admin.id, at: World.now)
             #expect(try await tasks(of: world)[0].annotations.map(\.annotator) == [zed.id])
             #expect(try await world.serve(zed) == nil)
             await expectRefusal(.conflict) {
-                _ = try await world.store.createUser(
+                _ = try await world.store.accounts.createUser(
                     name: "zed", passwordHash: "other", role: .member, by: world.admin.id, at: World.now)
             }
         }

@@ -13,13 +13,14 @@ struct JobStoreTests {
     ) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store)
-            let source = try await store.addSource(World.newSource(7, in: world.project), by: world.admin.id, at: now)
+            let source = try await store.sources.addSource(
+                World.newSource(7, in: world.project), by: world.admin.id, at: now)
             try await body(store, world, source)
         }
     }
 
     private func claim(_ store: LabelStore, at time: Timestamp) async throws -> JobClaim? {
-        try await store.claimJob(by: "worker", for: World.lease, at: time)
+        try await store.jobs.claimJob(by: "worker", for: World.lease, at: time)
     }
 
     @Test("A dead worker's job is taken over and its late writes are ignored", arguments: Database.available)
@@ -30,23 +31,23 @@ struct JobStoreTests {
             let alive = try #require(try await claim(store, at: expired))
             #expect(alive.job.id == dead.job.id)
             #expect([dead.job.attempt, alive.job.attempt] == [1, 2])
-            #expect(try await !store.isValid(dead))
-            #expect(try await !store.renew(dead, stage: .cutting, progress: 0.5, for: World.lease, at: expired))
-            #expect(try await !store.finish(dead, failure: "late", at: expired))
-            #expect(try await !store.failAttempt(dead, reason: "late", retryDelay: .zero, at: expired))
-            try await store.release(dead)
+            #expect(try await !store.jobs.isValid(dead))
+            #expect(try await !store.jobs.renew(dead, stage: .cutting, progress: 0.5, for: World.lease, at: expired))
+            #expect(try await !store.jobs.finish(dead, failure: "late", at: expired))
+            #expect(try await !store.jobs.failAttempt(dead, reason: "late", retryDelay: .zero, at: expired))
+            try await store.jobs.release(dead)
             await expectRefusal(.conflict) {
-                try await store.completeChunking(
+                try await store.sources.completeChunking(
                     of: source.id, kind: .audio, duration: 4, chunks: [World.span(0)], under: dead, at: expired)
             }
-            #expect(try await store.job(alive.job.id) == alive.job)
-            let tasks = try await store.completeChunking(
+            #expect(try await store.jobs.job(alive.job.id) == alive.job)
+            let tasks = try await store.sources.completeChunking(
                 of: source.id, kind: .audio, duration: 4, chunks: [World.span(0)], under: alive, at: expired)
             #expect(tasks.count == 1)
-            #expect(try await store.job(alive.job.id).state == .done)
-            #expect(try await store.finish(alive, failure: nil, at: expired))
+            #expect(try await store.jobs.job(alive.job.id).state == .done)
+            #expect(try await store.jobs.finish(alive, failure: nil, at: expired))
             #expect(try await claim(store, at: .init(milliseconds: .max / 2)) == nil)
-            #expect(try await store.tasks(in: world.project.id, state: nil, after: nil, limit: 99).count == 4)
+            #expect(try await store.review.tasks(in: world.project.id, state: nil, after: nil, limit: 99).count == 4)
         }
     }
 
@@ -54,14 +55,14 @@ struct JobStoreTests {
     func renewal(database: Database) async throws {
         try await withJob(database) { store, _, _ in
             let held = try #require(try await claim(store, at: now))
-            #expect(try await store.renew(held, stage: .cutting, progress: 0.25, for: World.lease, at: expired))
+            #expect(try await store.jobs.renew(held, stage: .cutting, progress: 0.25, for: World.lease, at: expired))
             #expect(try await claim(store, at: expired) == nil)
-            let job = try await store.job(held.job.id)
+            let job = try await store.jobs.job(held.job.id)
             #expect(job.stage == .cutting)
             #expect(job.progress == 0.25)
-            #expect(try await store.unfinishedJobs() == [job])
-            try await store.finish(held, failure: nil, at: expired)
-            let done = try await store.job(held.job.id)
+            #expect(try await store.jobs.unfinishedJobs() == [job])
+            try await store.jobs.finish(held, failure: nil, at: expired)
+            let done = try await store.jobs.job(held.job.id)
             #expect(done.stage == nil)
             #expect(done.progress == 1)
         }
@@ -75,17 +76,18 @@ struct JobStoreTests {
                 let held = try #require(try await claim(store, at: time))
                 #expect(held.job.attempt == attempt)
                 #expect(
-                    try await store.failAttempt(held, reason: "The disk is full.", retryDelay: .seconds(10), at: time))
+                    try await store.jobs.failAttempt(
+                        held, reason: "The disk is full.", retryDelay: .seconds(10), at: time))
                 let isLast = attempt == JobRules.maxFailures
-                #expect(try await store.job(held.job.id).state == (isLast ? .failed : .queued))
-                #expect(try await store.source(source.id).state == (isLast ? .failed : .queued))
+                #expect(try await store.jobs.job(held.job.id).state == (isLast ? .failed : .queued))
+                #expect(try await store.sources.source(source.id).state == (isLast ? .failed : .queued))
                 // 10 s, then 40 s. Releases do not count as failures.
                 let pause = attempt == 1 ? 10_000 : 40_000
                 #expect(try await claim(store, at: time.advanced(by: .milliseconds(pause - 1))) == nil)
                 time = time.advanced(by: .milliseconds(pause))
             }
             #expect(try await claim(store, at: time) == nil)
-            #expect(try await store.source(source.id).failure == "The disk is full.")
+            #expect(try await store.sources.source(source.id).failure == "The disk is full.")
         }
     }
 
@@ -99,8 +101,8 @@ struct JobStoreTests {
                 time = time.advanced(by: World.lease)
             }
             #expect(try await claim(store, at: time) == nil)
-            #expect(try await store.source(source.id).state == .failed)
-            #expect(try await store.verifyAudit().faults.isEmpty)
+            #expect(try await store.sources.source(source.id).state == .failed)
+            #expect(try await store.audit.verifyAudit().faults.isEmpty)
         }
     }
 
@@ -110,8 +112,8 @@ struct JobStoreTests {
             for attempt in 1...(JobRules.maxFailures + 2) {
                 let held = try #require(try await claim(store, at: now))
                 #expect(held.job.attempt == attempt)
-                try await store.release(held)
-                #expect(try await store.source(source.id).state == .queued)
+                try await store.jobs.release(held)
+                #expect(try await store.sources.source(source.id).state == .queued)
             }
         }
     }
@@ -122,18 +124,18 @@ struct JobStoreTests {
             let held = try #require(try await claim(store, at: now))
             let id = held.job.id
             await expectRefusal(.notFound) {
-                _ = try await store.cancelJob(id, in: ProjectID(99), by: world.admin.id, at: now)
+                _ = try await store.jobs.cancelJob(id, in: ProjectID(99), by: world.admin.id, at: now)
             }
-            let cancelled = try await store.cancelJob(id, in: world.project.id, by: world.admin.id, at: now)
+            let cancelled = try await store.jobs.cancelJob(id, in: world.project.id, by: world.admin.id, at: now)
             #expect(cancelled.state == .cancelled)
-            #expect(try await !store.isValid(held))
-            #expect(try await !store.finish(held, failure: nil, at: now))
-            #expect(try await store.source(source.id).state == .failed)
+            #expect(try await !store.jobs.isValid(held))
+            #expect(try await !store.jobs.finish(held, failure: nil, at: now))
+            #expect(try await store.sources.source(source.id).state == .failed)
             #expect(try await claim(store, at: expired) == nil)
             await expectRefusal(.conflict, mentioning: "already ended (cancelled)") {
-                _ = try await store.cancelJob(id, in: nil, by: nil, at: now)
+                _ = try await store.jobs.cancelJob(id, in: nil, by: nil, at: now)
             }
-            #expect(try await store.auditEvents(before: .max, limit: 1).first?.action == "job.cancelled")
+            #expect(try await store.audit.auditEvents(before: .max, limit: 1).first?.action == "job.cancelled")
         }
     }
 

@@ -11,14 +11,14 @@ struct KindStoreTests {
     ) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store)
-            let project = try await world.store.createProject(
+            let project = try await world.store.projects.createProject(
                 NewProject(
                     name: "A \(kind)", kind: kind, guidelines: "", labels: kind.hasLabels ? ["x", "y"] : [],
                     policy: try QuorumPolicy(agree: 2, max: 3, match: match, tolerance: tolerance),
                     chunking: .default), by: world.admin.id, at: World.now)
-            let source = try await world.store.addSource(
+            let source = try await world.store.sources.addSource(
                 World.newSource(90, in: project), by: world.admin.id, at: World.now)
-            _ = try await world.store.completeChunking(
+            _ = try await world.store.sources.completeChunking(
                 of: source.id, kind: .text, duration: nil, chunks: [.text(content)], at: World.now)
             try await body(world, project)
         }
@@ -27,10 +27,10 @@ struct KindStoreTests {
     private func answer(_ world: World, _ project: Project, _ person: Int, _ answer: String) async throws -> Submission
     {
         let served = try #require(
-            try await world.store.serve(
+            try await world.store.labeling.serve(
                 project: project.id, to: world.people[person].id, ServeOptions(lease: World.lease), at: World.now
             ).first)
-        return try await world.store.submit(
+        return try await world.store.labeling.submit(
             served.assignment.id, by: world.people[person].id, answer: answer, at: World.now)
     }
 
@@ -43,7 +43,7 @@ struct KindStoreTests {
             #expect(try await answer(world, project, 1, #"["x"]"#).taskState == .open)
             #expect(try await answer(world, project, 2, "[]").taskState == .settled)
             let detail = try #require(
-                try await world.store.tasks(in: project.id, state: nil, after: nil, limit: 1).first)
+                try await world.store.review.tasks(in: project.id, state: nil, after: nil, limit: 1).first)
             #expect(detail.consensus?.label == #"["x"]"#)
             #expect(detail.consensus?.method == "label-quorum")
             #expect(detail.consensus?.annotations.count == 3)
@@ -57,7 +57,7 @@ struct KindStoreTests {
             #expect(try await answer(world, project, 0, "1").taskState == .open)
             #expect(try await answer(world, project, 1, "5").taskState == .open)
             #expect(try await answer(world, project, 2, "4").taskState == .settled)
-            let progress = try await world.store.progress(of: project.id)
+            let progress = try await world.store.statistics.progress(of: project.id)
             #expect(progress.annotators.map(\.agreedWithConsensus) == [0, 1, 1])
         }
     }
@@ -81,7 +81,7 @@ struct KindStoreTests {
             _ = try await answer(world, project, 0, "b")
             #expect(try await answer(world, project, 1, "b").taskState == .settled)
             let detail = try #require(
-                try await world.store.tasks(in: project.id, state: nil, after: nil, limit: 1).first)
+                try await world.store.review.tasks(in: project.id, state: nil, after: nil, limit: 1).first)
             #expect(detail.chunk.content == .text(pair))
             #expect(detail.consensus?.label == "b")
         }
@@ -96,10 +96,10 @@ struct KindStoreTests {
             }
             let contested = try #require(task)
             await expectRefusal(.invalid) {
-                _ = try await world.store.adjudicate(
+                _ = try await world.store.review.adjudicate(
                     contested, by: world.admin.id, AdjudicationInput(.write("9")), at: World.now)
             }
-            let outcome = try await world.store.adjudicate(
+            let outcome = try await world.store.review.adjudicate(
                 contested, by: world.admin.id, AdjudicationInput(.write("3")), at: World.now)
             #expect(outcome.taskState == .settled)
         }

@@ -14,7 +14,7 @@ struct LabelingStoreTests {
             }
             #expect(try await world.answer(world.people[4], "hello world")?.taskState == .settled)
             #expect(try await world.serve(world.people[5]) == nil)
-            let detail = try await store.task(world.tasks[0].id)
+            let detail = try await store.review.task(world.tasks[0].id)
             #expect(detail.task.state == .settled)
             #expect(detail.annotations.map(\.answer) == answers + ["hello world"])
             let consensus = try #require(detail.consensus)
@@ -35,7 +35,7 @@ struct LabelingStoreTests {
             #expect(try await world.answer(world.people[1], "b")?.taskState == .open)
             #expect(try await world.answer(world.people[2], "c")?.taskState == .contested)
             #expect(try await world.serve(world.people[3]) == nil)
-            #expect(try await store.task(world.tasks[0].id).consensus == nil)
+            #expect(try await store.review.task(world.tasks[0].id).consensus == nil)
         }
     }
 
@@ -46,9 +46,10 @@ struct LabelingStoreTests {
             let first = try #require(try await world.serve(world.people[0]))
             let second = try #require(try await world.serve(world.people[1]))
             #expect(try await world.serve(world.people[2]) == nil)
-            _ = try await store.submit(first.assignment.id, by: world.people[0].id, answer: "a", at: World.now)
+            _ = try await store.labeling.submit(first.assignment.id, by: world.people[0].id, answer: "a", at: World.now)
             #expect(try await world.serve(world.people[2]) == nil)
-            _ = try await store.submit(second.assignment.id, by: world.people[1].id, answer: "b", at: World.now)
+            _ = try await store.labeling.submit(
+                second.assignment.id, by: world.people[1].id, answer: "b", at: World.now)
             #expect(try await world.serve(world.people[2]) != nil)
         }
     }
@@ -76,11 +77,11 @@ struct LabelingStoreTests {
             let taken = try #require(try await world.serve(world.people[1], at: after))
             #expect(taken.task == late.task)
             await expectRefusal(.leaseExpired) {
-                _ = try await store.submit(late.assignment.id, by: world.people[0].id, answer: "a", at: after)
+                _ = try await store.labeling.submit(late.assignment.id, by: world.people[0].id, answer: "a", at: after)
             }
-            _ = try await store.submit(taken.assignment.id, by: world.people[1].id, answer: "b", at: after)
+            _ = try await store.labeling.submit(taken.assignment.id, by: world.people[1].id, answer: "b", at: after)
             await expectRefusal(.taskClosed) {
-                _ = try await store.submit(late.assignment.id, by: world.people[0].id, answer: "a", at: after)
+                _ = try await store.labeling.submit(late.assignment.id, by: world.people[0].id, answer: "a", at: after)
             }
         }
     }
@@ -92,7 +93,8 @@ struct LabelingStoreTests {
             let late = try #require(try await world.serve(world.people[0]))
             let after = World.now.advanced(by: .seconds(3600))
             #expect(
-                try await store.submit(late.assignment.id, by: world.people[0].id, answer: "a", at: after).taskState
+                try await store.labeling.submit(late.assignment.id, by: world.people[0].id, answer: "a", at: after)
+                    .taskState
                     == .settled)
         }
     }
@@ -103,7 +105,7 @@ struct LabelingStoreTests {
             let world = try await World.make(in: store, policy: "1/1", chunks: 1)
             let served = try #require(try await world.serve(world.people[0]))
             let half = World.now.advanced(by: .seconds(50))
-            let renewed = try await store.renew(
+            let renewed = try await store.labeling.renew(
                 served.assignment.id, by: world.people[0].id, lease: World.lease, at: half)
             #expect(renewed.expiresAt == half.advanced(by: World.lease))
             #expect(try await world.serve(world.people[1], at: World.now.advanced(by: .seconds(70))) == nil)
@@ -115,7 +117,7 @@ struct LabelingStoreTests {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "1/1", chunks: 1)
             let served = try #require(try await world.serve(world.people[0]))
-            try await store.skip(served.assignment.id, by: world.people[0].id, at: World.now)
+            try await store.labeling.skip(served.assignment.id, by: world.people[0].id, at: World.now)
             #expect(try await world.serve(world.people[0]) == nil)
             #expect(try await world.serve(world.people[1]) != nil)
         }
@@ -127,13 +129,14 @@ struct LabelingStoreTests {
             let world = try await World.make(in: store, chunks: 1)
             let person = world.people[0]
             let served = try #require(try await world.serve(person))
-            let first = try await store.submit(served.assignment.id, by: person.id, answer: "a", at: World.now)
-            let second = try await store.submit(served.assignment.id, by: person.id, answer: "a", at: World.now)
+            let first = try await store.labeling.submit(served.assignment.id, by: person.id, answer: "a", at: World.now)
+            let second = try await store.labeling.submit(
+                served.assignment.id, by: person.id, answer: "a", at: World.now)
             #expect(first == second)
             await expectRefusal(.conflict) {
-                _ = try await store.submit(served.assignment.id, by: person.id, answer: "b", at: World.now)
+                _ = try await store.labeling.submit(served.assignment.id, by: person.id, answer: "b", at: World.now)
             }
-            #expect(try await store.task(served.task.id).annotations.count == 1)
+            #expect(try await store.review.task(served.task.id).annotations.count == 1)
         }
     }
 
@@ -144,17 +147,17 @@ struct LabelingStoreTests {
             let served = try #require(try await world.serve(world.people[0]))
             let (id, other) = (served.assignment.id, world.people[1].id)
             await expectRefusal(.forbidden) {
-                _ = try await store.submit(id, by: other, answer: "a", at: World.now)
+                _ = try await store.labeling.submit(id, by: other, answer: "a", at: World.now)
             }
-            await expectRefusal(.forbidden) { try await store.skip(id, by: other, at: World.now) }
+            await expectRefusal(.forbidden) { try await store.labeling.skip(id, by: other, at: World.now) }
             await expectRefusal(.forbidden) {
-                _ = try await store.renew(id, by: other, lease: World.lease, at: World.now)
+                _ = try await store.labeling.renew(id, by: other, lease: World.lease, at: World.now)
             }
-            #expect(try await store.wasAssigned(served.task.id, to: world.people[0].id))
-            #expect(try await !store.wasAssigned(served.task.id, to: other))
+            #expect(try await store.labeling.wasAssigned(served.task.id, to: world.people[0].id))
+            #expect(try await !store.labeling.wasAssigned(served.task.id, to: other))
             try await world.answer(world.people[1], "a")
-            #expect(try await store.annotationCount(in: world.project.id, by: other) == 1)
-            #expect(try await store.annotationCount(in: world.project.id, by: world.people[0].id) == 0)
+            #expect(try await store.statistics.annotationCount(in: world.project.id, by: other) == 1)
+            #expect(try await store.statistics.annotationCount(in: world.project.id, by: world.people[0].id) == 0)
         }
     }
 
@@ -164,7 +167,7 @@ struct LabelingStoreTests {
             let world = try await World.make(in: store, policy: "1/1", chunks: 1)
             let served = try #require(try await world.serve(world.people[0]))
             await expectRefusal(.invalid) {
-                _ = try await store.submit(
+                _ = try await store.labeling.submit(
                     served.assignment.id, by: world.people[0].id, answer: "\u{200B}", at: World.now)
             }
             #expect(try await world.answer(world.people[0], "seen")?.taskState == .settled)
@@ -178,7 +181,7 @@ struct LabelingStoreTests {
                 in: store, policy: "1/1", kind: .classification, labels: ["cat", "dog"], chunks: 1)
             let served = try #require(try await world.serve(world.people[0]))
             await expectRefusal(.invalid, mentioning: "cat, dog") {
-                _ = try await store.submit(
+                _ = try await store.labeling.submit(
                     served.assignment.id, by: world.people[0].id, answer: "cow", at: World.now)
             }
             #expect(try await world.answer(world.people[0], "dog")?.taskState == .settled)
@@ -193,9 +196,9 @@ struct LabelingStoreTests {
                 in: store, policy: "2/2", kind: .classification, labels: labels, chunks: 1)
             try await world.answer(world.people[0], "cafe\u{301}")
             #expect(try await world.answer(world.people[1], labels[0])?.taskState == .settled)
-            let answers = try await store.task(world.tasks[0].id).annotations.map(\.answer)
+            let answers = try await store.review.task(world.tasks[0].id).annotations.map(\.answer)
             #expect(answers.allSatisfy { $0.utf8.elementsEqual(labels[0].utf8) })
-            let progress = try await store.progress(of: world.project.id)
+            let progress = try await store.statistics.progress(of: world.project.id)
             #expect(progress.annotators.map(\.agreedWithConsensus) == [1, 1])
         }
     }

@@ -8,11 +8,11 @@ struct LastAdminTests {
     private let now = World.now
 
     private func admins(_ names: [String], in store: LabelStore) async throws -> [User] {
-        let first = try await store.createFirstAdmin(name: names[0], passwordHash: "h", at: now)
+        let first = try await store.accounts.createFirstAdmin(name: names[0], passwordHash: "h", at: now)
         var admins = [first]
         for name in names.dropFirst() {
             admins.append(
-                try await store.createUser(name: name, passwordHash: "h", role: .admin, by: first.id, at: now))
+                try await store.accounts.createUser(name: name, passwordHash: "h", role: .admin, by: first.id, at: now))
         }
         return admins
     }
@@ -22,17 +22,17 @@ struct LastAdminTests {
         try await database.withStore { store in
             let both = try await admins(["Ada", "Bea"], in: store)
             let (ada, bea) = (both[0], both[1])
-            try await store.disable(bea.id, at: now)
+            try await store.accounts.disable(bea.id, at: now)
             await expectRefusal(.conflict, mentioning: "quorum user reset") {
-                _ = try await store.erase(userNamed: "Ada", at: now)
+                _ = try await store.erasure.erase(userNamed: "Ada", at: now)
             }
-            await expectRefusal(.conflict) { try await store.disable(ada.id, at: now) }
+            await expectRefusal(.conflict) { try await store.accounts.disable(ada.id, at: now) }
             // A disabled admin can be erased, and so can Ada once another admin can log in.
-            _ = try await store.resetPassword(of: bea.id, to: "h", at: now)
-            _ = try await store.erase(userNamed: "Ada", at: now)
-            let left = try await store.usersWithAccess()
+            _ = try await store.accounts.resetPassword(of: bea.id, to: "h", at: now)
+            _ = try await store.erasure.erase(userNamed: "Ada", at: now)
+            let left = try await store.accounts.usersWithAccess()
             #expect(left.map(\.user) == [bea])
-            await expectRefusal(.conflict) { _ = try await store.erase(userNamed: "Bea", at: now) }
+            await expectRefusal(.conflict) { _ = try await store.erasure.erase(userNamed: "Bea", at: now) }
         }
     }
 
@@ -40,10 +40,10 @@ struct LastAdminTests {
     func otherUsersCanBeRemoved(database: Database) async throws {
         try await database.withStore { store in
             let admin = try await admins(["Ada", "Bea"], in: store)[0]
-            _ = try await store.createUser(name: "Cy", passwordHash: "h", role: .member, by: admin.id, at: now)
-            _ = try await store.erase(userNamed: "Bea", at: now)
-            _ = try await store.erase(userNamed: "Cy", at: now)
-            #expect(try await store.usersWithAccess().map(\.user) == [admin])
+            _ = try await store.accounts.createUser(name: "Cy", passwordHash: "h", role: .member, by: admin.id, at: now)
+            _ = try await store.erasure.erase(userNamed: "Bea", at: now)
+            _ = try await store.erasure.erase(userNamed: "Cy", at: now)
+            #expect(try await store.accounts.usersWithAccess().map(\.user) == [admin])
         }
     }
 
@@ -54,10 +54,10 @@ struct LastAdminTests {
             _ = try await admins(names, in: store)
             await withTaskGroup(of: Void.self) { group in
                 for name in names {
-                    group.addTask { _ = try? await store.erase(userNamed: name, at: World.now) }
+                    group.addTask { _ = try? await store.erasure.erase(userNamed: name, at: World.now) }
                 }
             }
-            let left = try await store.usersWithAccess().filter { $0.user.role == .admin && $0.canLogIn }
+            let left = try await store.accounts.usersWithAccess().filter { $0.user.role == .admin && $0.canLogIn }
             #expect(left.count == 1)
         }
     }

@@ -27,17 +27,18 @@ struct LineageStoreTests {
             let world = try await World.make(in: store, policy: "1/1", people: 2, chunks: 12)
             while let served = try await world.serve(world.people[0]) {
                 if served.task.id.value % 3 == 0 {
-                    _ = try await store.submit(served.assignment.id, by: world.people[0].id, answer: "a", at: World.now)
+                    _ = try await store.labeling.submit(
+                        served.assignment.id, by: world.people[0].id, answer: "a", at: World.now)
                 } else {
-                    try await store.skip(served.assignment.id, by: world.people[0].id, at: World.now)
+                    try await store.labeling.skip(served.assignment.id, by: world.people[0].id, at: World.now)
                 }
             }
             let old = try await world.freeze()
             try await world.settleAll()
             let new = try await world.freeze()
             for pageSize in [1, 2, 4, 5, 12] {
-                let forward = try await store.diff(from: old, to: new, maxExamples: 3, pageSize: pageSize)
-                let backward = try await store.diff(from: new, to: old, maxExamples: 0, pageSize: pageSize)
+                let forward = try await store.versions.diff(from: old, to: new, maxExamples: 3, pageSize: pageSize)
+                let backward = try await store.versions.diff(from: new, to: old, maxExamples: 0, pageSize: pageSize)
                 let listed = forward.examples[.added]?.map(\.task.value)
                 #expect(forward.counts == [.added: 8])
                 #expect(backward.counts == [.removed: 8])
@@ -56,19 +57,20 @@ struct LineageStoreTests {
             var export = NewExport(
                 version: version, format: "jsonl", options: "{}", destination: "/before", manifestSHA256: "0",
                 verdict: "fail", reason: "speaker-0 repeats words", examples: OrdinalSet([1, 2, 3]))
-            try await store.recordExport(export, at: World.now)
-            _ = try await store.erase(.speaker("speaker-0"), in: project, by: nil, at: World.now)
+            try await store.versions.recordExport(export, at: World.now)
+            _ = try await store.erasure.erase(.speaker("speaker-0"), in: project, by: nil, at: World.now)
             export.destination = "/after"
-            try await store.recordExport(export, at: World.now)
-            #expect(try await store.exports(of: version.id).map(\.erasedCount) == [2, 2])
-            #expect(try await store.exports(of: version.id).map(\.reason) == ["(erased)", "(erased)"])
+            try await store.versions.recordExport(export, at: World.now)
+            #expect(try await store.versions.exports(of: version.id).map(\.erasedCount) == [2, 2])
+            #expect(try await store.versions.exports(of: version.id).map(\.reason) == ["(erased)", "(erased)"])
 
             let rules = StorageRules(retention: RetentionRules(mediaDays: 0))
-            try await store.changeStorageRules(from: .none, to: rules, of: project, by: world.admin.id, at: World.now)
-            _ = try await store.applyRetention(at: World.now)
-            #expect(try await store.exports(of: version.id).map(\.erasedCount) == [3, 3])
-            _ = try await store.erase(.speaker("speaker-1"), in: project, by: nil, at: World.now)
-            #expect(try await store.exports(of: version.id).map(\.erasedCount) == [3, 3])
+            try await store.sources.changeStorageRules(
+                from: .none, to: rules, of: project, by: world.admin.id, at: World.now)
+            _ = try await store.erasure.applyRetention(at: World.now)
+            #expect(try await store.versions.exports(of: version.id).map(\.erasedCount) == [3, 3])
+            _ = try await store.erasure.erase(.speaker("speaker-1"), in: project, by: nil, at: World.now)
+            #expect(try await store.versions.exports(of: version.id).map(\.erasedCount) == [3, 3])
         }
     }
 }

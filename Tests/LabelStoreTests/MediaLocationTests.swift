@@ -8,12 +8,12 @@ struct MediaLocationTests {
     @Test("The first server sets the location, and a move changes it", arguments: Database.available)
     func settling(database: Database) async throws {
         try await database.withStore { store in
-            #expect(try await store.mediaLocation() == "folder")
-            #expect(try await store.initialiseMediaLocation("s3://quorum") == "s3://quorum")
-            #expect(try await store.initialiseMediaLocation("folder") == "s3://quorum")
-            try await store.moveMedia(to: "folder", at: World.now)
-            #expect(try await store.mediaLocation() == "folder")
-            #expect(try await store.initialiseMediaLocation("s3://quorum") == "folder")
+            #expect(try await store.sources.mediaLocation() == "folder")
+            #expect(try await store.sources.initialiseMediaLocation("s3://quorum") == "s3://quorum")
+            #expect(try await store.sources.initialiseMediaLocation("folder") == "s3://quorum")
+            try await store.sources.moveMedia(to: "folder", at: World.now)
+            #expect(try await store.sources.mediaLocation() == "folder")
+            #expect(try await store.sources.initialiseMediaLocation("s3://quorum") == "folder")
         }
     }
 
@@ -21,8 +21,9 @@ struct MediaLocationTests {
     func before(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store)
-            _ = try await store.addSource(World.newSource(7, in: world.project), by: world.admin.id, at: World.now)
-            #expect(try await store.initialiseMediaLocation("s3://quorum") == "folder")
+            _ = try await store.sources.addSource(
+                World.newSource(7, in: world.project), by: world.admin.id, at: World.now)
+            #expect(try await store.sources.initialiseMediaLocation("s3://quorum") == "folder")
         }
     }
 
@@ -30,17 +31,17 @@ struct MediaLocationTests {
     func kept(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "1/1", people: 1, chunks: 2)
-            let keys = try await store.recordings(after: nil, limit: 10).map(\.key)
+            let keys = try await store.sources.recordings(after: nil, limit: 10).map(\.key)
             #expect(keys.count == 2)
-            #expect(try await store.uploadsInUse().count == 1)
-            try await store.changeStorageRules(
+            #expect(try await store.sources.uploadsInUse().count == 1)
+            try await store.sources.changeStorageRules(
                 from: .none, to: StorageRules(retention: RetentionRules(mediaDays: 0)), of: world.project.id,
                 by: world.admin.id,
                 at: World.now)
             try await world.settleAll()
-            #expect(try await store.applyRetention(at: World.now.advanced(by: .seconds(86_400))) == 1)
-            #expect(try await store.recordings(after: nil, limit: 10).isEmpty)
-            #expect(try await store.uploadsInUse().isEmpty)
+            #expect(try await store.erasure.applyRetention(at: World.now.advanced(by: .seconds(86_400))) == 1)
+            #expect(try await store.sources.recordings(after: nil, limit: 10).isEmpty)
+            #expect(try await store.sources.uploadsInUse().isEmpty)
         }
     }
 
@@ -55,10 +56,10 @@ struct MediaLocationTests {
                 for number in 0..<12 {
                     let store = stores[number % 2]
                     group.addTask {
-                        try await store.withBlobLock {
+                        try await store.sources.withBlobLock {
                             let count = inside.enter()
                             // Other work in the same process continues.
-                            _ = try await store.hasUsers()
+                            _ = try await store.accounts.hasUsers()
                             inside.leave()
                             return count
                         }
@@ -67,10 +68,10 @@ struct MediaLocationTests {
                 for try await count in group { #expect(count == 1) }
             }
             await #expect(throws: CancellationError.self) {
-                try await stores[0].withBlobLock { throw CancellationError() }
+                try await stores[0].sources.withBlobLock { throw CancellationError() }
             }
             // The lock was released.
-            let isFree = try await stores[1].withBlobLock { true }
+            let isFree = try await stores[1].sources.withBlobLock { true }
             #expect(isFree)
             for store in stores { await store.close() }
         }

@@ -38,25 +38,25 @@ struct MigrationTests {
     @Test("Existing data is preserved", arguments: Database.available, schemas)
     func content(database: Database, schema: Int) async throws {
         try await withMigrated(database, from: schema) { store in
-            let project = try #require(try await store.projects().first)
+            let project = try #require(try await store.projects.all().first)
             #expect(project.name == "Animals")
             #expect(project.dispatch.order == .sequential)
             #expect(project.dispatch.servesOwnUploads)
-            let details = try await store.tasks(in: project.id, state: nil, after: nil, limit: 10)
+            let details = try await store.review.tasks(in: project.id, state: nil, after: nil, limit: 10)
             #expect(details.map(\.task.state) == [.settled, .contested, .open, .open, .open])
             #expect(details.map(\.annotations.count) == [2, 3, 1, 0, 0])
             #expect(details[0].consensus?.label == "cat")
-            #expect(try await store.verifyAudit().faults.isEmpty)
+            #expect(try await store.audit.verifyAudit().faults.isEmpty)
         }
     }
 
     @Test("Admins and annotators keep their access", arguments: Database.available, schemas)
     func people(database: Database, schema: Int) async throws {
         try await withMigrated(database, from: schema) { store in
-            let project = try #require(try await store.projects().first)
-            let roles = Dictionary(uniqueKeysWithValues: try await store.users().map { ($0.name, $0.role) })
+            let project = try #require(try await store.projects.all().first)
+            let roles = Dictionary(uniqueKeysWithValues: try await store.accounts.users().map { ($0.name, $0.role) })
             #expect(roles == ["lead": .admin, "ada": .member, "ben": .member, "chen": .member])
-            let members = try await store.members(of: project.id).filter { $0.name != "lead" }
+            let members = try await store.accounts.members(of: project.id).filter { $0.name != "lead" }
             #expect(members.map(\.name) == ["ada", "ben", "chen"])
             #expect(members.allSatisfy { $0.role == .annotator })
             #expect(members.allSatisfy { $0.since >= project.createdAt })
@@ -66,17 +66,17 @@ struct MigrationTests {
     @Test("Labeling continues where it stopped", arguments: Database.available, schemas)
     func work(database: Database, schema: Int) async throws {
         try await withMigrated(database, from: schema) { store in
-            let project = try #require(try await store.projects().first)
-            let people = Dictionary(uniqueKeysWithValues: try await store.users().map { ($0.name, $0.id) })
-            let tasks = try await store.tasks(in: project.id, state: nil, after: nil, limit: 10).map(\.task.id)
+            let project = try #require(try await store.projects.all().first)
+            let people = Dictionary(uniqueKeysWithValues: try await store.accounts.users().map { ($0.name, $0.id) })
+            let tasks = try await store.review.tasks(in: project.id, state: nil, after: nil, limit: 10).map(\.task.id)
             func answerAll(_ name: String) async throws -> [TaskID] {
                 var answered: [TaskID] = []
                 let person = people[name]!
-                while let served = try await store.serve(
+                while let served = try await store.labeling.serve(
                     project: project.id, to: person, ServeOptions(lease: .seconds(60)), at: Self.now
                 ).first {
                     answered.append(served.task.id)
-                    _ = try await store.submit(
+                    _ = try await store.labeling.submit(
                         served.assignment.id, by: person, answer: "dog", serving: nil, at: Self.now)
                 }
                 return answered
@@ -85,7 +85,8 @@ struct MigrationTests {
             #expect(try await answerAll("chen") == [tasks[2], tasks[4]])
             #expect(try await answerAll("ben") == [tasks[3], tasks[4]])
             #expect(try await answerAll("ada") == [tasks[3]])
-            let states = try await store.tasks(in: project.id, state: nil, after: nil, limit: 10).map(\.task.state)
+            let states = try await store.review.tasks(in: project.id, state: nil, after: nil, limit: 10).map(
+                \.task.state)
             #expect(states == [.settled, .contested, .settled, .settled, .settled])
         }
     }
@@ -93,23 +94,23 @@ struct MigrationTests {
     @Test("Predictions, gold, pauses and versions are preserved", arguments: Database.available, [9, 16, 22, 44])
     func imported(database: Database, schema: Int) async throws {
         try await withMigrated(database, from: schema) { store in
-            let project = try #require(try await store.projects().first { $0.name == "Reviews" })
-            let people = Dictionary(uniqueKeysWithValues: try await store.users().map { ($0.name, $0.id) })
-            let acceptance = try #require(try await store.acceptances(in: project.id).first)
+            let project = try #require(try await store.projects.all().first { $0.name == "Reviews" })
+            let people = Dictionary(uniqueKeysWithValues: try await store.accounts.users().map { ($0.name, $0.id) })
+            let acceptance = try #require(try await store.models.acceptances(in: project.id).first)
             #expect(acceptance.model == "m1" && acceptance.accepted == 4 && acceptance.checked == 0)
-            #expect(try await store.pauses(in: project.id).map(\.annotator) == [people["ben"]])
+            #expect(try await store.labeling.pauses(in: project.id).map(\.annotator) == [people["ben"]])
             // Gold tasks do not count towards progress.
-            #expect(try await store.progress(of: project.id).tasks == [.settled: 5, .open: 2])
+            #expect(try await store.statistics.progress(of: project.id).tasks == [.settled: 5, .open: 2])
 
-            let version = try #require(try await store.versions(of: project.id).first)
-            let examples = try await store.examples(of: version.id, after: -1, limit: 10)
+            let version = try #require(try await store.versions.all(of: project.id).first)
+            let examples = try await store.versions.examples(of: version.id, after: -1, limit: 10)
             #expect(examples.count == 5 && version.exampleCount == 5)
             #expect(examples.count { $0.label.method == ConsensusLabel.predicted } == 4)
-            #expect(try await store.project(of: version.id) == project)
+            #expect(try await store.versions.project(of: version.id) == project)
 
-            _ = try await store.undoAcceptance(
+            _ = try await store.models.undoAcceptance(
                 acceptance.id, in: project.id, by: try #require(people["lead"]), at: Self.now)
-            #expect(try await store.progress(of: project.id).tasks == [.settled: 1, .open: 6])
+            #expect(try await store.statistics.progress(of: project.id).tasks == [.settled: 1, .open: 6])
         }
     }
 
@@ -124,13 +125,13 @@ struct MigrationTests {
             try await PostgresShell.run("UPDATE project SET agree = 6, max_answers = 7", at: url)
             try await PostgresShell.run("UPDATE task SET wanted = 6 WHERE state = 'open'", at: url)
             let store = try await LabelStore.open(location)
-            let project = try #require(try await store.projects().first)
-            let fresh = try await store.tasks(in: project.id, state: .open, after: nil, limit: 10).map(\.task.id)
-            for user in try await store.users() {
-                while let served = try await store.serve(
+            let project = try #require(try await store.projects.all().first)
+            let fresh = try await store.review.tasks(in: project.id, state: .open, after: nil, limit: 10).map(\.task.id)
+            for user in try await store.accounts.users() {
+                while let served = try await store.labeling.serve(
                     project: project.id, to: user.id, ServeOptions(lease: .seconds(60)), at: Self.now
                 ).first, served.task.id != fresh.last {
-                    try await store.skip(served.assignment.id, by: user.id, at: Self.now)
+                    try await store.labeling.skip(served.assignment.id, by: user.id, at: Self.now)
                 }
             }
             await store.close()
@@ -140,16 +141,17 @@ struct MigrationTests {
     @Test("Groups, webhooks, tokens and rules are preserved", arguments: Database.available, [16, 22, 44])
     func platform(database: Database, schema: Int) async throws {
         try await withMigrated(database, from: schema) { store in
-            let project = try #require(try await store.projects().first { $0.name == "Reviews" }).id
-            let lead = try #require(try await store.users().first { $0.name == "lead" }).id
-            let groups = try await store.groups(in: project, state: nil, after: nil, limit: 10).map(\.group)
+            let project = try #require(try await store.projects.all().first { $0.name == "Reviews" }).id
+            let lead = try #require(try await store.accounts.users().first { $0.name == "lead" }).id
+            let groups = try await store.review.groups(in: project, state: nil, after: nil, limit: 10).map(\.group)
             #expect(groups.map(\.state) == [.confirmed] && groups[0].taskCount > 1)
-            #expect(try await store.groupActions(in: project, for: lead, limit: 10).count == 1)
-            let webhooks = try await store.webhooks(in: project)
+            #expect(try await store.review.groupActions(in: project, for: lead, limit: 10).count == 1)
+            let webhooks = try await store.webhooks.all(in: project)
             #expect(webhooks.map(\.url) == ["https://1.1.1.1/quorum"])
             #expect(webhooks.map(\.events) == [[.taskSettled]])
-            #expect(try await store.tokens(of: lead).filter { $0.name == "nightly" }.map(\.project) == [project])
-            let rules = try await store.storageRules(of: project)
+            #expect(
+                try await store.accounts.tokens(of: lead).filter { $0.name == "nightly" }.map(\.project) == [project])
+            let rules = try await store.sources.storageRules(of: project)
             #expect(
                 rules
                     == StorageRules(

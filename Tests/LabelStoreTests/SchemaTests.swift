@@ -8,7 +8,7 @@ import Testing
 struct SchemaTests {
     private static let updateCommand = "make generate"
     private static let header = """
-        -- The current database schema, generated from the migrations in Sources/LabelStore/Schema. Do not edit it.
+        -- The current database schema, generated from the migrations in Sources/LabelStore/Migrations. Do not edit it.
         -- Regenerate it with: \(updateCommand)
         --
         -- This is the SQLite dialect. PostgreSQL has BIGINT for INTEGER, DOUBLE PRECISION for REAL and identity columns
@@ -20,7 +20,7 @@ struct SchemaTests {
     func documentIsCurrent() async throws {
         let file = URL(filePath: #filePath).appending(path: "../../../docs/schema.sql").standardized
         try await Database.sqlite.withStore { store in
-            let statements = try await store.read { (db) throws(StoreError) in
+            let statements = try await store.audit.read { (db) throws(StoreError) in
                 try db.all(
                     """
                     SELECT sql FROM sqlite_schema WHERE name NOT LIKE 'sqlite_%' ORDER BY tbl_name, type DESC, name
@@ -42,14 +42,14 @@ struct SchemaTests {
     func everyKindIsAccepted(database: Database) async throws {
         try await database.withStore { store in
             let now = Timestamp(milliseconds: 0)
-            let admin = try await store.createFirstAdmin(name: "admin", passwordHash: "hash", at: now)
+            let admin = try await store.accounts.createFirstAdmin(name: "admin", passwordHash: "hash", at: now)
             for kind in TaskKind.allCases {
                 for match in kind.matches {
                     let project = NewProject(
                         name: "\(kind) by \(match)", kind: kind, guidelines: "", labels: [],
                         policy: try QuorumPolicy(agree: 2, max: 3, match: match), chunking: .default)
-                    await #expect(throws: Never.self, "\(project.name) needs a migration like Schema.kinds.") {
-                        try await store.createProject(project, by: admin.id, at: now)
+                    await #expect(throws: Never.self, "\(project.name) needs a migration like Schema.v6Kinds.") {
+                        try await store.projects.createProject(project, by: admin.id, at: now)
                     }
                 }
             }

@@ -10,25 +10,27 @@ struct SourceStoreTests {
     func chunking(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, chunks: 2)
-            let source = try await store.addSource(World.newSource(7, in: world.project), by: world.admin.id, at: now)
+            let source = try await store.sources.addSource(
+                World.newSource(7, in: world.project), by: world.admin.id, at: now)
             #expect(source.state == .queued)
-            let claim = try #require(try await store.claimJob(by: "worker", for: World.lease, at: now))
+            let claim = try #require(try await store.jobs.claimJob(by: "worker", for: World.lease, at: now))
             #expect(claim.job.kind == .chunk)
             #expect(claim.job.source == source.id)
-            #expect(try await store.source(source.id).state == .chunking)
+            #expect(try await store.sources.source(source.id).state == .chunking)
             let chunks = [World.span(0), World.span(1)]
-            let tasks = try await store.completeChunking(
+            let tasks = try await store.sources.completeChunking(
                 of: source.id, kind: .audio, duration: 4, chunks: chunks, at: now)
             // A worker that was stopped before it could report success repeats the call.
-            let again = try await store.completeChunking(
+            let again = try await store.sources.completeChunking(
                 of: source.id, kind: .audio, duration: 4, chunks: chunks, at: now)
             #expect(again == tasks)
-            let ready = try await store.source(source.id)
+            let ready = try await store.sources.source(source.id)
             #expect(ready.state == .ready)
             #expect(ready.kind == .audio)
             #expect(ready.duration == 4)
             #expect(ready.details == World.newSource(7, in: world.project).details)
-            let details = try await store.tasks(in: world.project.id, state: .open, after: world.tasks[1].id, limit: 9)
+            let details = try await store.review.tasks(
+                in: world.project.id, state: .open, after: world.tasks[1].id, limit: 9)
             #expect(details.map(\.chunk.content) == chunks)
             #expect(details.map(\.chunk.ordinal) == [0, 1])
         }
@@ -39,18 +41,18 @@ struct SourceStoreTests {
         try await database.withStore { store in
             let world = try await World.make(in: store)
             let new = World.newSource(7, in: world.project)
-            let source = try await store.addSource(new, by: world.admin.id, at: now)
+            let source = try await store.sources.addSource(new, by: world.admin.id, at: now)
             await expectRefusal(.conflict, mentioning: "recording 7.wav") {
-                _ = try await store.addSource(new, by: world.admin.id, at: now)
+                _ = try await store.sources.addSource(new, by: world.admin.id, at: now)
             }
-            let claim = try #require(try await store.claimJob(by: "worker", for: World.lease, at: now))
-            try await store.finish(claim, failure: "It is no recording.", at: now)
-            #expect(try await store.source(source.id).failure == "It is no recording.")
-            let retried = try await store.addSource(new, by: world.admin.id, at: now)
+            let claim = try #require(try await store.jobs.claimJob(by: "worker", for: World.lease, at: now))
+            try await store.jobs.finish(claim, failure: "It is no recording.", at: now)
+            #expect(try await store.sources.source(source.id).failure == "It is no recording.")
+            let retried = try await store.sources.addSource(new, by: world.admin.id, at: now)
             #expect(retried.id == source.id)
             #expect(retried.state == .queued)
             #expect(retried.failure == nil)
-            #expect(try await store.claimJob(by: "worker", for: World.lease, at: now)?.job.source == source.id)
+            #expect(try await store.jobs.claimJob(by: "worker", for: World.lease, at: now)?.job.source == source.id)
         }
     }
 
@@ -59,19 +61,19 @@ struct SourceStoreTests {
         try await database.withStore { store in
             let world = try await World.make(in: store)
             let new = World.newSource(7, in: world.project)
-            let source = try await store.addSource(new, by: world.admin.id, at: now)
-            #expect(try await store.isInUse(sha256: new.sha256))
+            let source = try await store.sources.addSource(new, by: world.admin.id, at: now)
+            #expect(try await store.sources.isInUse(sha256: new.sha256))
             func remove() async throws {
-                try await store.removeFailedSource(source.id, in: world.project.id, by: world.admin.id, at: now)
+                try await store.sources.removeFailedSource(source.id, in: world.project.id, by: world.admin.id, at: now)
             }
             await expectRefusal(.conflict, mentioning: "recording 7.wav") { try await remove() }
-            let claim = try #require(try await store.claimJob(by: "worker", for: World.lease, at: now))
-            try await store.finish(claim, failure: "It is no recording.", at: now)
-            #expect(try await !store.isInUse(sha256: new.sha256))
+            let claim = try #require(try await store.jobs.claimJob(by: "worker", for: World.lease, at: now))
+            try await store.jobs.finish(claim, failure: "It is no recording.", at: now)
+            #expect(try await !store.sources.isInUse(sha256: new.sha256))
             try await remove()
             await expectRefusal(.notFound) { try await remove() }
-            #expect(try await store.sources(in: world.project.id).map(\.filename) == ["recording 0.wav"])
-            #expect(try await store.addSource(new, by: world.admin.id, at: now).id != source.id)
+            #expect(try await store.sources.all(in: world.project.id).map(\.filename) == ["recording 0.wav"])
+            #expect(try await store.sources.addSource(new, by: world.admin.id, at: now).id != source.id)
         }
     }
 
@@ -79,10 +81,12 @@ struct SourceStoreTests {
     func passages(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "1/1", chunks: 0)
-            let source = try await store.addSource(World.newSource(7, in: world.project), by: world.admin.id, at: now)
+            let source = try await store.sources.addSource(
+                World.newSource(7, in: world.project), by: world.admin.id, at: now)
             let text = "Ünïcode \"quotes\", 'single', $1 and \\ stay.\n\u{1F600}"
             let content = ChunkContent.text(TextSpan(startByte: 3, endByte: 3 + Int64(text.utf8.count), text: text))
-            _ = try await store.completeChunking(of: source.id, kind: .text, duration: nil, chunks: [content], at: now)
+            _ = try await store.sources.completeChunking(
+                of: source.id, kind: .text, duration: nil, chunks: [content], at: now)
             let served = try #require(try await world.serve(world.people[0]))
             #expect(served.chunk.content == content)
             #expect(served.source.duration == nil)
@@ -96,14 +100,14 @@ struct SourceStoreTests {
             try await world.settleAll()
             let version = try await world.freeze()
             for options in ["first", "second"] {
-                _ = try await store.enqueue(
+                _ = try await store.jobs.enqueue(
                     .export, project: world.project.id, version: version.id, format: "csv", options: options,
                     by: world.admin.id, at: now)
             }
-            let first = try #require(try await store.claimJob(by: "worker", for: World.lease, at: now))
-            #expect(try await store.claimJob(by: "worker", for: World.lease, at: now) == nil)
-            try await store.finish(first, failure: nil, at: now)
-            #expect(try await store.claimJob(by: "worker", for: World.lease, at: now)?.job.options == "second")
+            let first = try #require(try await store.jobs.claimJob(by: "worker", for: World.lease, at: now))
+            #expect(try await store.jobs.claimJob(by: "worker", for: World.lease, at: now) == nil)
+            try await store.jobs.finish(first, failure: nil, at: now)
+            #expect(try await store.jobs.claimJob(by: "worker", for: World.lease, at: now)?.job.options == "second")
         }
     }
 
@@ -114,16 +118,16 @@ struct SourceStoreTests {
             try await world.settleAll()
             let version = try await world.freeze()
             func export(_ format: String) async throws -> Job {
-                try await store.enqueue(
+                try await store.jobs.enqueue(
                     .export, project: world.project.id, version: version.id, format: format, by: world.admin.id, at: now
                 )
             }
             let first = try await export("parquet")
             #expect(try await export("parquet").id == first.id)
             #expect(try await export("webdataset").id != first.id)
-            let claim = try #require(try await store.claimJob(by: "worker", for: World.lease, at: now))
-            try await store.finish(claim, failure: nil, at: now)
-            #expect(try await store.job(first.id).state == .done)
+            let claim = try #require(try await store.jobs.claimJob(by: "worker", for: World.lease, at: now))
+            try await store.jobs.finish(claim, failure: nil, at: now)
+            #expect(try await store.jobs.job(first.id).state == .done)
             #expect(try await export("parquet").id != first.id)
         }
     }
@@ -131,12 +135,12 @@ struct SourceStoreTests {
     @Test("A missing row is reported as not found", arguments: Database.available)
     func missing(database: Database) async throws {
         try await database.withStore { store in
-            await expectRefusal(.notFound) { _ = try await store.project(ProjectID(9)) }
-            await expectRefusal(.notFound) { _ = try await store.source(SourceID(9)) }
-            await expectRefusal(.notFound) { _ = try await store.task(TaskID(9)) }
-            await expectRefusal(.notFound) { _ = try await store.job(JobID(9)) }
-            await expectRefusal(.notFound) { _ = try await store.version(VersionID(9)) }
-            await expectRefusal(.notFound) { _ = try await store.progress(of: ProjectID(9)) }
+            await expectRefusal(.notFound) { _ = try await store.projects.project(ProjectID(9)) }
+            await expectRefusal(.notFound) { _ = try await store.sources.source(SourceID(9)) }
+            await expectRefusal(.notFound) { _ = try await store.review.task(TaskID(9)) }
+            await expectRefusal(.notFound) { _ = try await store.jobs.job(JobID(9)) }
+            await expectRefusal(.notFound) { _ = try await store.versions.version(VersionID(9)) }
+            await expectRefusal(.notFound) { _ = try await store.statistics.progress(of: ProjectID(9)) }
         }
     }
 
@@ -146,11 +150,11 @@ struct SourceStoreTests {
             var store = try await LabelStore.open(location)
             let world = try await World.make(in: store, policy: "1/1", chunks: 1)
             try await world.settleAll()
-            let before = try await store.task(world.tasks[0].id)
+            let before = try await store.review.task(world.tasks[0].id)
             await store.close()
             store = try await LabelStore.open(location)
-            #expect(try await store.task(world.tasks[0].id) == before)
-            #expect(try await store.projects() == [world.project])
+            #expect(try await store.review.task(world.tasks[0].id) == before)
+            #expect(try await store.projects.all() == [world.project])
             await store.close()
         }
     }
@@ -166,7 +170,7 @@ struct SourceStoreTests {
                 SELECT pg_terminate_backend(pid) FROM pg_stat_activity
                 WHERE datname = current_database() AND pid <> pg_backend_pid()
                 """, at: url)
-            #expect(try await store.projects() == [world.project])
+            #expect(try await store.projects.all() == [world.project])
             #expect(try await world.answer(world.people[0], "Yes") != nil)
             await store.close()
         }

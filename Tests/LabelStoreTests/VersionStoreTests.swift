@@ -16,7 +16,8 @@ struct VersionStoreTests {
             #expect(version.digest.utf8.count == 64)
             var examples: [VersionExample] = []
             while true {
-                let page = try await store.examples(of: version.id, after: examples.last?.ordinal ?? -1, limit: 7)
+                let page = try await store.versions.examples(
+                    of: version.id, after: examples.last?.ordinal ?? -1, limit: 7)
                 examples += page
                 if page.count < 7 { break }
             }
@@ -33,14 +34,15 @@ struct VersionStoreTests {
             }
             var votes: [VersionVote] = []
             while true {
-                let page = try await store.votes(of: version.id, after: votes.last?.annotation, limit: 9)
+                let page = try await store.versions.votes(of: version.id, after: votes.last?.annotation, limit: 9)
                 votes += page
                 if page.count < 9 { break }
             }
             #expect(votes.count == 80)
             #expect(Set(votes.map(\.annotator)).isSubset(of: Set(world.people.map { "annotator-\($0.id)" })))
             let some = [examples[3].label.task, examples[8].label.task]
-            #expect(try await store.votes(of: version.id, tasks: some).map(\.task) == some.flatMap { [$0, $0] })
+            #expect(
+                try await store.versions.votes(of: version.id, tasks: some).map(\.task) == some.flatMap { [$0, $0] })
         }
     }
 
@@ -61,8 +63,8 @@ struct VersionStoreTests {
             let grown = try await world.freeze(seed: 2)
             #expect(grown.name == "v3")
             #expect(grown.exampleCount == 8)
-            #expect(try await store.examples(of: first.id, after: -1, limit: 99).count == 6)
-            #expect(try await store.versions(of: world.project.id) == [first, reseeded, grown])
+            #expect(try await store.versions.examples(of: first.id, after: -1, limit: 99).count == 6)
+            #expect(try await store.versions.all(of: world.project.id) == [first, reseeded, grown])
         }
     }
 
@@ -73,10 +75,12 @@ struct VersionStoreTests {
             try await world.settleAll()
             let version = try await world.freeze()
             for name in ["v1", version.digest, String(version.digest.prefix(8))] {
-                #expect(try await store.version(named: name, of: world.project.id) == version)
+                #expect(try await store.versions.version(named: name, of: world.project.id) == version)
             }
             for name in ["v2", String(version.digest.prefix(7)), ""] {
-                await expectRefusal(.notFound) { _ = try await store.version(named: name, of: world.project.id) }
+                await expectRefusal(.notFound) {
+                    _ = try await store.versions.version(named: name, of: world.project.id)
+                }
             }
         }
     }
@@ -87,7 +91,7 @@ struct VersionStoreTests {
             let world = try await World.make(in: store, policy: "1/1", people: 1, sources: 6, chunks: 2)
             try await world.settleAll()
             func splits(_ version: DatasetVersion) async throws -> [String: Split] {
-                let examples = try await store.examples(of: version.id, after: -1, limit: 999)
+                let examples = try await store.versions.examples(of: version.id, after: -1, limit: 999)
                 return Dictionary(examples.map { ($0.group, $0.split) }) { first, _ in first }
             }
             let before = try await splits(world.freeze())
@@ -107,11 +111,11 @@ struct VersionStoreTests {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "1/1", people: 1, chunks: 1)
             let new = World.newSource(9, in: world.project, group: false)
-            let source = try await store.addSource(new, by: world.admin.id, at: World.now)
-            _ = try await store.completeChunking(
+            let source = try await store.sources.addSource(new, by: world.admin.id, at: World.now)
+            _ = try await store.sources.completeChunking(
                 of: source.id, kind: .audio, duration: 2, chunks: [World.span(0)], at: World.now)
             try await world.settleAll()
-            let examples = try await store.examples(of: world.freeze().id, after: -1, limit: 9)
+            let examples = try await store.versions.examples(of: world.freeze().id, after: -1, limit: 9)
             #expect(examples.map(\.group) == ["speaker-0", new.sha256])
         }
     }
@@ -143,11 +147,11 @@ struct VersionStoreTests {
                         predictions: predicted
                             ? [NewPrediction(model: "m", label: "x", score: 1, uncertainty: nil)] : [])
                 }
-                _ = try await store.add(rows, from: file, to: world.project.id, by: nil, at: World.now)
+                _ = try await store.sources.add(rows, from: file, to: world.project.id, by: nil, at: World.now)
             }
             try await add(10_000, from: "a", predicted: true)
             try await add(200, from: "b", predicted: false)
-            _ = try await store.accept(
+            _ = try await store.models.accept(
                 AcceptanceRule(model: "m", threshold: 0, checkedShare: 0, seed: 1), in: world.project.id,
                 by: world.admin.id, at: World.now)
             let isFrozen = Mutex(false)

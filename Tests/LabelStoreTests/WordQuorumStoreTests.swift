@@ -8,17 +8,17 @@ struct WordQuorumStoreTests {
     func settles(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "2/3", match: .word, chunks: 1)
-            #expect(try await store.project(world.project.id).policy.match == .word)
+            #expect(try await store.projects.project(world.project.id).policy.match == .word)
             #expect(try await world.answer(world.people[0], "One two tree.")?.taskState == .open)
             #expect(try await world.answer(world.people[1], "one too three")?.taskState == .open)
             #expect(try await world.answer(world.people[2], "won two three")?.taskState == .settled)
-            let detail = try await store.task(world.tasks[0].id)
+            let detail = try await store.review.task(world.tasks[0].id)
             let consensus = try #require(detail.consensus)
             #expect(consensus.label == "One two three" && consensus.key == "one two three")
             #expect(consensus.support == 2 && consensus.votes == 3 && consensus.method == "word-quorum")
             #expect(consensus.annotations == detail.annotations.map(\.id))
             let version = try await world.freeze(ratios: SplitRatios(train: 1, validation: 0, test: 0))
-            let frozen = try await store.examples(of: version.id, after: -1, limit: 10)
+            let frozen = try await store.versions.examples(of: version.id, after: -1, limit: 10)
             #expect(frozen.map(\.label) == [consensus])
         }
     }
@@ -41,7 +41,7 @@ struct WordQuorumStoreTests {
             for (person, answer) in zip(world.people, ["a lay b", "a may b", "a say b"]) {
                 _ = try await world.answer(person, answer)
             }
-            let detail = try await store.task(world.tasks[0].id)
+            let detail = try await store.review.task(world.tasks[0].id)
             #expect(detail.task.state == .contested && detail.consensus == nil)
         }
     }
@@ -52,7 +52,7 @@ struct WordQuorumStoreTests {
             let world = try await World.make(in: store, policy: "2/3", match: .word, chunks: 1)
             _ = try await world.answer(world.people[0], "Well,  then")
             _ = try await world.answer(world.people[1], "Well,  then")
-            let consensus = try #require(try await store.task(world.tasks[0].id).consensus)
+            let consensus = try #require(try await store.review.task(world.tasks[0].id).consensus)
             #expect(
                 consensus.label == "Well,  then" && consensus.method == "quorum" && consensus.annotations.count == 2)
         }

@@ -20,8 +20,8 @@ struct CorrectionSelector: Sendable {
     init?(_ filter: ExportFilter, version: DatasetVersion, store: LabelStore) async throws(ExportError) {
         guard filter.sinceModel != nil || filter.corrected == true else { return nil }
         do {
-            history = try await store.modelHistory(of: version.project, until: version.createdAt)
-            match = AnswerMatch(try await store.project(of: version.id).policy)
+            history = try await store.models.modelHistory(of: version.project, until: version.createdAt)
+            match = AnswerMatch(try await store.versions.project(of: version.id).policy)
         } catch {
             throw ExportError(store: error)
         }
@@ -48,7 +48,7 @@ struct CorrectionSelector: Sendable {
         if needsCorrection {
             let drafts: [TaskID: String]
             do {
-                drafts = try await store.draftKeys(of: labels, in: version)
+                drafts = try await store.models.draftKeys(of: labels, in: version)
             } catch {
                 throw ExportError(store: error)
             }

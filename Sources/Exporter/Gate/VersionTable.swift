@@ -36,8 +36,8 @@ package struct VersionTable: Sendable {
         let frozen: DatasetVersion
         let project: Project
         do {
-            frozen = try await store.version(version)
-            project = try await store.project(of: version)
+            frozen = try await store.versions.version(version)
+            project = try await store.versions.project(of: version)
         } catch {
             throw ExportError(store: error)
         }
@@ -75,7 +75,7 @@ package struct VersionTable: Sendable {
         while !tasks.isEmpty {
             let page: [VersionVote]
             do {
-                page = try await store.votes(of: version, after: last, limit: pageLength)
+                page = try await store.versions.votes(of: version, after: last, limit: pageLength)
             } catch {
                 throw ExportError(store: error)
             }

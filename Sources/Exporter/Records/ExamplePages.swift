@@ -44,7 +44,7 @@ struct ExamplePages: Sendable {
         if let selection, selection[ordinals].allSatisfy({ $0 == nil }) { return [] }
         var rows: [VersionExample]
         do {
-            rows = try await store.examples(of: version, ordinals: ordinals, splits: splits)
+            rows = try await store.versions.examples(of: version, ordinals: ordinals, splits: splits)
         } catch {
             throw ExportError(store: error)
         }

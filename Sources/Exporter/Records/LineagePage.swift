@@ -55,10 +55,10 @@ extension ExamplePages {
             examples.map(\.label).filter { $0.method == method }.map(\.task)
         }
         do {
-            let votes = try await store.votes(of: version, tasks: examples.map(\.label.task))
-            let decisions = try await store.adjudications(
+            let votes = try await store.versions.votes(of: version, tasks: examples.map(\.label.task))
+            let decisions = try await store.versions.adjudications(
                 of: version, tasks: tasks(labeledBy: ConsensusLabel.adjudicated))
-            let predictions = try await store.predictions(
+            let predictions = try await store.versions.predictions(
                 of: version, tasks: tasks(labeledBy: ConsensusLabel.predicted))
             return LineagePage(
                 examples: examples, votes: votes, decisions: Dictionary(grouping: decisions, by: \.task),

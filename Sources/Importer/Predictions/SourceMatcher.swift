@@ -39,7 +39,7 @@ actor SourceMatcher {
     /// Returns the predictions that are complete with these rows.
     func items(for rows: [SourcePrediction]) async throws(StoreError) -> [ImportedItem] {
         guard !rows.isEmpty else { return [] }
-        let existing = try await store.rowsOfExisting(rows.compactMap(\.item), in: project.id)
+        let existing = try await store.sources.rowsOfExisting(rows.compactMap(\.item), in: project.id)
         var items: [ImportedItem] = []
         for row in rows {
             if let item = row.item, existing.contains(item.row) {
@@ -72,7 +72,7 @@ actor SourceMatcher {
 
     private func files(matching file: SourcePrediction.File) async throws(StoreError) -> [UploadedFile] {
         if files == nil {
-            let all = try await store.uploadedFiles(in: project.id)
+            let all = try await store.sources.uploadedFiles(in: project.id)
             files = Dictionary(
                 all.flatMap { [(.sha256($0.sha256), [$0]), (.name($0.name), [$0])] }, uniquingKeysWith: +)
         }
@@ -81,7 +81,7 @@ actor SourceMatcher {
 
     private func tasks(of file: UploadedFile) async throws(StoreError) -> SourceTasks {
         if let known = tasks[file.source] { return known }
-        let loaded = SourceTasks(try await store.tasks(of: file))
+        let loaded = SourceTasks(try await store.sources.tasks(of: file))
         tasks[file.source] = loaded
         return loaded
     }

@@ -1,3 +1,4 @@
+import LabelServices
 import QuorumCore
 
 struct APITokenJSON: Codable, Sendable, NamedSchema {

@@ -1,3 +1,4 @@
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -32,7 +33,7 @@ struct AccountService: Sendable {
     func createFirstAdmin(name: String, password: String) async throws -> NewSession {
         let name = try FieldRules.name(name, field: "name", maxLength: Self.maxNameLength)
         let hash = try await hash(password)
-        return try await createSession(for: store.createFirstAdmin(name: name, passwordHash: hash, at: .now))
+        return try await createSession(for: store.accounts.createFirstAdmin(name: name, passwordHash: hash, at: .now))
     }
 
     /// - Parameters:
@@ -54,15 +55,15 @@ struct AccountService: Sendable {
             guard projects?.isEmpty ?? true else {
                 throw DomainError.invalid("projects", "Projects require a project role such as annotator, not \(role).")
             }
-            return try await store.createUser(
+            return try await store.accounts.createUser(
                 name: name, passwordHash: hash(password), role: serviceRole, by: admin.id, at: .now)
         }
         let mayJoinAllProjects = projectRole == .annotator || projectRole == .viewer
         guard projects != nil || mayJoinAllProjects else {
             throw DomainError.invalid("projects", "List the IDs of the projects in which \(name) should be \(role).")
         }
-        let projectIDs = if let projects { projects } else { try await store.activeProjects() }
-        return try await store.createUser(
+        let projectIDs = if let projects { projects } else { try await store.projects.activeProjects() }
+        return try await store.accounts.createUser(
             name: name, passwordHash: hash(password), role: .member,
             in: Dictionary(projectIDs.map { ($0, projectRole) }) { first, _ in first }, by: admin.id, at: .now)
     }
@@ -72,13 +73,13 @@ struct AccountService: Sendable {
         try checkPasswordsAllowed()
         let name = try FieldRules.name(name, field: "name", maxLength: Self.maxNameLength)
         // Check the invitation first, so that an invalid one cannot trigger an expensive password hash.
-        _ = try await store.invitation(tokenHash: invitation.hash, at: .now)
-        let (user, project) = try await store.accept(
+        _ = try await store.accounts.invitation(tokenHash: invitation.hash, at: .now)
+        let (user, project) = try await store.accounts.accept(
             tokenHash: invitation.hash, asNew: name, passwordHash: hash(password), at: .now)
         return (try await createSession(for: user), project)
     }
 
-    func users() async throws -> [User] { try await store.users() }
+    func users() async throws -> [User] { try await store.accounts.users() }
 
     /// - Throws: `DomainError`, the same for a wrong name as for a wrong password, or after too many failures.
     func logIn(name: String, password: String, from address: String) async throws -> NewSession {
@@ -87,19 +88,19 @@ struct AccountService: Sendable {
         let key = LoginThrottle.Key(name: String(name.prefix(Self.maxNameLength)), address: address)
         try await throttle.begin(key, at: .now)
         // Names never contain NUL, and the databases reject it.
-        let account = name.utf8.contains(0) ? nil : try await store.credentials(of: name)
+        let account = name.utf8.contains(0) ? nil : try await store.accounts.credentials(of: name)
         let isWithinLimit = password.utf8.count <= Self.maxPasswordBytes
         // Hash even for an unknown name, so that timing does not reveal which accounts exist.
         let matches = try await hasher.verify(isWithinLimit ? password : "", against: account?.passwordHash)
         guard let account, matches, isWithinLimit else {
-            try await store.recordFailedLogin(of: account?.user.id, at: .now)
+            try await store.accounts.recordFailedLogin(of: account?.user.id, at: .now)
             throw DomainError.unauthenticated("The name or the password is wrong; check both.")
         }
         try await throttle.succeeded(key)
         return try await createSession(for: account.user, provenBy: account.passwordHash)
     }
 
-    func hasPassword(_ user: User) async throws -> Bool { try await store.passwordHash(of: user.id) != nil }
+    func hasPassword(_ user: User) async throws -> Bool { try await store.accounts.passwordHash(of: user.id) != nil }
 
     /// Changes a user's own password and ends all their sessions except `session`.
     ///
@@ -109,7 +110,7 @@ struct AccountService: Sendable {
         of user: User, from current: String, to new: String, keeping session: Secret, from address: String
     ) async throws {
         try checkPasswordsAllowed()
-        guard let storedHash = try await store.passwordHash(of: user.id) else {
+        guard let storedHash = try await store.accounts.passwordHash(of: user.id) else {
             throw DomainError.conflict("Your account has no password to change; you log in through a provider.")
         }
         try Self.validate(new)
@@ -117,11 +118,11 @@ struct AccountService: Sendable {
         let key = LoginThrottle.Key(name: user.name, address: address)
         try await throttle.begin(key, at: .now)
         guard current.utf8.count <= Self.maxPasswordBytes, try await hasher.verify(current, against: storedHash) else {
-            try await store.recordFailedLogin(of: user.id, at: .now)
+            try await store.accounts.recordFailedLogin(of: user.id, at: .now)
             throw DomainError.invalid("current_password", "That is not your password; enter the one you log in with.")
         }
         try await throttle.succeeded(key)
-        try await store.changePassword(
+        try await store.accounts.changePassword(
             of: user.id, from: storedHash, to: hasher.hash(new), keeping: session.hash, at: .now)
     }
 
@@ -129,7 +130,7 @@ struct AccountService: Sendable {
     func createResetLink(for user: UserID, by actor: User) async throws -> (ResetLink, Secret) {
         try checkPasswordsAllowed()
         let (secret, now) = (Secret(), Timestamp.now)
-        let link = try await store.createResetLink(
+        let link = try await store.accounts.createResetLink(
             for: user, tokenHash: secret.hash, expiresAt: now.advanced(by: Self.resetLinkLifetime), by: actor.id,
             at: now)
         return (link, secret)
@@ -137,7 +138,7 @@ struct AccountService: Sendable {
 
     func resetLink(_ secret: Secret) async throws -> ResetLink {
         try checkPasswordsAllowed()
-        return try await store.resetLink(tokenHash: secret.hash, at: .now)
+        return try await store.accounts.resetLink(tokenHash: secret.hash, at: .now)
     }
 
     /// Sets a password with a reset link, and logs the user in.
@@ -145,12 +146,12 @@ struct AccountService: Sendable {
         // Check the link first, so that an invalid one cannot trigger an expensive password hash.
         _ = try await resetLink(link)
         let hash = try await hash(password)
-        let user = try await store.redeemResetLink(tokenHash: link.hash, passwordHash: hash, at: .now)
+        let user = try await store.accounts.redeemResetLink(tokenHash: link.hash, passwordHash: hash, at: .now)
         return try await createSession(for: user, provenBy: hash)
     }
 
     func logOut(_ token: Secret, of user: User) async throws {
-        try await store.deleteSession(tokenHash: token.hash, of: user.id, at: .now)
+        try await store.accounts.deleteSession(tokenHash: token.hash, of: user.id, at: .now)
     }
 
     /// Creates a session for a user who has already authenticated.
@@ -159,7 +160,7 @@ struct AccountService: Sendable {
     func createSession(for user: User, provenBy passwordHash: String? = nil) async throws -> NewSession {
         let token = Secret()
         let now = Timestamp.now
-        try await store.createSession(
+        try await store.accounts.createSession(
             tokenHash: token.hash, user: user.id, provenBy: passwordHash, expiresAt: now.advanced(by: sessionLength),
             at: now)
         return NewSession(user: user, token: token)

@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -16,7 +17,9 @@ struct Authorizer: Sendable {
     {
         guard let (secret, isCookie) = Self.secret(of: request) else { throw DomainError.loginRequired }
         let object = try Self.object(of: endpoint, context)
-        guard let authorization = try await store.authorization(of: secret.credential, to: object.parsed, at: .now)
+        guard
+            let authorization = try await store.accounts.authorization(
+                of: secret.credential, to: object.parsed, at: .now)
         else {
             throw DomainError.loginRequired
         }
@@ -39,7 +42,7 @@ struct Authorizer: Sendable {
         // An admin's authorization does not involve a project, even if the path names one.
         guard endpoint.access == .admin, let project = context.parameters.get("project").flatMap({ ProjectID($0) })
         else { return authorization.archivedAt != nil }
-        return try await store.archivalTime(of: project) != nil
+        return try await store.projects.archivalTime(of: project) != nil
     }
 
     /// Whether the principal's credentials and role still satisfy a rule. Long-lived responses check this periodically.
@@ -47,7 +50,8 @@ struct Authorizer: Sendable {
         let object = principal.authorization.membership.map { ProtectedObject.project($0.project) }
         do {
             guard
-                let authorization = try await store.authorization(of: principal.secret.credential, to: object, at: .now)
+                let authorization = try await store.accounts.authorization(
+                    of: principal.secret.credential, to: object, at: .now)
             else {
                 return false
             }

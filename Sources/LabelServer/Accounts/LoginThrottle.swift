@@ -1,5 +1,6 @@
 import Crypto
 import Foundation
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -30,12 +31,14 @@ struct LoginThrottle: Sendable {
     ///
     /// - Throws: `DomainError` if the client must wait.
     func begin(_ key: Key, at now: Timestamp) async throws {
-        guard let waitMilliseconds = try await store.beginLogin(key.digest, under: rules, at: now) else { return }
+        guard let waitMilliseconds = try await store.accounts.beginLogin(key.digest, under: rules, at: now) else {
+            return
+        }
         let seconds = (waitMilliseconds + 999) / 1000
         throw DomainError(.rateLimited, "\(errorMessage); try again in \(seconds) s.", retryAfter: .seconds(seconds))
     }
 
     func succeeded(_ key: Key) async throws {
-        try await store.resetLoginFailures(key.digest)
+        try await store.accounts.resetLoginFailures(key.digest)
     }
 }

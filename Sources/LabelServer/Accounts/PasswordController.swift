@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import QuorumCore
 
 /// The caller's own password.

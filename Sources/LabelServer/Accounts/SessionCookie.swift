@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 
 /// The browser's session cookie. Scripts cannot read it, and cross-site requests do not carry it.
 enum SessionCookie {

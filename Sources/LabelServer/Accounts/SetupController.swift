@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 
 /// First-run setup.
 struct SetupController: Controller {

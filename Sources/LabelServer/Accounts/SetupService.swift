@@ -1,5 +1,7 @@
 import Foundation
+import LabelServices
 package import LabelStore
+import LabelWorker
 
 /// Guards the creation of the first admin with a token that is shown only in the server's terminal and data folder.
 ///
@@ -35,7 +37,7 @@ package struct SetupService: Sendable {
         return secret.text
     }
 
-    func isNeeded() async throws -> Bool { try await !store.hasUsers() }
+    func isNeeded() async throws -> Bool { try await !store.accounts.hasUsers() }
 
     /// - Throws: `DomainError` if setup is complete or the token is wrong.
     func check(_ candidate: String) async throws {

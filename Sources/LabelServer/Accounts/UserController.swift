@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import QuorumCore
 
 /// User accounts, for admins.

@@ -1,3 +1,4 @@
+import LabelServices
 import QuorumCore
 
 struct UserJSON: Codable, Sendable, NamedSchema {

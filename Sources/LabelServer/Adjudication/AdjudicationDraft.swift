@@ -1,3 +1,4 @@
+import LabelServices
 import QuorumCore
 
 /// An expert's decision on a task, before validation.

@@ -1,3 +1,4 @@
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -14,46 +15,46 @@ struct AdjudicationService: Sendable {
     func queue(
         in id: ProjectID, for expert: User, after: TaskID?, limit: Int
     ) async throws -> (project: Project, tasks: [ContestedTask], remaining: Int) {
-        let project = try await store.project(id)
-        let tasks = try await store.contestedTasks(in: id, for: expert.id, after: after, limit: limit)
-        try await store.recordViewing(
+        let project = try await store.projects.project(id)
+        let tasks = try await store.review.contestedTasks(in: id, for: expert.id, after: after, limit: limit)
+        try await store.review.recordViewing(
             of: tasks.flatMap { [$0.before, $0.detail, $0.after].compactMap(\.self) }, by: expert.id, at: .now)
-        return (project, tasks, try await store.contestedCount(in: id))
+        return (project, tasks, try await store.review.contestedCount(in: id))
     }
 
     /// The expert's decisions, newest first.
     func history(in project: ProjectID, of expert: User, limit: Int) async throws -> [Adjudication] {
         // Throws if the project does not exist.
-        _ = try await store.project(project)
-        return try await store.adjudications(in: project, by: expert.id, limit: limit)
+        _ = try await store.projects.project(project)
+        return try await store.review.adjudications(in: project, by: expert.id, limit: limit)
     }
 
     func adjudicate(_ task: TaskID, _ draft: AdjudicationDraft, by expert: User) async throws -> AdjudicationOutcome {
         let decision = AdjudicationInput(
             try Self.verdict(draft), errors: try Self.validatedErrors(draft.errors),
             note: try Self.validatedNote(draft.note))
-        return try await store.adjudicate(task, by: expert.id, decision, at: .now)
+        return try await store.review.adjudicate(task, by: expert.id, decision, at: .now)
     }
 
     func correct(_ task: TaskID, _ draft: CorrectionDraft, by expert: User) async throws -> AdjudicationOutcome {
         let correction = try Self.validatedCorrection(draft.label, errors: draft.errors, note: draft.note)
-        return try await store.correct(task, from: draft.replaces.text, correction, by: expert.id, at: .now)
+        return try await store.review.correct(task, from: draft.replaces.text, correction, by: expert.id, at: .now)
     }
 
     /// The history shows labels, so the reader can no longer answer the task as an annotator.
     func labelHistory(of task: TaskID, for reader: User) async throws -> LabelHistory {
-        let history = try await store.labelHistory(of: task, for: reader.id)
+        let history = try await store.review.labelHistory(of: task, for: reader.id)
         if history.label != nil || !history.decisions.isEmpty {
-            try await store.recordViewing(of: [task], in: history.project, by: reader.id, at: .now)
+            try await store.review.recordViewing(of: [task], in: history.project, by: reader.id, at: .now)
         }
         return history
     }
 
     func undo(_ adjudication: AdjudicationID, by expert: User) async throws -> AdjudicationOutcome {
-        try await store.undoAdjudication(adjudication, by: expert.id, at: .now)
+        try await store.review.undoAdjudication(adjudication, by: expert.id, at: .now)
     }
 
-    func userNames() async throws -> UserNames { try await store.userNames() }
+    func userNames() async throws -> UserNames { try await store.accounts.userNames() }
 
     static func validatedCorrection(_ label: AnswerText, errors: [String]?, note: String?) throws -> Correction {
         try Correction(label: validatedLabel(label.text), errors: validatedErrors(errors), note: validatedNote(note))

@@ -1,3 +1,5 @@
+import LabelServices
+
 /// The rules for the names of skills, such as `arabic` or `medical terms`.
 enum Skill {
     private static let maxLength = 50

@@ -23,8 +23,8 @@ struct AuditController: Controller {
             response: .json(AuditPageJSON.self)
         ) { request, _ in
             let limit = try request[limit]
-            let events = try await store.auditEvents(before: request[before], limit: limit)
-            return AuditPageJSON(events, limit: limit, names: try await store.userNames())
+            let events = try await store.audit.auditEvents(before: request[before], limit: limit)
+            return AuditPageJSON(events, limit: limit, names: try await store.accounts.userNames())
         }
 
         Endpoint(
@@ -34,7 +34,7 @@ struct AuditController: Controller {
             query: [knownHash],
             response: .json(AuditVerificationJSON.self)
         ) { request, _ in
-            AuditVerificationJSON(try await store.verifyAudit(known: request[knownHash]))
+            AuditVerificationJSON(try await store.audit.verifyAudit(known: request[knownHash]))
         }
 
         Endpoint(
@@ -52,7 +52,7 @@ struct AuditController: Controller {
     private func writeAllEvents(to writer: inout any ResponseBodyWriter) async throws {
         var cursor: Int64 = 0
         while true {
-            let page = try await store.auditEvents(after: cursor, limit: 1000)
+            let page = try await store.audit.auditEvents(after: cursor, limit: 1000)
             guard let last = page.last else { break }
             cursor = last.sequence
             try await writer.write(ByteBuffer(string: page.map { $0.jsonLine + "\n" }.joined()))

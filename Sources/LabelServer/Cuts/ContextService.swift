@@ -1,3 +1,4 @@
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -13,7 +14,7 @@ struct ContextService: Sendable {
         of task: TaskID, for member: MemberContext
     ) async throws -> (current: ChunkTask, before: ChunkTask?, after: ChunkTask?) {
         try await store.requireAccess(to: task, for: member.user, as: member.role)
-        let context = try await store.context(of: task)
+        let context = try await store.sources.context(of: task)
         guard Self.hasNeighbours(context) else { return (context.current, nil, nil) }
         // An expert may have discarded a chunk for its private details.
         let isVisible = { (neighbour: ChunkTask) in member.role.may(.results) || !neighbour.isDiscarded }

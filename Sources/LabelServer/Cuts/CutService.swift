@@ -1,5 +1,7 @@
 import Foundation
+import LabelServices
 import LabelStore
+import LabelWorker
 import QuorumCore
 
 /// Moves the cut between two audio chunks, or passes an annotator's proposal on to the experts.
@@ -32,23 +34,24 @@ struct CutService: Sendable {
         }
         try Self.check(sample, between: first, and: second)
         let mover = CutMover(id: member.user.id, isExpert: member.role.may(.adjudicate))
-        if try await store.mayMove(cut, mover, at: .now) {
+        if try await store.sources.mayMove(cut, mover, at: .now) {
             let tasks = try await recutter.withChunks(first, second, cutAt: sample, of: current.chunk.source) {
-                try await store.move(cut, to: $0, by: mover, at: .now)
+                try await store.sources.move(cut, to: $0, by: mover, at: .now)
             }
             if let tasks { return .moved(cut, newTasks: tasks) }
         }
         guard !mover.isExpert else {
             // This reveals as much as the task list does, so it counts as viewing the tasks.
-            let tasks = [try await store.task(cut.before.task), try await store.task(cut.after.task)]
-            try await store.recordViewing(of: tasks, by: mover.id, at: .now)
+            let tasks = [try await store.review.task(cut.before.task), try await store.review.task(cut.after.task)]
+            try await store.review.recordViewing(of: tasks, by: mover.id, at: .now)
             throw DomainError.conflict("One of the two chunks is a gold task, so its cuts cannot be moved.")
         }
         let shift = Double(sample - second.startSample) / Double(second.sampleRate)
         let note =
             "Proposal: move the \(edge.rawValue) of this chunk \(String(format: "%.2f", abs(shift))) s "
             + "\(shift < 0 ? "earlier" : "later"), to sample \(sample)."
-        return .proposed(try await store.flag(task, as: .cut, note: note, in: member.project, by: mover.id, at: .now))
+        return .proposed(
+            try await store.labeling.flag(task, as: .cut, note: note, in: member.project, by: mover.id, at: .now))
     }
 
     private static func check(_ sample: Int64, between first: AudioSpan, and second: AudioSpan) throws {

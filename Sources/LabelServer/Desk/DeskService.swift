@@ -1,3 +1,4 @@
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -12,7 +13,7 @@ struct DeskService: Sendable {
             of: context.user, tokenProject: context.principal.tokenProject)
         var work: [PendingWork] = []
         for (project, role) in projects {
-            work.append(try await store.pendingWork(of: context.user.id, in: project.id, as: role, at: .now))
+            work.append(try await store.labeling.pendingWork(of: context.user.id, in: project.id, as: role, at: .now))
         }
         return work
     }
@@ -21,7 +22,7 @@ struct DeskService: Sendable {
     func history(of context: MemberContext, utcOffset: Int, limit: Int) async throws -> DeskHistory {
         let now = Timestamp.now
         let sinceMidnight = (now.milliseconds + Int64(utcOffset) * 60_000) % LocalDays.millisecondsPerDay
-        return try await store.deskHistory(
+        return try await store.labeling.deskHistory(
             of: context.user.id, in: context.project,
             countingSince: Timestamp(milliseconds: now.milliseconds - sinceMidnight), limit: limit, at: now)
     }
@@ -32,23 +33,24 @@ struct DeskService: Sendable {
             throw DomainError.invalid("remark", "The remark is empty; tell the author what to change.")
         }
         let reviewer = context.user.id
-        let returned = try await store.returnAnswer(id, in: context.project, remark: remark, by: reviewer, at: .now)
+        let returned = try await store.labeling.returnAnswer(
+            id, in: context.project, remark: remark, by: reviewer, at: .now)
         // The response quotes the answer.
         if returned.annotator != reviewer {
-            try await store.recordViewing(of: [returned.task], in: context.project, by: reviewer, at: .now)
+            try await store.review.recordViewing(of: [returned.task], in: context.project, by: reviewer, at: .now)
         }
         return returned
     }
 
     func closeReturn(_ id: AnswerReturn.ID, by context: MemberContext) async throws {
-        try await store.closeReturn(id, in: context.project, by: context.user.id, at: .now)
+        try await store.labeling.closeReturn(id, in: context.project, by: context.user.id, at: .now)
     }
 
     func answerRecord(
         of task: TaskID, for context: MemberContext
     ) async throws -> (answers: [UncountedAnswer], returns: [AnswerReturn]) {
-        try await store.answerRecord(of: task, in: context.project, for: context.user.id, at: .now)
+        try await store.labeling.answerRecord(of: task, in: context.project, for: context.user.id, at: .now)
     }
 
-    func userNames() async throws -> UserNames { try await store.userNames() }
+    func userNames() async throws -> UserNames { try await store.accounts.userNames() }
 }

@@ -2,6 +2,7 @@ import DurableFiles
 import Foundation
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import LabelStore
 import MediaStorage
 import NIOCore

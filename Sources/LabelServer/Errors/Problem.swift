@@ -1,6 +1,7 @@
 import Foundation
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import NIOCore
 
 /// An error response, sent as RFC 9457 problem details.

@@ -1,6 +1,7 @@
 import Foundation
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import NIOCore
 import QuorumCore
 import ServiceLifecycle

@@ -1,3 +1,4 @@
+import LabelServices
 import LabelStore
 import Logging
 import QuorumCore
@@ -111,7 +112,7 @@ final class ProjectFeed: Service {
         let projects = state.withLock { Array($0.topics.keys) }
         guard !projects.isEmpty else { return }
         do {
-            let sequence = try await store.auditSequence()
+            let sequence = try await store.audit.auditSequence()
             for project in projects { try await pollJobs(of: project) }
             for project in projects { try await pollProgress(of: project, auditSequence: sequence) }
         } catch {
@@ -121,8 +122,8 @@ final class ProjectFeed: Service {
 
     private func pollJobs(of project: ProjectID) async throws {
         // The order matters: a job queued between the two reads is reported by the next poll at the latest.
-        let newest = try await store.jobs(in: project, limit: 1).first?.id
-        let jobs = FeedSnapshot.Jobs(unfinished: try await store.unfinishedJobs(in: project), newest: newest)
+        let newest = try await store.jobs.all(in: project, limit: 1).first?.id
+        let jobs = FeedSnapshot.Jobs(unfinished: try await store.jobs.unfinishedJobs(in: project), newest: newest)
         guard publish(jobs, as: \.jobs, of: project) else { return }
         // Force a recount, because starting a job changes the number of waiting files.
         state.withLock { $0.topics[project]?.sequence = nil }
@@ -136,7 +137,7 @@ final class ProjectFeed: Service {
             return topic.sequence != sequence && topic.earliestRecount <= start
         }
         guard isDue else { return }
-        let counts = try await store.counts(of: project)
+        let counts = try await store.statistics.counts(of: project)
         state.withLock { state in
             state.topics[project]?.sequence = sequence
             state.topics[project]?.earliestRecount = .now + (ContinuousClock.now - start) * Self.cooldownFactor

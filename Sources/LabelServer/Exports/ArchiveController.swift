@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import MediaStorage
 import Publishing
 import QuorumCore

@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -16,7 +17,7 @@ struct ExportController: Controller {
             response: .json(ExportOptionsJSON.self)
         ) { _, context in
             let (kind, media) = try await versions.content(of: context.project)
-            let history = try await versions.store.modelHistory(of: context.project, until: .now)
+            let history = try await versions.store.models.modelHistory(of: context.project, until: .now)
             return ExportOptionsJSON(kind: kind, media: media, models: history.models.map(\.name))
         }
 

@@ -1,4 +1,5 @@
 import Exporter
+import LabelServices
 import QuorumCore
 
 /// The formats, audio features and extra columns that a project's exports can use.

@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import _NIOFileSystem
 
 /// Serves local files, with support for range and conditional requests.
@@ -26,11 +27,6 @@ struct FileServer: Sendable {
             guard let range else { return try await files.loadFile(path: path, context: context) }
             return try await files.loadFile(path: path, range: range, context: context)
         }
-    }
-
-    /// Whether an untrusted path component stays inside its folder and does not name a hidden file.
-    static func isSafe(_ part: String) -> Bool {
-        !part.isEmpty && !part.hasPrefix(".") && !part.contains("/") && !part.contains("\0")
     }
 
     private static let contentTypes = [

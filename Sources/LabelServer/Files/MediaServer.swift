@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import MediaStorage
 
 /// Serves files from a local or remote media store. The caller must check authorisation first.

@@ -1,3 +1,4 @@
+import LabelServices
 import QuorumCore
 
 /// An expert's action on a group, before validation.

@@ -1,3 +1,4 @@
+import LabelServices
 import LabelStore
 import QuorumCore
 

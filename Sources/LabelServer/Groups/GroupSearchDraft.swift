@@ -1,3 +1,4 @@
+import LabelServices
 import QuorumCore
 
 /// The options of a search for groups of similar tasks, before validation.

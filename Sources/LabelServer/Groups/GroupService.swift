@@ -1,4 +1,5 @@
 import Consensus
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -21,18 +22,18 @@ struct GroupService: Sendable {
     func groups(
         in id: ProjectID, state: TaskGroup.State?, after: TaskGroupID?, limit: Int, for expert: User
     ) async throws -> (Project, [GroupSummary]) {
-        let groups = try await store.groups(in: id, state: state, after: after, limit: limit)
-        try await store.recordViewing(of: groups.map(\.example), by: expert.id, at: .now)
-        return (try await store.project(id), groups)
+        let groups = try await store.review.groups(in: id, state: state, after: after, limit: limit)
+        try await store.review.recordViewing(of: groups.map(\.example), by: expert.id, at: .now)
+        return (try await store.projects.project(id), groups)
     }
 
     /// A group with one page of its tasks.
     func group(
         _ id: TaskGroupID, in project: ProjectID, after: TaskID?, limit: Int, for expert: User
     ) async throws -> (Project, TaskGroup, [TaskDetail]) {
-        let (group, tasks) = try await store.group(id, in: project, after: after, limit: limit)
-        try await store.recordViewing(of: tasks, by: expert.id, at: .now)
-        return (try await store.project(project), group, tasks)
+        let (group, tasks) = try await store.review.group(id, in: project, after: after, limit: limit)
+        try await store.review.recordViewing(of: tasks, by: expert.id, at: .now)
+        return (try await store.projects.project(project), group, tasks)
     }
 
     /// Searches for groups among the unlabeled tasks that are not in a group yet.
@@ -46,9 +47,9 @@ struct GroupService: Sendable {
                 "likeness",
                 "The field \"likeness\" is \(similarity); use 0.5 to 1, where 1 groups only identical texts.")
         }
-        let project = try await store.project(id)
+        let project = try await store.projects.project(id)
         // Fetch one extra task to detect whether the limit cuts the search short.
-        let candidates = try await store.groupCandidates(in: id, by: basis, limit: Self.maxTasksPerSearch + 1)
+        let candidates = try await store.review.groupCandidates(in: id, by: basis, limit: Self.maxTasksPerSearch + 1)
         let compared = Array(candidates.prefix(Self.maxTasksPerSearch))
         // Only free text can be similar without being equal.
         let isText = basis == .text || project.kind.answerShape == .text
@@ -64,25 +65,26 @@ struct GroupService: Sendable {
             }
         }
         let taskGroups = clusters.groups.map { indices in indices.map { compared[$0].task } }
-        let created = try await store.propose(taskGroups, by: basis, in: id, requestedBy: expert.id, at: .now)
+        let created = try await store.review.propose(taskGroups, by: basis, in: id, requestedBy: expert.id, at: .now)
         return (created, compared.count, clusters.isPartial || candidates.count > compared.count)
     }
 
     func apply(
         _ draft: GroupActionDraft, to id: TaskGroupID, in project: ProjectID, by expert: User
     ) async throws -> GroupOutcome {
-        try await store.applyGroupAction(to: id, in: project, by: expert.id, Self.validatedAction(draft), at: .now)
+        try await store.review.applyGroupAction(
+            to: id, in: project, by: expert.id, Self.validatedAction(draft), at: .now)
     }
 
     func history(of project: ProjectID, limit: Int, for expert: User) async throws -> [GroupActionRecord] {
-        try await store.groupActions(in: project, for: expert.id, limit: limit)
+        try await store.review.groupActions(in: project, for: expert.id, limit: limit)
     }
 
     func undo(_ action: GroupActionID, in project: ProjectID, by expert: User) async throws -> GroupOutcome {
-        try await store.undoGroupAction(action, in: project, by: expert.id, at: .now)
+        try await store.review.undoGroupAction(action, in: project, by: expert.id, at: .now)
     }
 
-    func userNames() async throws -> UserNames { try await store.userNames() }
+    func userNames() async throws -> UserNames { try await store.accounts.userNames() }
 
     private static func validatedAction(_ draft: GroupActionDraft) throws -> GroupAction {
         try validateIDs(draft.tasks, field: "tasks")

@@ -2,6 +2,7 @@ import Crypto
 import Foundation
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import QuorumCore
 
 /// A strong ETag (RFC 9110, section 8.8.3).

@@ -1,4 +1,5 @@
 import HTTPTypes
+import LabelServices
 
 /// Parses the chain of client addresses that proxies record in headers. The nearest hop is last.
 ///

@@ -1,4 +1,5 @@
 import HTTPTypes
+import LabelServices
 
 /// The reverse proxies that are trusted to report a client's address.
 package struct TrustedProxies: Sendable {

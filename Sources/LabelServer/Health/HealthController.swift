@@ -29,7 +29,7 @@ struct HealthController: Controller {
             access: .anybody,
             response: .json(String.self, under: "status")
         ) { _, _ in
-            _ = try await store.hasUsers()
+            _ = try await store.accounts.hasUsers()
             return "ready"
         }
     }

@@ -2,6 +2,7 @@ import Crypto
 import Foundation
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import LabelStore
 import Logging
 import NIOCore
@@ -28,7 +29,7 @@ struct Idempotency: Sendable {
         let key = try IdempotencyKey(text)
         let (request, fingerprint) = try await Self.fingerprint(of: request, to: endpoint)
         let attempt = IdempotentRequest(user: user.id, keyHash: key.hash, claim: Secret().text)
-        switch try await store.begin(
+        switch try await store.accounts.beginRequest(
             attempt, fingerprint: fingerprint, lease: Self.lease, keeping: Self.retention, at: .now)
         {
         case .claimed: return try await run(attempt, request, context, key: key, endpoint: endpoint)
@@ -58,14 +59,14 @@ struct Idempotency: Sendable {
             }
             let stored = try await StoredResponse(response, upTo: Self.maxResponseBytes)
             do {
-                try await store.save(response: key.seal(stored), for: attempt)
+                try await store.accounts.saveResponse(key.seal(stored), for: attempt)
             } catch {
                 context.logger.warning("Failed to store an idempotent response", metadata: ["error": "\(error)"])
             }
             return stored.response()
         } catch {
             // Release the key for an immediate retry. The store keeps it if the request already took effect.
-            try? await store.abandon(attempt)
+            try? await store.accounts.abandonRequest(attempt)
             throw error
         }
     }

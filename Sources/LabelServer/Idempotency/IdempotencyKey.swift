@@ -1,6 +1,7 @@
 import Crypto
 import Foundation
 import HTTPTypes
+import LabelServices
 import QuorumCore
 
 /// A client-generated key that identifies one request.

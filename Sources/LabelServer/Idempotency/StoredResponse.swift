@@ -1,6 +1,7 @@
 import Foundation
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import NIOCore
 
 /// A response that is stored so that it can be replayed. The property names are its stored JSON keys.

@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import QuorumCore
 
 /// Importing tables, at once or after a preview.

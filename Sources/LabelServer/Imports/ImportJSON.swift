@@ -1,3 +1,5 @@
+import LabelServices
+
 /// The counts of what an import added. The `…Present` fields count rows that already existed.
 struct ImportJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Imported"

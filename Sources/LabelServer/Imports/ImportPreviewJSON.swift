@@ -1,3 +1,5 @@
+import LabelServices
+
 /// The start of a file, as `quorum import --preview` reports it.
 struct TablePreview: Decodable, Sendable {
     let tool: String?

@@ -1,5 +1,7 @@
 import Foundation
+import LabelServices
 import LabelStore
+import LabelWorker
 import Logging
 import QuorumCore
 
@@ -29,13 +31,13 @@ struct ImportService: Sendable {
 
     private var staged: StagedFiles { StagedFiles(data: data) }
 
-    init(_ settings: ServerSettings, store: LabelStore, data: DataDirectory, logger: Logger) {
+    init(_ settings: WorkerSettings, limit: UploadLimit, store: LabelStore, data: DataDirectory, logger: Logger) {
         self.logger = logger
         self.store = store
         self.data = data
         runner = ChildProcessRunner(executable: settings.executable, data: data)
         secrets = settings.databaseVariables
-        limit = UploadLimit(bytes: settings.maxUploadBytes)
+        self.limit = limit
         maxMemoryBytes = settings.jobMemory
         maxCPUSeconds = settings.jobProcessorSeconds
     }

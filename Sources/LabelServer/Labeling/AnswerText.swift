@@ -1,4 +1,5 @@
 import Foundation
+import LabelServices
 import QuorumCore
 
 /// An answer in a request, converted to text. Clients may send numbers, label sets and spans as JSON values.

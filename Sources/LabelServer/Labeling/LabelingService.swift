@@ -1,3 +1,4 @@
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -11,20 +12,20 @@ struct LabelingService: Sendable {
 
     /// Leases up to `count` tasks. The result is empty if none are left for this user.
     func take(_ count: Int, in project: ProjectID, for user: User) async throws -> [ServedTask] {
-        try await store.serve(project: project, to: user.id, serveOptions(count), at: .now)
+        try await store.labeling.serve(project: project, to: user.id, serveOptions(count), at: .now)
     }
 
     func renew(_ assignment: AssignmentID, by user: User) async throws -> Assignment {
-        try await store.renew(assignment, by: user.id, lease: lease, at: .now)
+        try await store.labeling.renew(assignment, by: user.id, lease: lease, at: .now)
     }
 
     func claimSuggestion(for assignment: AssignmentID, by user: User) async throws -> LateSuggestion {
-        try await store.claimSuggestion(for: assignment, by: user.id)
+        try await store.labeling.claimSuggestion(for: assignment, by: user.id)
     }
 
     /// Releases the task. It is not served to this user again.
     func skip(_ assignment: AssignmentID, by user: User) async throws {
-        try await store.skip(assignment, by: user.id, at: .now)
+        try await store.labeling.skip(assignment, by: user.id, at: .now)
     }
 
     /// - Parameter count: The number of tasks to lease next, which may be 0.
@@ -36,7 +37,7 @@ struct LabelingService: Sendable {
             throw DomainError.invalid(
                 "take", "The field \"take\" is \(count); ask for 0 to \(ServeOptions.maxTasks) tasks.")
         }
-        return try await store.submit(
+        return try await store.labeling.submit(
             assignment, by: user.id, answer: answer, isSwapped: isSwapped,
             serving: count == 0 ? nil : serveOptions(count), at: .now)
     }
@@ -44,17 +45,17 @@ struct LabelingService: Sendable {
     func correct(
         _ answer: String, isSwapped: Bool, to assignment: AssignmentID, by user: User
     ) async throws -> Annotation {
-        try await store.correctAnswer(
+        try await store.labeling.correctAnswer(
             to: assignment, by: user.id, answer: validated(answer), isSwapped: isSwapped, at: .now)
     }
 
     /// Takes the answer back and leases the task to its author again.
     func withdrawAnswer(to assignment: AssignmentID, by user: User) async throws {
-        try await store.withdrawAnswer(to: assignment, by: user.id, lease: lease, at: .now)
+        try await store.labeling.withdrawAnswer(to: assignment, by: user.id, lease: lease, at: .now)
     }
 
     func releaseLeases(of user: User, in project: ProjectID, keeping kept: [AssignmentID]) async throws {
-        try await store.releaseLeases(of: user.id, in: project, keeping: Set(kept), at: .now)
+        try await store.labeling.releaseLeases(of: user.id, in: project, keeping: Set(kept), at: .now)
     }
 
     private func validated(_ answer: String) throws -> String {
@@ -73,7 +74,7 @@ struct LabelingService: Sendable {
     /// A task's audio, for users who were assigned the task or may see results.
     func recording(of task: TaskID, for user: User, as role: ProjectRole) async throws -> AudioSpan {
         try await store.requireAccess(to: task, for: user, as: role)
-        guard case .audio(let span) = try await store.task(task).chunk.content else {
+        guard case .audio(let span) = try await store.review.task(task).chunk.content else {
             throw DomainError.notFound("This is a text task; it has no recording.")
         }
         return span
@@ -84,18 +85,18 @@ struct LabelingService: Sendable {
     func tasks(
         in project: ProjectID, state: TaskState?, after: TaskID?, limit: Int, for reader: User
     ) async throws -> (Project, [TaskDetail]) {
-        let project = try await store.project(project)
-        let tasks = try await store.tasks(in: project.id, state: state, after: after, limit: limit)
-        try await store.recordViewing(of: tasks, by: reader.id, at: .now)
+        let project = try await store.projects.project(project)
+        let tasks = try await store.review.tasks(in: project.id, state: state, after: after, limit: limit)
+        try await store.review.recordViewing(of: tasks, by: reader.id, at: .now)
         return (project, tasks)
     }
 
     /// A task with all its answers. The reader can no longer answer it, unless it has none yet.
     func task(_ id: TaskID, for reader: User) async throws -> (Project, TaskDetail) {
-        let detail = try await store.task(id)
-        try await store.recordViewing(of: [detail], by: reader.id, at: .now)
-        return (try await store.project(detail.task.project), detail)
+        let detail = try await store.review.task(id)
+        try await store.review.recordViewing(of: [detail], by: reader.id, at: .now)
+        return (try await store.projects.project(detail.task.project), detail)
     }
 
-    func userNames() async throws -> UserNames { try await store.userNames() }
+    func userNames() async throws -> UserNames { try await store.accounts.userNames() }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import LabelServices
 import LabelStore
 import QuorumCore
 

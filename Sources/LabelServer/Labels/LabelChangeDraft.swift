@@ -1,3 +1,4 @@
+import LabelServices
 import LabelStore
 
 /// A request to change a project's labels, before validation.

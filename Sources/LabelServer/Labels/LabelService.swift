@@ -1,4 +1,6 @@
+import LabelServices
 import LabelStore
+import LabelWorker
 import QuorumCore
 
 /// Reports the use of a project's labels, and changes them.
@@ -13,16 +15,16 @@ struct LabelService: Sendable {
 
     let store: LabelStore
 
-    func usage(in project: ProjectID) async throws -> LabelUsage { try await store.labelUsage(in: project) }
+    func usage(in project: ProjectID) async throws -> LabelUsage { try await store.projects.labelUsage(in: project) }
 
     /// Counts what a change touches, and applies it if the draft is confirmed.
     func change(
         _ draft: LabelChangeDraft, in project: ProjectID, by manager: User
     ) async throws -> (LabelChangePreview, ChangeState) {
         let change = try draft.validated()
-        let preview = try await store.preview(change, in: project, at: .now)
+        let preview = try await store.projects.preview(change, in: project, at: .now)
         guard draft.confirm ?? false else { return (preview, .preview) }
-        try await store.apply(change, in: project, by: manager.id, at: .now)
+        try await store.projects.apply(change, in: project, by: manager.id, at: .now)
         return (preview, try await BatchedWork.relabelings(in: store).advance(project) ? .done : .applying)
     }
 }

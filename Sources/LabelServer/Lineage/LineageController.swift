@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -29,7 +30,7 @@ struct LineageController: Controller {
             guard let subject else {
                 throw DomainError(.invalid, "Give exactly one of source, group, annotator and example.")
             }
-            return try LineageJSON(await store.lineage(of: subject, in: context.project), in: context.project)
+            return try LineageJSON(await store.versions.lineage(of: subject, in: context.project), in: context.project)
         }
 
         Endpoint(
@@ -38,8 +39,8 @@ struct LineageController: Controller {
             access: .member(.results, scopes: [.read]),
             response: .json([FinishedExportJSON].self, under: "exports")
         ) { _, context in
-            let version = try await store.version(named: context.pathParameter("version"), of: context.project)
-            return try await store.exports(of: version.id).map { try FinishedExportJSON($0) }
+            let version = try await store.versions.version(named: context.pathParameter("version"), of: context.project)
+            return try await store.versions.exports(of: version.id).map { try FinishedExportJSON($0) }
         }
     }
 }

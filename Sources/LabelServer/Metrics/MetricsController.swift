@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import LabelStore
 import NIOCore
 import OTLPTracing
@@ -27,11 +28,11 @@ struct MetricsController: Controller {
     private func exposition() async throws -> String {
         var text = PrometheusText()
         text.add(metrics.snapshot)
-        let (queued, running) = try await store.unfinishedJobCounts()
+        let (queued, running) = try await store.jobs.unfinishedJobCounts()
         text.metric("quorum_jobs", "gauge", "Jobs that are not done.")
         text.sample("quorum_jobs", [("state", "queued")], queued)
         text.sample("quorum_jobs", [("state", "running")], running)
-        let runs = try await store.unfinishedModelRunCounts()
+        let runs = try await store.models.unfinishedModelRunCounts()
         text.metric("quorum_model_runs", "gauge", "Model runs that are not done. Retrying ones wait for their server.")
         for (state, count) in [("queued", runs.queued), ("running", runs.running), ("retrying", runs.retrying)] {
             text.sample("quorum_model_runs", [("state", state)], count)

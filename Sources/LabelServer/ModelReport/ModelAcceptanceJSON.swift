@@ -1,3 +1,5 @@
+import LabelServices
+
 /// From which confidence on a model's predictions can be accepted as labels.
 struct ModelAcceptanceJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "ModelAcceptance"

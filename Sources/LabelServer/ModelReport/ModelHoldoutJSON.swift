@@ -1,3 +1,5 @@
+import LabelServices
+
 /// Compares the tasks that were served with their draft to those that were held out at random.
 struct ModelHoldoutJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "ModelHoldout"

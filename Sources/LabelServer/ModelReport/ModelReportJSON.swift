@@ -1,4 +1,5 @@
 import Consensus
+import LabelServices
 
 /// What each model costs and saves, and how good it is. Intervals are 95% confidence intervals.
 struct ModelReportJSON: Codable, Sendable, NamedSchema {

@@ -1,3 +1,4 @@
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -18,18 +19,18 @@ struct ModelReportService: Sendable {
     /// - Parameter allowsSample: Whether to measure a large project on a sample, whose size is bounded.
     /// - Complexity: O(*n* log *n*) for the *n* tasks and answers measured, in bounded memory.
     func report(of id: ProjectID, allowsSample: Bool) async throws -> ModelReportJSON {
-        let project = try await store.project(id)
+        let project = try await store.projects.project(id)
         var report: ModelReportJSON
-        if try await !store.hasMore(than: Self.maxUnsampled, tasksOrAnswersIn: id) {
+        if try await !store.statistics.hasMore(than: Self.maxUnsampled, tasksOrAnswersIn: id) {
             report = try await measure(project)
         } else if allowsSample {
             report = try await measureSample(of: project)
         } else {
-            let fingerprint = try await store.labelingFingerprint(of: id)
-            let revision = try await store.countAcceptancesAndErasures(in: id)
+            let fingerprint = try await store.statistics.labelingFingerprint(of: id)
+            let revision = try await store.statistics.countAcceptancesAndErasures(in: id)
             report = try await cache.quality(of: id, at: fingerprint, revision: revision) { try await measure(project) }
         }
-        let costs = try await store.modelCosts(in: id)
+        let costs = try await store.statistics.modelCosts(in: id)
         for index in report.models.indices {
             guard let runs = costs[report.models[index].model], runs.predictions > 0 else { continue }
             // Refunded estimates leave rounding errors.
@@ -42,7 +43,7 @@ struct ModelReportService: Sendable {
         var savings = ProjectSavings(project)
         var cursor: ChunkID?
         repeat {
-            let page = try await store.predictedTasks(in: project.id, after: cursor, limit: Self.pageSize)
+            let page = try await store.statistics.predictedTasks(in: project.id, after: cursor, limit: Self.pageSize)
             savings = try await Self.adding(page.tasks, to: savings)
             cursor = page.next
         } while cursor != nil
@@ -50,8 +51,9 @@ struct ModelReportService: Sendable {
     }
 
     private func measureSample(of project: Project) async throws -> ModelReportJSON {
-        let tasks = try await store.sample(of: project.id, runs: Self.sample.runs) { (cursor) throws(StoreError) in
-            try await store.predictedTasks(in: project.id, after: cursor, limit: Self.sample.tasksPerRun)
+        let tasks = try await store.statistics.sample(of: project.id, runs: Self.sample.runs) {
+            (cursor) throws(StoreError) in
+            try await store.statistics.predictedTasks(in: project.id, after: cursor, limit: Self.sample.tasksPerRun)
         }
         let savings = try await Self.adding(tasks, to: ProjectSavings(project))
         return try await blocking { ModelReportJSON(savings, isSample: true) }

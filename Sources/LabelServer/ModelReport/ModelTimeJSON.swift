@@ -1,3 +1,5 @@
+import LabelServices
+
 /// How long answers take with and without a model's draft, not counting breaks.
 struct ModelTimeJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "ModelTime"

@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import LabelStore
 import MediaStorage
 import QuorumCore
@@ -36,7 +37,7 @@ struct ModelController: Controller {
             body: .json(ModelDraft.self),
             response: .jsonWithETag(ModelStatusJSON.self)
         ) { request, context, draft in
-            let current = try await models.store.model(of: context.project)
+            let current = try await models.store.models.model(of: context.project)
             guard try etag(of: current, for: context).isListed(in: request.headers[.ifMatch] ?? "*") else {
                 throw StoreError.staleModel
             }
@@ -51,7 +52,7 @@ struct ModelController: Controller {
             access: .member(.curate, scopes: [.manage]),
             response: .noContent
         ) { _, context in
-            try await models.store.disconnectModel(of: context.project, by: context.user.id, at: .now)
+            try await models.store.models.disconnectModel(of: context.project, by: context.user.id, at: .now)
         }
 
         Endpoint(
@@ -74,7 +75,8 @@ struct ModelController: Controller {
             response: .json(ModelRunPageJSON.self)
         ) { request, context in
             let limit = try request[limit]
-            let runs = try await models.store.modelRuns(in: context.project, before: request[before], limit: limit)
+            let runs = try await models.store.models.modelRuns(
+                in: context.project, before: request[before], limit: limit)
             return ModelRunPageJSON(runs, limit: limit)
         }
 
@@ -84,7 +86,7 @@ struct ModelController: Controller {
             access: .member(.results, scopes: [.read]),
             response: .json(ModelRunJSON.self)
         ) { _, context in
-            ModelRunJSON(try await models.store.modelRun(context.id("run"), in: context.project))
+            ModelRunJSON(try await models.store.models.modelRun(context.id("run"), in: context.project))
         }
 
         Endpoint(
@@ -94,7 +96,7 @@ struct ModelController: Controller {
             response: .json(ModelRunJSON.self)
         ) { _, context in
             ModelRunJSON(
-                try await models.store.cancelModelRun(
+                try await models.store.models.cancelModelRun(
                     context.id("run"), in: context.project, by: context.user.id, at: .now))
         }
 
@@ -106,7 +108,7 @@ struct ModelController: Controller {
             response: .json(ModelFailurePageJSON.self)
         ) { request, context in
             let limit = try request[limit]
-            let (failures, total) = try await models.store.modelFailures(
+            let (failures, total) = try await models.store.models.modelFailures(
                 in: context.project, after: request[after], limit: limit)
             return ModelFailurePageJSON(failures, total: total, limit: limit)
         }
@@ -119,7 +121,7 @@ struct ModelController: Controller {
             response: .file("audio/flac")
         ) { request, context in
             let hash = try Secret(request[token] ?? "").hash
-            guard let span = try await models.store.audio(of: context.id("task"), forModelWith: hash) else {
+            guard let span = try await models.store.models.audio(of: context.id("task"), forModelWith: hash) else {
                 throw DomainError.notFound("This link works only while the model is answering the task.")
             }
             return try await files.response(to: request, context, key: MediaKey.chunk(span.mediaKey))
@@ -127,8 +129,8 @@ struct ModelController: Controller {
     }
 
     private func status(for member: MemberContext) async throws -> (ModelStatusJSON, EntityTag) {
-        let model = try await models.store.model(of: member.project)
-        let spending = try await models.store.modelSpending(in: member.project)
+        let model = try await models.store.models.model(of: member.project)
+        let spending = try await models.store.models.modelSpending(in: member.project)
         let status = ModelStatusJSON(model.map { ModelJSON($0, for: member.role) }, spending: spending)
         return (status, try etag(of: model, for: member))
     }

@@ -1,5 +1,7 @@
 import Foundation
+import LabelServices
 import LabelStore
+import LabelWorker
 import OutboundHTTP
 import QuorumCore
 
@@ -13,7 +15,7 @@ struct ModelService: Sendable {
     private let publicURL: String?
     private let onRunQueued: @Sendable () -> Void
 
-    init(_ settings: ServerSettings, store: LabelStore, onRunQueued: @escaping @Sendable () -> Void) {
+    init(_ settings: WorkerSettings, store: LabelStore, onRunQueued: @escaping @Sendable () -> Void) {
         self.store = store
         self.onRunQueued = onRunQueued
         keys = ModelKeys(settings)
@@ -26,21 +28,21 @@ struct ModelService: Sendable {
     func connect(
         _ draft: ModelDraft, replacing current: ConnectedModel?, requestOrigin: String?, by manager: MemberContext
     ) async throws {
-        let project = try await store.project(manager.project)
+        let project = try await store.projects.project(manager.project)
         let settings = try draft.settings(for: project.answers)
         let url = try await OutboundURL.validated(settings.url, for: .model, allowsPrivate: allowsPrivate)
         let model = try await ConnectedModel(
             settings: settings, key: key(of: draft, replacing: current, for: url, by: manager),
             quorumURL: settings.api == .labelStudio ? quorumURL(draft.quorumUrl ?? publicURL ?? requestOrigin) : nil,
             isAutomatic: draft.automatic ?? true)
-        try await store.connect(model, replacing: current, to: project.id, by: manager.user.id, at: .now)
+        try await store.models.connect(model, replacing: current, to: project.id, by: manager.user.id, at: .now)
     }
 
     func startRun(maxTasks: Int?, retriesFailed: Bool, by manager: MemberContext) async throws -> ModelRun {
         if let maxTasks, maxTasks < 1 {
             throw DomainError.invalid("max_tasks", "\"max_tasks\" must be at least 1; omit it to send all tasks.")
         }
-        let run = try await store.startModelRun(
+        let run = try await store.models.startModelRun(
             in: manager.project, maxTasks: maxTasks, retriesFailed: retriesFailed, by: manager.user.id, at: .now)
         onRunQueued()
         return run

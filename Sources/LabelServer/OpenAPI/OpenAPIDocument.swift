@@ -1,5 +1,6 @@
 import Foundation
 import HTTPTypes
+import LabelServices
 import QuorumCore
 
 /// Builds the OpenAPI 3.1 document from the controllers' endpoint declarations.

@@ -1,3 +1,5 @@
+import LabelServices
+
 /// A value that is fetched on first use and cached for a fixed time. Concurrent callers share one fetch.
 actor CachedValue<Value: Sendable> {
     private let lifetime: Duration

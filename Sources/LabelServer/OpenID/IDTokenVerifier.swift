@@ -1,5 +1,6 @@
 import Foundation
 import JWTKit
+import LabelServices
 import QuorumCore
 
 /// Validates ID tokens (OpenID Connect Core 1.0, section 3.1.3.7).

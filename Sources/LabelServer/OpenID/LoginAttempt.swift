@@ -1,5 +1,6 @@
 import Crypto
 import Foundation
+import LabelServices
 
 /// The state of one authorisation code flow.
 ///

@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -55,7 +56,7 @@ struct LoginController: Controller {
             access: .session,
             response: .json([ConnectedIdentityJSON].self, under: "identities")
         ) { _, context in
-            try await store.identities(of: context.user.id).map(ConnectedIdentityJSON.init)
+            try await store.accounts.identities(of: context.user.id).map(ConnectedIdentityJSON.init)
         }
 
         Endpoint(
@@ -77,7 +78,7 @@ struct LoginController: Controller {
             access: .session,
             response: .noContent
         ) { _, context in
-            try await store.disconnect(context.id("identity"), from: context.user.id, at: .now)
+            try await store.accounts.disconnect(context.id("identity"), from: context.user.id, at: .now)
         }
     }
 

@@ -1,4 +1,5 @@
 import Foundation
+import LabelServices
 
 /// A client for an OpenID Connect provider. Its metadata and keys are fetched on first use and cached.
 struct OpenIDProvider: Sendable {

@@ -1,5 +1,7 @@
 import Foundation
+import LabelServices
 import LabelStore
+import LabelWorker
 import Logging
 import QuorumCore
 
@@ -47,7 +49,7 @@ struct OpenIDService: Sendable {
     ) async throws -> (url: String, attempt: LoginAttempt) {
         let name = try FieldRules.optionalName(name, field: "name", maxLength: AccountService.maxNameLength)
         // Reject an expired invitation before the round trip to the provider.
-        if let invitation { _ = try await store.invitation(tokenHash: invitation.hash, at: .now) }
+        if let invitation { _ = try await store.accounts.invitation(tokenHash: invitation.hash, at: .now) }
         let attempt = LoginAttempt(
             purpose, invitation: invitation?.text, name: name, next: next.flatMap(Self.localPath))
         return (try await mappingFailures { try await provider.authorizationURL(for: attempt) }, attempt)
@@ -64,18 +66,20 @@ struct OpenIDService: Sendable {
         let identity = ExternalIdentity(issuer: token.issuer, subject: token.subject)
         let name = attempt?.name ?? Self.name(of: token)
         if let invitation = attempt?.invitation {
-            let (user, project) = try await store.accept(
+            let (user, project) = try await store.accounts.accept(
                 tokenHash: Secret(invitation).hash, as: identity, named: name, at: .now)
             return (try await accounts.createSession(for: user), project)
         }
-        if let user = try await store.user(with: identity) { return (try await accounts.createSession(for: user), nil) }
+        if let user = try await store.accounts.user(with: identity) {
+            return (try await accounts.createSession(for: user), nil)
+        }
         guard provider.settings.signsUp else {
-            try await store.recordFailedLogin(of: nil, at: .now)
+            try await store.accounts.recordFailedLogin(of: nil, at: .now)
             throw DomainError.forbidden(
                 "No account here is linked to this identity. Ask for an invitation or, if you have a password, "
                     + "log in with it and connect the provider on your account page.")
         }
-        return (try await accounts.createSession(for: store.signUp(identity, named: name, at: .now)), nil)
+        return (try await accounts.createSession(for: store.accounts.signUp(identity, named: name, at: .now)), nil)
     }
 
     /// Links the identity to an existing account.
@@ -85,7 +89,7 @@ struct OpenIDService: Sendable {
         async throws
     {
         let token = try await identify(response, of: attempt, as: [.connect], from: clientAddress)
-        try await store.connect(
+        try await store.accounts.connect(
             ExternalIdentity(issuer: token.issuer, subject: token.subject), to: user.id, at: .now)
     }
 

@@ -1,4 +1,5 @@
 import Foundation
+package import LabelServices
 import QuorumCore
 
 /// The configuration of an OpenID Connect provider.

@@ -1,3 +1,5 @@
+import LabelServices
+
 /// The reason that a login through the provider failed.
 struct ProviderFailure: Error, CustomStringConvertible {
     enum Kind: Sendable {

@@ -1,5 +1,6 @@
 import Foundation
 import Hummingbird
+import LabelServices
 
 /// Serves the HTML pages and static assets. They contain no data, so they need no authentication.
 struct PageController: Sendable {
@@ -44,7 +45,7 @@ struct PageController: Sendable {
 
     private func serve(_ parts: [String], _ request: Request, _ context: BaseRequestContext) async throws -> Response {
         let missing = "There is nothing at this address."
-        guard let folder, !parts.isEmpty, parts.allSatisfy(FileServer.isSafe) else {
+        guard let folder, !parts.isEmpty, parts.allSatisfy(\.isSafePathComponent) else {
             throw DomainError.notFound(missing)
         }
         return try await files.response(

@@ -1,4 +1,6 @@
+import LabelServices
 import LabelStore
+import LabelWorker
 import QuorumCore
 
 /// What each person did by day, who needs a look, and what people disagree on.

@@ -1,4 +1,5 @@
 import Foundation
+import LabelServices
 import QuorumCore
 
 /// Divides time into the calendar days of a time zone. Days are numbered from 1 January 1970.

@@ -1,4 +1,5 @@
 import Consensus
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -15,17 +16,21 @@ struct PlanningService: Sendable {
 
     let store: LabelStore
 
-    func timeline(of project: ProjectID) async throws -> ProjectTimeline { try await store.timeline(of: project) }
+    func timeline(of project: ProjectID) async throws -> ProjectTimeline {
+        try await store.statistics.timeline(of: project)
+    }
 
     func activity(in id: ProjectID, lastDays count: Int, of calendar: LocalDays) async throws -> Activity {
-        let project = try await store.project(id)
+        let project = try await store.projects.project(id)
         let today = calendar.day(of: .now)
         let days = (today - Int64(count) + 1)...today
-        let work = try await store.recentWork(in: id, dayStarts: days.map(calendar.start))
-        let roles = Dictionary(uniqueKeysWithValues: try await store.members(of: id).map { ($0.user, $0.role) })
-        let pauses = Dictionary(uniqueKeysWithValues: try await store.pauses(in: id).map { ($0.annotator, $0) })
-        let hasOpenTasks = try await store.hasOpenTasks(in: id)
-        let names = try await store.userNames()
+        let work = try await store.statistics.recentWork(in: id, dayStarts: days.map(calendar.start))
+        let roles = Dictionary(
+            uniqueKeysWithValues: try await store.accounts.members(of: id).map { ($0.user, $0.role) })
+        let pauses = Dictionary(
+            uniqueKeysWithValues: try await store.labeling.pauses(in: id).map { ($0.annotator, $0) })
+        let hasOpenTasks = try await store.statistics.hasOpenTasks(in: id)
+        let names = try await store.accounts.userNames()
         return try await blocking {
             let match = AnswerMatch(project.policy)
             let profiles = work.people.map { WorkProfile($0, role: roles[$0.id], pause: pauses[$0.id], match: match) }

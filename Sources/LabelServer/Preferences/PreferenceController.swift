@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -15,7 +16,7 @@ struct PreferenceController: Controller {
             access: .session,
             response: .json(PreferencesJSON.self)
         ) { _, context in
-            try PreferencesJSON(stored: await store.preferences(of: context.user.id))
+            try PreferencesJSON(stored: await store.accounts.preferences(of: context.user.id))
         }
 
         Endpoint(
@@ -25,7 +26,7 @@ struct PreferenceController: Controller {
             body: .json(PreferencesJSON.self),
             response: .json(PreferencesJSON.self)
         ) { _, context, input in
-            try PreferencesJSON(stored: await store.changePreferences(input.changes(), of: context.user.id))
+            try PreferencesJSON(stored: await store.accounts.changePreferences(input.changes(), of: context.user.id))
         }
     }
 }

@@ -1,3 +1,4 @@
+import LabelServices
 import LabelStore
 
 struct CountsJSON: Codable, Sendable, NamedSchema {

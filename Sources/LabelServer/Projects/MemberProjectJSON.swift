@@ -1,3 +1,4 @@
+import LabelServices
 import QuorumCore
 
 /// The fields of `ProjectJSON`, plus the caller's role and permissions, and whether the project is archived.

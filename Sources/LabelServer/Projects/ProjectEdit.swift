@@ -1,4 +1,5 @@
 import Foundation
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -77,4 +78,7 @@ extension Project {
             scale: new.scale, policy: new.policy, chunking: new.chunking, dispatch: new.dispatch,
             adjudication: new.adjudication, gold: new.gold, createdAt: project.createdAt)
     }
+
+    /// Computed from the owner's view, so that it is the same for every role.
+    var etag: EntityTag { get throws { try EntityTag(of: ProjectJSON(self, for: .owner)) } }
 }

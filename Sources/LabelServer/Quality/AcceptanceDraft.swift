@@ -1,3 +1,5 @@
+import LabelServices
+
 /// The rule for accepting predictions, before validation.
 struct AcceptanceDraft: Decodable, Sendable, ConstrainedSchema {
     static let constraints: [String: JSONSchema] = ["model": .nonEmptyString]

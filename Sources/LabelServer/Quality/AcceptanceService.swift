@@ -1,3 +1,4 @@
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -10,7 +11,7 @@ struct AcceptanceService: Sendable {
     let store: LabelStore
 
     func acceptances(in project: ProjectID) async throws -> [Acceptance] {
-        try await store.acceptances(in: project)
+        try await store.models.acceptances(in: project)
     }
 
     func accept(_ draft: AcceptanceDraft, in project: ProjectID, by manager: User) async throws -> Acceptance {
@@ -20,11 +21,11 @@ struct AcceptanceService: Sendable {
             checkedShare: try Self.validatedFraction(
                 draft.checkedShare ?? Self.defaultCheckedShare, field: "checked_share"),
             seed: draft.seed?.value ?? UInt64.random(in: 0...UInt64(UInt32.max)))
-        return try await store.accept(rule, in: project, by: manager.id, at: .now)
+        return try await store.models.accept(rule, in: project, by: manager.id, at: .now)
     }
 
     func undo(_ acceptance: AcceptanceID, in project: ProjectID, by manager: User) async throws -> Acceptance {
-        try await store.undoAcceptance(acceptance, in: project, by: manager.id, at: .now)
+        try await store.models.undoAcceptance(acceptance, in: project, by: manager.id, at: .now)
     }
 
     private static func validatedFraction(_ value: Double, field: String) throws -> Double {

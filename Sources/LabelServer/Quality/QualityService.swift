@@ -1,4 +1,5 @@
 import Consensus
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -21,25 +22,25 @@ struct QualityService: Sendable {
     /// - Parameter allowsSample: Whether to measure a large project on a sample, whose size is bounded.
     /// - Complexity: O(*n*) for the *n* answers measured, with a fixed number of resamples for the intervals.
     func quality(of id: ProjectID, allowsSample: Bool) async throws -> (ProjectQuality, UserNames, [Pause]) {
-        let project = try await store.project(id)
+        let project = try await store.projects.project(id)
         let quality: ProjectQuality
         if allowsSample, try await isLarge(id) {
             quality = try await measureSample(of: project)
         } else {
-            let fingerprint = try await store.labelingFingerprint(of: id)
+            let fingerprint = try await store.statistics.labelingFingerprint(of: id)
             quality = try await cache.quality(of: id, at: fingerprint) { try await measure(project) }
         }
-        return (quality, try await store.userNames(), try await store.pauses(in: id))
+        return (quality, try await store.accounts.userNames(), try await store.labeling.pauses(in: id))
     }
 
     private func isLarge(_ project: ProjectID) async throws -> Bool {
-        try await store.hasMore(than: Self.maxUnsampled, tasksOrAnswersIn: project)
+        try await store.statistics.hasMore(than: Self.maxUnsampled, tasksOrAnswersIn: project)
     }
 
     private func measureSample(of project: Project) async throws -> ProjectQuality {
-        async let predictions = store.sampledPredictions(
+        async let predictions = store.statistics.sampledPredictions(
             in: project.id, runs: Self.predictionSample.runs, tasksPerRun: Self.predictionSample.tasksPerRun)
-        let work = try await store.recentWork(in: project.id)
+        let work = try await store.statistics.recentWork(in: project.id)
         var models: [String: ModelStatistics] = [:]
         Self.add(try await predictions, of: project, to: &models)
         return try await blocking { [models] in
@@ -64,10 +65,10 @@ struct QualityService: Sendable {
 
     private func measure(_ project: Project) async throws -> ProjectQuality {
         var votes = ProjectVotes(project)
-        for annotator in try await store.annotators(in: project.id) {
+        for annotator in try await store.statistics.annotators(in: project.id) {
             var cursor: AssignmentID?
             repeat {
-                let answers = try await store.evaluatedAnswers(
+                let answers = try await store.statistics.evaluatedAnswers(
                     in: project.id, by: annotator, after: cursor, limit: Self.pageSize)
                 for answer in answers { votes.add(answer) }
                 cursor = answers.count == Self.pageSize ? answers.last?.assignment : nil
@@ -81,7 +82,8 @@ struct QualityService: Sendable {
         var models: [String: ModelStatistics] = [:]
         var cursor: ChunkID?
         repeat {
-            let page = try await store.evaluatedPredictions(in: project.id, after: cursor, limit: Self.pageSize)
+            let page = try await store.statistics.evaluatedPredictions(
+                in: project.id, after: cursor, limit: Self.pageSize)
             Self.add(page.predictions, of: project, to: &models)
             cursor = page.next
         } while cursor != nil

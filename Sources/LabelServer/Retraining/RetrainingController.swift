@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -15,7 +16,7 @@ struct RetrainingController: Controller {
             access: .member(.results, scopes: [.read]),
             response: .json(RetrainingJSON.self)
         ) { _, context in
-            RetrainingJSON(try await store.retraining(of: context.project))
+            RetrainingJSON(try await store.models.retraining(of: context.project))
         }
 
         Endpoint(
@@ -29,8 +30,9 @@ struct RetrainingController: Controller {
                 throw DomainError.invalid(
                     "threshold", "Enter a number of labels from 1 to \(Retraining.thresholdRange.upperBound).")
             }
-            try await store.setRetrainingThreshold(draft.threshold, of: context.project, by: context.user.id, at: .now)
-            return RetrainingJSON(try await store.retraining(of: context.project))
+            try await store.models.setRetrainingThreshold(
+                draft.threshold, of: context.project, by: context.user.id, at: .now)
+            return RetrainingJSON(try await store.models.retraining(of: context.project))
         }
     }
 }

@@ -1,4 +1,5 @@
 import HTTPTypes
+import LabelServices
 
 /// A path, query or header parameter as the OpenAPI document describes it.
 struct Parameter: Sendable {

@@ -1,5 +1,6 @@
 import Foundation
 import Hummingbird
+import LabelServices
 import QuorumCore
 
 /// A `QueryParameter` of any value type.

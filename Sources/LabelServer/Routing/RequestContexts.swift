@@ -1,5 +1,6 @@
 import Foundation
 package import Hummingbird
+import LabelServices
 import LabelStore
 import NIOCore
 import QuorumCore

@@ -1,6 +1,7 @@
 import Foundation
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import NIOCore
 
 /// A successful response as the OpenAPI document describes it.

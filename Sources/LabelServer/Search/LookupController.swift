@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -35,7 +36,7 @@ struct LookupController: Controller {
     }
 
     private func json(_ result: LookupService.Result) async throws -> LookupJSON {
-        LookupJSON(result, names: try await lookups.search.store.userNames())
+        LookupJSON(result, names: try await lookups.search.store.accounts.userNames())
     }
 }
 

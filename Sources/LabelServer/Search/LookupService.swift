@@ -1,5 +1,7 @@
 import Foundation
+import LabelServices
 import LabelStore
+import LabelWorker
 import Logging
 import QuorumCore
 
@@ -24,7 +26,7 @@ struct LookupService: Sendable {
     private let logger: Logger
     private let lock = KeyedLock()
 
-    init(_ settings: ServerSettings, search: TaskSearchService, data: DataDirectory, logger: Logger) {
+    init(_ settings: WorkerSettings, search: TaskSearchService, data: DataDirectory, logger: Logger) {
         self.search = search
         self.data = data
         self.logger = logger
@@ -49,8 +51,8 @@ struct LookupService: Sendable {
             throw DomainError(
                 .tooLarge, "The recording is larger than \(Self.maxRecordingMegabytes) MB; use a part of it.")
         }
-        let seconds = try await search.store.duration(
-            in: search.store.project(reader.project), matching: filter.validated())
+        let seconds = try await search.store.review.duration(
+            in: search.store.projects.project(reader.project), matching: filter.validated())
         guard seconds <= Double(Self.maxHours * 3600) else {
             throw DomainError.conflict(
                 "A recording can be compared with at most \(Self.maxHours) hours of audio; filter the tasks first, for "
@@ -73,10 +75,10 @@ struct LookupService: Sendable {
         let printed = try await run("compare", [path, "--data=\(data.path)"], in: folder, secrets: secrets)
         let output = try JSONDecoder().decode(LookupOutput.self, from: Data(printed.utf8))
         let ids = output.matches.map(\.task)
-        let found = try await search.store.foundTasks(ids, in: reader.project, for: reader.user.id)
+        let found = try await search.store.review.foundTasks(ids, in: reader.project, for: reader.user.id)
         return try await Result(
             output: output, tasks: search.list(found, revealing: false, for: reader),
-            placements: search.store.placements(of: ids))
+            placements: search.store.review.placements(of: ids))
     }
 
     /// Runs one step of `quorum lookup` and returns what it printed.

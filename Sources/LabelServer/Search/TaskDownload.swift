@@ -1,5 +1,6 @@
 import Exporter
 import Foundation
+import LabelServices
 import LabelStore
 import QuorumCore
 

@@ -1,5 +1,6 @@
 import Foundation
 import Hummingbird
+import LabelServices
 import QuorumCore
 
 /// The query parameters that make up a `TaskFilterJSON`.
@@ -23,12 +24,15 @@ struct TaskFilterParameters: Sendable {
     }
 
     func filter(of request: Request) throws -> TaskFilterJSON {
-        try TaskFilterJSON(
-            q: request[q], label: request[label], state: request[state],
-            source: request[source].map { SourceID(Int64($0)) }, group: request[group],
-            annotator: request[annotator].map { UserID(Int64($0)) }, minAgreement: request[minAgreement],
-            maxAgreement: request[maxAgreement], since: request[since], before: request[before],
-            flagged: request[flagged].map { $0 == .true }, columns: request[columns].map(Self.parseColumns))
+        var filter = TaskFilterJSON()
+        (filter.q, filter.label, filter.state) = try (request[q], request[label], request[state])
+        (filter.group, filter.since, filter.before) = try (request[group], request[since], request[before])
+        (filter.minAgreement, filter.maxAgreement) = try (request[minAgreement], request[maxAgreement])
+        filter.source = try request[source].map { SourceID(Int64($0)) }
+        filter.annotator = try request[annotator].map { UserID(Int64($0)) }
+        filter.flagged = try request[flagged].map { $0 == .true }
+        filter.columns = try request[columns].map(Self.parseColumns)
+        return filter
     }
 
     private static func parseColumns(_ text: String) throws -> [TaskFilterJSON.Column] {

@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import LabelStore
 import NIOCore
 import QuorumCore
@@ -33,7 +34,7 @@ struct TaskSearchController: Controller {
             let page = try await search.search(
                 filters.filter(of: request).validated(), order: order(of: request), after: cursor(of: request),
                 limit: request[limit], revealing: request[reveal] == .true, for: context)
-            let names = try await search.store.userNames()
+            let names = try await search.store.accounts.userNames()
             return TaskRowPageJSON(
                 tasks: page.tasks.map { TaskRowJSON($0, names: names) }, next: page.next?.description)
         }
@@ -54,7 +55,7 @@ struct TaskSearchController: Controller {
             access: .member(.results, scopes: [.read]),
             response: .json(TaskFilterChoicesJSON.self)
         ) { _, context in
-            TaskFilterChoicesJSON(try await search.store.filterChoices(in: context.project))
+            TaskFilterChoicesJSON(try await search.store.review.filterChoices(in: context.project))
         }
 
         Endpoint(
@@ -90,13 +91,13 @@ struct TaskSearchController: Controller {
         let filter = try filters.filter(of: request).validated()
         let revealing = try request[reveal] == .true
         let download = try await TaskDownload(
-            format: request[format] ?? .csv, columns: search.store.filterChoices(in: context.project).columns)
+            format: request[format] ?? .csv, columns: search.store.review.filterChoices(in: context.project).columns)
         let headers: HTTPFields = [
             .contentType: download.format.mediaType, .cacheControl: "no-store",
             .contentDisposition: "attachment; filename=\"tasks-\(context.project).\(download.format.rawValue)\"",
         ]
         guard request.method != .head else { return Response(status: .ok, headers: headers) }
-        let names = try await search.store.userNames()
+        let names = try await search.store.accounts.userNames()
         let body = ResponseBody { writer in
             var (pending, cursor) = (download.header, TaskCursor?.none)
             repeat {

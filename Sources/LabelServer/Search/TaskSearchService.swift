@@ -1,3 +1,4 @@
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -28,19 +29,19 @@ struct TaskSearchService: Sendable {
         _ filter: TaskFilter, order: TaskOrder, after cursor: TaskCursor?, limit: Int, revealing: Bool,
         isBulk: Bool = false, for reader: MemberContext
     ) async throws -> (tasks: [ListedTask], next: TaskCursor?) {
-        let project = try await store.project(reader.project)
+        let project = try await store.projects.project(reader.project)
         let user = reader.user.id
         let page = try await lanes.withLock((isBulk ? Lane.background : .page).rawValue) {
-            try await store.searchTasks(
+            try await store.review.searchTasks(
                 in: project, matching: filter, order: order, after: cursor, limit: limit, for: user)
         }
         return (try await list(page.tasks, revealing: revealing, for: reader), page.next)
     }
 
     func counts(_ filter: TaskFilter, in project: ProjectID) async throws -> [TaskState: Int] {
-        let project = try await store.project(project)
+        let project = try await store.projects.project(project)
         return try await lanes.withLock(Lane.background.rawValue) {
-            try await store.countTasks(in: project, matching: filter)
+            try await store.review.countTasks(in: project, matching: filter)
         }
     }
 
@@ -55,7 +56,7 @@ struct TaskSearchService: Sendable {
             return ListedTask(found: task, showsAnswers: showsAll || !canBeServed)
         }
         let seen = listed.filter { $0.showsAnswers && !$0.found.isRevealed }.map(\.found.detail)
-        try await store.recordViewing(of: seen, by: reader.user.id, at: .now)
+        try await store.review.recordViewing(of: seen, by: reader.user.id, at: .now)
         return listed
     }
 }

@@ -1,4 +1,5 @@
 import Consensus
+import LabelServices
 import LabelStore
 import QuorumCore
 

@@ -1,3 +1,4 @@
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -9,14 +10,14 @@ struct SpotCheckService: Sendable {
     let store: LabelStore
 
     func results(of project: ProjectID) async throws -> SpotCheckResults {
-        try await store.spotCheckResults(of: project)
+        try await store.review.spotCheckResults(of: project)
     }
 
     func setShare(_ share: Double, in project: ProjectID, by manager: User) async throws {
         guard (0...1).contains(share) else {
             throw DomainError.invalid("share", "The field \"share\" is \(share); use a fraction from 0 to 1.")
         }
-        try await store.setSpotCheckShare(share, in: project, by: manager.id, at: .now)
+        try await store.review.setSpotCheckShare(share, in: project, by: manager.id, at: .now)
     }
 
     /// Reserves checks for the reviewer, who thereby sees the answers to their tasks.
@@ -28,26 +29,27 @@ struct SpotCheckService: Sendable {
                 "skip", "There are \(skipped.count) tasks to skip; list at most \(Self.maxSkippedTasks).")
         }
         let now = Timestamp.now
-        let checks = try await store.leaseSpotChecks(
+        let checks = try await store.review.leaseSpotChecks(
             in: project, to: reviewer.id, skipping: Set(skipped), until: now.advanced(by: Self.lease), at: now)
-        try await store.recordViewing(of: checks.map(\.detail), by: reviewer.id, at: now)
-        return (try await store.project(project), checks)
+        try await store.review.recordViewing(of: checks.map(\.detail), by: reviewer.id, at: now)
+        return (try await store.projects.project(project), checks)
     }
 
     func record(_ draft: SpotCheckDraft, of task: TaskID, by reviewer: User) async throws -> SpotCheck {
         let correction = try draft.correction.map {
             try AdjudicationService.validatedCorrection($0.label, errors: $0.errors, note: $0.note)
         }
-        return try await store.recordSpotCheck(
+        return try await store.review.recordSpotCheck(
             of: task, seeing: draft.label.text, correction: correction, by: reviewer.id, at: .now)
     }
 
     func undo(checkOf task: TaskID, by expert: User) async throws {
         let now = Timestamp.now
-        try await store.undoSpotCheck(of: task, by: expert.id, leasingUntil: now.advanced(by: Self.lease), at: now)
+        try await store.review.undoSpotCheck(
+            of: task, by: expert.id, leasingUntil: now.advanced(by: Self.lease), at: now)
     }
 
-    func userNames() async throws -> UserNames { try await store.userNames() }
+    func userNames() async throws -> UserNames { try await store.accounts.userNames() }
 }
 
 /// A reviewer's finding, before validation.

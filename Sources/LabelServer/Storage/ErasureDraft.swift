@@ -1,3 +1,4 @@
+import LabelServices
 import QuorumCore
 
 /// A request to erase data, before validation.

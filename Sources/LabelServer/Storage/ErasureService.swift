@@ -1,4 +1,6 @@
+import LabelServices
 import LabelStore
+import LabelWorker
 import QuorumCore
 
 /// Erases a file or all of a speaker's data, and reports past and upcoming erasures.
@@ -13,22 +15,22 @@ struct ErasureService: Sendable {
     /// - Throws: `DomainError` unless the draft names one subject. `StoreError` (`.notFound`) if it has no data.
     func erase(_ draft: ErasureDraft, in project: ProjectID, by manager: User) async throws -> DataErasure {
         let subject = try Self.subject(of: draft)
-        guard draft.confirm ?? false else { return try await store.previewErasure(of: subject, in: project) }
-        let erasure = try await store.erase(subject, in: project, by: manager.id, at: .now)
+        guard draft.confirm ?? false else { return try await store.erasure.previewErasure(of: subject, in: project) }
+        let erasure = try await store.erasure.erase(subject, in: project, by: manager.id, at: .now)
         try await fileSweep.run()
         return erasure
     }
 
     /// Past erasures, newest first.
     func tombstones(of project: ProjectID, before: Int64, limit: Int) async throws -> [Tombstone] {
-        try await store.tombstones(of: project, before: before, limit: limit)
+        try await store.erasure.tombstones(of: project, before: before, limit: limit)
     }
 
-    func userNames() async throws -> UserNames { try await store.userNames() }
+    func userNames() async throws -> UserNames { try await store.accounts.userNames() }
 
     /// The sources that the retention rules will erase next.
     func expiredSources(in project: ProjectID) async throws -> [ExpiredSource] {
-        try await store.expiredSources(of: project, at: .now)
+        try await store.erasure.expiredSources(of: project, at: .now)
     }
 
     private static func subject(of draft: ErasureDraft) throws -> ErasureSubject {

@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import QuorumCore
 
 /// A project's storage usage, quota, and upload and retention rules.

@@ -1,3 +1,4 @@
+import LabelServices
 import QuorumCore
 
 /// Upload and retention rules, before validation. `StorageJSON` and `RetentionJSON` document the fields.

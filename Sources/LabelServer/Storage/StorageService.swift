@@ -1,3 +1,4 @@
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -11,7 +12,7 @@ struct StorageService: Sendable {
     let store: LabelStore
 
     func storage(of project: ProjectID) async throws -> (StorageRules, StorageUsage) {
-        (try await store.storageRules(of: project), try await store.storageUsage(of: project))
+        (try await store.sources.storageRules(of: project), try await store.sources.storageUsage(of: project))
     }
 
     /// - Parameters:
@@ -45,12 +46,12 @@ struct StorageService: Sendable {
         _ project: ProjectID, precondition: (StorageRules) throws -> Void, by user: User,
         _ edit: (inout StorageRules) -> Void
     ) async throws -> (StorageRules, StorageUsage) {
-        let before = try await store.storageRules(of: project)
+        let before = try await store.sources.storageRules(of: project)
         try precondition(before)
         var after = before
         edit(&after)
-        try await store.changeStorageRules(from: before, to: after, of: project, by: user.id, at: .now)
-        return (after, try await store.storageUsage(of: project))
+        try await store.sources.changeStorageRules(from: before, to: after, of: project, by: user.id, at: .now)
+        return (after, try await store.sources.storageUsage(of: project))
     }
 
     /// Validates file extensions, and returns them in lowercase without the leading dot.

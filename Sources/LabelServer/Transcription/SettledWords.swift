@@ -37,7 +37,7 @@ final class SettledWords: Sendable {
             return cache[project]
         }
         if let cached { return cached.words }
-        let transcripts = try await store.lastSettledLabels(
+        let transcripts = try await store.projects.lastSettledLabels(
             of: project, limit: Self.sampleSize, maxLength: Self.maxTranscriptLength)
         let words = Self.frequentWords(in: transcripts)
         if transcripts.count >= Self.minCachedSample {

@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -16,7 +17,7 @@ struct TranscriptionAidsController: Controller {
             access: .member(.see, scopes: [.read, .annotate]),
             response: .jsonWithETag(TranscriptionAidsJSON.self)
         ) { _, context in
-            try tagged(await store.transcriptionAids(of: context.project))
+            try tagged(await store.projects.transcriptionAids(of: context.project))
         }
 
         Endpoint(
@@ -27,10 +28,10 @@ struct TranscriptionAidsController: Controller {
             body: .json(TranscriptionAidsJSON.self),
             response: .jsonWithETag(TranscriptionAidsJSON.self)
         ) { request, context, input in
-            let before = try await store.transcriptionAids(of: context.project)
+            let before = try await store.projects.transcriptionAids(of: context.project)
             try tagged(before).etag.checkIfMatch(in: request)
             let after = try input.validated()
-            try await store.changeTranscriptionAids(
+            try await store.projects.changeTranscriptionAids(
                 from: before, to: after, of: context.project, by: context.user.id, at: .now)
             return try tagged(after)
         }
@@ -41,8 +42,8 @@ struct TranscriptionAidsController: Controller {
             access: .member(.label, scopes: [.read, .annotate]),
             response: .json([String].self, under: "words")
         ) { _, context in
-            guard try await store.project(context.project).kind.answerShape == .text,
-                try await store.transcriptionAids(of: context.project).suggestsSettledWords
+            guard try await store.projects.project(context.project).kind.answerShape == .text,
+                try await store.projects.transcriptionAids(of: context.project).suggestsSettledWords
             else { return [] }
             return try await settledWords.words(of: context.project)
         }

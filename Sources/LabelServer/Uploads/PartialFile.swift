@@ -1,4 +1,5 @@
 import Foundation
+import LabelServices
 import NIOCore
 
 /// A partially uploaded file. Writes run on threads that may block.

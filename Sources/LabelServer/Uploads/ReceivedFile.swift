@@ -1,4 +1,5 @@
 import Crypto
+import LabelServices
 import NIOCore
 import QuorumCore
 import _NIOFileSystem

@@ -1,6 +1,8 @@
 import FileHashing
 import Foundation
+import LabelServices
 import LabelStore
+import LabelWorker
 import NIOCore
 import QuorumCore
 
@@ -31,19 +33,19 @@ struct ResumableUploads: Sendable {
         let new = NewUpload(
             project: project, filename: metadata.filename, details: metadata.details,
             sha256: try sha256.map(Self.validatedHash), length: length)
-        let upload = try await store.beginUpload(new, by: user.id, for: lifetime, at: .now)
+        let upload = try await store.sources.beginUpload(new, by: user.id, for: lifetime, at: .now)
         let path = data.upload(upload.id)
         do {
             try await blocking { try PartialFile.create(path) }
         } catch {
-            try await store.removeUpload(upload.id)
+            try await store.sources.removeUpload(upload.id)
             throw error
         }
         return upload
     }
 
     func upload(_ id: UploadID, in project: ProjectID, of user: User) async throws -> Upload {
-        try await store.upload(id, in: project, of: user.id, at: .now)
+        try await store.sources.upload(id, in: project, of: user.id, at: .now)
     }
 
     /// Appends bytes at `offset`. Once the file is complete, it becomes a source.
@@ -78,7 +80,7 @@ struct ResumableUploads: Sendable {
             if newOffset == upload.length {
                 try await finish(upload)
             } else {
-                try await store.advanceUpload(id, to: newOffset, for: lifetime, at: .now)
+                try await store.sources.advanceUpload(id, to: newOffset, for: lifetime, at: .now)
             }
         // Keeps the lock alive until the new offset is recorded.
         _ = consume lock
@@ -88,7 +90,7 @@ struct ResumableUploads: Sendable {
     /// Deletes an upload. If it has already become a source, the source is kept.
     func terminate(_ id: UploadID, in project: ProjectID, by user: User) async throws {
         let upload = try await upload(id, in: project, of: user)
-        guard upload.source == nil else { return try await store.removeUpload(id) }
+        guard upload.source == nil else { return try await store.sources.removeUpload(id) }
         guard let lock = try FileLock(data.upload(id), .exclusive) else { throw DomainError.uploadInUse }
         try await remove(id)
         _ = consume lock
@@ -128,7 +130,7 @@ struct ResumableUploads: Sendable {
                 let canCheckpoint = checksum == nil && writeOffset < upload.length
                 guard canCheckpoint, writeOffset - checkpointOffset >= Self.checkpointBytes else { continue }
                 try await file.synchronize()
-                try await store.advanceUpload(upload.id, to: writeOffset, for: lifetime, at: .now)
+                try await store.sources.advanceUpload(upload.id, to: writeOffset, for: lifetime, at: .now)
                 checkpointOffset = writeOffset
             }
             try await file.write(buffer, at: writeOffset)
@@ -153,7 +155,7 @@ struct ResumableUploads: Sendable {
         do {
             try await file.write(bytes, at: position)
             try await file.synchronize()
-            try await store.advanceUpload(upload.id, to: newOffset, for: lifetime, at: .now)
+            try await store.sources.advanceUpload(upload.id, to: newOffset, for: lifetime, at: .now)
         } catch {
             // The client resumes from the last checkpoint.
         }
@@ -172,10 +174,10 @@ struct ResumableUploads: Sendable {
         }
         try await blocking { try PartialFile.create(data.completionMarker(of: upload.id)) }
         // Record the hash first, so that a concurrent erasure can find the blob in storage.
-        if upload.sha256 == nil { try await store.recordDigest(sha256, of: upload.id) }
+        if upload.sha256 == nil { try await store.sources.recordDigest(sha256, of: upload.id) }
         do {
             let finished = try await blobs.add(path, sha256: sha256) {
-                try await store.finishUpload(upload.id, sha256: sha256, for: lifetime, at: .now)
+                try await store.sources.finishUpload(upload.id, sha256: sha256, for: lifetime, at: .now)
             }
             _ = try? await blocking { unlink(data.completionMarker(of: upload.id)) }
             onJobQueued()
@@ -189,7 +191,7 @@ struct ResumableUploads: Sendable {
 
     private func remove(_ id: UploadID) async throws {
         try await blocking { try data.removeFiles(of: id) }
-        try await store.removeUpload(id)
+        try await store.sources.removeUpload(id)
     }
 
     private static func check(_ bytes: Int64, fits upload: Upload) throws {

@@ -1,3 +1,4 @@
+import LabelServices
 import QuorumCore
 
 /// An uploaded file or an imported table.

@@ -1,6 +1,7 @@
 import Foundation
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import QuorumCore
 
 /// The header fields of tus 1.0 (https://tus.io/protocols/resumable-upload, 1.0.0).

@@ -2,6 +2,7 @@ import Crypto
 import Foundation
 import HTTPTypes
 import Hummingbird
+import LabelServices
 
 /// Verifies the bytes of one request against its `Upload-Checksum`.
 struct TusChecksum {

@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import QuorumCore
 
 /// Resumable uploads over the tus 1.0 protocol.

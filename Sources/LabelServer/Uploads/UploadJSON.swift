@@ -1,3 +1,4 @@
+import LabelServices
 import QuorumCore
 
 /// The state of a resumable upload.

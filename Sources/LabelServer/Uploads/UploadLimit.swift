@@ -1,3 +1,5 @@
+import LabelServices
+
 /// The maximum size of an uploaded file.
 struct UploadLimit: Sendable {
     let bytes: Int64

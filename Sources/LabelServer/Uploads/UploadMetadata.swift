@@ -1,3 +1,4 @@
+import LabelServices
 import QuorumCore
 
 /// The validated name and details of an uploaded file.

@@ -1,5 +1,7 @@
 import Foundation
+import LabelServices
 import LabelStore
+import LabelWorker
 import QuorumCore
 
 /// Receives files in a single request. A file is flushed to disk before it is recorded, and is stored under its hash,
@@ -11,13 +13,14 @@ struct UploadService: Sendable {
     let limit: UploadLimit
     let onJobQueued: @Sendable () -> Void
 
-    func sources(in project: ProjectID) async throws -> [Source] { try await store.sources(in: project) }
+    func sources(in project: ProjectID) async throws -> [Source] { try await store.sources.all(in: project) }
 
     func searchSources(
         in project: ProjectID, matching text: String, state: SourceState?, before: Int64, limit: Int
     ) async throws -> SourcePage {
         let text = try FieldRules.text(FieldRules.normalised(text), field: "q", maxLength: 255)
-        return try await store.searchSources(in: project, matching: text, state: state, before: before, limit: limit)
+        return try await store.sources.searchSources(
+            in: project, matching: text, state: state, before: before, limit: limit)
     }
 
     /// Stores a file and queues its chunking job. If this throws, nothing of the upload is kept.
@@ -26,7 +29,7 @@ struct UploadService: Sendable {
     ) async throws -> Source {
         let declaredLength = bytes.declaredLength
         if let declaredLength { try limit.check(declaredLength) }
-        try await store.validateUpload(
+        try await store.sources.validateUpload(
             filename: metadata.filename, details: metadata.details, bytes: declaredLength, to: project)
 
         return try await WorkFolder.use(for: "upload", in: data) { folder in
@@ -35,7 +38,7 @@ struct UploadService: Sendable {
                 project: project, filename: metadata.filename, sha256: upload.sha256, bytes: upload.bytes,
                 details: metadata.details)
             let source = try await blobs.add(upload.path, sha256: upload.sha256) {
-                try await store.addSource(new, by: user.id, at: .now)
+                try await store.sources.addSource(new, by: user.id, at: .now)
             }
             onJobQueued()
             return source
@@ -44,8 +47,8 @@ struct UploadService: Sendable {
 
     /// Removes a source that failed to process.
     func remove(_ source: SourceID, from project: ProjectID, by user: User) async throws {
-        let sha256 = try await store.source(source).sha256
-        try await store.removeFailedSource(source, in: project, by: user.id, at: .now)
+        let sha256 = try await store.sources.source(source).sha256
+        try await store.sources.removeFailedSource(source, in: project, by: user.id, at: .now)
         try await blobs.removeIfUnused(sha256: sha256)
     }
 }

@@ -1,4 +1,5 @@
 import Exporter
+import LabelServices
 import QuorumCore
 
 /// A background job that chunks an uploaded file, or measures or exports a version.

@@ -1,6 +1,7 @@
 import Foundation
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import QuorumCore
 
 /// Downloads of a version's report and exports.

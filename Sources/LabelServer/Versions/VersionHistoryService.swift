@@ -1,3 +1,4 @@
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -5,7 +6,9 @@ import QuorumCore
 struct VersionHistoryService: Sendable {
     let store: LabelStore
 
-    func history(of project: ProjectID) async throws -> VersionHistory { try await store.versionHistory(of: project) }
+    func history(of project: ProjectID) async throws -> VersionHistory {
+        try await store.versions.versionHistory(of: project)
+    }
 
     /// Compares a version with a base version, listing up to `maxExamples` examples of each kind of change.
     ///
@@ -21,20 +24,20 @@ struct VersionHistoryService: Sendable {
         guard let base = chosen ?? history.parent(of: version) else {
             throw DomainError.invalid("base", "\(version.name) has no parent; name a version to compare it with.")
         }
-        let diff = try await store.diff(from: base, to: version, maxExamples: maxExamples)
-        try await store.recordViewing(of: diff, by: reader.id, at: .now)
+        let diff = try await store.versions.diff(from: base, to: version, maxExamples: maxExamples)
+        try await store.review.recordViewing(of: diff, by: reader.id, at: .now)
         return diff
     }
 
     func addTag(
         _ tag: String, to name: String, in project: ProjectID, moving: Bool, by user: User
     ) async throws -> DatasetVersion {
-        let version = try await store.version(named: name, of: project)
-        try await store.addTag(tag, to: version, moving: moving, by: user.id, at: .now)
+        let version = try await store.versions.version(named: name, of: project)
+        try await store.versions.addTag(tag, to: version, moving: moving, by: user.id, at: .now)
         return version
     }
 
     func removeTag(_ tag: String, in project: ProjectID, by user: User) async throws {
-        try await store.removeTag(tag, in: project, by: user.id, at: .now)
+        try await store.versions.removeTag(tag, in: project, by: user.id, at: .now)
     }
 }

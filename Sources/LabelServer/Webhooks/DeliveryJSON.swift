@@ -1,3 +1,5 @@
+import LabelServices
+import LabelWorker
 import QuorumCore
 
 struct DeliveryJSON: Codable, Sendable, NamedSchema {

@@ -1,4 +1,5 @@
 import Foundation
+import LabelServices
 import QuorumCore
 
 /// A webhook's editable fields after a JSON Merge Patch.

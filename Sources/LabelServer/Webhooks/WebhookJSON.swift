@@ -1,3 +1,4 @@
+import LabelServices
 import QuorumCore
 
 struct WebhookJSON: Codable, Sendable, ConstrainedSchema, NamedSchema {

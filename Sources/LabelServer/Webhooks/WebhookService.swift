@@ -1,4 +1,6 @@
+import LabelServices
 import LabelStore
+import LabelWorker
 import OutboundHTTP
 import QuorumCore
 
@@ -10,10 +12,10 @@ struct WebhookService: Sendable {
     /// Whether plain HTTP and private addresses are allowed.
     let allowsPrivate: Bool
 
-    func webhooks(of project: ProjectID) async throws -> [Webhook] { try await store.webhooks(in: project) }
+    func webhooks(of project: ProjectID) async throws -> [Webhook] { try await store.webhooks.all(in: project) }
 
     func webhook(_ id: WebhookID, of project: ProjectID) async throws -> Webhook {
-        try await store.webhook(id, of: project)
+        try await store.webhooks.webhook(id, of: project)
     }
 
     /// - Returns: The webhook and its signing secret, which is shown only once.
@@ -22,12 +24,12 @@ struct WebhookService: Sendable {
     ) async throws -> (Webhook, secret: String) {
         let events = try Self.events(events)
         let url = try await validatedURL(url)
-        guard try await store.webhooks(in: project).count < Self.maxWebhooksPerProject else {
+        guard try await store.webhooks.all(in: project).count < Self.maxWebhooksPerProject else {
             throw DomainError.conflict(
                 "The project has \(Self.maxWebhooksPerProject) webhooks; remove one that is not used.")
         }
         let secret = WebhookSignature.makeSecret()
-        let webhook = try await store.createWebhook(
+        let webhook = try await store.webhooks.createWebhook(
             in: project, url: url, events: events, secret: secret, by: manager.id, at: .now)
         return (webhook, secret)
     }
@@ -40,29 +42,29 @@ struct WebhookService: Sendable {
     ) async throws -> Webhook {
         let events = try Self.events(events)
         let url = url == current.url ? url : try await validatedURL(url)
-        return try await store.changeWebhook(
+        return try await store.webhooks.changeWebhook(
             from: current, url: url, events: events, isActive: !isPaused, by: manager.id, at: .now)
     }
 
     /// Queues a test event.
     func test(_ id: WebhookID, of project: ProjectID, by manager: User) async throws -> WebhookDelivery {
-        try await store.testWebhook(id, of: project, by: manager.id, at: .now)
+        try await store.webhooks.testWebhook(id, of: project, by: manager.id, at: .now)
     }
 
     func remove(_ id: WebhookID, of project: ProjectID, by manager: User) async throws {
-        try await store.removeWebhook(id, of: project, by: manager.id, at: .now)
+        try await store.webhooks.removeWebhook(id, of: project, by: manager.id, at: .now)
     }
 
     func deliveries(
         to id: WebhookID, of project: ProjectID, before: WebhookDeliveryID?, limit: Int
     ) async throws -> [WebhookDelivery] {
-        try await store.deliveries(to: id, of: project, before: before, limit: limit)
+        try await store.webhooks.deliveries(to: id, of: project, before: before, limit: limit)
     }
 
     func redeliver(
         _ delivery: WebhookDeliveryID, to id: WebhookID, of project: ProjectID, by manager: User
     ) async throws -> WebhookDelivery {
-        try await store.redeliver(delivery, to: id, of: project, by: manager.id, at: .now)
+        try await store.webhooks.redeliver(delivery, to: id, of: project, by: manager.id, at: .now)
     }
 
     private static func events(_ names: [String]) throws -> Set<WebhookEvent> {

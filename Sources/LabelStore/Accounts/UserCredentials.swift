@@ -19,7 +19,7 @@ package struct UserCredentials: Sendable {
     }
 }
 
-extension Connection {
+extension AccountStore.Transaction {
     func credentials(of user: UserID, at: Timestamp) throws(StoreError) -> UserCredentials {
         let invitations: [Invitation] = try all(
             """
@@ -31,7 +31,9 @@ extension Connection {
                 Int.self),
             tokens: try tokens(of: user), identities: try identities(of: user), invitations: invitations)
     }
+}
 
+extension AccessChanging {
     func deleteCredentials(of user: UserID) throws(StoreError) {
         for table in ["session", "api_token", "identity"] {
             try run("DELETE FROM \(table) WHERE account = $1", user)

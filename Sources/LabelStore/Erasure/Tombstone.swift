@@ -17,7 +17,7 @@ package struct Tombstone: Sendable, Hashable {
     package let at: Timestamp
 }
 
-extension LabelStore {
+extension ErasureStore {
     /// Returns a page of a project's erasures, newest first.
     ///
     /// - Parameter before: The ID of the last erasure of the previous page.

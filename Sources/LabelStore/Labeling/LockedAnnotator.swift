@@ -33,7 +33,7 @@ extension LockedAnnotator {
     }
 }
 
-extension Connection {
+extension LeaseEnding {
     func lockAnnotator(_ annotator: UserID, in project: ProjectID) throws(StoreError) -> LockedAnnotator {
         guard try first("SELECT 1 FROM account WHERE id = $1 \(dialect.forUpdate)", annotator) != nil else {
             throw StoreError(.notFound, "There is no user \(annotator).")
@@ -48,7 +48,9 @@ extension Connection {
         guard let row else { throw StoreError(.notFound, "There is no project \(project).") }
         return try row.decode { (row) throws(StoreError) in try LockedAnnotator(row: &row, id: annotator) }
     }
+}
 
+extension LabelingStore.Transaction {
     /// - Throws: `.notFound` when there is no such assignment.
     func lockAnnotator(_ annotator: UserID, ofAssignment id: AssignmentID) throws(StoreError) -> LockedAnnotator {
         guard let row = try first("SELECT project FROM assignment WHERE id = $1", id) else {

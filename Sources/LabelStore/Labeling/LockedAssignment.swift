@@ -33,7 +33,7 @@ struct LockedAssignment {
     }
 }
 
-extension Connection {
+extension LeaseEnding {
     /// - Throws: `.notFound`, or `.forbidden` if it belongs to another annotator.
     func lockAssignment(_ id: AssignmentID, of annotator: UserID) throws(StoreError) -> LockedAssignment {
         // The task's lock also protects its assignments.

@@ -58,7 +58,7 @@ struct TaskCounters {
     var isAvailable: Bool { state == .open && leases < wanted }
 }
 
-extension Connection {
+extension TaskDeciding {
     /// - Parameter suffix: `Dialect.forUpdate`, or `Dialect.forUpdateSkippingLocked` to get nil if the task is locked.
     func lockTask(_ id: TaskID, _ suffix: String) throws(StoreError) -> LockedTask? {
         try first("SELECT \(LockedTask.columns) FROM task t WHERE t.id = $1 \(suffix)", id)?.decode(LockedTask.self)

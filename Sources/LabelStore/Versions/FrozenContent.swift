@@ -24,7 +24,7 @@ struct FrozenContent {
     /// that they had in earlier versions.
     ///
     /// - Throws: `.conflict` when no task is settled.
-    init(of request: FreezeRequest, in db: any Connection) throws(StoreError) {
+    init(of request: FreezeRequest, in db: VersionStore.Transaction) throws(StoreError) {
         try db.requireNoRelabeling(in: request.project)
         var project = try db.project(request.project)
         let tasks = try SettledTasks(
@@ -55,19 +55,19 @@ struct FrozenContent {
     }
 
     /// Writes the content in batches, so that other writers can run in between.
-    func write(to version: VersionID, from db: any Connection, over engine: any Engine) throws(StoreError) {
-        try engine.writeFromRead { [settings] (db) throws(StoreError) in try db.insert(settings, of: version) }
+    func write(to version: VersionID, from db: VersionStore.Transaction, over store: VersionStore) throws(StoreError) {
+        try store.writeFromRead { [settings] (db) throws(StoreError) in try db.insert(settings, of: version) }
         let names = splits.keys.sorted()
         for start in stride(from: 0, to: names.count, by: SettledTasks.pageSize) {
             let rows = names[start..<min(start + SettledTasks.pageSize, names.count)].map { name in
                 [version.sql, name.sql, (splits[name] ?? .train).rawValue.sql]
             }
-            try engine.writeFromRead { (db) throws(StoreError) in
+            try store.writeFromRead { (db) throws(StoreError) in
                 try db.insert(rows, into: "version_group", ["version", "group_name", "split"])
             }
         }
         try tasks.read(from: db) { (page, first) throws(StoreError) in
-            try engine.writeFromRead { (db) throws(StoreError) in try db.insert(page, at: first, into: version) }
+            try store.writeFromRead { (db) throws(StoreError) in try db.insert(page, at: first, into: version) }
         }
     }
 }
@@ -85,7 +85,7 @@ extension NetstringDigest {
     }
 }
 
-extension Connection {
+extension VersionStore.Transaction {
     /// Returns the retired labels that occur in the tasks' labels or votes, by name.
     fileprivate func retiredLabels(of project: Project, usedBy tasks: SettledTasks) throws(StoreError) -> [String] {
         let retired = try projectLabels(of: project.id).retired.keys

@@ -32,7 +32,7 @@ struct SettledTasks {
     /// Lists the settled tasks whose content still exists and whose source has any required consent and licence.
     ///
     /// - Complexity: O(*n* log *n*) for *n* tasks, using 24 bytes each.
-    init(of project: Project, matching filter: TaskFilter?, includingGold: Bool, in db: any Connection)
+    init(of project: Project, matching filter: TaskFilter?, includingGold: Bool, in db: VersionStore.Transaction)
         throws(StoreError)
     {
         let requirements = try db.storageRules(of: project.id).requirements
@@ -66,7 +66,7 @@ struct SettledTasks {
 
     /// Calls `body` with each page of tasks and the ordinal of the page's first task.
     func read(
-        from db: any Connection, _ body: (_ page: [SettledTask], _ first: Int) throws(StoreError) -> Void
+        from db: VersionStore.Transaction, _ body: (_ page: [SettledTask], _ first: Int) throws(StoreError) -> Void
     ) throws(StoreError) {
         for first in stride(from: 0, to: positions.count, by: Self.pageSize) {
             try body(
@@ -74,7 +74,7 @@ struct SettledTasks {
         }
     }
 
-    private func page(_ ids: [TaskID], from db: any Connection) throws(StoreError) -> [SettledTask] {
+    private func page(_ ids: [TaskID], from db: VersionStore.Transaction) throws(StoreError) -> [SettledTask] {
         var tasks: [TaskID: SettledTask] = [:]
         for row in try db.query(
             ids, after: [],
@@ -116,7 +116,7 @@ struct SettledTasks {
     /// Adds the adjudications and accepted predictions behind the tasks' labels. A corrected label rests on its latest
     /// correction alone.
     private func readDecisions(
-        of ids: [TaskID], from db: any Connection, into tasks: inout [TaskID: SettledTask]
+        of ids: [TaskID], from db: VersionStore.Transaction, into tasks: inout [TaskID: SettledTask]
     ) throws(StoreError) {
         let adjudicated = ids.filter { tasks[$0]?.label.method == ConsensusLabel.adjudicated }
         for row in try db.query(

@@ -29,7 +29,7 @@ struct AuditCommand: AsyncParsableCommand {
 
         func run() async throws {
             try await location.withStore(json: json) { store in
-                let verification = try await store.verifyAudit(known: known)
+                let verification = try await store.audit.verifyAudit(known: known)
                 if json {
                     print(try CommandOutput.json(Outcome(verification)))
                 } else if verification.faults.isEmpty {
@@ -51,7 +51,7 @@ struct AuditCommand: AsyncParsableCommand {
             try await location.withStore(json: false) { store in
                 var last: Int64 = 0
                 while true {
-                    let page = try await store.auditEvents(after: last, limit: 1000)
+                    let page = try await store.audit.auditEvents(after: last, limit: 1000)
                     guard let end = page.last else { return }
                     last = end.sequence
                     FileHandle.standardOutput.write(Data(page.map { $0.jsonLine + "\n" }.joined().utf8))

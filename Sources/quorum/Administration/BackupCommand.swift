@@ -1,7 +1,8 @@
 import ArgumentParser
 import Foundation
-import LabelServer
+import LabelServices
 import LabelStore
+import LabelWorker
 
 /// `quorum backup`: copies a data folder while its server runs.
 struct BackupCommand: AsyncParsableCommand {

@@ -1,6 +1,7 @@
 import Foundation
-import LabelServer
+import LabelServices
 import LabelStore
+import LabelWorker
 import MediaStorage
 import QuorumCore
 
@@ -35,7 +36,7 @@ struct DataFolder {
         do {
             // Erasures and revocations are also logged in the media store, so that restoring a backup can repeat them.
             let revocations = CommandRevocations(
-                location: try await store.mediaLocation(),
+                location: try await store.sources.mediaLocation(),
                 dataFolder: URL(fileURLWithPath: path).standardizedFileURL.path,
                 environment: ProcessInfo.processInfo.environment)
             let result = try await body(revocations.map { store.publishingRevocations(to: $0) } ?? store)
@@ -53,7 +54,7 @@ struct DataFolder {
     func withStoreAndMedia<Result>(_ body: (LabelStore, any MediaStore) async throws -> Result) async throws -> Result {
         try await withStore { store in
             let settings = try MediaSettings(
-                location: try await store.mediaLocation(), environment: ProcessInfo.processInfo.environment)
+                location: try await store.sources.mediaLocation(), environment: ProcessInfo.processInfo.environment)
             let media = settings.open(dataFolder: URL(fileURLWithPath: path).standardizedFileURL.path) { .now }
             do {
                 let result = try await body(store, media)
@@ -68,7 +69,7 @@ struct DataFolder {
 
     /// The folder of the chunk files; nil if they are in remote storage.
     func mediaFolder(of store: LabelStore) async throws -> String? {
-        try await store.mediaLocation() == "folder" ? path + "/media" : nil
+        try await store.sources.mediaLocation() == "folder" ? path + "/media" : nil
     }
 
     private func openStore() async throws -> LabelStore {
@@ -121,7 +122,7 @@ extension LabelStore {
     /// Finds a project by id or name. Ids take precedence, because the server passes one to its child processes and
     /// another project could be renamed to that number.
     func project(idOrName text: String) async throws -> Project {
-        let all = try await projects()
+        let all = try await projects.all()
         guard let found = all.first(where: { "\($0.id)" == text }) ?? all.first(where: { $0.name == text }) else {
             let names = all.map { "\"\($0.name)\"" }.joined(separator: ", ")
             throw CommandFailure(
@@ -140,10 +141,10 @@ extension LabelStore {
     func version(_ version: String, ofProject project: String) async throws -> DatasetVersion {
         let found = try await self.project(idOrName: project)
         do {
-            return try await self.version(named: version, of: found.id)
+            return try await versions.version(named: version, of: found.id)
         } catch {
             guard error.code == .notFound else { throw error }
-            let history = try await versionHistory(of: found.id)
+            let history = try await versions.versionHistory(of: found.id)
             let names = history.versions.flatMap { [$0.name] + history.tags(of: $0) }.joined(separator: ", ")
             throw CommandFailure(
                 "not_found",

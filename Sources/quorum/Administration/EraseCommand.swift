@@ -1,7 +1,8 @@
 import ArgumentParser
 import Foundation
-import LabelServer
+import LabelServices
 import LabelStore
+import LabelWorker
 import MediaStorage
 import QuorumCore
 
@@ -53,7 +54,9 @@ struct EraseCommand: AsyncParsableCommand {
             try await location.folder(isDryRun: !yes).withStoreAndMedia { store, media in
                 if let user {
                     try show(
-                        await yes ? store.erase(userNamed: user, at: .now) : store.previewErasure(ofUser: user),
+                        await yes
+                            ? store.erasure.erase(userNamed: user, at: .now)
+                            : store.erasure.previewErasure(ofUser: user),
                         of: user)
                 } else if let project, let subject {
                     try await erase(subject, in: store.project(idOrName: project).id, of: store, media)
@@ -70,13 +73,13 @@ struct EraseCommand: AsyncParsableCommand {
     private func erase(
         _ subject: ErasureSubject, in project: ProjectID, of store: LabelStore, _ media: any MediaStore
     ) async throws {
-        guard yes else { return try show(await store.previewErasure(of: subject, in: project)) }
+        guard yes else { return try show(await store.erasure.previewErasure(of: subject, in: project)) }
         let folder = URL(fileURLWithPath: location.data).standardizedFileURL.path
         let owner = MediaOwner(
-            store: store, media: media, dataFolder: folder, location: try await store.mediaLocation())
+            store: store, media: media, dataFolder: folder, location: try await store.sources.mediaLocation())
         // Never delete files from storage that belongs to another deployment.
         if let refusal = try await owner.inspect().ownershipError(at: media.name) { throw refusal }
-        let erasure = try await store.erase(subject, in: project, by: nil, at: .now)
+        let erasure = try await store.erasure.erase(subject, in: project, by: nil, at: .now)
         try await ErasedFileSweep(store: store, media: media, dataFolder: folder).run()
         try show(erasure)
     }

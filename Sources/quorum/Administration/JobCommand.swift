@@ -1,6 +1,6 @@
 import ArgumentParser
 import Foundation
-import LabelServer
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -55,7 +55,7 @@ struct JobListCommand: AsyncParsableCommand {
     @OptionGroup var options: StoreOptions
 
     func run() async throws {
-        try await options.printJobs { store in try await store.unfinishedJobs() }
+        try await options.printJobs { store in try await store.jobs.unfinishedJobs() }
     }
 }
 
@@ -73,7 +73,7 @@ struct JobCancelCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await options.printJobs { store in
-            return [try await store.cancelJob(JobID(job), in: nil, by: nil, at: .now)]
+            return [try await store.jobs.cancelJob(JobID(job), in: nil, by: nil, at: .now)]
         }
     }
 }

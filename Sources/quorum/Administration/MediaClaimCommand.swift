@@ -1,5 +1,5 @@
 import ArgumentParser
-import LabelServer
+import LabelWorker
 import MediaStorage
 import QuorumCore
 

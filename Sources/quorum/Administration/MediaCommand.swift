@@ -1,7 +1,8 @@
 import ArgumentParser
 import Foundation
-import LabelServer
+import LabelServices
 import LabelStore
+import LabelWorker
 import MediaStorage
 import QuorumCore
 
@@ -31,7 +32,8 @@ struct MediaCommand: AsyncParsableCommand {
         var dataFolder: String { URL(fileURLWithPath: location.data).standardizedFileURL.path }
 
         func owner(_ store: LabelStore, _ media: any MediaStore) async throws -> MediaOwner {
-            MediaOwner(store: store, media: media, dataFolder: dataFolder, location: try await store.mediaLocation())
+            MediaOwner(
+                store: store, media: media, dataFolder: dataFolder, location: try await store.sources.mediaLocation())
         }
     }
 }

@@ -25,8 +25,8 @@ struct PersonCommand: AsyncParsableCommand {
     func run() async throws {
         try await location.withStore(json: false) { store in
             let records =
-                if let user { try await store.personalData(ofUser: user) } else {
-                    try await store.personalData(ofSpeaker: speaker ?? "")
+                if let user { try await store.erasure.personalData(ofUser: user) } else {
+                    try await store.erasure.personalData(ofSpeaker: speaker ?? "")
                 }
             for record in records { print(try CommandOutput.json(record)) }
         }

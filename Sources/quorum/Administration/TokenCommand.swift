@@ -1,6 +1,6 @@
 public import ArgumentParser
 import Foundation
-import LabelServer
+import LabelServices
 import LabelStore
 public import QuorumCore
 

@@ -1,7 +1,7 @@
 import ArgumentParser
 import AudioChunker
 import Foundation
-import LabelServer
+import LabelWorker
 
 /// The server runs this to move a cut, so that it does not decode media itself.
 struct RecutCommand: ParsableCommand {

@@ -119,7 +119,7 @@ struct ExportCommand: AsyncParsableCommand {
             media.isRemote ? RemoteRecordings(media) : MediaFolder(path: "\(media.name)/\(MediaKey.media.dropLast())")
         let gate = try gate.makeGate(media: media, threads: threads.count, isQuiet: json)
         let identity = ExportIdentity(
-            project: try await store.project(of: frozen.id).name, version: frozen.name, digest: frozen.digest,
+            project: try await store.versions.project(of: frozen.id).name, version: frozen.name, digest: frozen.digest,
             format: format.rawValue, options: resolved)
         return try await Publisher.runCommand(plan, showsProgress: !json && !progress) { publisher in
             try await publisher.export(identity) { folder in

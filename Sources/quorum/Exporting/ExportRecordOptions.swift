@@ -1,6 +1,6 @@
 import ArgumentParser
 import Foundation
-import LabelServer
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -18,7 +18,7 @@ struct ExportRecordOptions: ParsableArguments {
         var export = export
         if let recordAs { export.destination = recordAs }
         do {
-            try await store.recordExport(export, at: .now)
+            try await store.versions.recordExport(export, at: .now)
         } catch {
             guard recordAs == nil else { throw error }
             let warning =

@@ -1,6 +1,6 @@
 import ArgumentParser
 import Foundation
-import LabelServer
+import LabelServices
 import Publishing
 import QuorumCore
 

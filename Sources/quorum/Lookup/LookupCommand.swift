@@ -1,7 +1,7 @@
 import ArgumentParser
 import AudioChunker
 import Foundation
-import LabelServer
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -53,7 +53,7 @@ struct LookupCommand: ParsableCommand {
             try await limits.run {
                 let output = try await location.folder.withStoreAndMedia { store, media in
                     let lookup = try await TaskLookup(
-                        store: store, project: store.project(request.project), filter: request.filter)
+                        store: store, project: store.projects.project(request.project), filter: request.filter)
                     guard let path = request.recording else { return try await lookup.find(text: request.text ?? "") }
                     return try await lookup.find(recording: path, in: media)
                 }

@@ -2,7 +2,7 @@ import DataMeasures
 import DatasetReader
 import Exporter
 import Foundation
-import LabelServer
+import LabelServices
 import LabelStore
 import MediaStorage
 import QuorumCore
@@ -24,7 +24,9 @@ struct TaskLookup {
 
     func find(text: String) async throws -> LookupOutput {
         var (matches, compared, last) = ([LookupOutput.Match](), 0, TaskID?.none)
-        while let batch = try await store.texts(in: project, matching: filter, after: last, limit: Self.batchSize) {
+        while let batch = try await store.review.texts(
+            in: project, matching: filter, after: last, limit: Self.batchSize)
+        {
             last = batch.last
             guard !batch.texts.isEmpty else { continue }
             compared += batch.texts.count
@@ -42,7 +44,7 @@ struct TaskLookup {
     }
 
     func find(recording path: String, in media: any MediaStore) async throws -> LookupOutput {
-        let chunks = try await store.recordings(in: project, matching: filter)
+        let chunks = try await store.review.recordings(in: project, matching: filter)
         guard !chunks.isEmpty else { return LookupOutput([], compared: 0) }
         let reader = StoredRecordings(chunks.map(\.key), in: media)
         let table = Table(columns: [Column(name: "task", storage: .int64(chunks.map(\.task.value)))])

@@ -1,5 +1,6 @@
 import Foundation
-import LabelServer
+import LabelWorker
+import LoopbackAudio
 import MediaStorage
 import ModelClient
 import QuorumCore

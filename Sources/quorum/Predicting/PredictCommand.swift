@@ -97,10 +97,10 @@ struct PredictCommand: AsyncParsableCommand {
         }
         return try await folder.withStore { store in
             let frozen = try await store.version(version, ofProject: name)
-            let project = try await store.project(of: frozen.id)
+            let project = try await store.versions.project(of: frozen.id)
             let run = try makeRun(for: project, status)
             // Without recordings, the storage's credentials are not needed.
-            guard try await store.uploadedFiles(in: project.id).contains(where: { $0.kind == .audio }) else {
+            guard try await store.sources.uploadedFiles(in: project.id).contains(where: { $0.kind == .audio }) else {
                 return try await run.perform(on: frozen, in: store, media: nil)
             }
             return try await folder.withStoreAndMedia { try await run.perform(on: frozen, in: $0, media: $1) }

@@ -1,6 +1,7 @@
 import Importer
-import LabelServer
+import LabelServices
 import LabelStore
+import LoopbackAudio
 import MediaStorage
 import ModelClient
 import QuorumCore

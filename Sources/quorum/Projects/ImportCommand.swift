@@ -2,7 +2,7 @@ import ArgumentParser
 import AudioChunker
 import Foundation
 import Importer
-import LabelServer
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -94,7 +94,7 @@ struct ImportCommand: AsyncParsableCommand {
             let settings = ImportSettings(
                 subject, columns: columns.names, model: model, users: try users(), tables: tables.tables)
             try await location.folder(isDryRun: dryRun || preview).withStore { store in
-                let project = try await store.includingFormerLabels(store.project(idOrName: project))
+                let project = try await store.projects.includingFormerLabels(store.project(idOrName: project))
                 let importer = Importer(into: project, of: store, settings)
                 try await run(importer, name, progressLine)
             }

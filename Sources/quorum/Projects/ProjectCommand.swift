@@ -1,6 +1,6 @@
 import ArgumentParser
 import Foundation
-import LabelServer
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -20,8 +20,8 @@ struct ProjectListCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await options.withStore { store in
-            for project in try await store.projects() {
-                let line = ProjectLine(project, try await store.counts(of: project.id))
+            for project in try await store.projects.all() {
+                let line = ProjectLine(project, try await store.statistics.counts(of: project.id))
                 print(options.json ? try CommandOutput.json(line) : line.text)
             }
         }

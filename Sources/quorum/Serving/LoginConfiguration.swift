@@ -1,5 +1,6 @@
 import ArgumentParser
 import LabelServer
+import LabelServices
 
 /// The resolved login settings.
 struct LoginConfiguration {

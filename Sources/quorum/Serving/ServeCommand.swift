@@ -1,6 +1,9 @@
 import ArgumentParser
+import DataMeasures
 import Foundation
 import LabelServer
+import LabelServices
+import LabelWorker
 import Logging
 import MediaStorage
 import OTLPTracing
@@ -103,15 +106,20 @@ struct ServeCommand: AsyncParsableCommand {
     }
 
     private func settings(_ configuration: ServeConfiguration) -> ServerSettings {
-        var settings = configuration.work.settings(pages: configuration.pages.value ?? PagesFolder.find())
+        var settings = ServerSettings(
+            work: configuration.work.settings, pages: configuration.pages.value ?? PagesFolder.find())
         settings.host = configuration.host.value
         settings.port = configuration.port.value
         settings.trustedProxies = configuration.trustedProxies.value.flatMap(TrustedProxies.init) ?? .none
         settings.maxUploadBytes = configuration.maxUpload.value
         settings.uploadLifetime = .seconds(3600 * configuration.uploadLife.value)
-        settings.publicURL = configuration.login.publicURL.value.flatMap(PublicURL.init(argument:))?.url(of: "")
+        settings.work.publicURL = configuration.login.publicURL.value.flatMap(PublicURL.init(argument:))?.url(of: "")
         settings.openID = configuration.login.provider
         settings.allowsPasswords = !configuration.login.noPasswords.value
+        settings.parseGate = { text in
+            let gate = try Gate(parsing: text)
+            return GateRules(needsComparison: gate.needsComparison, coversChecks: !gate.coveredChecks.isEmpty)
+        }
         return settings
     }
 }

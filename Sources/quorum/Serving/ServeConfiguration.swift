@@ -1,5 +1,6 @@
 import ArgumentParser
 import LabelServer
+import LabelWorker
 
 /// The resolved settings of `quorum serve`.
 struct ServeConfiguration {

@@ -1,7 +1,6 @@
 import ArgumentParser
-import DataMeasures
 import Foundation
-import LabelServer
+import LabelWorker
 import Logging
 import MediaStorage
 import Publishing
@@ -52,10 +51,9 @@ struct WorkConfiguration {
         traces = try TraceConfiguration(options.otlpEndpoint, source: source)
     }
 
-    /// - Parameter pages: The folder with the web pages; nil for a worker.
-    func settings(pages: String?) -> ServerSettings {
-        var settings = ServerSettings(
-            data: URL(fileURLWithPath: data.value).standardizedFileURL.path, database: database.value, pages: pages,
+    var settings: WorkerSettings {
+        var settings = WorkerSettings(
+            data: URL(fileURLWithPath: data.value).standardizedFileURL.path, database: database.value,
             executable: CurrentProcess.path)
         settings.media = media.value
         settings.workers = workers.value
@@ -65,10 +63,6 @@ struct WorkConfiguration {
         settings.allowsPrivateModels = privateModels.value
         settings.secretKey = secretKey.value
         settings.openLineage = OpenLineageSettings(environment: source.environment)
-        settings.parseGate = { text in
-            let gate = try Gate(parsing: text)
-            return GateRules(needsComparison: gate.needsComparison, coversChecks: !gate.coveredChecks.isEmpty)
-        }
         return settings
     }
 

@@ -1,6 +1,6 @@
 import ArgumentParser
 import Foundation
-import LabelServer
+import LabelWorker
 import OTLPTracing
 
 /// `quorum worker`: runs background jobs in a process separate from the server.
@@ -36,7 +36,7 @@ struct WorkerCommand: AsyncParsableCommand {
     func run() async throws {
         let configuration = try configuration()
         if work.printConfig { return SettingLine.print(configuration.lines) }
-        let settings = configuration.settings(pages: nil)
+        let settings = configuration.settings
         let traces = configuration.traces.settings
         let logger = WorkOptions.logger(configuration.logLevel.value, isTraced: traces != nil)
         do {

@@ -5,7 +5,7 @@ import DataMeasures
 import Exporter
 import Foundation
 import Importer
-import LabelServer
+import LabelServices
 import LabelStore
 import MapReduce
 import MediaStorage

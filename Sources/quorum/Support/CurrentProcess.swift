@@ -1,5 +1,5 @@
 import Foundation
-import LabelServer
+import LabelWorker
 
 /// Facts about the running process.
 enum CurrentProcess {

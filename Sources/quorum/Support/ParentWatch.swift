@@ -1,7 +1,8 @@
 import Dispatch
 import Foundation
 import Glibc
-import LabelServer
+import LabelServices
+import LabelWorker
 
 /// Sends this process SIGTERM when the worker that started it has exited.
 struct ParentWatch {

@@ -1,5 +1,5 @@
 import ArgumentParser
-import LabelServer
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -51,12 +51,12 @@ struct LineageCommand: AsyncParsableCommand {
     /// - Throws: `CommandFailure` if no project has the subject, so that a typo never reads as "not exported".
     private func trace(_ subject: Lineage.Subject, in store: LabelStore) async throws -> [(Project, Lineage)] {
         let projects: [Project] =
-            if let project { [try await store.project(idOrName: project)] } else { try await store.projects() }
+            if let project { [try await store.project(idOrName: project)] } else { try await store.projects.all() }
         var results: [(Project, Lineage)] = []
         var notFoundMessage = "There are no projects yet."
         for project in projects {
             do throws(StoreError) {
-                results.append((project, try await store.lineage(of: subject, in: project.id)))
+                results.append((project, try await store.versions.lineage(of: subject, in: project.id)))
             } catch {
                 guard error.code == .notFound else { throw error }
                 notFoundMessage = error.message

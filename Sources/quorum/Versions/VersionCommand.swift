@@ -1,5 +1,5 @@
 import ArgumentParser
-import LabelServer
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -31,7 +31,7 @@ struct VersionOptions: ParsableArguments {
     /// Prints one line for each of these versions of the project.
     func print(_ versions: [DatasetVersion], of store: LabelStore) async throws {
         guard let first = versions.first else { return }
-        let history = try await store.versionHistory(of: first.project)
+        let history = try await store.versions.versionHistory(of: first.project)
         for version in versions {
             if options.json {
                 Swift.print(try OperatorProjects(store: store).show(version, in: history).json)
@@ -59,7 +59,7 @@ struct VersionListCommand: AsyncParsableCommand {
     func run() async throws {
         try await subject.options.withStore { store in
             let project = try await store.project(idOrName: subject.project)
-            try await subject.print(store.versions(of: project.id), of: store)
+            try await subject.print(store.versions.all(of: project.id), of: store)
         }
     }
 }

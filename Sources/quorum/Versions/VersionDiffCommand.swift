@@ -1,6 +1,6 @@
 import ArgumentParser
 import Exporter
-import LabelServer
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -27,7 +27,7 @@ struct VersionDiffCommand: AsyncParsableCommand {
     func run() async throws {
         try await subject.options.withStore { store in
             let (base, version) = try await comparedVersions(in: store)
-            let diff = try await store.diff(from: base, to: version, maxExamples: limit)
+            let diff = try await store.versions.diff(from: base, to: version, maxExamples: limit)
             if subject.options.json { print(try OperatorVersions.show(diff).json) } else { show(diff) }
         }
     }
@@ -38,7 +38,7 @@ struct VersionDiffCommand: AsyncParsableCommand {
         guard let parent = first.parent else {
             throw CommandFailure("refused", "\(first.name) has no parent; name a second version to compare it with.")
         }
-        return (try await store.version(parent), first)
+        return (try await store.versions.version(parent), first)
     }
 
     private func show(_ diff: VersionDiff) {

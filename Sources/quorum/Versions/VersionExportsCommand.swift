@@ -1,5 +1,5 @@
 import ArgumentParser
-import LabelServer
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -15,7 +15,7 @@ struct VersionExportsCommand: AsyncParsableCommand {
     func run() async throws {
         try await subject.options.withStore { store in
             let frozen = try await store.version(version, ofProject: subject.project)
-            for export in try await store.exports(of: frozen.id) {
+            for export in try await store.versions.exports(of: frozen.id) {
                 print(subject.options.json ? try OperatorVersions.show(export).json : export.summary())
             }
         }

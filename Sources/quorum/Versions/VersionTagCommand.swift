@@ -1,5 +1,5 @@
 import ArgumentParser
-import LabelServer
+import LabelServices
 import LabelStore
 import QuorumCore
 

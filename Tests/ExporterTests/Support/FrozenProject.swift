@@ -44,30 +44,30 @@ struct FrozenProject {
         let folder = try TemporaryFolder()
         let now = Timestamp(milliseconds: 1_772_359_800_000)
         let store = try await LabelStore.open(.sqlite(path: folder("quorum.sqlite")))
-        let admin = try await store.createFirstAdmin(name: "admin", passwordHash: "-", at: now)
-        let project = try await store.createProject(
+        let admin = try await store.accounts.createFirstAdmin(name: "admin", passwordHash: "-", at: now)
+        let project = try await store.projects.createProject(
             NewProject(
                 name: "Project", kind: kind, guidelines: "Do it.", labels: labels,
                 policy: try QuorumPolicy(agree: 2, max: 3), chunking: .default),
             by: admin.id, at: now)
         for source in 0..<sources {
             let digits = String(source + 1)
-            let added = try await store.addSource(
+            let added = try await store.sources.addSource(
                 NewSource(
                     project: project.id, filename: "file \(source).wav",
                     sha256: digits + String(repeating: "e", count: 64 - digits.count), bytes: 1000,
                     details: SourceDetails(group: "group-\(source)", licence: "MIT")),
                 by: admin.id, at: now)
-            let claim = try await store.claimJob(by: "worker", for: .seconds(60), at: now)
+            let claim = try await store.jobs.claimJob(by: "worker", for: .seconds(60), at: now)
             let chunks = try (0..<chunksPerSource).map { try content(folder, source, $0) }
-            _ = try await store.completeChunking(
+            _ = try await store.sources.completeChunking(
                 of: added.id, kind: kind == .transcription ? .audio : .text, duration: 8, chunks: chunks, at: now)
-            if let claim { try await store.finish(claim, failure: nil, at: now) }
+            if let claim { try await store.jobs.finish(claim, failure: nil, at: now) }
         }
         for person in 0..<3 {
-            let user = try await store.createUser(
+            let user = try await store.accounts.createUser(
                 name: "person-\(person)", passwordHash: "-", role: .member, by: admin.id, at: now)
-            while let served = try await store.serve(
+            while let served = try await store.labeling.serve(
                 project: project.id, to: user.id, ServeOptions(lease: .seconds(60)), at: now
             ).first {
                 let answer =
@@ -75,10 +75,10 @@ struct FrozenProject {
                     case .transcription: person == 1 ? "no idea" : "Words of \(served.task.id)."
                     default: "short"
                     }
-                _ = try await store.submit(served.assignment.id, by: user.id, answer: answer, at: now)
+                _ = try await store.labeling.submit(served.assignment.id, by: user.id, answer: answer, at: now)
             }
         }
-        let version = try await store.freeze(
+        let version = try await store.versions.freeze(
             project: project.id, ratios: try SplitRatios(train: 0.5, validation: 0.25, test: 0.25), seed: 3,
             by: admin.id, at: now)
         return FrozenProject(folder: folder, store: store, project: project, version: version)
@@ -87,17 +87,17 @@ struct FrozenProject {
     /// Changes the project's name, guidelines and quorum, and pauses its annotators.
     func changeProject() async throws {
         let now = Timestamp(milliseconds: 1_772_400_000_000)
-        let users = try await store.users()
+        let users = try await store.accounts.users()
         let admin = users[0].id
         let after = Project(
             id: project.id, name: "Another", kind: project.kind, guidelines: "Do it otherwise.", labels: project.labels,
             scale: project.scale, policy: try QuorumPolicy(agree: 3, max: 5), chunking: project.chunking,
             dispatch: project.dispatch, adjudication: project.adjudication, gold: project.gold,
             createdAt: project.createdAt)
-        _ = try await store.editProject(
-            from: store.project(project.id), to: after, detail: "", by: admin, at: now)
+        _ = try await store.projects.editProject(
+            from: store.projects.project(project.id), to: after, detail: "", by: admin, at: now)
         for user in users.dropFirst() {
-            try await store.pause(
+            try await store.labeling.pause(
                 user.id, in: project.id, manageableRoles: ProjectRole.owner.assignableRoles, by: admin, at: now)
         }
     }

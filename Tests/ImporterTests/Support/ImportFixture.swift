@@ -34,7 +34,7 @@ struct ImportFixture {
     }
 
     func tasks() async throws -> [TaskDetail] {
-        try await store.tasks(in: project.id, state: nil, after: nil, limit: 500)
+        try await store.review.tasks(in: project.id, state: nil, after: nil, limit: 500)
     }
 
     /// Creates a fixture for the duration of `body`.
@@ -46,8 +46,8 @@ struct ImportFixture {
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         defer { try? FileManager.default.removeItem(at: folder) }
         let store = try await LabelStore.open(.sqlite(path: folder.path + "/quorum.sqlite"))
-        let lead = try await store.createFirstAdmin(name: "lead", passwordHash: "hash", at: Self.now)
-        let project = try await store.createProject(
+        let lead = try await store.accounts.createFirstAdmin(name: "lead", passwordHash: "hash", at: Self.now)
+        let project = try await store.projects.createProject(
             NewProject(
                 name: "Project", kind: kind, guidelines: "", labels: kind.hasLabels ? labels : [],
                 policy: try QuorumPolicy(agree: 2, max: 3, match: match), chunking: .default),

@@ -3,6 +3,8 @@ import QuorumCore
 import Testing
 
 @testable import LabelServer
+@testable import LabelServices
+@testable import LabelWorker
 
 /// Two projects with one object of each kind, and a user in every role of the first.
 struct AccessWorld {

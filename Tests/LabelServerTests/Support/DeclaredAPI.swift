@@ -5,6 +5,8 @@ import Logging
 import MediaStorage
 
 @testable import LabelServer
+@testable import LabelServices
+@testable import LabelWorker
 
 /// The server's endpoint declarations and routes, for inspection only: their database is already closed.
 struct DeclaredAPI {
@@ -16,7 +18,7 @@ struct DeclaredAPI {
 
     init() async throws {
         let folder = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString)").path
-        let settings = ServerSettings(data: folder, pages: nil, executable: "/none")
+        let settings = ServerSettings(work: WorkerSettings(data: folder, executable: "/none"), pages: nil)
         try Server.prepare(settings)
         defer { try? FileManager.default.removeItem(atPath: folder) }
         let store = try await LabelStore.empty(inDataFolder: folder)

@@ -3,6 +3,8 @@ import CryptoExtras
 import Foundation
 
 @testable import LabelServer
+@testable import LabelServices
+@testable import LabelWorker
 
 /// An identity provider's keys. Signs tokens according to RFC 7515 and RFC 7518, independently of the code under test.
 struct TestProvider {

@@ -2,7 +2,9 @@ import Foundation
 import Hummingbird
 import HummingbirdTesting
 import LabelServer
+import LabelServices
 import LabelStore
+import LabelWorker
 import Logging
 import MediaStorage
 
@@ -23,18 +25,20 @@ struct TestServer {
         try Data("body { margin: 0 }".utf8).write(to: pages.appendingPathComponent("site.css"))
 
         var settings = ServerSettings(
-            data: folder.appendingPathComponent("data").path, port: 0, pages: pages.path, executable: executable)
+            work: WorkerSettings(data: folder.appendingPathComponent("data").path, executable: executable),
+            pages: pages.path)
+        settings.port = 0
         settings.passwordCost = PasswordCost(logRounds: 4, blockSize: 8, parallelism: 1)
         configure(&settings)
         let fixed = settings
         try Server.prepare(fixed)
-        let store = try await LabelStore.empty(inDataFolder: fixed.data)
-        let setUp = SetupService(store: store, dataFolder: fixed.data)
+        let store = try await LabelStore.empty(inDataFolder: fixed.work.data)
+        let setUp = SetupService(store: store, dataFolder: fixed.work.data)
         let token = try await setUp.tokenIfNeeded() ?? ""
         var logger = Logger(label: "test") { StreamLogHandler.standardError(label: $0) }
         logger.logLevel = .error
         let application = buildApplication(
-            fixed, store: store, media: FolderMediaStore(path: fixed.data), setUp: setUp, logger: logger)
+            fixed, store: store, media: FolderMediaStore(path: fixed.work.data), setUp: setUp, logger: logger)
         do {
             try await application.test(.live) { live in
                 // The default client times out after a few seconds, which is too short on a busy machine.
@@ -42,7 +46,7 @@ struct TestServer {
                     host: "localhost", port: live.port ?? 0, configuration: .init(timeout: .seconds(300)))
                 client.connect()
                 do {
-                    try await body(Caller(client: client, data: fixed.data), token)
+                    try await body(Caller(client: client, data: fixed.work.data), token)
                 } catch {
                     try? await client.shutdown()
                     throw error

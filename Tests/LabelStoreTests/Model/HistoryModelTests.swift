@@ -37,6 +37,6 @@ struct HistoryModelTests {
                 try #require(try await history.exportsAreUnchanged(), "after step \(step): \(action)")
             }
         }
-        #expect(try await history.store.verifyAudit().faults.isEmpty)
+        #expect(try await history.store.audit.verifyAudit().faults.isEmpty)
     }
 }

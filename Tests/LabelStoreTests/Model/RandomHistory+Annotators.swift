@@ -10,7 +10,7 @@ extension RandomHistory {
         let isPaused = model.paused.contains(person)
         let served: [ServedTask]
         do {
-            served = try await store.serve(
+            served = try await store.labeling.serve(
                 project: world.project.id, to: person, ServeOptions(lease: World.lease, taskCount: isAhead ? 2 : 1),
                 at: now)
         } catch {
@@ -51,7 +51,7 @@ extension RandomHistory {
         let isTaken = model.acceptsAnswer(model.tasks[index], from: person)
         let answer = Self.labels.randomElement(using: &random)!
         do {
-            _ = try await store.submit(assignment, by: person, answer: answer, at: now)
+            _ = try await store.labeling.submit(assignment, by: person, answer: answer, at: now)
         } catch {
             #expect(error.isClientError, "\(error.message)")
             #expect(!isTaken, "task \(task) rejected an answer from \(person): \(error.message)")
@@ -73,7 +73,7 @@ extension RandomHistory {
         guard let (person, task, assignment) = assignments.randomElement(using: &random),
             let index = model.index(of: task)
         else { return "nothing skipped" }
-        try await store.skip(assignment, by: person, at: now)
+        try await store.labeling.skip(assignment, by: person, at: now)
         model.tasks[index].holders[person] = nil
         model.tasks[index].skipped.insert(person)
         model.update()
@@ -83,8 +83,8 @@ extension RandomHistory {
     mutating func viewAnswers() async throws -> String {
         let person = world.people.randomElement(using: &random)!.id
         let index = model.tasks.indices.randomElement(using: &random)!
-        let detail = try await store.task(model.tasks[index].id)
-        try await store.recordViewing(of: [detail], by: person, at: now)
+        let detail = try await store.review.task(model.tasks[index].id)
+        try await store.review.recordViewing(of: [detail], by: person, at: now)
         guard !model.tasks[index].answers.isEmpty || model.tasks[index].label != nil else { return "nothing to see" }
         if !model.tasks[index].isGold { model.tasks[index].holders[person] = nil }
         model.tasks[index].readers.insert(person)
@@ -106,7 +106,7 @@ extension RandomHistory {
     }
 
     func add(_ items: [ImportedItem]) async throws -> ImportCounts {
-        try await store.add(
+        try await store.sources.add(
             items, from: ImportFile(name: "rows.csv", sha256: String(repeating: "f", count: 64), bytes: 1),
             to: world.project.id, by: world.admin.id, at: now)
     }

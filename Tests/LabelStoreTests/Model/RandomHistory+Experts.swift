@@ -18,7 +18,7 @@ extension RandomHistory {
             case 3: .moreVotes(nil)
             default: .moreVotes(Int.random(in: 1...3, using: &random))
             }
-        let done = try await store.adjudicate(task.id, by: expert, AdjudicationInput(verdict), at: now)
+        let done = try await store.review.adjudicate(task.id, by: expert, AdjudicationInput(verdict), at: now)
         #expect(model.state(task) == .contested)
         let id = done.adjudication.id
         switch done.adjudication.action {
@@ -36,12 +36,12 @@ extension RandomHistory {
 
     mutating func undoOpinion() async throws -> String {
         let expert = expertUsers.randomElement(using: &random)!.id
-        let all = try await store.adjudications(in: world.project.id, by: expert, limit: 30)
+        let all = try await store.review.adjudications(in: world.project.id, by: expert, limit: 30)
         // Prefer the latest decision, because later actions may depend on older ones.
         let standing = all.filter { $0.undoneAt == nil && $0.groupAction == nil }
             .prefix(Bool.random(using: &random) ? 1 : 30)
         guard let act = standing.randomElement(using: &random) else { return "nothing to undo" }
-        _ = try await store.undoAdjudication(act.id, by: expert, at: now)
+        _ = try await store.review.undoAdjudication(act.id, by: expert, at: now)
         let index = try #require(model.index(of: act.task))
         if let position = model.tasks[index].requests.firstIndex(where: { $0.id == act.id }) {
             let request = model.tasks[index].requests.remove(at: position)
@@ -68,21 +68,23 @@ extension RandomHistory {
     mutating func settleGroup() async throws -> String {
         let expert = expertUsers.randomElement(using: &random)!.id
         let project = world.project.id
-        var confirmed = try await store.groups(in: project, state: .confirmed, after: nil, limit: 10).map(\.group)
+        var confirmed = try await store.review.groups(in: project, state: .confirmed, after: nil, limit: 10).map(
+            \.group)
         if confirmed.isEmpty || Bool.random(using: &random) {
             let some = model.tasks.filter { !$0.isDecided }.map(\.id).shuffled(using: &random).prefix(3)
-            let created = try await store.propose([Array(some)], by: .text, in: project, requestedBy: expert, at: now)
+            let created = try await store.review.propose(
+                [Array(some)], by: .text, in: project, requestedBy: expert, at: now)
             guard let id = created.first else { return "no group" }
             confirmed = [
-                try await store.applyGroupAction(
+                try await store.review.applyGroupAction(
                     to: id, in: project, by: expert, GroupAction(.confirm, revision: 0), at: now
                 ).group
             ]
         }
         let group = confirmed.randomElement(using: &random)!
-        let members = try await store.group(group.id, in: project, after: nil, limit: 1000).tasks.map(\.task.id)
+        let members = try await store.review.group(group.id, in: project, after: nil, limit: 1000).tasks.map(\.task.id)
         let label = Self.labels.randomElement(using: &random)!
-        let act = try await store.applyGroupAction(
+        let act = try await store.review.applyGroupAction(
             to: group.id, in: project, by: expert, GroupAction(.settle(label, errors: []), revision: group.revision),
             at: now
         ).action.id
@@ -100,7 +102,7 @@ extension RandomHistory {
     mutating func undoGroup() async throws -> String {
         guard let act = groupActions.randomElement(using: &random) else { return "no act" }
         let expert = expertUsers.randomElement(using: &random)!.id
-        _ = try await store.undoGroupAction(act, in: world.project.id, by: expert, at: now)
+        _ = try await store.review.undoGroupAction(act, in: world.project.id, by: expert, at: now)
         groupActions.removeAll { $0 == act }
         for index in model.tasks.indices {
             for position in model.tasks[index].requests.indices {

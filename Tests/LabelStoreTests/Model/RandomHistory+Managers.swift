@@ -8,14 +8,14 @@ extension RandomHistory {
         let person = world.people.randomElement(using: &random)!.id
         let (project, governed) = (world.project.id, ProjectRole.owner.assignableRoles)
         if model.paused.contains(person) {
-            try await store.resume(
+            try await store.labeling.resume(
                 annotator: person, in: project, manageableRoles: governed, by: world.admin.id, at: now)
             model.paused.remove(person)
             model.update()
             return "\(person) goes on"
         }
         guard model.paused.count < 2 else { return "enough are paused" }
-        try await store.pause(person, in: project, manageableRoles: governed, by: world.admin.id, at: now)
+        try await store.labeling.pause(person, in: project, manageableRoles: governed, by: world.admin.id, at: now)
         model.paused.insert(person)
         for index in model.tasks.indices { model.tasks[index].holders[person] = nil }
         model.update()
@@ -23,7 +23,7 @@ extension RandomHistory {
     }
 
     mutating func changeSettings() async throws -> String {
-        let before = try await store.project(world.project.id)
+        let before = try await store.projects.project(world.project.id)
         let agree = [1, 2, 2, 2, 3, 3].randomElement(using: &random)!
         let maxAnswers = agree + Int.random(in: 0...2, using: &random)
         let experts = Int.random(in: 1...2, using: &random)
@@ -34,7 +34,7 @@ extension RandomHistory {
             dispatch: before.dispatch,
             adjudication: AdjudicationPolicy(experts: experts, errorKinds: before.adjudication.errorKinds),
             gold: before.gold, createdAt: before.createdAt)
-        _ = try await store.editProject(from: before, to: after, detail: "", by: world.admin.id, at: now)
+        _ = try await store.projects.editProject(from: before, to: after, detail: "", by: world.admin.id, at: now)
         (model.agree, model.maxAnswers, model.experts) = (agree, maxAnswers, experts)
         model.update()
         return "\(agree)/\(maxAnswers) with \(experts) experts"
@@ -43,9 +43,9 @@ extension RandomHistory {
     mutating func accept() async throws -> String {
         let rule = AcceptanceRule(
             model: "m", threshold: 0.4 + 0.6 * random.unit(), checkedShare: 0.2, seed: random.next())
-        let done = try await store.accept(rule, in: world.project.id, by: world.admin.id, at: now)
+        let done = try await store.models.accept(rule, in: world.project.id, by: world.admin.id, at: now)
         var accepted = 0
-        for detail in try await store.tasks(in: world.project.id, state: .settled, after: nil, limit: 10_000)
+        for detail in try await store.review.tasks(in: world.project.id, state: .settled, after: nil, limit: 10_000)
         where detail.consensus?.method == ConsensusLabel.predicted {
             let index = try #require(model.index(of: detail.task.id))
             guard model.tasks[index].label == nil else { continue }
@@ -58,9 +58,9 @@ extension RandomHistory {
     }
 
     mutating func undoAcceptance() async throws -> String {
-        let all = try await store.acceptances(in: world.project.id)
+        let all = try await store.models.acceptances(in: world.project.id)
         guard let act = all.filter({ $0.undoneAt == nil }).randomElement(using: &random) else { return "none" }
-        _ = try await store.undoAcceptance(act.id, in: world.project.id, by: world.admin.id, at: now)
+        _ = try await store.models.undoAcceptance(act.id, in: world.project.id, by: world.admin.id, at: now)
         for index in model.tasks.indices where model.tasks[index].label == .model(act.id) {
             model.tasks[index].label = nil
         }
@@ -83,8 +83,8 @@ extension RandomHistory {
 
     mutating func retain() async throws -> String {
         now = now.advanced(by: .seconds(31 * 86_400))
-        let expired = try await store.expiredSources(of: world.project.id, at: now).map(\.source.id)
-        _ = try await store.applyRetention(at: now)
+        let expired = try await store.erasure.expiredSources(of: world.project.id, at: now).map(\.source.id)
+        _ = try await store.erasure.applyRetention(at: now)
         for index in model.tasks.indices where expired.contains(model.tasks[index].source) {
             #expect(model.tasks[index].isDecided)
             model.tasks[index].hasRecording = false
@@ -97,7 +97,7 @@ extension RandomHistory {
         guard model.tasks.count > 20, let source = model.tasks.randomElement(using: &random)?.source else {
             return "nothing to erase"
         }
-        _ = try await store.erase(.source(source), in: world.project.id, by: world.admin.id, at: now)
+        _ = try await store.erasure.erase(.source(source), in: world.project.id, by: world.admin.id, at: now)
         model.tasks.removeAll { $0.source == source }
         try await updateExports(erasing: [source])
         return "source \(source) is erased"
@@ -108,7 +108,7 @@ extension RandomHistory {
         files += 1
         let tasks = try await World.addSource(
             files, chunks: Self.tasksPerFile, to: world.project, in: store, by: world.admin)
-        let all = try await store.tasks(in: world.project.id, state: nil, after: nil, limit: 10_000)
+        let all = try await store.review.tasks(in: world.project.id, state: nil, after: nil, limit: 10_000)
         for task in tasks {
             let source = try #require(all.first { $0.task.id == task.id }).source.id
             model.tasks.append(.init(id: task.id, source: source))

@@ -28,9 +28,9 @@ extension RandomHistory {
     /// Everything since the backup is lost, except erasures.
     mutating func restore() async throws -> String {
         guard let backup else { return try await backUp() }
-        let revocations = try await store.revocationEntries()
+        let revocations = try await store.erasure.revocationEntries()
         try await replaceDatabase()
-        _ = try await store.apply(revocations, at: now)
+        _ = try await store.erasure.apply(revocations, at: now)
 
         let lost = model
         (model, assignments, groupActions) = (backup.model, backup.assignments, backup.groupActions)

@@ -16,11 +16,11 @@ extension RandomHistory {
     }
 
     mutating func freeze() async throws -> String {
-        let version = try await store.freeze(
+        let version = try await store.versions.freeze(
             project: world.project.id, ratios: .default, seed: UInt64.random(in: 0...1, using: &random),
             includingGold: Bool.random(using: &random), by: world.admin.id, at: now)
         guard !versions.contains(where: { $0.id == version.id }) else { return "\(version.name) already exists" }
-        let examples = try await store.examples(of: version.id, after: -1, limit: 10_000)
+        let examples = try await store.versions.examples(of: version.id, after: -1, limit: 10_000)
         var frozen = FrozenVersion(
             id: version.id, sources: Set(examples.map(\.source.id)), tasks: Set(examples.map(\.label.task)),
             format: ExportFormat(rawValue: ["parquet", "webdataset", "jsonl"].randomElement(using: &random)!)!)

@@ -33,17 +33,17 @@ struct RandomHistory {
         world = try await World.make(
             in: store, policy: "2/3", kind: .classification, labels: Self.labels, people: 6, sources: 0)
         for person in world.people {
-            _ = try await store.addMember(
+            _ = try await store.accounts.addMember(
                 named: person.name, to: world.project.id, as: .annotator, by: world.admin.id, at: now)
         }
         var experts = [world.admin]
         for name in ["Bea", "Cleo"] {
             experts.append(
-                try await store.createUser(
+                try await store.accounts.createUser(
                     name: name, passwordHash: "hash", role: .admin, by: world.admin.id, at: now))
         }
         expertUsers = experts
-        try await store.changeStorageRules(
+        try await store.sources.changeStorageRules(
             from: .none, to: StorageRules(retention: RetentionRules(mediaDays: 30)), of: world.project.id,
             by: world.admin.id, at: now)
         model = HistoryModel(agree: 2, maxAnswers: 3, experts: 1)
@@ -85,7 +85,7 @@ struct RandomHistory {
 
     /// Whether the store and the model agree on every task.
     func matchesModel() async throws -> Bool {
-        let details = try await store.tasks(in: world.project.id, state: nil, after: nil, limit: 10_000)
+        let details = try await store.review.tasks(in: world.project.id, state: nil, after: nil, limit: 10_000)
         #expect(details.map(\.task.id) == model.tasks.map(\.id))
         for (detail, task) in zip(details, model.tasks) {
             let answers = detail.annotations.map { "\($0.annotator) \($0.answer) \($0.isSetAside)" }

@@ -29,8 +29,8 @@ struct GroupWorld {
     }
 
     private static func add(_ count: Int, named name: String, to world: World) async throws -> [TaskID] {
-        let before = try await world.store.tasks(in: world.project.id, state: nil, after: nil, limit: 500)
-        _ = try await world.store.add(
+        let before = try await world.store.review.tasks(in: world.project.id, state: nil, after: nil, limit: 500)
+        _ = try await world.store.sources.add(
             (0..<count).map { row in
                 ImportedItem(
                     row: row, reference: .item("\(name) \(row)"),
@@ -40,7 +40,7 @@ struct GroupWorld {
                 name: name, sha256: String(repeating: "\(name.utf8.count % 10)", count: 64), bytes: 100,
                 details: SourceDetails()),
             to: world.project.id, by: world.admin.id, at: World.now)
-        return try await world.store.tasks(
+        return try await world.store.review.tasks(
             in: world.project.id, state: nil, after: before.last?.task.id, limit: 500
         ).map(\.task.id)
     }
@@ -55,34 +55,34 @@ struct GroupWorld {
     }
 
     func propose(_ groups: [[TaskID]]) async throws -> [TaskGroupID] {
-        try await store.propose(groups, by: .text, in: world.project.id, requestedBy: expert, at: World.now)
+        try await store.review.propose(groups, by: .text, in: world.project.id, requestedBy: expert, at: World.now)
     }
 
     /// Applies an action to the group's current revision.
     func act(_ group: TaskGroupID, _ verb: GroupAction.Operation, by actor: UserID? = nil) async throws -> GroupOutcome
     {
-        let seen = try await store.group(group, in: world.project.id, after: nil, limit: 1).group
-        return try await store.applyGroupAction(
+        let seen = try await store.review.group(group, in: world.project.id, after: nil, limit: 1).group
+        return try await store.review.applyGroupAction(
             to: group, in: world.project.id, by: actor ?? expert,
             GroupAction(verb, revision: seen.revision, note: "alike"), at: World.now)
     }
 
     func undo(_ act: GroupActionID) async throws {
-        _ = try await store.undoGroupAction(act, in: world.project.id, by: expert, at: World.now)
+        _ = try await store.review.undoGroupAction(act, in: world.project.id, by: expert, at: World.now)
     }
 
     func members(_ group: TaskGroupID) async throws -> [TaskID] {
-        try await store.group(group, in: world.project.id, after: nil, limit: 100).tasks.map(\.task.id)
+        try await store.review.group(group, in: world.project.id, after: nil, limit: 100).tasks.map(\.task.id)
     }
 
     func groups() async throws -> [TaskGroupID: TaskGroup.State] {
-        let found = try await store.groups(in: world.project.id, state: nil, after: nil, limit: 100)
+        let found = try await store.review.groups(in: world.project.id, state: nil, after: nil, limit: 100)
         return Dictionary(uniqueKeysWithValues: found.map { ($0.group.id, $0.group.state) })
     }
 
     func details(_ ids: [TaskID]? = nil) async throws -> [TaskDetail] {
         let ids = ids ?? tasks
-        return try await store.tasks(in: world.project.id, state: nil, after: nil, limit: 500).filter {
+        return try await store.review.tasks(in: world.project.id, state: nil, after: nil, limit: 500).filter {
             ids.contains($0.task.id)
         }
     }

@@ -19,8 +19,8 @@ struct World {
         dispatch: DispatchPolicy = .default, adjudication: AdjudicationPolicy? = nil,
         gold: GoldPolicy = .none, goldSecret: Int64 = 7
     ) async throws -> World {
-        let admin = try await store.createFirstAdmin(name: "Ada", passwordHash: "hash", at: now)
-        let project = try await store.createProject(
+        let admin = try await store.accounts.createFirstAdmin(name: "Ada", passwordHash: "hash", at: now)
+        let project = try await store.projects.createProject(
             NewProject(
                 name: "Project", kind: kind, guidelines: "Write what you hear.", labels: labels,
                 policy: try QuorumPolicy(parsing: policy, match: match), chunking: .default,
@@ -29,7 +29,7 @@ struct World {
         var users: [User] = []
         for person in 0..<people {
             users.append(
-                try await store.createUser(
+                try await store.accounts.createUser(
                     name: "person-\(person)", passwordHash: "hash", role: .member, by: admin.id, at: now))
         }
         var tasks: [LabelingTask] = []
@@ -42,11 +42,11 @@ struct World {
     static func addSource(
         _ number: Int, chunks: Int, to project: Project, in store: LabelStore, by admin: User
     ) async throws -> [LabelingTask] {
-        let source = try await store.addSource(newSource(number, in: project), by: admin.id, at: now)
-        let claim = try await store.claimJob(by: "worker", for: lease, at: now)
-        let tasks = try await store.completeChunking(
+        let source = try await store.sources.addSource(newSource(number, in: project), by: admin.id, at: now)
+        let claim = try await store.jobs.claimJob(by: "worker", for: lease, at: now)
+        let tasks = try await store.sources.completeChunking(
             of: source.id, kind: .audio, duration: Double(chunks) * 2, chunks: (0..<chunks).map { span($0) }, at: now)
-        if let claim { try await store.finish(claim, failure: nil, at: now) }
+        if let claim { try await store.jobs.finish(claim, failure: nil, at: now) }
         return tasks
     }
 
@@ -68,12 +68,13 @@ struct World {
     }
 
     func serve(_ person: User, at: Timestamp = World.now) async throws -> ServedTask? {
-        try await store.serve(project: project.id, to: person.id, ServeOptions(lease: World.lease), at: at).first
+        try await store.labeling.serve(project: project.id, to: person.id, ServeOptions(lease: World.lease), at: at)
+            .first
     }
 
     /// The task to answer now and the one after it.
     func serveAhead(_ person: User, at: Timestamp = World.now) async throws -> [ServedTask] {
-        try await store.serve(
+        try await store.labeling.serve(
             project: project.id, to: person.id, ServeOptions(lease: World.lease, taskCount: 2), at: at)
     }
 
@@ -81,7 +82,7 @@ struct World {
     @discardableResult
     func answer(_ person: User, _ answer: String) async throws -> Submission? {
         guard let served = try await serve(person) else { return nil }
-        return try await store.submit(served.assignment.id, by: person.id, answer: answer, at: World.now)
+        return try await store.labeling.submit(served.assignment.id, by: person.id, answer: answer, at: World.now)
     }
 
     /// Settles every task with a text derived from the task.
@@ -90,7 +91,7 @@ struct World {
     func settleAll(with answer: String? = nil) async throws {
         for person in people {
             while let served = try await serve(person) {
-                _ = try await store.submit(
+                _ = try await store.labeling.submit(
                     served.assignment.id, by: person.id, answer: answer ?? "Words of \(served.task.id).",
                     at: World.now)
             }
@@ -98,16 +99,17 @@ struct World {
     }
 
     func freeze(seed: UInt64 = 1, ratios: SplitRatios = .default) async throws -> DatasetVersion {
-        try await store.freeze(project: project.id, ratios: ratios, seed: seed, by: admin.id, at: World.now)
+        try await store.versions.freeze(project: project.id, ratios: ratios, seed: seed, by: admin.id, at: World.now)
     }
 
     /// All answers, grouped by annotator.
     func judgedAnswers() async throws -> [EvaluatedAnswer] {
         var answers: [EvaluatedAnswer] = []
-        for annotator in try await store.annotators(in: project.id) {
+        for annotator in try await store.statistics.annotators(in: project.id) {
             var last: AssignmentID?
             repeat {
-                let page = try await store.evaluatedAnswers(in: project.id, by: annotator, after: last, limit: 3)
+                let page = try await store.statistics.evaluatedAnswers(
+                    in: project.id, by: annotator, after: last, limit: 3)
                 answers += page
                 last = page.last?.assignment
             } while last != nil

@@ -1,8 +1,8 @@
 import AudioChunker
 import Foundation
 import Importer
-import LabelServer
 import LabelStore
+import LabelWorker
 import ModelClient
 import QuorumCore
 

@@ -113,7 +113,7 @@ actor InputReader {
             guard next < version.exampleCount else { return nil }
             let ordinals = next..<next + Self.examplesPerPage
             current?.cursor = .version(version, store, next: ordinals.upperBound)
-            let examples = try await store.examples(of: version.id, ordinals: ordinals)
+            let examples = try await store.versions.examples(of: version.id, ordinals: ordinals)
             return examples.filter { $0.split == run.reading.split ?? $0.split }
                 .map { (source: $0.source.id, item: InputItem($0)) }
                 // Adjacent chunks must follow one another to share a window.

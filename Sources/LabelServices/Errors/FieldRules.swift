@@ -1,0 +1,70 @@
+import Foundation
+
+/// Validates the fields of requests. Failures are `DomainError`s that name the field.
+package enum FieldRules {
+    /// Validates a non-empty, single-line name, and returns it trimmed and in Unicode NFC.
+    package static func name(_ text: String, field: String, maxLength: Int) throws -> String {
+        let name = normalised(text)
+        guard !name.isEmpty else { throw DomainError.invalid(field, "The \(field) is empty; enter one.") }
+        guard name.unicodeScalars.count <= maxLength else {
+            throw DomainError.invalid(
+                field, "The \(field) has \(name.unicodeScalars.count) characters; use at most \(maxLength).")
+        }
+        guard !name.unicodeScalars.contains(where: isControl) else {
+            throw DomainError.invalid(field, "The \(field) contains a line break or control character; remove it.")
+        }
+        return name
+    }
+
+    /// Validates a name, treating a blank one as absent.
+    package static func optionalName(_ text: String?, field: String, maxLength: Int) throws -> String? {
+        try text.flatMap { trimmed($0).isEmpty ? nil : try name($0, field: field, maxLength: maxLength) }
+    }
+
+    /// Validates free text, which may span lines.
+    package static func text(_ text: String, field: String, maxLength: Int) throws -> String {
+        guard text.unicodeScalars.count <= maxLength else {
+            throw DomainError.invalid(
+                field, "The \(field) has \(text.unicodeScalars.count) characters; use at most \(maxLength).")
+        }
+        guard !text.unicodeScalars.contains("\0") else {
+            throw DomainError.invalid(field, "The \(field) contains a NUL character; remove it.")
+        }
+        return text
+    }
+
+    /// Parses a case of an enumeration.
+    package static func choice<Value: CaseIterable & RawRepresentable<String>>(
+        _ text: String, field: String, of type: Value.Type = Value.self
+    ) throws -> Value {
+        try choice(text, field: field, from: Array(type.allCases))
+    }
+
+    package static func choice<Value: RawRepresentable<String>>(
+        _ text: String, field: String, from values: [Value]
+    ) throws -> Value {
+        guard let value = values.first(where: { $0.rawValue == text }) else {
+            let allowed = values.map(\.rawValue).joined(separator: ", ")
+            throw DomainError.invalid(field, "\"\(field)\" must be one of: \(allowed); got \"\(text.prefix(100))\".")
+        }
+        return value
+    }
+
+    /// Trims white space and converts to Unicode NFC, so that canonically equivalent names have the same bytes.
+    package static func normalised(_ text: String) -> String { trimmed(text).precomposedStringWithCanonicalMapping }
+
+    package static func trimmed(_ text: String) -> String {
+        let scalars = text.unicodeScalars
+        guard let first = scalars.firstIndex(where: { !$0.properties.isWhitespace }),
+            let last = scalars.lastIndex(where: { !$0.properties.isWhitespace })
+        else { return "" }
+        return String(scalars[first...last])
+    }
+
+    package static func isControl(_ scalar: Unicode.Scalar) -> Bool {
+        switch scalar.properties.generalCategory {
+        case .control, .lineSeparator, .paragraphSeparator: true
+        default: false
+        }
+    }
+}

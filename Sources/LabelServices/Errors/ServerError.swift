@@ -1,0 +1,43 @@
+import LabelStore
+import MediaStorage
+
+/// An error that stops the server or an operator's command. `description` says what to do.
+package struct ServerError: Error, CustomStringConvertible {
+    package enum Code: String, Sendable {
+        case dataFolder = "data_folder"
+        case dataFolderInUse = "data_folder_in_use"
+        case addressInUse = "address_in_use"
+        case address
+        case database
+        case backup
+        /// The revocation log is missing.
+        case revocations
+        case media
+        case token
+        /// An operator's command broke a rule that the API enforces too.
+        case refused
+        case openID = "openid"
+        case failed
+    }
+
+    package let code: Code
+    package let description: String
+
+    package init(_ code: Code, _ description: String) {
+        self.code = code
+        self.description = description
+    }
+
+    package init(_ error: any Error) {
+        switch error {
+        case let error as ServerError:
+            self = error
+        case let error as StoreError:
+            self.init(.database, "The database cannot be used: \(error.message)")
+        case let error as MediaError:
+            self.init(.media, error.description)
+        default:
+            self.init(.failed, "The server stopped: \(error)")
+        }
+    }
+}

@@ -1,0 +1,115 @@
+import Exporter
+package import LabelStore
+package import QuorumCore
+
+extension ExportRequest {
+    private static let maxTextLength = 1000
+    private static let maxFilterValues = 200
+
+    /// Returns the request with sorted lists and without defaults, so that equivalent requests are equal.
+    ///
+    /// - Throws: `DomainError` that names the invalid field.
+    package func validated(for kind: TaskKind, parseGate: GateRules.Parser?) throws -> ExportRequest {
+        let suitable = ExportFormat.allCases.filter { $0.info.suits(kind) }
+        let info = try FieldRules.choice(
+            ExportFormat(rawValue: format)?.rawValue ?? format, field: "format", from: suitable
+        ).info
+        try checkFeatures(in: info, kind: kind)
+        guard minSupport ?? 0 >= 0 else {
+            throw DomainError.invalid("min_support", "\"min_support\" must be 0 or more.")
+        }
+        guard (0.0...1.0).contains(minAgreement ?? 0) else {
+            throw DomainError.invalid("min_agreement", "\"min_agreement\" must be a number from 0 to 1.")
+        }
+        var request = self
+        request.format = info.name
+        request.reason = try reason.map { try FieldRules.name($0, field: "reason", maxLength: Self.maxTextLength) }
+        request.failOn = try validatedRules(parseGate)
+        request.columns = try validatedColumns(in: info)
+        request.languages = try Self.filterValues(languages, field: "languages")
+        request.groups = try Self.filterValues(groups, field: "groups")
+        if dtype == FeatureDType.float32.rawValue { request.dtype = nil }
+        if minSupport == 0 { request.minSupport = nil }
+        if minAgreement == 0 { request.minAgreement = nil }
+        if corrected == false { request.corrected = nil }
+        return request
+    }
+
+    /// Replaces `latest` with the model's name, so that both requests share one export.
+    ///
+    /// - Throws: `DomainError` if the model had made no prediction when the version was frozen.
+    package mutating func resolveModel(for version: DatasetVersion, in store: LabelStore) async throws {
+        guard sinceModel != nil || corrected == true else { return }
+        let history = try await store.models.modelHistory(of: version.project, until: version.createdAt)
+        guard !history.models.isEmpty else {
+            throw DomainError.invalid(
+                sinceModel == nil ? "corrected" : "since_model",
+                "No model had made a prediction when \(version.name) was frozen; export a later version.")
+        }
+        guard let sinceModel else { return }
+        guard let model = history.model(named: sinceModel) else {
+            throw DomainError.invalid(
+                "since_model",
+                "This model had made no prediction when \(version.name) was frozen; choose one of \(history.listing).")
+        }
+        self.sinceModel = model.name
+    }
+
+    private func checkFeatures(in info: FormatInfo, kind: TaskKind) throws {
+        guard let features else {
+            if dtype == nil { return }
+            throw DomainError.invalid("dtype", "\"dtype\" applies to features; add \"features\", or omit it.")
+        }
+        _ = try FieldRules.choice(features, field: "features", of: FeatureKind.self)
+        if let dtype { _ = try FieldRules.choice(dtype, field: "dtype", of: FeatureDType.self) }
+        guard kind.medium != .text else {
+            throw DomainError.invalid("features", "Features are computed from recordings, and this project has none.")
+        }
+        guard info.storesFeatures else {
+            let formats = ExportFormat.allCases.filter(\.info.storesFeatures).map(\.rawValue).joined(separator: ", ")
+            throw DomainError.invalid("features", "The format \(format) cannot hold features; use one of: \(formats).")
+        }
+    }
+
+    /// Validates `failOn`, the quality gate's rules. Returns nil for the default rules.
+    private func validatedRules(_ parse: GateRules.Parser?) throws -> String? {
+        guard let failOn, failOn != GateResult.defaultRules else { return nil }
+        let text = try FieldRules.name(failOn, field: "fail_on", maxLength: Self.maxTextLength)
+        guard let parse else { return text }
+        let rules: GateRules
+        do {
+            rules = try parse(text)
+        } catch {
+            throw DomainError.invalid("fail_on", "\"fail_on\": \(error)")
+        }
+        guard !rules.needsComparison else {
+            throw DomainError.invalid("fail_on", "An export has no earlier report to compare with; omit \"new\".")
+        }
+        guard !rules.coversChecks else { return text }
+        // The rules cover no check, so the gate is off and there is no failure for a `reason` to accept.
+        guard reason == nil else {
+            throw DomainError.invalid("reason", "There is nothing to accept if \"fail_on\" is none; omit one of them.")
+        }
+        return GateResult.notChecked.failOn
+    }
+
+    private func validatedColumns(in info: FormatInfo) throws -> [String]? {
+        guard let columns, !columns.isEmpty else { return nil }
+        guard info.storesExtraColumns else {
+            throw DomainError.invalid("columns", "The format \(format) cannot hold extra columns; omit \"columns\".")
+        }
+        for column in columns where column != Self.allColumns {
+            _ = try FieldRules.choice(column, field: "columns", of: ExtraColumn.self)
+        }
+        return columns.contains(Self.allColumns) ? [Self.allColumns] : Set(columns).sorted()
+    }
+
+    private static func filterValues(_ values: [String]?, field: String) throws -> [String]? {
+        guard let values, !values.isEmpty else { return nil }
+        guard values.count <= maxFilterValues, !values.contains("") else {
+            throw DomainError.invalid(
+                field, "\"\(field)\" must have at most \(maxFilterValues) values, none of them empty.")
+        }
+        return try Set(values).sorted().map { try FieldRules.text($0, field: field, maxLength: maxTextLength) }
+    }
+}

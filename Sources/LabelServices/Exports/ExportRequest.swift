@@ -1,0 +1,57 @@
+package import Exporter
+
+/// The format and options of an export. They have the same meaning as in `quorum export`.
+package struct ExportRequest: Codable, Sendable, Equatable, NamedSchema, ConstrainedSchema {
+    package static let schemaName = "ExportVersionRequest"
+    static let allColumns = "all"
+    package static let constraints: [String: JSONSchema] = [
+        "format": .cases(of: ExportFormat.self),
+        "features": .cases(of: FeatureKind.self),
+        "dtype": .cases(of: FeatureDType.self),
+        "columns": .array(.enumeration(ExtraColumn.allCases.map(\.rawValue) + [allColumns])),
+        "min_support": .integer(minimum: 0),
+    ]
+
+    package var format: String
+    /// Why the export should be written even if it fails the quality gate.
+    package var reason: String?
+    /// The quality gate's rules for which findings stop the export, such as `leakage:fail`.
+    var failOn: String?
+    /// The audio features to precompute, such as `whisper-80`.
+    var features: String?
+    var dtype: String?
+    /// The extra columns to include.
+    package var columns: [String]?
+    /// The minimum number of votes for an example's label. This and the following fields filter the examples.
+    var minSupport: Int?
+    var minAgreement: Double?
+    package var languages: [String]?
+    package var groups: [String]?
+    /// A model's name, or `latest`.
+    package var sinceModel: String?
+    var corrected: Bool?
+
+    package init(format: String) { self.format = format }
+
+    var hasOptions: Bool { self != ExportRequest(format: format) }
+
+    /// The same request as arguments of `quorum export`.
+    package var arguments: [String] {
+        var options: [(name: String, value: String?)] = [
+            ("format", format), ("accept", reason), ("fail-on", failOn), ("features", features), ("dtype", dtype),
+            ("columns", columns?.joined(separator: ",")),
+            ("min-support", minSupport?.description), ("min-agreement", minAgreement?.description),
+            ("since-model", sinceModel),
+        ]
+        for language in languages ?? [] { options.append(("language", language)) }
+        for group in groups ?? [] { options.append(("group", group)) }
+        return options.compactMap { name, value in value.map { "--\(name)=\($0)" } }
+            + (corrected == true ? ["--corrected"] : [])
+    }
+
+    /// Whether an existing export's gate result fits this request: the rules are the same, and any failures were
+    /// accepted for the same reason.
+    package func isSatisfied(by gate: GateResult) -> Bool {
+        gate.failOn == (failOn ?? GateResult.defaultRules) && (gate.failures.isEmpty || gate.reason == reason)
+    }
+}

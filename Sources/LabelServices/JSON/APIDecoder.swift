@@ -1,0 +1,71 @@
+package import Foundation
+
+/// Decodes request bodies: JSON with `snake_case` keys. Errors are `DomainError`s that name the invalid field.
+package enum APIDecoder {
+    package static let maxBodyBytes = 1 << 20
+
+    /// Decodes a value and rejects unknown fields, so that a misspelled field is not mistaken for an absent one.
+    package static func decodeStrictly<Value: Decodable>(_ type: Value.Type, from body: Data) throws -> Value {
+        let fields = try JSONSchema(of: type).fields ?? [:]
+        // If the body is malformed, `decode` reports it.
+        if let path = try? JSONDecoder().decode(UnknownField.self, from: body, configuration: fields).path {
+            throw DomainError.invalid(
+                path, "There is no field \"\(path.prefix(100))\" in this request; see docs/api.md for the valid fields."
+            )
+        }
+        return try decode(type, from: body)
+    }
+
+    package static func decode<Value: Decodable>(_ type: Value.Type, from body: Data) throws -> Value {
+        let decoder = JSONDecoder()
+        decoder.keyDecodingStrategy = .convertFromSnakeCase
+        do {
+            return try decoder.decode(type, from: body)
+        } catch let error as DecodingError {
+            throw DomainError(error)
+        }
+    }
+}
+
+extension DomainError {
+    package static let bodyIsNotAnObject = DomainError(.malformed, "The body must be a JSON object, {…}.")
+
+    fileprivate init(_ error: DecodingError) {
+        switch error {
+        case .keyNotFound(let key, let context):
+            let field = Self.field(context.codingPath + [key])
+            self = .invalid(field, "The field \"\(field)\" is missing; send it.")
+        case .valueNotFound(_, let context) where context.codingPath.isEmpty,
+            .typeMismatch(_, let context) where context.codingPath.isEmpty:
+            self = .bodyIsNotAnObject
+        case .valueNotFound(_, let context):
+            let field = Self.field(context.codingPath)
+            self = .invalid(field, "The field \"\(field)\" is null; give a value.")
+        case .typeMismatch(let type, let context):
+            let field = Self.field(context.codingPath)
+            self = .invalid(field, "The field \"\(field)\" must be \(Self.description(of: type)).")
+        case .dataCorrupted(let context) where !context.codingPath.isEmpty:
+            let field = Self.field(context.codingPath)
+            self = .invalid(
+                field, "The field \"\(field)\" has an invalid value; see docs/api.md for the allowed values.")
+        default:
+            self.init(.malformed, "The body is not valid JSON; send one JSON object.")
+        }
+    }
+
+    /// The dotted path of a field, such as `gold.min_accuracy`.
+    private static func field(_ path: [any CodingKey]) -> String {
+        path.map { $0.intValue.map(String.init) ?? $0.snakeCaseName }.joined(separator: ".")
+    }
+
+    private static func description(of type: any Any.Type) -> String {
+        switch type {
+        case is String.Type: "text"
+        case is Int.Type, is Int64.Type, is UInt64.Type: "a whole number"
+        case is Double.Type: "a number"
+        case is Bool.Type: "true or false"
+        case is any Collection.Type where !(type is [String: Any].Type): "a list"
+        default: "an object"
+        }
+    }
+}

@@ -1,0 +1,67 @@
+import QuorumCore
+
+/// The settings of a project, before validation. `ProjectJSON` documents the fields.
+package struct ProjectDraft: Decodable, Sendable, ConstrainedSchema {
+    package static let constraints: [String: JSONSchema] = [
+        "name": .nonEmptyString,
+        "kind": .cases(of: TaskKind.self),
+        "policy": .nonEmptyString,
+        "match": .cases(of: QuorumMatch.self),
+        "tolerance": .range(0...Int.max),
+    ]
+
+    /// How recordings are cut, in seconds.
+    struct Chunking: Decodable, Sendable {
+        let min: Double?
+        let max: Double?
+        let pause: Double?
+    }
+
+    struct Scale: Decodable, Sendable {
+        let lowest: Int
+        let highest: Int
+    }
+
+    struct Adjudication: Decodable, Sendable, ConstrainedSchema {
+        static let constraints: [String: JSONSchema] = ["experts": .range(AdjudicationPolicy.expertRange)]
+
+        let experts: Int?
+        let errorKinds: [String]?
+    }
+
+    struct Gold: Decodable, Sendable, ConstrainedSchema {
+        static let constraints: [String: JSONSchema] = ["min_answers": .range(1...Int.max)]
+
+        let rate: Double?
+        let feedback: Bool?
+        let minAccuracy: Double?
+        let minAnswers: Int?
+    }
+
+    /// How tasks are served to annotators.
+    struct Dispatch: Decodable, Sendable, ConstrainedSchema {
+        static let constraints: [String: JSONSchema] = ["order": .cases(of: DispatchPolicy.Order.self)]
+
+        let order: String?
+        let seed: Seed?
+        let ownUploads: Bool?
+        let prefill: Bool?
+        let holdout: Double?
+    }
+
+    let name: String
+    let kind: String
+    let guidelines: String?
+    let labels: [String]?
+    let scale: Scale?
+    /// The quorum policy. With `2/3`, two matching answers settle a task, and it gets at most three.
+    let policy: String
+    let match: String?
+    let tolerance: Int?
+    let overlap: Double?
+    let normalisation: [String]?
+    let chunking: Chunking?
+    let dispatch: Dispatch?
+    let adjudication: Adjudication?
+    let gold: Gold?
+}

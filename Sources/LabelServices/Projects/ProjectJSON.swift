@@ -1,0 +1,110 @@
+import LabelStore
+package import QuorumCore
+
+package struct ProjectJSON: Codable, Sendable {
+    /// The minimum and maximum length of an audio chunk and the shortest pause to cut at, in seconds.
+    struct Chunking: Codable, Sendable {
+        let min: Double
+        let max: Double
+        let pause: Double
+    }
+
+    /// How tasks are served to annotators.
+    struct Dispatch: Codable, Sendable {
+        let order: DispatchPolicy.Order
+        /// Only for roles that may see results.
+        let seed: UInt64?
+        /// Whether annotators may label their own uploads.
+        let ownUploads: Bool
+        /// Whether answers are prefilled with a model's prediction.
+        let prefill: Bool
+        /// The fraction of tasks that are served without their prediction, for comparison.
+        let holdout: Double
+    }
+
+    struct Adjudication: Codable, Sendable, ConstrainedSchema {
+        static let constraints: [String: JSONSchema] = ["experts": .range(AdjudicationPolicy.expertRange)]
+
+        /// The number of experts who must reach the same decision.
+        let experts: Int
+        /// The error categories that an expert can attach to a decision.
+        let errorKinds: [String]
+    }
+
+    struct Gold: Codable, Sendable {
+        /// The fraction of served tasks that are gold.
+        let rate: Double
+        /// Whether annotators are shown the correct answer afterwards.
+        let feedback: Bool
+        /// Annotators below this accuracy are paused.
+        @Nullable var minAccuracy: Double?
+        /// The number of gold answers before `minAccuracy` applies.
+        let minAnswers: Int
+
+        init(_ policy: GoldPolicy) {
+            rate = policy.rate
+            feedback = policy.givesFeedback
+            minAccuracy = policy.minAccuracy
+            minAnswers = policy.minAnswers
+        }
+    }
+
+    struct Scale: Codable, Sendable {
+        let lowest: Int
+        let highest: Int
+    }
+
+    let id: ProjectID
+    let name: String
+    let kind: TaskKind
+    let answerShape: AnswerShape
+    /// Markdown.
+    let guidelines: String
+    /// The guidelines as safe HTML.
+    let guidelinesHTML: String
+    let labels: [String]
+    @Nullable var scale: Scale?
+    /// The quorum policy. With `2/3`, two matching answers settle a task, and it gets at most three.
+    let policy: String
+    /// How answers are compared: as a whole or by their parts.
+    let match: QuorumMatch
+    /// The maximum difference between matching ratings.
+    let tolerance: Int
+    /// The minimum intersection over union of matching spans.
+    let overlap: Double
+    /// The rules applied to text answers before they are compared.
+    let normalisation: [String]
+    let chunking: Chunking
+    let dispatch: Dispatch
+    let adjudication: Adjudication
+    /// Only for roles that may see results. Annotators who knew about gold tasks could watch for them.
+    let gold: Gold?
+    let createdAt: DateTime
+
+    package init(_ project: Project, for role: ProjectRole) {
+        let seesResults = role.may(.results)
+        id = project.id
+        name = project.name
+        kind = project.kind
+        answerShape = project.kind.answerShape
+        guidelines = project.guidelines
+        guidelinesHTML = Markdown.html(project.guidelines)
+        labels = project.labels
+        scale = project.scale.map { Scale(lowest: $0.lowest, highest: $0.highest) }
+        policy = project.policy.description
+        match = project.policy.match
+        tolerance = project.policy.tolerance
+        overlap = project.policy.overlap
+        normalisation = project.policy.normalisation.names
+        chunking = Chunking(
+            min: project.chunking.minimum, max: project.chunking.maximum, pause: project.chunking.pause)
+        dispatch = Dispatch(
+            order: project.dispatch.order, seed: seesResults ? project.dispatch.seed : nil,
+            ownUploads: project.dispatch.servesOwnUploads, prefill: project.dispatch.showsPredictions,
+            holdout: project.dispatch.holdout)
+        adjudication = Adjudication(
+            experts: project.adjudication.experts, errorKinds: project.adjudication.errorKinds)
+        gold = seesResults ? Gold(project.gold) : nil
+        createdAt = project.createdAt.dateTime
+    }
+}

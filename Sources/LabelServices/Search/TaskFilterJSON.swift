@@ -1,0 +1,101 @@
+import Foundation
+package import LabelStore
+package import QuorumCore
+
+/// A `TaskFilter` as the API sends and receives it. The query parameters of a search have the same names.
+package struct TaskFilterJSON: Codable, Sendable, Equatable, NamedSchema, ConstrainedSchema {
+    package static let schemaName = "TaskFilter"
+    package static let constraints: [String: JSONSchema] = [
+        "min_agreement": .range(percentages), "max_agreement": .range(percentages),
+    ]
+    package static let percentages = 0...100
+    private static let maxTextLength = 200
+    private static let maxValueLength = 1000
+    private static let maxColumns = 10
+
+    /// Conditions on an imported column. `min` and `max` are inclusive.
+    package struct Column: Codable, Sendable, Equatable {
+        let name: String
+        let equals: String?
+        let contains: String?
+        let min: String?
+        let max: String?
+    }
+
+    package var q: String?
+    package var label: String?
+    package var state: TaskState?
+    package var source: SourceID?
+    package var group: String?
+    package var annotator: UserID?
+    package var minAgreement: Int?
+    package var maxAgreement: Int?
+    /// ISO 8601 dates or times.
+    package var since: String?
+    package var before: String?
+    package var flagged: Bool?
+    package var columns: [Column]?
+
+    package init() {}
+
+    /// - Throws: `DomainError` that names the invalid field.
+    package func validated() throws -> TaskFilter {
+        var filter = TaskFilter()
+        filter.text = try Self.text(q.map(FieldRules.trimmed), field: "q", maxLength: Self.maxTextLength)
+        filter.label = try Self.text(label, field: "label")
+        filter.state = state
+        filter.source = source
+        filter.group = try Self.text(group, field: "group")
+        filter.annotator = annotator
+        filter.minAgreement = try Self.percentage(minAgreement, field: "min_agreement")
+        filter.maxAgreement = try Self.percentage(maxAgreement, field: "max_agreement")
+        filter.answeredSince = try Self.time(since, field: "since")
+        filter.answeredBefore = try Self.time(before, field: "before")
+        filter.isFlagged = flagged
+        guard columns?.count ?? 0 <= Self.maxColumns else {
+            throw DomainError.invalid("columns", "A filter can use at most \(Self.maxColumns) imported columns.")
+        }
+        for column in columns ?? [] {
+            let name = try FieldRules.text(column.name, field: "columns", maxLength: Self.maxValueLength)
+            let values: [(TaskFilter.Column.Comparison, String?)] = [
+                (.equals, column.equals), (.contains, column.contains), (.min, column.min), (.max, column.max),
+            ]
+            for (comparison, value) in values {
+                guard let value = try Self.text(value, field: "columns") else { continue }
+                filter.columns.append(TaskFilter.Column(name, comparison, value))
+            }
+        }
+        return filter
+    }
+
+    /// The filter for a version, or nil if it selects every settled task.
+    func versionFilter() throws -> VersionFilter? {
+        guard state == nil || state == .settled else {
+            throw DomainError.invalid("state", "A version contains only settled tasks; leave out the state.")
+        }
+        var draft = self
+        draft.state = nil
+        let filter = try draft.validated()
+        return filter == TaskFilter() ? nil : VersionFilter(filter, json: try draft.storedJSON())
+    }
+
+    /// An empty text counts as absent.
+    private static func text(_ text: String?, field: String, maxLength: Int = maxValueLength) throws -> String? {
+        try text.flatMap { $0.isEmpty ? nil : try FieldRules.text($0, field: field, maxLength: maxLength) }
+    }
+
+    private static func percentage(_ number: Int?, field: String) throws -> Int? {
+        guard number.map(percentages.contains) ?? true else {
+            throw DomainError.invalid(field, "\"\(field)\" must be a whole number from 0 to 100.")
+        }
+        return number
+    }
+
+    private static func time(_ text: String?, field: String) throws -> Timestamp? {
+        guard let text else { return nil }
+        guard let time = Timestamp(iso8601: text) else {
+            throw DomainError.invalid(field, "\"\(field)\" must be a date or time, such as 2026-03-01T08:00:00Z.")
+        }
+        return time
+    }
+}

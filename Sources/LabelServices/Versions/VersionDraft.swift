@@ -1,0 +1,14 @@
+/// The options for freezing a dataset version (an immutable snapshot of the labeled tasks), before validation.
+package struct VersionDraft: Decodable, Sendable {
+    struct Ratios: Decodable, Sendable {
+        let train: Double
+        let validation: Double
+        let test: Double
+    }
+
+    let ratios: Ratios?
+    package let seed: Seed?
+    let includeGold: Bool?
+    /// Freezes only the settled tasks that match.
+    package var filter: TaskFilterJSON?
+}

@@ -1,0 +1,132 @@
+package import QuorumCore
+
+/// The object that a request accesses. It determines which project's roles apply.
+package enum ProtectedObject: Sendable, Hashable {
+    case project(ProjectID)
+    case task(TaskID)
+    case assignment(AssignmentID)
+    case adjudication(AdjudicationID)
+}
+
+/// A session or API token, identified by the hash of its secret.
+package enum Credential: Sendable, Hashable {
+    case session(hash: String)
+    case token(hash: String)
+}
+
+/// An authenticated user and their role in the requested project.
+package struct Authorization: Sendable {
+    package let user: User
+    /// The API token's scopes, or nil for a session, which has all of the user's permissions.
+    package let scopes: Set<TokenScope>?
+    /// The project that the API token is restricted to, if any.
+    package let tokenProject: ProjectID?
+    /// nil if the request does not involve a project.
+    package let membership: (project: ProjectID, role: ProjectRole)?
+    /// When the requested project was archived, or nil if it is active.
+    package var archivedAt: Timestamp?
+}
+
+extension AccountStore {
+    /// Looks up a credential's user and their role in the project of `object`. Admins are owners of every project.
+    ///
+    /// - Returns: nil if the credential is unknown or expired.
+    /// - Throws: `.notFound` if the object does not exist, the user is not a member of its project, or the token is
+    ///   restricted to another project. The three cases are deliberately indistinguishable. The objects of a deleted
+    ///   project do not exist.
+    /// - Complexity: Three index lookups in one transaction.
+    package func authorization(
+        of credential: Credential, to object: ProtectedObject?, at: Timestamp
+    ) async throws(StoreError) -> Authorization? {
+        try await read { (db) throws(StoreError) in
+            guard let (user, scopes, tokenProject) = try db.owner(of: credential, at: at) else { return nil }
+            guard let object else {
+                return Authorization(user: user, scopes: scopes, tokenProject: tokenProject, membership: nil)
+            }
+            guard let row = try db.membership(of: user.id, in: object) else { throw object.notFoundError }
+            let (project, memberRole) = try row.decode(ProjectID.self, ProjectRole?.self)
+            let isTokenAllowed = tokenProject == nil || tokenProject == project
+            let effectiveRole: ProjectRole? = user.role == .admin ? .owner : memberRole
+            guard isTokenAllowed, let role = effectiveRole else {
+                throw object.notFoundError
+            }
+            guard
+                let state = try db.first(
+                    "SELECT archived_at FROM project WHERE id = $1 AND deleted_at IS NULL", project)
+            else { throw object.notFoundError }
+            return Authorization(
+                user: user, scopes: scopes, tokenProject: tokenProject, membership: (project, role),
+                archivedAt: try state.decode())
+        }
+    }
+}
+
+extension ProtectedObject {
+    fileprivate var notFoundError: StoreError {
+        switch self {
+        case .project(let id): StoreError(.notFound, "There is no project \(id).")
+        case .task(let id): StoreError(.notFound, "There is no task \(id).")
+        case .assignment(let id): StoreError(.notFound, "There is no assignment \(id).")
+        case .adjudication(let id): StoreError(.notFound, "There is no adjudication \(id).")
+        }
+    }
+}
+
+extension AccountStore.Transaction {
+    fileprivate func owner(
+        of credential: Credential, at: Timestamp
+    ) throws(StoreError) -> (User, scopes: Set<TokenScope>?, onlyProject: ProjectID?)? {
+        switch credential {
+        case .session(let hash):
+            guard
+                let row = try first(
+                    """
+                    SELECT \(User.columns) FROM session s JOIN account a ON a.id = s.account
+                    WHERE s.token_hash = $1 AND s.expires_at > $2
+                    """, hash, at)
+            else { return nil }
+            return (try row.decode(User.self), nil, nil)
+        case .token(let hash):
+            guard
+                let row = try first(
+                    """
+                    SELECT \(User.columns), s.scopes, s.project FROM api_token s JOIN account a ON a.id = s.account
+                    WHERE s.token_hash = $1 AND s.expires_at > $2
+                    """, hash, at)
+            else { return nil }
+            let (user, scopes, project) = try row.decode(User.self, String.self, ProjectID?.self)
+            return (user, APIToken.scopes(scopes), project)
+        }
+    }
+
+    /// Fetches the object's project and the user's role in it (NULL for non-members). Returns nil if there is no such
+    /// object.
+    fileprivate func membership(of user: UserID, in object: ProtectedObject) throws(StoreError) -> Row? {
+        switch object {
+        case .project(let id):
+            try first(
+                """
+                SELECT p.id, m.role FROM project p LEFT JOIN membership m ON m.account = $2 AND m.project = p.id
+                WHERE p.id = $1
+                """, id, user)
+        case .task(let id):
+            try first(
+                """
+                SELECT t.project, m.role FROM task t LEFT JOIN membership m ON m.account = $2 AND m.project = t.project
+                WHERE t.id = $1
+                """, id, user)
+        case .assignment(let id):
+            try first(
+                """
+                SELECT s.project, m.role FROM assignment s
+                LEFT JOIN membership m ON m.account = $2 AND m.project = s.project WHERE s.id = $1
+                """, id, user)
+        case .adjudication(let id):
+            try first(
+                """
+                SELECT t.project, m.role FROM adjudication d JOIN task t ON t.id = d.task
+                LEFT JOIN membership m ON m.account = $2 AND m.project = t.project WHERE d.id = $1
+                """, id, user)
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package import QuorumCore
+
+/// The number of chunks, or of other rows, that are deleted per transaction.
+private let batchSize = 2000
+private let sourceBatchSize = 200
+
+extension ErasureStore {
+    /// Ends a deleted project's grace period. `purgeDeletedProjects` then erases it.
+    ///
+    /// - Parameter owner: nil for the service.
+    package func beginPurge(of id: ProjectID, by owner: UserID?, at: Timestamp) async throws(StoreError) {
+        try await revoke { (db) throws(StoreError) in
+            _ = try db.lockDeletedProject(id)
+            try db.beginPurge(of: id, at: at)
+            try db.record(.purged, of: id, by: owner, at: at)
+        }
+    }
+
+    /// Erases the deleted projects whose grace period has ended, in batches. An interrupted purge continues with the
+    /// next call. Files are only scheduled for deletion; see `erasedFiles(limit:)`.
+    ///
+    /// What remains of a project is its row without name and guidelines, and the counts of its erasures.
+    ///
+    /// - Returns: The number of purged projects.
+    package func purgeDeletedProjects(at: Timestamp) async throws(StoreError) -> Int {
+        for project in try await deletedProjects() where project.restorableUntil <= at {
+            do throws(StoreError) {
+                try await beginPurge(of: project.id, by: nil, at: at)
+            } catch {
+                // Another process has begun the purge, or an owner has just restored the project.
+                guard error.code == .notFound else { throw error }
+            }
+        }
+        let projects = try await read { (db) throws(StoreError) in
+            try db.all("SELECT id FROM project WHERE purge_stage = 'begun' ORDER BY id").decodeAll(ProjectID.self)
+        }
+        for project in projects { try await purge(project, at: at) }
+        // Erased data would otherwise linger in SQLite's write-ahead log.
+        if !projects.isEmpty { await database.engine.truncateLog() }
+        return projects.count
+    }
+
+    private func purge(_ project: ProjectID, at: Timestamp) async throws(StoreError) {
+        try await erase(from: project) { (db, erasure) throws(StoreError) in
+            try db.purgeChunks(of: project, erasure: erasure)
+        }
+        try await erase(from: project) { (db, erasure) throws(StoreError) in
+            try db.purgeSources(of: project, erasure: erasure, at: at)
+        }
+        // Following the foreign keys covers every other table, including those that later migrations add.
+        let dependents = try await read { (db) throws(StoreError) in
+            try db.foreignKeys().dependents(of: "project", where: "id = $1", except: ["erasure"])
+        }
+        for (table, condition) in dependents {
+            try await erase(from: project) { (db, _) throws(StoreError) in
+                let rowID = db.dialect.rowID
+                return try db.run(
+                    """
+                    DELETE FROM \(table) WHERE \(rowID) IN (
+                        SELECT \(rowID) FROM \(table) WHERE \(condition) LIMIT \(batchSize))
+                    """, project)
+            }
+        }
+        guard !Task.isCancelled else { return }
+        try await write { (db) throws(StoreError) in
+            try db.run("UPDATE project SET purge_stage = 'done' WHERE id = $1", project)
+        }
+    }
+
+    /// Calls `batch` in one transaction after another, until it deletes nothing or the task is cancelled.
+    private func erase(
+        from project: ProjectID,
+        _ batch: @escaping @Sendable (Transaction, _ erasure: Int64) throws(StoreError) -> Int
+    ) async throws(StoreError) {
+        while !Task.isCancelled {
+            let deleted = try await write(operation: "purge") { (db) throws(StoreError) in
+                try db.lockProject(project)
+                if let enableSecureDelete = db.dialect.secureDelete { _ = try db.all(enableSecureDelete) }
+                return try batch(db, db.lastErasure(in: project))
+            }
+            if deleted == 0 { return }
+        }
+    }
+}
+
+extension ErasureStore.Transaction {
+    /// Makes a deleted project unrestorable, and adds the erasure under which its data is removed.
+    func beginPurge(of id: ProjectID, at: Timestamp) throws(StoreError) {
+        if let enableSecureDelete = dialect.secureDelete { _ = try all(enableSecureDelete) }
+        try run("UPDATE project SET purge_stage = 'begun', deleted_name = '', guidelines = '' WHERE id = $1", id)
+        // Without rules, retention leaves the project to the purge.
+        try run("DELETE FROM storage_rule WHERE project = $1", id)
+        let erasure = try one(
+            "INSERT INTO erasure (project, kind, created_at) VALUES ($1, 'source', $2) RETURNING id", id, at
+        ).decode(Int64.self)
+        for row in try all("SELECT digest FROM version WHERE project = $1 AND unfinished = 0", id) {
+            try scheduleDeletion(of: .result(row.decode()), erasure: erasure)
+        }
+    }
+
+    fileprivate func purgeChunks(of project: ProjectID, erasure: Int64) throws(StoreError) -> Int {
+        let marked = try run(
+            """
+            UPDATE chunk SET erasure = $2 WHERE id IN (
+                SELECT c.id FROM source s JOIN chunk c ON c.source = s.id WHERE s.project = $1 LIMIT \(batchSize))
+            """, project, erasure)
+        try removeTasks(of: erasure)
+        return marked
+    }
+
+    fileprivate func purgeSources(of project: ProjectID, erasure: Int64, at: Timestamp) throws(StoreError) -> Int {
+        let sources: [SourceID] = try all(
+            "SELECT id FROM source WHERE project = $1 LIMIT \(sourceBatchSize)", project
+        ).decodeAll()
+        for source in sources { try removeSources(of: .source(source), in: project, erasure: erasure, at: at) }
+        return sources.count
+    }
+}

@@ -1,0 +1,8 @@
+/// Erasing users, data and projects, and the revocation log that repeats this after a restore.
+package struct ErasureStore: Store {
+    struct Transaction: AccessChanging, ExportTracing, JobEnding, LeaseEnding, RevocationRecording {
+        let connection: any Connection
+    }
+
+    let database: StoreDatabase
+}

@@ -1,0 +1,181 @@
+package import QuorumCore
+
+/// A summary of the revocations that were replayed on a restored database.
+package struct AppliedRevocations: Sendable, Hashable, CustomStringConvertible {
+    /// The number of revocations of each kind that had an effect.
+    package private(set) var counts: [Revocation.Kind: Int] = [:]
+
+    package var isEmpty: Bool { counts.isEmpty }
+
+    fileprivate mutating func add(_ kind: Revocation.Kind) { counts[kind, default: 0] += 1 }
+
+    package var description: String {
+        let parts = Revocation.Kind.allCases.compactMap { kind in counts[kind].map { "\(kind.displayName): \($0)" } }
+        return parts.isEmpty ? "nothing" : parts.joined(separator: ", ")
+    }
+}
+
+extension ErasureStore {
+    /// Replays the erasures and revocations that happened after this database was backed up. Idempotent.
+    ///
+    /// If any entry is new, all sessions are ended, because the log does not identify individual sessions.
+    ///
+    /// - Returns: nil if the database already has all entries.
+    package func apply(_ entries: [RevocationEntry], at: Timestamp) async throws(StoreError) -> AppliedRevocations? {
+        let applied = try await write { (db) throws(StoreError) -> AppliedRevocations? in
+            var applied = AppliedRevocations()
+            var hasNewEntries = false
+            for entry in entries.sorted(by: { $0.key < $1.key }) {
+                let (revocations, expiresAt) = try entry.parse()
+                let added = try db.run(
+                    """
+                    INSERT INTO revocation (key, entry, expires_at, listed) VALUES ($1, $2, $3, 1)
+                    ON CONFLICT (key) DO NOTHING
+                    """, entry.key, entry.text, expiresAt)
+                guard added == 1 else { continue }
+                hasNewEntries = true
+                for revocation in revocations {
+                    if try db.apply(revocation, at: at) { applied.add(revocation.kind) }
+                }
+            }
+            guard hasNewEntries else { return nil }
+            if try db.run("DELETE FROM session") > 0 { applied.add(.session) }
+            try db.audit("revocations.applied", "service", detail: "\(applied)", by: nil, at: at)
+            return applied
+        }
+        if applied != nil { await database.engine.truncateLog() }
+        return applied
+    }
+}
+
+extension ErasureStore.Transaction {
+    /// - Returns: Whether the database still had the revoked object.
+    fileprivate func apply(_ revocation: Revocation, at: Timestamp) throws(StoreError) -> Bool {
+        let (id, createdAt) = (revocation.id, revocation.createdAt)
+        switch revocation.kind {
+        case .source, .chunks, .media:
+            return try applyToSource(revocation, at: at)
+        case .account, .access, .password:
+            let user = UserID(id)
+            guard
+                let row = try first(
+                    "SELECT password_hash FROM account WHERE id = $1 AND created_at = $2 AND erased_at IS NULL", user,
+                    createdAt)
+            else { return false }
+            switch revocation.kind {
+            case .account: _ = try erase(user, at: at)
+            case .access: try revokeAccess(of: user)
+            default:  // .password
+                let hash = try row.decode(String.self)
+                guard !hash.isEmpty, hash != AccountStore.noPassword else { return false }
+                try run("UPDATE account SET password_hash = $2 WHERE id = $1", user, AccountStore.noPassword)
+            }
+            return true
+        case .member:
+            return try run(
+                "DELETE FROM membership WHERE account = $1 AND since = $2 AND project = $3", id, createdAt,
+                revocation.project) > 0
+        case .role:
+            return try run(
+                "UPDATE membership SET role = $4 WHERE account = $1 AND since = $2 AND project = $3 AND role <> $4",
+                id,
+                createdAt, revocation.project, revocation.role) > 0
+        case .project: return try replayDeletionStep(revocation, at: at)
+        case .upload: return try run("DELETE FROM upload WHERE id = $1 AND created_at = $2", id, createdAt) > 0
+        case .token: return try run("DELETE FROM api_token WHERE id = $1 AND created_at = $2", id, createdAt) > 0
+        case .invitation:
+            return try run("DELETE FROM invitation WHERE id = $1 AND created_at = $2", id, createdAt) > 0
+        case .identity: return try run("DELETE FROM identity WHERE id = $1 AND connected_at = $2", id, createdAt) > 0
+        // The caller ends all sessions at once.
+        case .session: return false
+        }
+    }
+
+    private func applyToSource(_ revocation: Revocation, at: Timestamp) throws(StoreError) -> Bool {
+        guard
+            let row = try first(
+                "SELECT \(Source.columns), s.media_erased_at FROM source s WHERE s.id = $1 AND s.created_at = $2",
+                revocation.id, revocation.createdAt)
+        else { return false }
+        let (source, mediaErasedAt) = try row.decode(Source.self, Timestamp?.self)
+        switch revocation.kind {
+        case .chunks: try eraseChunks(revocation, of: source, at: at)
+        // A source that is not chunked yet has nothing but its media, so the default case erases it entirely.
+        case .media where source.state == .ready:
+            guard mediaErasedAt == nil else { return false }
+            try erase([ExpiredSource(source: source, scope: .media)], of: source.project, at: at)
+            try discardWithoutMedia(source, at: at)
+        default: _ = try erase(.source(source.id), in: source.project, by: nil, at: at)
+        }
+        return true
+    }
+
+    private func eraseChunks(_ revocation: Revocation, of source: Source, at: Timestamp) throws(StoreError) {
+        if let enableSecureDelete = dialect.secureDelete { _ = try all(enableSecureDelete) }
+        let id = try one(
+            "INSERT INTO erasure (project, kind, created_at) VALUES ($1, 'speaker', $2) RETURNING id", source.project,
+            at
+        ).decode(Int64.self)
+        for range in revocation.chunkRanges {
+            try run(
+                "UPDATE chunk SET erasure = $4 WHERE source = $1 AND id BETWEEN $2 AND $3", source.id, range.lowerBound,
+                range.upperBound, id)
+        }
+        try run("UPDATE erasure SET chunks = (SELECT COUNT(*) FROM chunk WHERE erasure = $1) WHERE id = $1", id)
+        try removeMarkedTasks(of: id, at: at)
+        if revocation.details.last == Revocation.clearGroupNameFlag {
+            try run("UPDATE source SET group_name = NULL WHERE id = $1", source.id)
+        }
+    }
+
+    /// Discards the source's undecided tasks, which cannot be answered without their audio.
+    private func discardWithoutMedia(_ source: Source, at: Timestamp) throws(StoreError) {
+        let tasks: [TaskID] = try all(
+            """
+            SELECT t.id FROM task t JOIN chunk c ON c.id = t.chunk
+            WHERE c.source = $1 AND t.state <> 'settled' AND t.discarded = 0
+            """, source.id
+        ).decodeAll()
+        var events: [AuditEntry] = []
+        try decide(lockTasks(tasks).values, in: project(source.project), events: &events, at: at)
+        try audit(events, at: at)
+    }
+}
+
+extension Revocation {
+    /// The project ID of a `.member` or `.role` revocation.
+    fileprivate var project: Int64? { details.first.flatMap { Int64($0) } }
+
+    /// The new role of a `.role` revocation.
+    fileprivate var role: String { details.last ?? "" }
+
+    /// The chunk IDs of a `.chunks` revocation.
+    fileprivate var chunkRanges: [ClosedRange<Int64>] {
+        details.compactMap { detail in
+            let bounds = detail.split(separator: "-").compactMap { Int64($0) }
+            return bounds.count == 2 && bounds[0] <= bounds[1] ? bounds[0]...bounds[1] : nil
+        }
+    }
+}
+
+extension Revocation.Kind {
+    /// The name shown to operators and written to the audit log.
+    fileprivate var displayName: String {
+        switch self {
+        case .source: "files"
+        case .chunks: "parts of files"
+        case .media: "expired recordings"
+        case .upload: "unfinished uploads"
+        case .account: "accounts erased"
+        case .access: "accounts disabled or reset"
+        case .password: "passwords changed"
+        case .member: "members removed"
+        case .role: "roles changed"
+        case .project: "projects deleted or restored"
+        case .token: "tokens"
+        case .invitation: "invitations"
+        case .identity: "connections to a provider"
+        case .session: "log-ins"
+        }
+    }
+}

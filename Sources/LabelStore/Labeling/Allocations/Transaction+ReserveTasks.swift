@@ -1,0 +1,90 @@
+internal import QuorumCore
+
+extension TaskReserving {
+    /// Returns the allocations that are neither ended nor overdue: permanent ones first, then the oldest first.
+    func runningAllocations(in project: ProjectID, at: Timestamp, _ lock: String = "") throws(StoreError)
+        -> [Allocation]
+    {
+        try all(
+            """
+            SELECT \(Allocation.columns) FROM allocation l WHERE l.project = $1 AND \(Self.isRunning)
+            ORDER BY l.permanent DESC, l.id \(lock)
+            """, project, at
+        ).decodeAll()
+    }
+
+    /// Applies the running allocations to the tasks that were just created for a source.
+    ///
+    /// - Parameter ordinals: The positions of the new chunks in the source.
+    func allocateNewTasks(
+        of source: SourceID, ordinals: ClosedRange<Int>, in project: ProjectID, at: Timestamp
+    ) throws(StoreError) {
+        // The lock keeps two uploads from both filling the rest of `max_tasks`.
+        for allocation in try runningAllocations(in: project, at: at, dialect.forUpdate) {
+            try reserveTasks(for: allocation, in: project, among: (source, ordinals), at: at)
+        }
+    }
+
+    /// Moves the matching tasks that are free into an allocation, up to its limit and in the order of serving.
+    ///
+    /// - Returns: The number of tasks moved.
+    @discardableResult
+    func reserveTasks(
+        for allocation: Allocation, in project: ProjectID,
+        among chunks: (source: SourceID, ordinals: ClosedRange<Int>)? = nil, at: Timestamp
+    ) throws(StoreError) -> Int {
+        let terms = allocation.terms
+        var arguments: [any SQLConvertible] = [project, at, allocation.id]
+        func bind(_ value: any SQLConvertible) -> String {
+            arguments.append(value)
+            return "$\(arguments.count)"
+        }
+        let holders = "SELECT l.id FROM allocation l WHERE l.project = $1 AND \(Self.isRunning)"
+        // A required skill also covers gold tasks, and settled tasks in case they are reopened.
+        var conditions =
+            terms.isPermanent
+            ? ["t.allocation NOT IN (\(holders) AND l.permanent = 1)"]
+            : ["t.allocation NOT IN (\(holders))", "t.state = 'open'"]
+        if let chunks {
+            conditions.append("c.source = \(bind(chunks.source))")
+            conditions.append(
+                "c.ordinal BETWEEN \(bind(chunks.ordinals.lowerBound)) AND \(bind(chunks.ordinals.upperBound))")
+        }
+        switch terms.basis {
+        case .any: break
+        case .source: conditions.append("s.id = \(bind(terms.value.flatMap { SourceID($0) }))")
+        case .language: conditions.append("LOWER(s.language) = LOWER(\(bind(terms.value)))")
+        case .group: conditions.append("COALESCE(c.group_name, s.group_name) = \(bind(terms.value))")
+        case .column: conditions.append("\(importedValue(of: bind(terms.column))) = \(bind(terms.value))")
+        }
+        let limit = terms.maxTasks.map { "ORDER BY t.position, t.id LIMIT \(bind(max($0 - allocation.reserved, 0)))" }
+        // CROSS JOIN fixes the join order in SQLite, so that a source's tasks are found without reading the others.
+        let tables =
+            chunks != nil || terms.basis == .source
+            ? "source s CROSS JOIN chunk c CROSS JOIN task t" : "task t CROSS JOIN chunk c CROSS JOIN source s"
+        let count = try execute(
+            """
+            UPDATE task SET allocation = $3 WHERE id IN (
+                SELECT t.id FROM \(tables)
+                WHERE t.project = $1 AND c.id = t.chunk AND s.id = c.source AND \(conditions.joined(separator: " AND "))
+                \(limit ?? ""))
+            """, arguments)
+        try run("UPDATE allocation SET reserved = reserved + $2 WHERE id = $1", allocation.id, count)
+        return count
+    }
+
+    /// SQL condition: `allocation l` is neither ended nor overdue at the time `$2`.
+    private static var isRunning: String { "l.ended_at IS NULL AND (l.due_at IS NULL OR l.due_at > $2)" }
+
+    /// SQL: the value of an imported column of `chunk c`, as text.
+    private func importedValue(of column: String) -> String {
+        // PostgreSQL refuses to read any field of a document that has an escaped NUL.
+        guard dialect.hasSingleWriter else {
+            return #"(CAST(REPLACE(c.metadata, '\u0000', '\ufffd') AS JSON) ->> CAST(\#(column) AS TEXT))"#
+        }
+        return """
+            (SELECT CASE WHEN j.type IN ('true', 'false') THEN j.type ELSE CAST(j.value AS TEXT) END
+             FROM json_each(c.metadata) j WHERE j.key = \(column))
+            """
+    }
+}

@@ -1,0 +1,132 @@
+package import QuorumCore
+
+/// An expert's remark on an answer, for the answer's author.
+package struct AnswerReturn: Sendable, Hashable {
+    package typealias ID = Identifier<AnswerReturn>
+
+    /// How long a reopened task is reserved for the author. It lasts over a weekend.
+    static let reservation = Duration.seconds(3 * 24 * 3600)
+
+    package let id: ID
+    package let task: TaskID
+    package let annotator: UserID
+    package let reviewer: UserID
+    package let answer: String
+    package let remark: String
+    /// Whether the answer stopped counting, so that its author answers again.
+    package let isReopened: Bool
+    package let createdAt: Timestamp
+}
+
+extension AnswerReturn: RowRecord {
+    /// Columns of `answer_return r`.
+    static let columns: ColumnList = """
+        r.id, r.task, r.annotator, r.reviewer, r.answer, r.remark, r.reopened, r.created_at
+        """
+
+    init(row: inout Row) throws(StoreError) {
+        try self.init(
+            id: row.next(), task: row.next(), annotator: row.next(), reviewer: row.next(), answer: row.next(),
+            remark: row.next(), isReopened: row.next(), createdAt: row.next())
+    }
+
+    /// SQL from `FROM` on: the returns in project `$1` that annotator `$2` has yet to answer again or to read.
+    static let pending = """
+        FROM answer_return r JOIN assignment s ON s.task = r.task AND s.annotator = r.annotator
+        WHERE r.project = $1 AND r.annotator = $2 AND r.closed_at IS NULL
+            AND (r.reopened = 0 OR s.state IN ('live', 'expired'))
+        """
+}
+
+extension LabelingStore {
+    /// Sends an answer back to its author with a remark.
+    ///
+    /// The answer stops counting, the task is decided again, and its slot is reserved for the author. If the answer
+    /// must stay (see `isRetractable`) or the other answers decide the task by themselves, the author only gets the
+    /// remark.
+    ///
+    /// - Throws: `.notFound` if the project has no such answer, or `.conflict` if its author has left the project.
+    package func returnAnswer(
+        _ id: AnnotationID, in project: ProjectID, remark: String, by reviewer: UserID, at: Timestamp
+    ) async throws(StoreError) -> AnswerReturn {
+        try await write { (db) throws(StoreError) in
+            let missing = StoreError(.notFound, "This answer was changed or returned in the meantime; reload the task.")
+            let row = try db.first(
+                """
+                SELECT s.id, s.annotator FROM annotation a JOIN assignment s ON s.id = a.assignment
+                WHERE a.id = $1 AND s.project = $2
+                """, id, project)
+            guard let (assignment, author) = try row?.decode(AssignmentID.self, UserID.self) else { throw missing }
+            let isPaused = try db.lockAnnotator(author, in: project).isPaused
+            guard try db.mayLabel(author, in: project) else {
+                throw StoreError(.conflict, "The author of this answer no longer works in this project.")
+            }
+            let locked = try db.lockAssignment(assignment, of: author)
+            guard let annotation = try db.annotation(of: assignment), annotation.id == id else { throw missing }
+            let settings = try db.project(project)
+            // A graded answer stays as it is, because the remark may give the gold answer away.
+            var reopens = try db.isRetractable(annotation) && !isPaused && !locked.task.isGold
+            if reopens { reopens = try db.isOpen(locked.task, without: annotation, in: settings) }
+            var events: [AuditEntry] = []
+            if reopens {
+                try db.retract(
+                    annotation, of: locked, as: .returned, in: settings, by: reviewer,
+                    until: at.advanced(by: AnswerReturn.reservation), events: &events, at: at)
+            } else {
+                if locked.task.isGold { try db.recordViewing(ofGold: annotation) }
+                events.append(
+                    AuditEntry(
+                        "annotation.remarked", "annotation \(id)", detail: "task \(locked.task.id)", by: reviewer))
+            }
+            try db.run(
+                """
+                UPDATE answer_return SET closed_at = $4
+                WHERE project = $1 AND annotator = $2 AND task = $3 AND closed_at IS NULL
+                """, project, author, annotation.task, at)
+            let returnID: AnswerReturn.ID = try db.one(
+                """
+                INSERT INTO answer_return (project, task, annotator, reviewer, answer, remark, reopened, created_at)
+                VALUES ($1, $2, $3, $4, $5, $6, $7, $8) RETURNING id
+                """, project, annotation.task, author, reviewer, annotation.answer, remark, reopens, at
+            ).decode()
+            try db.audit(events, at: at)
+            return AnswerReturn(
+                id: returnID, task: annotation.task, annotator: author, reviewer: reviewer, answer: annotation.answer,
+                remark: remark, isReopened: reopens, createdAt: at)
+        }
+    }
+
+    /// Records that the author has read a remark.
+    ///
+    /// - Throws: `.notFound` if the remark is not theirs.
+    package func closeReturn(
+        _ id: AnswerReturn.ID, in project: ProjectID, by annotator: UserID, at: Timestamp
+    ) async throws(StoreError) {
+        try await write { (db) throws(StoreError) in
+            let changed = try db.run(
+                """
+                UPDATE answer_return SET closed_at = COALESCE(closed_at, $4)
+                WHERE id = $1 AND project = $2 AND annotator = $3
+                """, id, project, annotator, at)
+            guard changed == 1 else { throw StoreError(.notFound, "There is no remark \(id) for you.") }
+        }
+    }
+}
+
+extension LeaseEnding {
+    /// Lets the tasks that came back to somebody who can no longer answer go to others now, instead of in days.
+    func endReservations(of annotator: UserID, in project: ProjectID, at: Timestamp) throws(StoreError) {
+        try run(
+            """
+            UPDATE assignment SET expires_at = $3
+            WHERE project = $1 AND annotator = $2 AND state = 'live' AND place IS NULL
+            """, project, annotator, at)
+    }
+}
+
+extension LabelingStore.Transaction {
+    fileprivate func mayLabel(_ user: UserID, in project: ProjectID) throws(StoreError) -> Bool {
+        if try role(of: user, in: project)?.may(.label) == true { return true }
+        return try first("SELECT 1 FROM account WHERE id = $1 AND role = 'admin'", user) != nil
+    }
+}

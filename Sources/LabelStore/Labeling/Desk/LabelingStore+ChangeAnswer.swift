@@ -1,0 +1,63 @@
+package import QuorumCore
+
+extension LabelingStore {
+    /// Takes back the annotator's answer and leases the task to them again. Does nothing if there is no answer.
+    ///
+    /// - Throws: `.taskClosed` if the answer can no longer be changed, or if the other answers settle the task.
+    package func withdrawAnswer(
+        to id: AssignmentID, by annotator: UserID, lease: Duration, at: Timestamp
+    ) async throws(StoreError) {
+        try await write { (db) throws(StoreError) in
+            guard try !db.lockAnnotator(annotator, ofAssignment: id).isPaused else { throw StoreError.paused }
+            let locked = try db.lockAssignment(id, of: annotator)
+            guard let annotation = try db.annotation(of: id) else { return }
+            let project = try db.project(locked.task.project)
+            guard try db.isChangeable(annotation, in: project, at: at) else { throw StoreError.unchangeable }
+            var events: [AuditEntry] = []
+            try db.retract(
+                annotation, of: locked, as: .withdrawn, in: project, by: annotator, until: at.advanced(by: lease),
+                events: &events, at: at)
+            // If the other answers settle the task, the lease has ended. Throwing rolls the withdrawal back.
+            guard try db.lockAssignment(id, of: annotator).state == .live else { throw StoreError.unchangeable }
+            try db.audit(events, at: at)
+        }
+    }
+
+    /// Replaces the annotator's answer and decides the task again. Sending the same correction twice changes nothing.
+    ///
+    /// The correction keeps the time of the first answer, so that it neither counts as more work nor extends the
+    /// period for undoing it.
+    ///
+    /// - Throws: `.taskClosed` if the answer can no longer be changed, or `.conflict` if there is none. The correction
+    ///   is then kept as a late answer.
+    package func correctAnswer(
+        to id: AssignmentID, by annotator: UserID, answer: String, isSwapped: Bool, at: Timestamp
+    ) async throws(StoreError) -> Annotation {
+        try await keepingLateAnswer(answer, to: id, by: annotator, at: at) { (db) throws(StoreError) in
+            guard try !db.lockAnnotator(annotator, ofAssignment: id).isPaused else { throw StoreError.paused }
+            let locked = try db.lockAssignment(id, of: annotator)
+            let project = try db.project(locked.task.project)
+            let answer = try db.canonicalAnswer(answer, to: locked.task.id, in: project)
+            guard let earlier = try db.annotation(of: id) else {
+                throw StoreError(.conflict, "You have no answer to this task that could be corrected.")
+            }
+            guard earlier.answer != answer else { return earlier }
+            guard try db.isChangeable(earlier, in: project, at: at) else { throw StoreError.unchangeable }
+            try db.recordSides(isSwapped: isSwapped, of: id, in: project)
+            var events: [AuditEntry] = []
+            try db.retract(
+                earlier, of: locked, as: .corrected, in: project, by: annotator, until: at, events: &events, at: at)
+            let (annotation, _) = try db.add(
+                answer, to: db.lockAssignment(id, of: annotator), in: project, submittedAt: earlier.submittedAt,
+                events: &events, at: at)
+            try db.audit(events, at: at)
+            return annotation
+        }
+    }
+}
+
+extension StoreError {
+    /// The same for every cause, because the cause would reveal something about the task or its other answers.
+    fileprivate static let unchangeable = StoreError(
+        .taskClosed, "This answer can no longer be changed. If it is wrong, flag the task.")
+}

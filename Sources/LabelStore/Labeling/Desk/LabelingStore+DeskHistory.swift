@@ -1,0 +1,108 @@
+package import QuorumCore
+
+/// What an annotator has done lately. It contains nothing about other people's answers.
+package struct DeskHistory: Sendable {
+    package struct Answer: Sendable {
+        package let assignment: AssignmentID
+        package let task: LabelingTask
+        package let chunk: Chunk
+        package let answer: String
+        package let submittedAt: Timestamp
+        /// False for a late answer.
+        package let isCounted: Bool
+        package let isChangeable: Bool
+    }
+
+    package let kind: TaskKind
+    /// The number of counted answers since the requested time.
+    package let answerCount: Int
+    /// Newest first.
+    package let answers: [Answer]
+    /// Unread remarks that do not come with a leased task, oldest first.
+    package let remarks: [(remark: AnswerReturn, task: LabelingTask, chunk: Chunk)]
+}
+
+extension LabelingStore {
+    /// - Complexity: O(`limit` + answers since `start`), regardless of the project's size.
+    package func deskHistory(
+        of annotator: UserID, in id: ProjectID, countingSince start: Timestamp, limit: Int, at: Timestamp
+    ) async throws(StoreError) -> DeskHistory {
+        try await read { (db) throws(StoreError) in
+            let project = try db.project(id)
+            let count = try db.one(
+                """
+                SELECT COUNT(*) FROM assignment
+                WHERE project = $1 AND annotator = $2 AND state = 'answered' AND expires_at >= $3
+                """, id, annotator, start
+            ).decode(Int.self)
+            let answers =
+                try db.countedAnswers(of: annotator, in: project, limit: limit, at: at)
+                + db.lateAnswers(of: annotator, in: id, limit: limit)
+            var remarks: [(remark: AnswerReturn, task: LabelingTask, chunk: Chunk)] = []
+            for remark in try db.all(
+                "SELECT \(AnswerReturn.columns) \(AnswerReturn.pending) AND s.state <> 'live' ORDER BY r.id LIMIT $3",
+                id, annotator, limit
+            ).decodeAll(AnswerReturn.self) {
+                let (task, chunk) = try db.content(of: remark.task)
+                remarks.append((remark, task, chunk))
+            }
+            return DeskHistory(
+                kind: project.kind, answerCount: count,
+                answers: Array(answers.sorted { $0.submittedAt > $1.submittedAt }.prefix(limit)), remarks: remarks)
+        }
+    }
+}
+
+extension LabelingStore.Transaction {
+    fileprivate func countedAnswers(
+        of annotator: UserID, in project: Project, limit: Int, at: Timestamp
+    ) throws(StoreError) -> [DeskHistory.Answer] {
+        let isPaused = try isPaused(annotator, in: project.id)
+        var answers: [DeskHistory.Answer] = []
+        for row in try all(
+            """
+            SELECT s.id, \(Annotation.columns) FROM assignment s CROSS JOIN annotation a
+            WHERE s.project = $1 AND s.annotator = $2 AND s.state = 'answered' AND a.assignment = s.id
+            ORDER BY s.expires_at DESC LIMIT $3
+            """, project.id, annotator, limit)
+        {
+            let (assignment, annotation) = try row.decode(AssignmentID.self, Annotation.self)
+            let (task, chunk) = try content(of: annotation.task)
+            answers.append(
+                DeskHistory.Answer(
+                    assignment: assignment, task: task, chunk: chunk, answer: annotation.answer,
+                    submittedAt: annotation.submittedAt, isCounted: true,
+                    isChangeable: try isChangeable(annotation, in: project, at: at) && !isPaused))
+        }
+        return answers
+    }
+
+    fileprivate func lateAnswers(
+        of annotator: UserID, in project: ProjectID, limit: Int
+    ) throws(StoreError) -> [DeskHistory.Answer] {
+        var answers: [DeskHistory.Answer] = []
+        for row in try all(
+            """
+            SELECT s.id, u.task, \(UncountedAnswer.columns)
+            FROM uncounted_answer u JOIN assignment s ON s.task = u.task AND s.annotator = u.annotator
+            WHERE u.project = $1 AND u.annotator = $2 AND u.reason = 'late' ORDER BY u.id DESC LIMIT $3
+            """, project, annotator, limit)
+        {
+            let (assignment, id, late) = try row.decode(AssignmentID.self, TaskID.self, UncountedAnswer.self)
+            let (task, chunk) = try content(of: id)
+            answers.append(
+                DeskHistory.Answer(
+                    assignment: assignment, task: task, chunk: chunk, answer: late.answer,
+                    submittedAt: late.submittedAt, isCounted: false, isChangeable: false))
+        }
+        return answers
+    }
+
+    fileprivate func content(of task: TaskID) throws(StoreError) -> (LabelingTask, Chunk) {
+        try one(
+            """
+            SELECT \(LabelingTask.columns), \(Chunk.columns) FROM task t JOIN chunk c ON c.id = t.chunk WHERE t.id = $1
+            """, task
+        ).decode(LabelingTask.self, Chunk.self)
+    }
+}

@@ -1,0 +1,106 @@
+package import QuorumCore
+
+/// The number of late answers that are kept per annotator and task.
+private let maxLateAnswers = 10
+
+/// An answer that stays in a task's record but is not a vote.
+package struct UncountedAnswer: Sendable, Hashable {
+    package enum Reason: String, Sendable, Codable, CaseIterable {
+        /// It arrived when the task had no room for it.
+        case late
+        /// Its author replaced it.
+        case corrected
+        /// Its author took it back.
+        case withdrawn
+        /// An expert sent it back to its author.
+        case returned
+    }
+
+    package let annotator: UserID
+    package let answer: String
+    package let reason: Reason
+    package let submittedAt: Timestamp
+    /// When it was refused or stopped counting.
+    package let recordedAt: Timestamp
+}
+
+extension UncountedAnswer.Reason: ColumnValue {}
+
+extension UncountedAnswer: RowRecord {
+    /// Columns of `uncounted_answer u`.
+    static let columns: ColumnList = "u.annotator, u.answer, u.reason, u.submitted_at, u.recorded_at"
+
+    init(row: inout Row) throws(StoreError) {
+        try self.init(
+            annotator: row.next(), answer: row.next(), reason: row.next(), submittedAt: row.next(),
+            recordedAt: row.next())
+    }
+}
+
+extension LabelingStore {
+    /// Returns a task's uncounted answers and the remarks on its answers, oldest first. The reader can no longer answer
+    /// the task if any of them is somebody else's.
+    package func answerRecord(
+        of task: TaskID, in project: ProjectID, for reader: UserID, at: Timestamp
+    ) async throws(StoreError) -> (answers: [UncountedAnswer], returns: [AnswerReturn]) {
+        let (answers, returns) = try await read { (db) throws(StoreError) in
+            (
+                try db.all(
+                    "SELECT \(UncountedAnswer.columns) FROM uncounted_answer u WHERE u.task = $1 ORDER BY u.id", task
+                ).decodeAll(UncountedAnswer.self),
+                try db.all("SELECT \(AnswerReturn.columns) FROM answer_return r WHERE r.task = $1 ORDER BY r.id", task)
+                    .decodeAll(AnswerReturn.self)
+            )
+        }
+        if (answers.map(\.annotator) + returns.map(\.annotator)).contains(where: { $0 != reader }) {
+            try await ReviewStore(database: database).recordViewing(of: [task], in: project, by: reader, at: at)
+        }
+        return (answers, returns)
+    }
+
+    /// Runs a write that stores an answer. If the task cannot take the answer, keeps it as late and rethrows.
+    func keepingLateAnswer<Value: Sendable>(
+        _ answer: String, to id: AssignmentID, by annotator: UserID, at: Timestamp,
+        _ body: @escaping @Sendable (Transaction) throws(StoreError) -> Value
+    ) async throws(StoreError) -> Value {
+        do throws(StoreError) {
+            return try await write(body)
+        } catch {
+            guard [.leaseExpired, .taskClosed, .conflict].contains(error.code) else { throw error }
+            // The refusal rolled its transaction back, so this needs another one.
+            try await write { (db) throws(StoreError) in try db.keepLate(answer, to: id, by: annotator, at: at) }
+            throw error
+        }
+    }
+}
+
+extension LabelingStore.Transaction {
+    /// Stores a refused answer once, however often it is sent. Beyond `maxLateAnswers`, it replaces the oldest.
+    fileprivate func keepLate(
+        _ answer: String, to id: AssignmentID, by annotator: UserID, at: Timestamp
+    ) throws(StoreError) {
+        let task = try lockAssignment(id, of: annotator).task
+        let answer = try canonicalAnswer(answer, to: task.id, in: project(task.project))
+        let kept = try first(
+            "SELECT 1 FROM uncounted_answer WHERE task = $1 AND annotator = $2 AND answer = $3 AND reason = 'late'",
+            task.id, annotator, answer)
+        guard kept == nil else { return }
+        try record(
+            UncountedAnswer(annotator: annotator, answer: answer, reason: .late, submittedAt: at, recordedAt: at),
+            to: task)
+        let late = "FROM uncounted_answer WHERE task = $1 AND annotator = $2 AND reason = 'late'"
+        try run(
+            "DELETE \(late) AND id NOT IN (SELECT id \(late) ORDER BY id DESC LIMIT \(maxLateAnswers))", task.id,
+            annotator)
+        try audit([AuditEntry("annotation.late", "task \(task.id)", by: annotator)], at: at)
+    }
+
+    func record(_ answer: UncountedAnswer, to task: LockedTask) throws(StoreError) {
+        try run(
+            """
+            INSERT INTO uncounted_answer (project, task, annotator, answer, reason, submitted_at, recorded_at)
+            VALUES ($1, $2, $3, $4, $5, $6, $7)
+            """, task.project, task.id, answer.annotator, answer.answer, answer.reason.rawValue, answer.submittedAt,
+            answer.recordedAt)
+    }
+}

@@ -1,0 +1,156 @@
+package import QuorumCore
+
+extension LabelingStore {
+    /// Stops serving tasks to an annotator. Their answers to undecided tasks are set aside (excluded from the vote),
+    /// and those tasks are offered to other annotators.
+    ///
+    /// A non-member who has answered in the project can be paused too.
+    ///
+    /// - Parameter manageableRoles: The roles that the manager may pause.
+    /// - Throws: `.conflict` if already paused, `.forbidden` if the role is not in `manageableRoles`, or `.notFound`
+    ///   for a non-member who never worked in the project.
+    package func pause(
+        _ annotator: UserID, in project: ProjectID, manageableRoles: [ProjectRole], by manager: UserID,
+        at: Timestamp
+    ) async throws(StoreError) {
+        try await write { (db) throws(StoreError) in
+            _ = try db.lockAnnotator(annotator, in: project)
+            try db.requirePausable(annotator, in: project, manageableRoles)
+            guard try !db.isPaused(annotator, in: project) else {
+                throw StoreError(.conflict, "This annotator is already paused.")
+            }
+            var events: [AuditEntry] = []
+            try db.pause(
+                annotator, in: project, for: .manager, by: manager, events: &events, at: at)
+            try db.audit(events, at: at)
+        }
+    }
+
+    /// Resumes a paused annotator. Their set-aside answers count again for tasks that still have no label.
+    ///
+    /// - Throws: `.notFound` if they are not paused, or `.forbidden` if their role is not in `manageableRoles`.
+    package func resume(
+        annotator: UserID, in project: ProjectID, manageableRoles: [ProjectRole], by manager: UserID,
+        at: Timestamp
+    ) async throws(StoreError) {
+        try await write { (db) throws(StoreError) in
+            _ = try db.lockAnnotator(annotator, in: project)
+            try db.requirePausable(annotator, in: project, manageableRoles)
+            guard
+                let row = try db.first(
+                    "SELECT id FROM pause WHERE project = $1 AND annotator = $2 AND lifted_at IS NULL", project,
+                    annotator)
+            else { throw StoreError(.notFound, "This annotator is not paused.") }
+            let id: PauseID = try row.decode()
+            var events = [AuditEntry("pause.lifted", "user \(annotator)", detail: "project \(project)", by: manager)]
+            let settings = try db.lockProjectSettings(project)
+            let tasks = try db.lockTasks(db.undecidedTasks(of: id))
+            // Gold accuracy counts only answers after `last_annotation`, so the annotator starts afresh.
+            try db.run(
+                """
+                UPDATE pause SET lifted_at = $2, lifted_by = $3,
+                    last_annotation = (SELECT COALESCE(MAX(id), 0) FROM annotation) WHERE id = $1
+                """, id, at, manager)
+            try db.decide(tasks.values, in: settings, events: &events, at: at)
+            try db.audit(events, at: at)
+        }
+    }
+
+    /// Returns the project's active pauses.
+    package func pauses(in project: ProjectID) async throws(StoreError) -> [Pause] {
+        try await read { (db) throws(StoreError) in
+            try db.all(
+                """
+                SELECT \(Pause.columns) FROM pause
+                WHERE project = $1 AND lifted_at IS NULL ORDER BY annotator
+                """, project
+            ).decodeAll()
+        }
+    }
+}
+
+extension StoreError {
+    static let paused = StoreError(
+        .forbidden, "Your work in this project is paused; contact a project manager.")
+}
+
+extension LabelingStore.Transaction {
+    /// Checks the annotator's role. Non-members pass if they have worked in the project.
+    fileprivate func requirePausable(
+        _ annotator: UserID, in project: ProjectID, _ manageableRoles: [ProjectRole]
+    ) throws(StoreError) {
+        if try role(of: annotator, in: project) == nil {
+            let answered = try first(
+                "SELECT 1 FROM assignment WHERE annotator = $1 AND project = $2 LIMIT 1", annotator, project)
+            if answered != nil { return }
+        }
+        try requireManageable(annotator, of: project, manageableRoles, to: "pause")
+    }
+
+    /// Records a pause, ends the annotator's leases, and decides their undecided tasks again without their answers.
+    ///
+    /// - Parameter manager: nil for an automatic pause.
+    func pause(
+        _ annotator: UserID, in project: ProjectID, for reason: Pause.Reason, by manager: UserID?,
+        events: inout [AuditEntry], at: Timestamp
+    ) throws(StoreError) {
+        let project = try lockProjectSettings(project)
+        try run(
+            """
+            INSERT INTO pause (project, annotator, reason, created_at, last_annotation)
+            VALUES ($1, $2, $3, $4, 0)
+            """, project.id, annotator, reason.rawValue, at
+        )
+        events.append(
+            AuditEntry("annotator.paused", "user \(annotator)", detail: "project \(project.id) \(reason)", by: manager))
+        try enqueueWebhookEvent(
+            .annotatorPaused, in: project.id,
+            WebhookEventData().with("user", annotator.value).with("reason", reason.rawValue), at: at)
+        let leaseRows = try all(
+            "SELECT task FROM assignment WHERE project = $1 AND annotator = $2 AND state = 'live'", project.id,
+            annotator)
+        // CROSS JOIN fixes the join order in SQLite.
+        let answered = try all(
+            """
+            SELECT a.task FROM assignment s CROSS JOIN annotation a CROSS JOIN task t
+            WHERE s.annotator = $2 AND s.project = $1 AND s.state = 'answered' AND a.assignment = s.id
+                AND t.id = a.task AND a.pause IS NULL AND \(LockedTask.isUndecided)
+            """, project.id, annotator)
+        let leased = try leaseRows.decodeAll(TaskID.self)
+        // Lock all tasks before `decide` locks the project's queue counter, to avoid deadlocks (see `nextTurn`).
+        let tasks = try lockTasks(leased + answered.decodeAll(TaskID.self))
+        try run(
+            "UPDATE assignment SET state = 'expired' WHERE project = $1 AND annotator = $2 AND state = 'live'",
+            project.id, annotator)
+        for task in leased { try endLease(of: task) }
+        try decide(tasks.values, in: project, events: &events, at: at)
+    }
+
+    /// Returns the unlabeled tasks that have answers set aside by a pause.
+    fileprivate func undecidedTasks(of pause: PauseID) throws(StoreError) -> [TaskID] {
+        try all(
+            """
+            SELECT t.id FROM annotation a JOIN task t ON t.id = a.task
+            WHERE a.pause = $1 AND \(LockedTask.isUndecided)
+            """,
+            pause
+        ).decodeAll()
+    }
+}
+
+extension ProjectReading {
+    func isPaused(_ annotator: UserID, in project: ProjectID) throws(StoreError) -> Bool {
+        try first(
+            "SELECT 1 FROM pause WHERE project = $1 AND annotator = $2 AND lifted_at IS NULL", project, annotator)
+            != nil
+    }
+}
+
+extension Pause: RowRecord {
+    /// Columns of `pause`.
+    static let columns: ColumnList = "id, annotator, reason, created_at"
+
+    init(row: inout Row) throws(StoreError) {
+        try self.init(id: row.next(), annotator: row.next(), reason: row.next(), createdAt: row.next())
+    }
+}

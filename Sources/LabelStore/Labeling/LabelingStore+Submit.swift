@@ -1,0 +1,167 @@
+internal import Consensus
+package import QuorumCore
+
+extension LabelingStore {
+    /// Stores an answer, decides the task and serves the next tasks in one transaction.
+    ///
+    /// Submitting the same answer again returns the original result, so clients can safely retry. An answer after the
+    /// lease expired still counts if a slot is free. Otherwise it is refused, but kept in the task's record.
+    ///
+    /// - Parameters:
+    ///   - isSwapped: Whether the annotator saw a comparison with `b` first.
+    ///   - serving: How to serve the next tasks, or nil to serve none.
+    /// - Throws: `.invalid` for an invalid answer, `.conflict` for a different second answer, `.leaseExpired` if
+    ///   another annotator took the slot, or `.taskClosed` if the task is decided.
+    package func submit(
+        _ id: AssignmentID, by annotator: UserID, answer: String, isSwapped: Bool = false,
+        serving: ServeOptions? = nil, at: Timestamp
+    ) async throws(StoreError) -> Submission {
+        try await keepingLateAnswer(answer, to: id, by: annotator, at: at) { (db) throws(StoreError) in
+            // Lock order: annotator before task. This also makes a concurrent pause wait for the answer.
+            var lockedAnnotator = try db.lockAnnotator(annotator, ofAssignment: id)
+            let locked = try db.lockAssignment(id, of: annotator)
+            let project = try db.project(locked.task.project)
+            let answer = try db.canonicalAnswer(answer, to: locked.task.id, in: project)
+            if locked.state != .answered { try db.recordSides(isSwapped: isSwapped, of: id, in: project) }
+            var events: [AuditEntry] = []
+            let (annotation, state) =
+                try locked.state == .answered
+                ? db.replay(answer, to: locked)
+                : db.add(answer, to: locked, in: project, submittedAt: at, events: &events, at: at)
+            var served: [ServedTask] = []
+            // A wrong answer to a gold task may have paused the annotator.
+            if locked.task.isGold { lockedAnnotator = try db.lockAnnotator(annotator, ofAssignment: id) }
+            if let serving {
+                if db.dialect.hasSingleWriter {
+                    _ = try db.expireLeases(in: locked.task.project, events: &events, at: at)
+                }
+                served = try db.serve(lockedAnnotator, serving, waits: false, events: &events, at: at)
+            }
+            let givesFeedback = locked.task.isGold && project.gold.givesFeedback
+            if givesFeedback { try db.recordViewing(ofGold: annotation) }
+            try db.audit(events, at: at)
+            return Submission(
+                annotation: annotation, taskState: state, served: served,
+                feedback: try givesFeedback ? db.feedback(on: annotation.id) : nil)
+        }
+    }
+}
+
+extension Project {
+    /// Returns the project's policy with a different answer limit, capped at `QuorumPolicy.answerLimit`.
+    func policy(allowing answers: Int) throws(StoreError) -> QuorumPolicy {
+        do {
+            return try policy.allowing(min(answers, QuorumPolicy.answerLimit))
+        } catch {
+            throw StoreError(.corrupt, "The stored policy of project \(id) is invalid: \(error)")
+        }
+    }
+}
+
+extension TaskDeciding {
+    /// Validates an answer and returns its canonical form.
+    ///
+    /// - Throws: `.invalid` with the offending field of `answer`.
+    func canonicalAnswer(_ answer: String, to task: TaskID, in project: Project) throws(StoreError) -> String {
+        let text =
+            try project.kind.answerShape == .spans
+            ? first("SELECT c.text FROM task t JOIN chunk c ON c.id = t.chunk WHERE t.id = $1", task)?.decode(
+                String?.self)
+            : nil
+        do {
+            return try project.answers.canonical(answer, of: text)
+        } catch {
+            guard project.kind.hasLabels else { throw StoreError(.invalid, error.message, field: error.field) }
+            return try canonicalAnswer(withFormerLabels: answer, of: text, to: task, in: project)
+        }
+    }
+}
+
+extension LabelingStore.Transaction {
+    /// Returns the original result for a repeated submission.
+    fileprivate func replay(
+        _ answer: String, to locked: LockedAssignment
+    ) throws(StoreError) -> (Annotation, TaskState) {
+        let row = try one(
+            "SELECT \(Annotation.columns) FROM annotation a WHERE a.assignment = $1", locked.assignment.id)
+        let annotation = try row.decode(Annotation.self)
+        guard annotation.answer == answer else {
+            throw StoreError(
+                .conflict, "You have already given a different answer to this task; correct that one instead.")
+        }
+        return (annotation, locked.task.isGold ? .open : locked.task.state)
+    }
+
+    /// Stores an answer in canonical form, and decides the task or grades the answer.
+    func add(
+        _ answer: String, to locked: LockedAssignment, in project: Project, submittedAt: Timestamp,
+        events: inout [AuditEntry], at: Timestamp
+    ) throws(StoreError) -> (Annotation, TaskState) {
+        // Viewing a task's answers ends the lease, so a live assignment needs no check.
+        if locked.state != .live { try requireNotRevealed(locked.task.id, by: locked.assignment.annotator) }
+        guard locked.canAnswer else { throw locked.closedError }
+        guard try !isPaused(locked.assignment.annotator, in: project.id) else { throw StoreError.paused }
+        try run(
+            "UPDATE assignment SET state = 'answered', expires_at = $2 WHERE id = $1", locked.assignment.id, submittedAt
+        )
+        let annotation = try insert(answer, to: locked, in: project, at: submittedAt)
+        events.append(
+            AuditEntry(
+                "annotation.submitted", "annotation \(annotation.id)", detail: "task \(annotation.task)",
+                by: annotation.annotator))
+        guard locked.task.isGold else {
+            return (annotation, try decide(locked, in: project, with: annotation, events: &events, at: at))
+        }
+        try grade(annotation, in: project, events: &events, at: at)
+        // Report a gold task as open, so that it looks like any other.
+        return (annotation, .open)
+    }
+
+    private func insert(
+        _ answer: String, to locked: LockedAssignment, in project: Project, at: Timestamp
+    ) throws(StoreError) -> Annotation {
+        let key = AnswerKey.key(for: answer, kind: project.kind, normalisation: project.policy.normalisation)
+        guard !key.isEmpty else { throw StoreError(.invalid, "The answer has no visible characters; enter it again.") }
+        let id: AnnotationID = try one(
+            """
+            INSERT INTO annotation (task, annotator, assignment, answer, answer_key, submitted_at, prediction)
+            VALUES ($1, $2, $3, $4, $5, $6, (SELECT prediction FROM assignment WHERE id = $3)) RETURNING id
+            """, locked.task.id, locked.assignment.annotator, locked.assignment.id, answer, key, at
+        ).decode()
+        return Annotation(
+            id: id, task: locked.task.id, annotator: locked.assignment.annotator, answer: answer, key: key,
+            submittedAt: at)
+    }
+
+    /// Counts an answer that was just added, and decides the task.
+    private func decide(
+        _ locked: LockedAssignment, in project: Project, with annotation: Annotation, events: inout [AuditEntry],
+        at: Timestamp
+    ) throws(StoreError) -> TaskState {
+        let task = locked.task
+        guard task.state == .open else {
+            if locked.state == .live { try endLease(of: task.id) }
+            return try decide([task], in: project, events: &events, at: at)[task.id] ?? task.state
+        }
+        // Fast path: the task was open before this answer, so only its answers need to be read.
+        var history = TaskHistory()
+        history.answers =
+            try task.answers > 0 ? countedAnswers(to: task.id) : [(answer: annotation.answer, key: annotation.key)]
+        // The earlier answers are known to have left the task open.
+        history.openPrefixLength = task.answers
+        let verdict = TaskVerdict(
+            history, policy: try project.policy(allowing: task.maxAnswers), experts: project.adjudication.experts)
+        var counters = task.counters
+        counters.answers += 1
+        if locked.state == .live { counters.leases -= 1 }
+        (counters.state, counters.wanted) = (verdict.state, verdict.wanted)
+        try endLeases(of: task.id, &counters)
+        try set(task, to: counters)
+        try insertLabel(verdict.label, of: task.id, at: at)
+        if verdict.state != .open {
+            events.append(AuditEntry("task.\(verdict.state.rawValue)", "task \(task.id)", by: nil))
+            try enqueueWebhookEvent(verdict.state, of: task.id, in: project.id, at: at)
+        }
+        return verdict.state
+    }
+}

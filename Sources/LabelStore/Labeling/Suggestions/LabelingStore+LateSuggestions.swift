@@ -1,0 +1,56 @@
+package import QuorumCore
+
+/// The suggestion for a task that was leased before a model had answered it.
+package struct LateSuggestion: Sendable {
+    package let suggestion: Suggestion?
+    /// Whether a run may still write one.
+    package let isPending: Bool
+}
+
+extension LabelingStore {
+    /// Gives a live assignment the prediction that has arrived since it was served, unless its task is held out.
+    ///
+    /// Serving does not do this by itself, because only the client knows whether the annotator will still see it.
+    package func claimSuggestion(
+        for id: AssignmentID, by annotator: UserID
+    ) async throws(StoreError) -> LateSuggestion {
+        try await write { (db) throws(StoreError) in
+            let settings = try db.lockAnnotator(annotator, ofAssignment: id)
+            let locked = try db.lockAssignment(id, of: annotator)
+            guard locked.state == .live, settings.seesPredictions, !settings.isPaused else {
+                return LateSuggestion(suggestion: nil, isPending: false)
+            }
+            if try db.mayGetSuggestion(id) {
+                guard let draw = try db.drawHoldout(of: locked.task, for: settings) else {
+                    return LateSuggestion(suggestion: nil, isPending: try db.isQueuedForModel(locked.task))
+                }
+                try db.run(
+                    "UPDATE assignment SET prediction = $2, withheld = $3, holdout = $4 WHERE id = $1", id, draw.shown,
+                    draw.withheld, draw.share)
+            }
+            return LateSuggestion(suggestion: try db.suggestion(with: id), isPending: false)
+        }
+    }
+}
+
+extension LabelingStore.Transaction {
+    /// Whether an assignment had no prediction to show or withhold, in a project that has a model.
+    func mayGetSuggestion(_ assignment: AssignmentID) throws(StoreError) -> Bool {
+        try first(
+            """
+            SELECT 1 FROM assignment a JOIN model m ON m.project = a.project
+            WHERE a.id = $1 AND a.prediction IS NULL AND a.withheld IS NULL
+            """, assignment) != nil
+    }
+
+    /// Whether an unfinished run covers the task and has no outcome for it yet.
+    fileprivate func isQueuedForModel(_ task: LockedTask) throws(StoreError) -> Bool {
+        try first(
+            """
+            SELECT 1 FROM model_run r
+            WHERE r.project = $1 AND r.state IN ('queued', 'running') AND r.first_task <= $2 AND NOT EXISTS (
+                SELECT 1 FROM model_task m WHERE m.task = $2 AND m.model = r.model AND m.outcome <> 'sent')
+            LIMIT 1
+            """, task.project, task.id) != nil
+    }
+}

@@ -1,0 +1,49 @@
+package import QuorumCore
+
+/// The prediction that an annotator's answer is prefilled with.
+package struct Suggestion: Sendable, Hashable {
+    package let label: String
+    /// Empty unless the model gave a confidence for each word.
+    package let words: [WordConfidence]
+}
+
+extension Suggestion: RowRecord {
+    /// Columns of `prediction p`.
+    static let columns: ColumnList = "p.label, p.words"
+
+    init(row: inout Row) throws(StoreError) {
+        try self.init(label: row.next(), words: [WordConfidence](stored: row.next()))
+    }
+}
+
+extension [WordConfidence] {
+    /// The value of `prediction.words`.
+    var stored: String? {
+        isEmpty ? nil : "[" + map { "[\($0.start),\($0.end),\($0.confidence)]" }.joined(separator: ",") + "]"
+    }
+
+    fileprivate init(stored text: String?) {
+        self = (text.flatMap(JSONTree.init)?.elements ?? []).compactMap { word in
+            guard let parts = word.elements, parts.count == 3, let start = parts[0].integer, let end = parts[1].integer,
+                let confidence = parts[2].numeral.flatMap(Double.init)
+            else { return nil }
+            return WordConfidence(start: start, end: end, confidence: confidence)
+        }
+    }
+}
+
+extension LabelingStore.Transaction {
+    func lastPrediction(of task: TaskID) throws(StoreError) -> Prediction? {
+        try first(
+            "SELECT \(Prediction.columns) FROM prediction p WHERE p.task = $1 ORDER BY p.id DESC LIMIT 1", task
+        )?.decode(Prediction.self)
+    }
+
+    /// Returns the prediction that an assignment's answer is prefilled with.
+    func suggestion(with assignment: AssignmentID) throws(StoreError) -> Suggestion? {
+        try first(
+            "SELECT \(Suggestion.columns) FROM assignment a JOIN prediction p ON p.id = a.prediction WHERE a.id = $1",
+            assignment
+        )?.decode(Suggestion.self)
+    }
+}

@@ -1,0 +1,211 @@
+internal import Consensus
+internal import QuorumCore
+
+/// The number of tasks decided per batch.
+private let batchSize = 512
+
+extension TaskDeciding {
+    /// Recomputes the state and label of tasks from their answers, adjudications and project settings (see
+    /// `TaskVerdict`).
+    ///
+    /// Call this after changing any of those inputs. An existing label is kept, so delete it first if its basis was
+    /// undone. `submit` applies the same rule through a fast path.
+    ///
+    /// - Parameters:
+    ///   - tasks: The locked tasks, as they were before the change.
+    ///   - project: The project, read after the tasks were locked.
+    ///   - actor: The user who caused the change, or nil if it results from annotators' answers.
+    ///   - detail: Context for the audit events.
+    /// - Returns: The new state of every task.
+    @discardableResult
+    func decide(
+        _ tasks: some Sequence<LockedTask>, in project: Project, by actor: UserID? = nil, detail: String = "",
+        events: inout [AuditEntry], at: Timestamp
+    ) throws(StoreError) -> [TaskID: TaskState] {
+        let previousStates = Dictionary(tasks.map { ($0.id, $0.state) }, uniquingKeysWith: { first, _ in first })
+        let ids = previousStates.keys.sorted()
+        var states: [TaskID: TaskState] = [:]
+        for start in stride(from: 0, to: ids.count, by: batchSize) {
+            let ids = Array(ids[start..<min(start + batchSize, ids.count)])
+            let current = try lockTasks(ids)
+            let records = try records(of: current, in: project.id)
+            for id in ids {
+                guard let task = current[id], let record = records[id] else { continue }
+                let state = try decide(task, by: record, in: project, at: at)
+                states[id] = state
+                guard state != previousStates[id], !task.isGold else { continue }
+                events.append(AuditEntry("task.\(state.rawValue)", "task \(id)", detail: detail, by: actor))
+                try enqueueWebhookEvent(state, of: id, in: project.id, at: at)
+            }
+        }
+        return states
+    }
+
+    private func decide(
+        _ task: LockedTask, by record: TaskRecord, in project: Project, at: Timestamp
+    ) throws(StoreError) -> TaskState {
+        var counters = task.counters
+        // Answers to a gold task are not votes.
+        if !task.isGold { counters.answers = record.history.answers.count }
+        // `retainedState` is set for a task that is already settled or discarded, and stays so.
+        if record.history.retainedState == nil {
+            let allowed = min(project.policy.max + record.extraAnswers, QuorumPolicy.answerLimit)
+            // Leave room for all existing answers and active leases.
+            counters.maxAnswers = max(allowed, counters.answers + counters.leases)
+        }
+        counters.maxAnswers = max(counters.maxAnswers, counters.answers)
+        let verdict = TaskVerdict(
+            record.history, policy: try project.policy(allowing: counters.maxAnswers),
+            experts: project.adjudication.experts)
+        counters.state = verdict.state
+        counters.wanted = verdict.wanted
+        try endLeases(of: task.id, &counters)
+        try set(task, to: counters, requeues: true)
+        try insertLabel(verdict.label, of: task.id, at: at)
+        return verdict.state
+    }
+
+    /// Expires the remaining leases of a settled or discarded task.
+    func endLeases(of task: TaskID, _ counters: inout TaskCounters) throws(StoreError) {
+        guard counters.leases > 0, counters.state == .settled || counters.state == .discarded else { return }
+        try run("UPDATE assignment SET state = 'expired' WHERE task = $1 AND state = 'live'", task)
+        counters.leases = 0
+    }
+
+    func insertLabel(_ label: TaskVerdict.Label?, of task: TaskID, at: Timestamp) throws(StoreError) {
+        guard let label else { return }
+        try run(
+            """
+            INSERT INTO consensus (task, label, answer_key, support, votes, method, decided_at)
+            VALUES ($1, $2, $3, $4, $5, $6, $7)
+            """, task, label.text, label.key, label.support, label.votes, label.method, at)
+    }
+
+    /// Returns the answers that are not set aside, oldest first.
+    func countedAnswers(to task: TaskID) throws(StoreError) -> [(answer: String, key: String)] {
+        var answers: [(answer: String, key: String)] = []
+        for row in try all(
+            "SELECT answer, answer_key FROM annotation WHERE task = $1 AND pause IS NULL ORDER BY id", task)
+        {
+            answers.append(try row.decode(String.self, String.self))
+        }
+        return answers
+    }
+}
+
+/// The stored inputs for deciding a task.
+private struct TaskRecord {
+    var history = TaskHistory()
+    /// The number of extra answers that experts have requested.
+    var extraAnswers = 0
+}
+
+extension TaskDeciding {
+    /// Sets aside the answers of paused annotators and restores those of resumed ones.
+    private func setAsideAnswersOfPaused(to tasks: [TaskID], in project: ProjectID) throws(StoreError) {
+        guard try first("SELECT 1 FROM pause WHERE project = $1 LIMIT 1", project) != nil else { return }
+        let pause = """
+            (SELECT z.id FROM pause z
+             WHERE z.project = $1 AND z.annotator = annotation.annotator AND z.lifted_at IS NULL)
+            """
+        for task in tasks {
+            try run(
+                """
+                UPDATE annotation SET pause = \(pause) WHERE task = $2 AND COALESCE(pause, 0) <> COALESCE(\(pause), 0)
+                """, project, task)
+        }
+    }
+
+    /// Loads the inputs for deciding the tasks. This also writes: it updates which answers to undecided tasks are set
+    /// aside because their annotator is paused.
+    private func records(
+        of tasks: [TaskID: LockedTask], in project: ProjectID
+    ) throws(StoreError) -> [TaskID: TaskRecord] {
+        let ids = tasks.keys.sorted()
+        var records: [TaskID: TaskRecord] = [:]
+        for (id, task) in tasks {
+            records[id] = TaskRecord()
+            if task.state == .discarded { records[id]?.history.retainedState = .discarded }
+        }
+        for row in try query(ids, after: [], { "SELECT task FROM consensus WHERE task IN \($0)" }) {
+            records[try row.decode(TaskID.self)]?.history.retainedState = .settled
+        }
+        // A task whose cut was moved stays discarded and without a label, whatever is undone later.
+        for id in try replacedTasks(among: ids) {
+            try run("DELETE FROM consensus WHERE task = $1", id)
+            records[id]?.history.retainedState = .discarded
+        }
+        let undecided = ids.filter { records[$0]?.history.retainedState == nil }
+        try setAsideAnswersOfPaused(to: undecided.filter { tasks[$0]?.isGold == false }, in: project)
+        for row in try query(
+            ids, after: [],
+            {
+                """
+                SELECT a.task, a.answer, a.answer_key FROM annotation a
+                WHERE a.task IN \($0) AND a.pause IS NULL ORDER BY a.id
+                """
+            })
+        {
+            let (task, answer, key) = try row.decode(TaskID.self, String.self, String.self)
+            records[task]?.history.answers.append((answer, key))
+        }
+        try readDecisions(of: undecided, into: &records)
+        for row in try query(
+            undecided, after: [],
+            {
+                """
+                SELECT t.id FROM task t JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source
+                WHERE t.id IN \($0) AND NOT \(VersionExample.hasContent)
+                """
+            })
+        {
+            records[try row.decode(TaskID.self)]?.history.hasContent = false
+        }
+        for id in undecided where tasks[id]?.isGold == true {
+            let gold = try one("SELECT answer, answer_key FROM gold WHERE task = $1 ORDER BY id DESC LIMIT 1", id)
+            records[id]?.history.gold = try gold.decode(String.self, String.self)
+        }
+        return records
+    }
+
+    /// Adds the adjudications that are not undone to `records`.
+    private func readDecisions(
+        of tasks: [TaskID], into records: inout [TaskID: TaskRecord]
+    ) throws(StoreError) {
+        for row in try query(
+            tasks, after: [],
+            {
+                """
+                SELECT o.task, \(StoredDecision.columns) FROM adjudication o
+                WHERE o.task IN \($0) AND o.undone_at IS NULL ORDER BY o.id
+                """
+            })
+        {
+            let (task, decision) = try row.decode(TaskID.self, StoredDecision.self)
+            switch decision.action {
+            case .moreVotes: records[task]?.extraAnswers += decision.votes
+            case .discard: records[task]?.history.decisions.append(.discard)
+            case .decide: records[task]?.history.decisions.append(.label(decision.label, key: decision.key))
+            }
+        }
+    }
+}
+
+/// The parts of an adjudication that affect a task's verdict. Fields that do not apply to the action are empty or zero.
+private struct StoredDecision {
+    let action: Adjudication.Action
+    let label: String
+    let key: String
+    let votes: Int
+}
+
+extension StoredDecision: RowRecord {
+    /// Columns of `adjudication o`.
+    static let columns: ColumnList = """
+        o.action, COALESCE(o.label, ''), COALESCE(o.answer_key, ''), COALESCE(o.votes, 0)
+        """
+
+    init(row: inout Row) throws(StoreError) {
+        try self.init(action: row.next(), label: row.next(), key: row.next(), votes: row.next())
+    }
+}

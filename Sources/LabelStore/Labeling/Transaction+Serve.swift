@@ -1,0 +1,110 @@
+internal import QuorumCore
+
+extension LabelingStore.Transaction {
+    /// Extends the annotator's leases, assigns new tasks up to the number that they may hold, and returns all of them.
+    ///
+    /// - Parameter waits: Whether to wait for a locked task if no other is available.
+    func serve(
+        _ annotator: LockedAnnotator, _ options: ServeOptions, waits: Bool, events: inout [AuditEntry], at: Timestamp
+    ) throws(StoreError) -> [ServedTask] {
+        guard !annotator.isPaused else { return [] }
+        let expiresAt = at.advanced(by: options.lease)
+        var held = try heldAssignments(of: annotator, until: expiresAt, events: &events, at: at)
+        var released = try reclaimReleasedTasks(of: annotator, at: at)[...]
+        let limit = try fairShare(of: annotator, holding: held.count, requested: options.taskCount)
+        for slot in 0..<limit where held.count < limit {
+            guard !held.contains(where: { $0.slot == slot }) else { continue }
+            var task = released.popFirst()
+            if task == nil { task = try nextTask(for: annotator, waits: waits && held.isEmpty, at: at) }
+            guard let task else { break }
+            held.append((try assign(task, to: annotator, slot: slot, until: expiresAt, at: at), slot))
+        }
+        let returns = try leasedReturns(of: annotator)
+        var served: [ServedTask] = []
+        for (assignment, _) in held.prefix(options.taskCount) {
+            served.append(try self.served(assignment, to: annotator, returned: returns[assignment.task]))
+        }
+        return served
+    }
+
+    /// Returns the returned answers whose tasks the annotator holds.
+    func leasedReturns(of annotator: LockedAnnotator) throws(StoreError) -> [TaskID: AnswerReturn] {
+        try all(
+            "SELECT r.task, \(AnswerReturn.columns) \(AnswerReturn.pending) AND s.state = 'live'", annotator.project,
+            annotator.id
+        ).decodeDictionary()
+    }
+
+    /// Extends and returns the annotator's assignments: those that came back to them, then the others, oldest first.
+    /// Those whose task is no longer open are released.
+    private func heldAssignments(
+        of annotator: LockedAnnotator, until expiresAt: Timestamp, events: inout [AuditEntry], at: Timestamp
+    ) throws(StoreError) -> [(assignment: Assignment, slot: Int?)] {
+        // `place` is the lease slot. Gold tasks are stored as settled but can always be answered.
+        let rows = try all(
+            """
+            SELECT a.id, a.task, a.place, CASE WHEN t.gold = 1 THEN 'open' ELSE t.state END
+            FROM assignment a JOIN task t ON t.id = a.task
+            WHERE a.project = $1 AND a.annotator = $2 AND a.state = 'live'
+            ORDER BY a.place IS NOT NULL, a.created_at, a.id
+            """, annotator.project, annotator.id)
+        guard !rows.isEmpty else { return [] }
+        try extendLeases(of: annotator.id, in: annotator.project, until: expiresAt)
+        var held: [(assignment: Assignment, slot: Int?)] = []
+        for row in rows {
+            let (id, task, slot, state) = try row.decode(AssignmentID.self, TaskID.self, Int?.self, TaskState.self)
+            if state == .open {
+                held.append((Assignment(id: id, task: task, annotator: annotator.id, expiresAt: expiresAt), slot))
+            } else {
+                let locked = try lockAssignment(id, of: annotator.id)
+                guard locked.state == .live else { continue }
+                try set(locked.assignment.id, to: .expired)
+                try releaseLease(locked.task, requeues: true, events: &events, at: at)
+            }
+        }
+        return held
+    }
+
+    private func assign(
+        _ task: LockedTask, to annotator: LockedAnnotator, slot: Int, until expiresAt: Timestamp, at: Timestamp
+    ) throws(StoreError) -> Assignment {
+        let draw = try drawHoldout(of: task, for: annotator)
+        let id: AssignmentID = try one(
+            """
+            INSERT INTO assignment (project, task, annotator, state, created_at, expires_at, place, prediction,
+                withheld, holdout)
+            VALUES ($1, $2, $3, 'live', $4, $5, $6, $7, $8, $9)
+            ON CONFLICT (task, annotator) DO UPDATE SET state = 'live', created_at = excluded.created_at,
+                expires_at = excluded.expires_at, place = excluded.place, prediction = excluded.prediction,
+                withheld = excluded.withheld, holdout = excluded.holdout
+            RETURNING id
+            """, annotator.project, task.id, annotator.id, at, expiresAt, slot, draw?.shown, draw?.withheld,
+            draw?.share
+        ).decode()
+        // Any number of annotators may hold a gold task, so its leases are not counted.
+        guard !task.isGold else {
+            return Assignment(id: id, task: task.id, annotator: annotator.id, expiresAt: expiresAt)
+        }
+        var counters = task.counters
+        counters.leases += 1
+        try set(task, to: counters)
+        return Assignment(id: id, task: task.id, annotator: annotator.id, expiresAt: expiresAt)
+    }
+
+    private func served(
+        _ assignment: Assignment, to annotator: LockedAnnotator, returned: AnswerReturn?
+    ) throws(StoreError) -> ServedTask {
+        let row = try one(
+            """
+            SELECT \(LabelingTask.columns), \(Chunk.columns), \(Source.columns)
+            FROM task t JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source WHERE t.id = $1
+            """, assignment.task)
+        let (task, chunk, source) = try row.decode(LabelingTask.self, Chunk.self, Source.self)
+        let suggestion = try annotator.seesPredictions ? self.suggestion(with: assignment.id) : nil
+        let isWithoutSuggestion = annotator.seesPredictions && suggestion == nil
+        return ServedTask(
+            assignment: assignment, kind: annotator.kind, task: task, chunk: chunk, source: source,
+            suggestion: suggestion, mayGetSuggestion: try isWithoutSuggestion ? mayGetSuggestion(assignment.id) : false,
+            returned: returned)
+    }
+}

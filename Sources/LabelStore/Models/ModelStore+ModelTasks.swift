@@ -1,0 +1,195 @@
+internal import Consensus
+package import QuorumCore
+
+/// A waiting task that a model has not answered yet.
+package struct UnpredictedTask: Sendable {
+    package let id: TaskID
+    package let chunk: Chunk
+    package let language: String?
+}
+
+/// What became of a task that was sent to a model.
+package enum ModelTaskOutcome: Sendable {
+    case predicted(label: String, score: Double?, words: [WordConfidence])
+    case empty
+    case failed(ModelProblem)
+}
+
+extension LabelingTask {
+    /// Conditions on `task t`, each with its own index. Gold tasks are included, or their lack of a suggestion would
+    /// give them away.
+    fileprivate static let waysToWait = ["t.state = 'open' AND t.discarded = 0", "t.gold = 1"]
+    static let awaitsAnswers = "(\(waysToWait.joined(separator: " OR ")))"
+
+    /// SQL for the tasks of project `$1` after `$2` that model `$3` has neither been sent nor predicted.
+    fileprivate static func unpredicted(and condition: String) -> String {
+        """
+        FROM task t CROSS JOIN chunk c CROSS JOIN source s
+        WHERE t.project = $1 AND \(condition) AND t.id > $2 AND c.id = t.chunk AND s.id = c.source
+            AND (c.text IS NOT NULL OR s.media_erased_at IS NULL)
+            AND NOT EXISTS (SELECT 1 FROM model_task m WHERE m.task = t.id AND m.model = $3)
+            AND NOT EXISTS (SELECT 1 FROM prediction p WHERE p.task = t.id AND p.model = $3)
+        """
+    }
+}
+
+extension ModelStore {
+    package func countUnpredictedTasks(
+        in project: ProjectID, by model: String, after: TaskID
+    ) async throws(StoreError) -> Int {
+        try await read { (db) throws(StoreError) in
+            try LabelingTask.waysToWait.map { (condition) throws(StoreError) in
+                try db.one("SELECT COUNT(*) \(LabelingTask.unpredicted(and: condition))", project, after, model)
+                    .decode(Int.self)
+            }.reduce(0, +)
+        }
+    }
+
+    /// Returns a page of the waiting tasks that a model has not answered, by ID.
+    package func unpredictedTasks(
+        in project: ProjectID, by model: String, after: TaskID, limit: Int
+    ) async throws(StoreError) -> [UnpredictedTask] {
+        try await read { (db) throws(StoreError) in
+            var tasks: [UnpredictedTask] = []
+            for condition in LabelingTask.waysToWait {
+                tasks += try db.all(
+                    """
+                    SELECT t.id, \(Chunk.columns), s.language \(LabelingTask.unpredicted(and: condition))
+                    ORDER BY t.id LIMIT $4
+                    """, project, after, model, limit
+                ).decodeAll { (row) throws(StoreError) in
+                    try UnpredictedTask(id: row.next(), chunk: row.next(), language: row.next())
+                }
+            }
+            return Array(tasks.sorted { $0.id < $1.id }.prefix(limit))
+        }
+    }
+
+    /// Records that tasks are about to be sent, and adds the request's estimate to the run.
+    ///
+    /// - Returns: The tasks that no longer wait. Unless it is empty, nothing was recorded.
+    /// - Throws: `.stale` if the claim is no longer valid, or if the project's possible answers have changed.
+    package func willSend(
+        _ tasks: [TaskID], to model: String, charging estimate: ModelUsage, under claim: ModelRunClaim
+    ) async throws(StoreError) -> Set<TaskID> {
+        try await write { (db) throws(StoreError) in
+            // Lock order: project, tasks, run. Predictions among outdated labels would be paid for in vain.
+            guard try db.isValid(claim), try db.lockProjectSettings(claim.run.project).answers == claim.project.answers
+            else { throw StoreError(.stale, "Run \(claim.run.id) has been stopped.") }
+            let waiting = try db.query(tasks, after: []) {
+                "SELECT t.id FROM task t WHERE t.id IN \($0) AND \(LabelingTask.awaitsAnswers) \(db.dialect.forKeyShare)"
+            }.decodeAll(TaskID.self)
+            let obsolete = Set(tasks).subtracting(waiting)
+            guard obsolete.isEmpty else { return obsolete }
+            try db.insert(
+                tasks.map { [$0.sql, model.sql, claim.run.project.sql, claim.run.id.sql, "sent".sql] },
+                into: "model_task", ["task", "model", "project", "run", "outcome"])
+            try db.charge(estimate, to: claim)
+            return []
+        }
+    }
+
+    /// Stores a response. That works even if the claim has ended, because the response is paid for. Repeating
+    /// the call changes nothing.
+    ///
+    /// - Parameters:
+    ///   - outcomes: One for each task, or nil if the tasks are still to be sent.
+    ///   - correction: What the request used, minus its estimate.
+    package func didSend(
+        _ tasks: [TaskID], to model: String, outcomes: [ModelTaskOutcome]?, correction: ModelUsage,
+        under claim: ModelRunClaim, at: Timestamp
+    ) async throws(StoreError) {
+        try await write { (db) throws(StoreError) in
+            // Lock order: project, tasks, run.
+            let project = try db.lockProjectSettings(claim.run.project)
+            _ = try db.lockTasks(tasks)
+            // Tasks are missing here if they were erased, or if another worker has given up on them.
+            let sentTasks = try db.query(tasks, after: [model, claim.run.id]) {
+                "DELETE FROM model_task WHERE model = $1 AND run = $2 AND outcome = 'sent' AND task IN \($0) RETURNING task"
+            }.decodeAll(TaskID.self)
+            guard !sentTasks.isEmpty else { return }
+            if let outcomes {
+                let answered = zip(tasks, outcomes).filter { task, _ in sentTasks.contains(task) }
+                try db.record(answered, of: model, run: claim.run.id, in: project, at: at)
+            }
+            try db.charge(correction, to: claim)
+        }
+    }
+
+    /// Returns the audio of a task while it is being sent under the token, and otherwise nil.
+    package func audio(of task: TaskID, forModelWith tokenHash: String) async throws(StoreError) -> AudioSpan? {
+        try await read { (db) throws(StoreError) in
+            let content = try db.first(
+                """
+                SELECT \(ChunkContent.columns) FROM model_task m JOIN model_run r ON r.id = m.run
+                JOIN task t ON t.id = m.task JOIN chunk c ON c.id = t.chunk
+                WHERE m.task = $1 AND m.outcome = 'sent' AND r.audio_token_hash = $2
+                """, task, tokenHash)?.decode(ChunkContent.self)
+            return if case .audio(let span) = content { span } else { nil }
+        }
+    }
+}
+
+extension ModelStore.Transaction {
+    fileprivate func charge(_ usage: ModelUsage, to claim: ModelRunClaim) throws(StoreError) {
+        guard usage != .zero else { return }
+        try run(
+            """
+            UPDATE model_run SET requests = requests + $2, audio_seconds = audio_seconds + $3,
+                input_tokens = input_tokens + $4, output_tokens = output_tokens + $5, cost = cost + $6
+            WHERE id = $1
+            """, claim.run.id, usage.requests, usage.audioSeconds, usage.inputTokens, usage.outputTokens,
+            claim.model.settings.prices.cost(of: usage))
+    }
+
+    fileprivate func record(
+        _ outcomes: [(TaskID, ModelTaskOutcome)], of model: String, run id: ModelRunID, in project: Project,
+        at: Timestamp
+    ) throws(StoreError) {
+        var items: [ValidatedItem] = []
+        var rows: [[SQLValue]] = []
+        var failed = 0
+        for (task, outcome) in outcomes {
+            var (name, problem): (String, ModelProblem?) = ("empty", nil)
+            switch outcome {
+            case .empty: break
+            case .failed(let reason): problem = reason
+            case .predicted(let label, let score, let words):
+                // This is the model's best answer, so a score below chance does not mean that it is sure of another.
+                let choices = project.answers.choices
+                let uncertainty = score.map {
+                    PredictionUncertainty(score: max($0, 1 / Double(choices)), among: choices)
+                }
+                let prediction = NewPrediction(
+                    model: model, label: label, score: score, uncertainty: uncertainty, words: words)
+                do throws(StoreError) {
+                    // The project's labels may have changed since the request was made.
+                    var seenItems = SeenItems()
+                    let item = ImportedItem(row: 0, reference: .task(task), content: nil, predictions: [prediction])
+                    try _ = label.sql.validated()
+                    items += try validated([item], in: project, &seenItems)
+                    name = "predicted"
+                } catch {
+                    guard error.code == .invalid else { throw error }
+                    problem = ModelProblem(.invalidResponse, detail: error.message)
+                }
+            }
+            if problem != nil { (name, failed) = ("failed", failed + 1) }
+            rows.append([
+                task.sql, model.sql, project.id.sql, id.sql, name.sql, (problem?.code.rawValue).sql,
+                (problem?.status).sql, (problem?.detail).sql,
+            ])
+        }
+        var counts = ImportCounts()
+        try addPredictions(of: items, in: project, &counts, at: at)
+        try insert(
+            rows, into: "model_task",
+            ["task", "model", "project", "run", "outcome", "problem", "problem_status", "problem_detail"])
+        try run(
+            """
+            UPDATE model_run SET predicted = predicted + $2, empty = empty + $3, failed = failed + $4 WHERE id = $1
+            """, id, items.count, rows.count - items.count - failed, failed)
+        // A response that was already on its way does not end the wait that another request was told to keep.
+        try run("UPDATE model_run SET \(ModelRun.noProblem) WHERE id = $1 AND retry_at <= $2", id, at)
+    }
+}

@@ -1,0 +1,69 @@
+package import QuorumCore
+
+extension ModelStore {
+    package func model(of project: ProjectID) async throws(StoreError) -> ConnectedModel? {
+        try await read { (db) throws(StoreError) in try db.model(of: project) }
+    }
+
+    /// Connects a model or replaces its settings. Unfinished runs go on with the new ones.
+    ///
+    /// A project's first model also turns on prefilling, since its predictions would otherwise reach nobody, and
+    /// holds out a tenth of the tasks to measure their effect.
+    ///
+    /// - Throws: `.stale` unless the project's model is still `previous`.
+    package func connect(
+        _ model: ConnectedModel, replacing previous: ConnectedModel?, to project: ProjectID, by manager: UserID,
+        at: Timestamp
+    ) async throws(StoreError) {
+        try await write { (db) throws(StoreError) in
+            try db.lockProject(project)
+            guard try db.model(of: project) == previous else { throw .staleModel }
+            guard model != previous else { return }
+            try db.run("DELETE FROM model WHERE project = $1", project)
+            let values = [project] + model.values
+            let placeholders = values.indices.map { "$\($0 + 1)" }.joined(separator: ", ")
+            _ = try db.execute(
+                "INSERT INTO model (project, \(ConnectedModel.columns)) VALUES (\(placeholders))", values)
+            // This ends the worker's claim, so the run is claimed again with the new settings.
+            try db.run(
+                "UPDATE model_run SET attempt = attempt + 1 WHERE project = $1 AND state IN ('queued', 'running')",
+                project)
+            if previous == nil, try db.first("SELECT 1 FROM model_run WHERE project = $1 LIMIT 1", project) == nil {
+                try db.run("UPDATE project SET prefill = 1 WHERE id = $1", project)
+                try db.run("UPDATE project SET holdout = 0.1 WHERE id = $1 AND holdout = 0", project)
+            }
+            let settings = model.settings
+            try db.audit(
+                previous == nil ? "model.connected" : "model.changed", "project \(project)",
+                detail: "\(settings.api.rawValue) \(settings.predictionName()) at \(settings.url.withoutUserInfo)",
+                by: manager, at: at)
+        }
+    }
+
+    /// Removes a project's model with its key, and cancels its runs. Predictions stay.
+    package func disconnectModel(of project: ProjectID, by manager: UserID, at: Timestamp) async throws(StoreError) {
+        try await write { (db) throws(StoreError) in
+            try db.lockProject(project)
+            guard try db.run("DELETE FROM model WHERE project = $1", project) == 1 else { throw .noModel }
+            try db.run(
+                """
+                UPDATE model_run SET \(ModelRun.cancellation)
+                WHERE project = $1 AND state IN ('queued', 'running')
+                """, project, at)
+            try db.audit("model.disconnected", "project \(project)", by: manager, at: at)
+        }
+    }
+}
+
+extension StoreError {
+    static var noModel: StoreError { StoreError(.notFound, "The project has no model; connect one first.") }
+    package static var staleModel: StoreError {
+        StoreError(.stale, "Someone else changed the settings in the meantime; reload and try again.")
+    }
+}
+
+extension ModelStore.Transaction {
+    func model(of project: ProjectID) throws(StoreError) -> ConnectedModel? {
+        try first("SELECT \(ConnectedModel.columns) FROM model WHERE project = $1", project)?.decode()
+    }
+}

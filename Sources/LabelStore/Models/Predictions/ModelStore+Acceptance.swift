@@ -1,0 +1,210 @@
+internal import Consensus
+package import QuorumCore
+
+/// The number of tasks per transaction.
+private let pageSize = 2000
+
+extension ModelStore {
+    /// Accepts a model's confident predictions as labels for unstarted tasks. A random sample is left for annotators as
+    /// a spot check.
+    ///
+    /// Only the model's latest prediction for a task counts, and a sampled task is never accepted later. The work is
+    /// done in batches; after an interruption, call it again for the remaining tasks.
+    ///
+    /// - Returns: The acceptance with its counts, which are lower if it was undone in the meantime.
+    package func accept(
+        _ rule: AcceptanceRule, in project: ProjectID, by manager: UserID, at: Timestamp
+    ) async throws(StoreError) -> Acceptance {
+        let id = try await write { (db) throws(StoreError) -> AcceptanceID in
+            _ = try db.project(project)
+            let id: AcceptanceID = try db.one(
+                """
+                INSERT INTO acceptance (project, model, threshold, checked_share, seed, manager, created_at)
+                VALUES ($1, $2, $3, $4, $5, $6, $7) RETURNING id
+                """, project, rule.model, rule.threshold, rule.checkedShare, String(rule.seed), manager, at
+            ).decode()
+            try db.audit(
+                "predictions.accepted", "project \(project)",
+                detail: "acceptance \(id) from \(rule.threshold), \(rule.checkedShare) checked", by: manager, at: at)
+            return id
+        }
+        var cursor: TaskID? = TaskID(0)
+        while let lastTask = cursor {
+            cursor = try await write { (db) throws(StoreError) in
+                try db.acceptPage(of: id, rule, in: project, after: lastTask, at: at)
+            }
+        }
+        return try await acceptance(id, in: project)
+    }
+
+    /// Removes the labels of an acceptance and reopens their tasks.
+    ///
+    /// Answers received in the meantime count, and frozen versions are not affected. The work is done in batches; after
+    /// an interruption, call it again for the remaining tasks.
+    ///
+    /// - Throws: `.notFound`, or `.conflict` if it is already fully undone.
+    package func undoAcceptance(
+        _ id: AcceptanceID, in project: ProjectID, by manager: UserID, at: Timestamp
+    ) async throws(StoreError) -> Acceptance {
+        let before = try await acceptance(id, in: project)
+        guard before.undoneAt == nil || before.accepted > 0 else {
+            throw StoreError(.conflict, "These labels have already been undone.")
+        }
+        // Mark it as undone first, which stops an acceptance that is still running.
+        try await write { (db) throws(StoreError) in
+            guard
+                try db.run(
+                    "UPDATE acceptance SET undone_at = $2, undone_by = $3 WHERE id = $1 AND undone_at IS NULL", id, at,
+                    manager) == 1
+            else { return }
+            try db.audit("predictions.undone", "project \(project)", detail: "acceptance \(id)", by: manager, at: at)
+        }
+        var cursor: TaskID? = TaskID(0)
+        while let lastTask = cursor {
+            cursor = try await write { (db) throws(StoreError) in
+                try db.undoPage(of: id, in: project, after: lastTask, at: at)
+            }
+        }
+        return try await acceptance(id, in: project)
+    }
+
+    /// Returns the project's acceptances, newest first.
+    package func acceptances(in project: ProjectID) async throws(StoreError) -> [Acceptance] {
+        try await read { (db) throws(StoreError) in
+            let match = AnswerMatch(try db.project(project).policy)
+            return try db.acceptances("x.project = $1 ORDER BY x.id DESC", [project], by: match)
+        }
+    }
+
+    private func acceptance(_ id: AcceptanceID, in project: ProjectID) async throws(StoreError) -> Acceptance {
+        try await read { (db) throws(StoreError) in
+            let match = AnswerMatch(try db.project(project).policy)
+            guard let found = try db.acceptances("x.project = $1 AND x.id = $2", [project, id], by: match).first else {
+                throw StoreError(.notFound, "The project has no acceptance \(id).")
+            }
+            return found
+        }
+    }
+}
+
+extension ModelStore.Transaction {
+    /// Accepts or holds out the confident predictions for one page of unstarted tasks (`turn IS NULL`).
+    ///
+    /// - Returns: The last task processed, or nil after the last page or if the acceptance was undone.
+    fileprivate func acceptPage(
+        of id: AcceptanceID, _ rule: AcceptanceRule, in project: ProjectID, after: TaskID, at: Timestamp
+    ) throws(StoreError) -> TaskID? {
+        let undoneAt = try one("SELECT undone_at FROM acceptance WHERE id = $1 \(dialect.forUpdate)", id).decode(
+            Timestamp?.self)
+        guard undoneAt == nil else { return nil }
+        let rows = try all(
+            """
+            SELECT t.id, p.id, p.label, p.answer_key FROM task t JOIN prediction p ON p.task = t.id
+            WHERE t.project = $1 AND t.state = 'open' AND t.discarded = 0 AND t.id > $2
+                AND t.turn IS NULL AND t.answers = 0
+                AND p.model = $3 AND p.score >= $4
+                AND p.id = (SELECT MAX(q.id) FROM prediction q WHERE q.task = t.id AND q.model = $3)
+                AND NOT EXISTS (SELECT 1 FROM acceptance_task c WHERE c.task = t.id AND c.outcome = 'checked')
+            ORDER BY t.id LIMIT \(pageSize) \(dialect.forUpdate(of: "t"))
+            """, project, after, rule.model, rule.threshold)
+        var labels: [[SQLValue]] = []
+        var outcomes: [[SQLValue]] = []
+        var lastTask: TaskID?
+        for row in rows {
+            let (task, prediction, label, key) = try row.decode(
+                TaskID.self, PredictionID.self, String.self, String.self)
+            lastTask = task
+            let isSpotChecked = rule.checks(task)
+            outcomes.append([id.sql, task.sql, prediction.sql, (isSpotChecked ? "checked" : "accepted").sql])
+            guard !isSpotChecked else { continue }
+            labels.append([
+                task.sql, label.sql, key.sql, 0.sql, 0.sql, ConsensusLabel.predicted.sql, at.sql,
+            ])
+            try run("UPDATE task SET state = 'settled', wanted = 0 WHERE id = $1", task)
+        }
+        try insert(outcomes, into: "acceptance_task", ["acceptance", "task", "prediction", "outcome"])
+        try insert(
+            labels, into: "consensus",
+            ["task", "label", "answer_key", "support", "votes", "method", "decided_at"])
+        return rows.count == pageSize ? lastTask : nil
+    }
+
+    /// - Returns: The last task processed, or nil after the last page.
+    fileprivate func undoPage(
+        of id: AcceptanceID, in project: ProjectID, after: TaskID, at: Timestamp
+    ) throws(StoreError) -> TaskID? {
+        let ids: [TaskID] = try all(
+            """
+            SELECT task FROM acceptance_task WHERE acceptance = $1 AND task > $2 AND outcome = 'accepted'
+            ORDER BY task LIMIT \(pageSize)
+            """, id, after
+        ).decodeAll()
+        let tasks = try lockTasks(ids)
+        var (started, fresh): ([LockedTask], [LockedTask]) = ([], [])
+        for task in ids.compactMap({ tasks[$0] }) {
+            try run("UPDATE acceptance_task SET outcome = 'undone' WHERE acceptance = $1 AND task = $2", id, task.id)
+            let removed = try run(
+                "DELETE FROM consensus WHERE task = $1 AND method = '\(ConsensusLabel.predicted)'", task.id)
+            guard removed == 1 else { continue }
+            if task.isStarted { started.append(task) } else { fresh.append(task) }
+        }
+        let project = try self.project(project)
+        var events: [AuditEntry] = []
+        try decide(started, in: project, events: &events, at: at)
+        // The single `predictions.undone` event covers the tasks that were never assigned.
+        var unloggedEvents: [AuditEntry] = []
+        try decide(fresh, in: project, events: &unloggedEvents, at: at)
+        try audit(events, at: at)
+        return ids.count == pageSize ? ids.last : nil
+    }
+
+    /// - Parameters:
+    ///   - condition: A `WHERE` clause on `acceptance x`, including any ordering.
+    ///   - match: Compares predictions with labels.
+    fileprivate func acceptances(
+        _ condition: String, _ arguments: [any SQLConvertible], by match: AnswerMatch
+    ) throws(StoreError) -> [Acceptance] {
+        try query("SELECT \(Acceptance.columns) FROM acceptance x WHERE \(condition)", arguments).decodeAll {
+            (row) throws(StoreError) in try Acceptance(row: &row, match: match, in: self)
+        }
+    }
+
+    /// Counts the spot-checked tasks that annotators have labeled, and how many of those labels match the prediction.
+    fileprivate func spotChecks(of id: AcceptanceID, by match: AnswerMatch) throws(StoreError) -> (
+        compared: Int, matched: Int
+    ) {
+        var (compared, matched) = (0, 0)
+        for row in try all(
+            """
+            SELECT p.answer_key, d.answer_key, COUNT(*) FROM acceptance_task c
+            JOIN consensus d ON d.task = c.task AND d.method <> '\(ConsensusLabel.gold)'
+            JOIN prediction p ON p.id = c.prediction
+            WHERE c.acceptance = $1 AND c.outcome = 'checked' GROUP BY p.answer_key, d.answer_key
+            """, id)
+        {
+            let (predicted, label, count) = try row.decode(String.self, String.self, Int.self)
+            compared += count
+            if match.matches(predicted, label: label) { matched += count }
+        }
+        return (compared, matched)
+    }
+}
+
+extension Acceptance {
+    /// Columns of `acceptance x`.
+    static let columns: ColumnList = """
+        x.id, x.model, x.threshold, x.checked_share, x.manager, x.created_at, x.undone_at, \
+        (SELECT COUNT(*) FROM acceptance_task c WHERE c.acceptance = x.id AND c.outcome = 'accepted'), \
+        (SELECT COUNT(*) FROM acceptance_task c WHERE c.acceptance = x.id AND c.outcome = 'checked')
+        """
+
+    /// Reads `columns` and fetches the results of the spot checks from `db`.
+    fileprivate init(row: inout Row, match: AnswerMatch, in db: ModelStore.Transaction) throws(StoreError) {
+        let id: AcceptanceID = try row.next()
+        let (compared, matched) = try db.spotChecks(of: id, by: match)
+        try self.init(
+            id: id, model: row.next(), threshold: row.next(), checkedShare: row.next(), manager: row.next(),
+            createdAt: row.next(), undoneAt: row.next(), accepted: row.next(), checked: row.next(), compared: compared,
+            matched: matched)
+    }
+}

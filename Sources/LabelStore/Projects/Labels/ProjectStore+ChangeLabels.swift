@@ -1,0 +1,149 @@
+internal import Consensus
+package import QuorumCore
+
+/// The number of tasks that are relabeled per transaction.
+private let batchSize = 500
+
+extension ProjectStore {
+    /// Changes the labels that can be chosen. After a rename or a merge, `relabelNextTasks(in:at:)` rewrites the stored
+    /// answers.
+    ///
+    /// - Throws: `.invalid` for an impossible change, or `.conflict` while an earlier one is being applied.
+    package func apply(
+        _ change: LabelChange, in id: ProjectID, by manager: UserID, at: Timestamp
+    ) async throws(StoreError) {
+        try await write { (db) throws(StoreError) in
+            try db.lockProject(id)
+            try db.requireNoRelabeling(in: id)
+            let before = try db.projectLabels(of: id)
+            let after = try before.applying(change, kind: db.project(id).kind, at: at)
+            guard after != before else { return }
+            try db.save(after, of: id, at: at)
+            if !change.successors.isEmpty {
+                try db.run(
+                    "INSERT INTO relabeling (project, manager, merges) VALUES ($1, $2, $3)", id, manager, change.merges)
+            }
+            let (action, detail) = change.auditEntry
+            try db.audit(action, "project \(id)", detail: detail, by: manager, at: at)
+        }
+    }
+
+    /// Returns the projects whose stored answers still use labels that were renamed or merged.
+    package func unfinishedRelabelings() async throws(StoreError) -> [ProjectID] {
+        try await read { (db) throws(StoreError) in
+            try db.all(
+                """
+                SELECT r.project FROM relabeling r JOIN project p ON p.id = r.project
+                WHERE r.finished_at IS NULL AND p.deleted_at IS NULL
+                """
+            ).decodeAll()
+        }
+    }
+
+    /// Rewrites the answers, decisions, predictions and labels of the next batch of tasks. After a merge, it also
+    /// decides these tasks anew. Frozen versions are not affected.
+    ///
+    /// - Returns: Whether more may be left.
+    package func relabelNextTasks(in id: ProjectID, at: Timestamp) async throws(StoreError) -> Bool {
+        try await write { (db) throws(StoreError) in
+            let project = try db.lockProjectSettings(id)
+            guard
+                let row = try db.first(
+                    """
+                    SELECT id, manager, merges, last_chunk FROM relabeling WHERE project = $1 AND finished_at IS NULL
+                    \(db.dialect.forUpdate)
+                    """, id)
+            else { return false }
+            let (relabeling, manager, merges, last) = try row.decode(Int64.self, UserID.self, Bool.self, Int64.self)
+            let successors = try db.projectLabels(of: id).successors
+            guard let range = try db.taskRange(in: id, after: last, limit: batchSize) else {
+                try db.relabelGroupActions(in: project, successors)
+                try db.run("UPDATE relabeling SET finished_at = $2 WHERE id = $1", relabeling, at)
+                return false
+            }
+            let tasks = try db.relabel(range, in: project, successors)
+            try db.run("UPDATE relabeling SET last_chunk = $2 WHERE id = $1", relabeling, range.last)
+            if merges { try db.decideMerged(tasks, in: project, by: manager, at: at) }
+            return true
+        }
+    }
+}
+
+extension ProjectReading {
+    func isRelabeling(_ project: ProjectID) throws(StoreError) -> Bool {
+        try first("SELECT 1 FROM relabeling WHERE project = $1 AND finished_at IS NULL", project) != nil
+    }
+
+    /// - Throws: `.conflict` while the stored answers are a mix of former and present labels.
+    func requireNoRelabeling(in project: ProjectID) throws(StoreError) {
+        guard try isRelabeling(project) else { return }
+        throw StoreError(
+            .conflict, "A change of labels is still being applied to the answers; try again when it is done.",
+            field: "labels")
+    }
+
+    func lastRelabeling(in project: ProjectID) throws(StoreError) -> Int64 {
+        try one("SELECT COALESCE(MAX(id), 0) FROM relabeling WHERE project = $1", project).decode()
+    }
+}
+
+extension ProjectStore.Transaction {
+    fileprivate func save(_ labels: ProjectLabels, of project: ProjectID, at: Timestamp) throws(StoreError) {
+        try run("DELETE FROM former_label WHERE project = $1", project)
+        try setLabels(labels.current, of: project)
+        let retired = labels.retired.map { [project.sql, $0.key.sql, String?.none.sql, $0.value.sql] }
+        let renamed = labels.successors.map { [project.sql, $0.key.sql, $0.value.sql, at.sql] }
+        try insert(retired + renamed, into: "former_label", ["project", "label", "successor", "since"])
+    }
+
+    /// - Returns: The locked tasks whose answers, decisions or label changed.
+    fileprivate func relabel(
+        _ range: TaskRange, in project: Project, _ successors: [String: String]
+    ) throws(StoreError) -> [LockedTask] {
+        // Locking all tasks waits for the answers that were validated against the former labels.
+        let tasks = try lockTasks(
+            query("SELECT t.id FROM task t WHERE \(TaskRange.condition)", range.arguments).decodeAll())
+        var changed: Set<TaskID> = []
+        for column in AnswerColumn.all {
+            for (answer, rows) in try rows(of: column, in: range) {
+                let renamed = project.kind.answerShape.replacingLabels(in: answer, by: successors)
+                guard renamed != answer else { continue }
+                try replace(answer, by: renamed, in: column, rows: rows.ids)
+                if column != .predictions { changed.formUnion(rows.tasks) }
+            }
+        }
+        return changed.sorted().compactMap { tasks[$0] }
+    }
+
+    /// A settled task stays settled: it keeps its merged label if its votes do not reach the present quorum.
+    fileprivate func decideMerged(
+        _ tasks: [LockedTask], in project: Project, by manager: UserID, at: Timestamp
+    ) throws(StoreError) {
+        var events: [AuditEntry] = []
+        let settled = tasks.filter { $0.state == .settled }.map(\.id)
+        for outcome in try mergeOutcomes(of: settled, in: project, successors: [:]) {
+            guard let label = outcome.label else { continue }
+            try run(
+                """
+                UPDATE consensus SET label = $2, answer_key = $3, support = $4, votes = $5, method = $6 WHERE task = $1
+                """, outcome.task, label.text, label.key, label.support, label.votes, label.method)
+            guard label.text != outcome.previousLabel else { continue }
+            events.append(AuditEntry("task.settled", "task \(outcome.task)", detail: "labels merged", by: manager))
+            try enqueueWebhookEvent(.settled, of: outcome.task, in: project.id, at: at)
+        }
+        for task in tasks where task.isGold { try gradeAnswers(to: task.id, in: project) }
+        let undecided = tasks.filter { !$0.isGold && ($0.state == .open || $0.state == .contested) }
+        try decide(undecided, in: project, by: manager, detail: "labels merged", events: &events, at: at)
+        try audit(events, at: at)
+    }
+
+    fileprivate func relabelGroupActions(in project: Project, _ successors: [String: String]) throws(StoreError) {
+        for row in try all("SELECT DISTINCT label FROM group_act WHERE project = $1 AND label IS NOT NULL", project.id)
+        {
+            let label: String = try row.decode()
+            let renamed = project.kind.answerShape.replacingLabels(in: label, by: successors)
+            guard renamed != label else { continue }
+            try run("UPDATE group_act SET label = $3 WHERE project = $1 AND label = $2", project.id, label, renamed)
+        }
+    }
+}

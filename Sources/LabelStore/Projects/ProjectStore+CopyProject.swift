@@ -1,0 +1,202 @@
+internal import Consensus
+package import QuorumCore
+
+/// The number of tasks that are copied per transaction.
+private let batchSize = 2000
+
+/// The tables that hold a project's other settings, with their columns besides `project`.
+private let settingTables: [(table: String, columns: ColumnList)] = [
+    ("retraining", "threshold"),
+    ("storage_rule", StorageRules.columns),
+    ("transcription_aid", "tags, speaker_tags, glossary, suggests_settled_words"),
+]
+
+/// What a copy of a project gets besides its settings, guidelines and labels.
+package struct CopyOptions: OptionSet, Sendable {
+    package static let members = CopyOptions(rawValue: 1)
+    /// The files and items, as new tasks without answers, predictions or gold answers.
+    package static let data = CopyOptions(rawValue: 2)
+
+    package let rawValue: Int
+
+    package init(rawValue: Int) {
+        self.rawValue = rawValue
+    }
+}
+
+extension ProjectStore {
+    /// Creates a project with the settings of another. The two are independent from then on.
+    ///
+    /// Uploads share their blobs. Recordings are queued to be chunked again, so that each project has its own audio
+    /// files to erase. The tasks of texts are added by `copyNextTasks(into:)`.
+    ///
+    /// - Throws: `.conflict` if the name is taken.
+    package func copyProject(
+        _ id: ProjectID, as name: String, with options: CopyOptions, by admin: UserID, at: Timestamp
+    ) async throws(StoreError) -> Project {
+        try await write { (db) throws(StoreError) in
+            // The locks keep erasures and retention from removing a blob before the copy refers to it.
+            let original = try db.lockProjectSettings(id)
+            _ = try db.storageRules(of: id, locking: true)
+            try db.archivalTime(of: id)
+            let copy = try db.insert(NewProject(original, named: name), by: admin, at: at)
+            for (table, columns) in settingTables { try db.copyRows(of: table, columns, from: id, to: copy) }
+            try db.run(
+                """
+                INSERT INTO spot_check_sample (project, share, seed, drawn_through)
+                SELECT CAST($2 AS BIGINT), share, \(db.dialect.random), 0 FROM spot_check_sample WHERE project = $1
+                """, id, copy)
+            if options.contains(.members) { try db.copyMembers(of: id, to: copy, by: admin, at: at) }
+            if options.contains(.data) { try db.copySources(of: id, to: copy, at: at) }
+            try db.audit("project.copied", "project \(copy)", detail: "from project \(id)", by: admin, at: at)
+            return try db.project(copy)
+        }
+    }
+
+    /// Returns the active projects that still wait for copied tasks.
+    package func unfinishedCopies() async throws(StoreError) -> [ProjectID] {
+        try await read { (db) throws(StoreError) in
+            try db.all(
+                """
+                SELECT DISTINCT p.id FROM source_copy k JOIN source s ON s.id = k.source
+                JOIN project p ON p.id = s.project WHERE p.archived_at IS NULL AND p.deleted_at IS NULL
+                """
+            ).decodeAll()
+        }
+    }
+
+    /// Adds the next batch of tasks to a copied project.
+    ///
+    /// - Returns: Whether more may be left.
+    package func copyNextTasks(into id: ProjectID) async throws(StoreError) -> Bool {
+        try await write { (db) throws(StoreError) in
+            // An import could add the same items, and another process could copy the same batch.
+            if let lock = db.dialect.lockImports { _ = try db.all(lock, id) }
+            let project = try db.lockProjectSettings(id)
+            var room = batchSize
+            while room > 0 {
+                guard
+                    let row = try db.first(
+                        """
+                        SELECT k.source, k.original, k.last_ordinal FROM source_copy k
+                        CROSS JOIN source s WHERE s.id = k.source AND s.project = $1 ORDER BY k.source LIMIT 1
+                        """, id)
+                else { return false }
+                let (source, original, last) = try row.decode(SourceID.self, SourceID.self, Int.self)
+                room -= max(1, try db.copyTasks(of: original, to: source, after: last, limit: room, in: project))
+            }
+            return true
+        }
+    }
+}
+
+extension ProjectStore.Transaction {
+    fileprivate func copyRows(
+        of table: String, _ columns: ColumnList, from original: ProjectID, to copy: ProjectID
+    ) throws(StoreError) {
+        try run(
+            """
+            INSERT INTO \(table) (project, \(columns))
+            SELECT CAST($2 AS BIGINT), \(columns) FROM \(table) WHERE project = $1
+            """, original, copy)
+    }
+
+    fileprivate func copyMembers(
+        of original: ProjectID, to copy: ProjectID, by admin: UserID, at: Timestamp
+    ) throws(StoreError) {
+        for row in try all(
+            "SELECT account, role FROM membership WHERE project = $1 AND account <> $2 ORDER BY account", original,
+            admin)
+        {
+            let (user, role) = try row.decode(UserID.self, ProjectRole.self)
+            try addMember(user, to: copy, as: role, by: admin, at: at)
+        }
+        try copyRows(of: "member_skill", "account, skill", from: original, to: copy)
+    }
+
+    /// Copies the sources, except those that failed and recordings that retention has erased.
+    fileprivate func copySources(of original: ProjectID, to copy: ProjectID, at: Timestamp) throws(StoreError) {
+        let columns = """
+            filename, sha256, bytes, kind, group_name, language, licence, consent, uploader, origin, media_erased_at
+            """
+        try run(
+            """
+            INSERT INTO source (project, created_at, state, \(columns))
+            SELECT CAST($2 AS BIGINT), CAST($3 AS BIGINT), CASE WHEN kind = 'text' THEN 'ready' ELSE 'queued' END,
+                \(columns)
+            FROM source WHERE project = $1 AND state <> 'failed' AND (kind = 'text' OR media_erased_at IS NULL)
+            ORDER BY id
+            """, original, copy, at)
+        try run(
+            """
+            INSERT INTO job (project, kind, source, created_at)
+            SELECT project, 'chunk', id, created_at FROM source WHERE project = $1 AND state = 'queued' ORDER BY id
+            """, copy)
+        try run(
+            """
+            INSERT INTO source_copy (source, original)
+            SELECT s.id, o.id FROM source s JOIN source o ON o.project = $1 AND o.sha256 = s.sha256
+            WHERE s.project = $2 AND s.state = 'ready'
+            """, original, copy)
+        try run(
+            """
+            INSERT INTO source_column (source, name)
+            SELECT s.id, n.name FROM source s JOIN source_copy k ON k.source = s.id
+            JOIN source_column n ON n.source = k.original WHERE s.project = $1
+            """, copy)
+    }
+
+    /// Copies the chunks that follow the ordinal `last`, and gives each a new task.
+    ///
+    /// - Returns: The number of chunks that were read.
+    fileprivate func copyTasks(
+        of original: SourceID, to source: SourceID, after last: Int, limit: Int, in project: Project
+    ) throws(StoreError) -> Int {
+        let items: [Int: String?] = try all(
+            """
+            SELECT c.ordinal, t.item FROM chunk c JOIN task t ON t.chunk = c.id
+            WHERE c.source = $1 AND c.ordinal > $2 ORDER BY c.ordinal LIMIT $3
+            """, original, last, limit
+        ).decodeDictionary()
+        let end = items.keys.max() ?? last
+        let columns = ["ordinal", "first_unit", "end_unit", "text", "option_a", "option_b", "group_name", "metadata"]
+        let chunks: [Int: ChunkID] = try all(
+            """
+            INSERT INTO chunk (source, \(columns.joined(separator: ", ")))
+            SELECT CAST($2 AS BIGINT), \(columns.map { "c.\($0)" }.joined(separator: ", "))
+            FROM chunk c JOIN task t ON t.chunk = c.id
+            WHERE c.source = $1 AND c.ordinal > $3 AND c.ordinal <= $4
+                AND NOT EXISTS (SELECT 1 FROM task n WHERE n.project = $5 AND n.item = t.item)
+            ORDER BY c.ordinal ON CONFLICT DO NOTHING RETURNING ordinal, id
+            """, original, source, last, end, project.id
+        ).decodeDictionary()
+        let uploader = try one("SELECT COALESCE(uploader, 0) FROM source WHERE id = $1", source).decode(Int64.self)
+        let barred = project.dispatch.servesOwnUploads ? 0 : uploader
+        let wanted = QuorumTally.decide(keys: [], policy: project.policy).wanted
+        let tasks = chunks.sorted { $0.key < $1.key }.map { ordinal, chunk -> [SQLValue] in
+            let position = project.dispatch.position(source: source.value, ordinal: ordinal)
+            return [
+                project.id.sql, chunk.sql, "open".sql, 0.sql, 0.sql, wanted.sql, project.policy.max.sql, position.sql,
+                barred.sql, items[ordinal, default: nil].sql,
+            ]
+        }
+        try insert(
+            tasks, into: "task",
+            ["project", "chunk", "state", "answers", "leases", "wanted", "max_answers", "position", "barred", "item"])
+        if items.count < limit {
+            try run("DELETE FROM source_copy WHERE source = $1", source)
+        } else {
+            try run("UPDATE source_copy SET last_ordinal = $2 WHERE source = $1", source, end)
+        }
+        return items.count
+    }
+}
+
+extension NewProject {
+    fileprivate init(_ project: Project, named name: String) {
+        self.init(
+            name: name, kind: project.kind, guidelines: project.guidelines, labels: project.labels,
+            scale: project.scale, policy: project.policy, chunking: project.chunking, dispatch: project.dispatch,
+            adjudication: project.adjudication, gold: project.gold)
+    }
+}

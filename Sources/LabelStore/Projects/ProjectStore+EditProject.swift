@@ -1,0 +1,110 @@
+package import QuorumCore
+
+extension ProjectStore {
+    /// Changes a project's settings and applies them to its undecided tasks.
+    ///
+    /// Changing the quorum or the number of experts decides unlabeled tasks again; settled tasks are not affected.
+    /// Changing the order repositions unstarted tasks.
+    ///
+    /// - Parameter detail: A description of the change for the audit log.
+    /// - Throws: `.stale` if the project differs from `before`, `.invalid` with the field for a setting that can no
+    ///   longer change, or `.conflict` if the name is taken.
+    /// - Complexity: O(*n*) for *n* tasks if the quorum, the order or `own_uploads` changes.
+    package func editProject(
+        from before: Project, to after: Project, detail: String, by manager: UserID, at: Timestamp
+    ) async throws(StoreError) -> Project {
+        try await write { (db) throws(StoreError) in
+            _ = try db.first("SELECT 1 FROM project WHERE id = $1 \(db.dialect.forUpdate)", before.id)
+            guard try db.project(before.id) == before else {
+                throw StoreError(
+                    .stale, "Someone else changed the settings in the meantime; reload and try again.")
+            }
+            guard after != before else { return before }
+            try db.checkEdit(from: before, to: after)
+            try db.write(after, over: before)
+            var events: [AuditEntry] = []
+            try db.apply(after, after: before, events: &events, at: at)
+            try db.audit(
+                [AuditEntry("project.changed", "project \(after.id)", detail: detail, by: manager)] + events, at: at)
+            return try db.project(after.id)
+        }
+    }
+}
+
+extension ProjectReading {
+    /// Fetches a project under a shared lock, so that its settings cannot change while tasks are created or decided.
+    func lockProjectSettings(_ id: ProjectID) throws(StoreError) -> Project {
+        _ = try first("SELECT 1 FROM project WHERE id = $1 \(dialect.forShare)", id)
+        return try project(id)
+    }
+}
+
+extension ProjectStore.Transaction {
+    fileprivate func checkEdit(from before: Project, to after: Project) throws(StoreError) {
+        if after.name != before.name,
+            try first("SELECT 1 FROM project WHERE name = $1 AND id <> $2", after.name, after.id) != nil
+        {
+            throw StoreError(
+                .conflict, "A project named \"\(after.name)\" already exists; choose another name.", field: "name")
+        }
+        if after.labels != before.labels { try requireNoRelabeling(in: after.id) }
+        guard let change = LockedSettingChange.first(from: before, to: after), try hasLabelingData(after.id) else {
+            return
+        }
+        throw StoreError(.invalid, change.message, field: change.field)
+    }
+
+    /// Whether the project has data whose stored form depends on its settings: answers, predictions, gold or
+    /// adjudications.
+    private func hasLabelingData(_ project: ProjectID) throws(StoreError) -> Bool {
+        for table in ["annotation", "prediction", "gold", "adjudication"] {
+            let row = try first(
+                "SELECT 1 FROM \(table) x JOIN task t ON t.id = x.task WHERE t.project = $1 LIMIT 1", project)
+            if row != nil { return true }
+        }
+        return false
+    }
+
+    fileprivate func write(_ new: Project, over old: Project) throws(StoreError) {
+        try run(
+            """
+            UPDATE project SET name = $2, guidelines = $3, agree = $4, max_answers = $5, normalisation = $6,
+                min_chunk = $7, max_chunk = $8, pause = $9, task_order = $10, order_seed = $11, own_uploads = $12,
+                experts = $13, match_rule = $14, scale_lowest = $15, scale_highest = $16, tolerance = $17,
+                overlap = $18, prefill = $19, gold_rate = $20, gold_feedback = $21, gold_accuracy = $22,
+                gold_answers = $23, holdout = $24
+            WHERE id = $1
+            """,
+            new.id, new.name, new.guidelines, new.policy.agree, new.policy.max, new.policy.normalisation.rawValue,
+            new.chunking.minimum, new.chunking.maximum, new.chunking.pause, new.dispatch.order.rawValue,
+            String(new.dispatch.seed), new.dispatch.servesOwnUploads, new.adjudication.experts,
+            new.policy.match.rawValue, new.scale?.lowest, new.scale?.highest, new.policy.tolerance,
+            new.policy.overlap, new.dispatch.showsPredictions, new.gold.rate, new.gold.givesFeedback,
+            new.gold.minAccuracy, new.gold.minAnswers, new.dispatch.holdout)
+        if new.labels != old.labels { try setLabels(new.labels, of: new.id) }
+        if new.adjudication.errorKinds != old.adjudication.errorKinds {
+            try setErrorKinds(new.adjudication.errorKinds, of: new.id)
+        }
+    }
+
+    /// Applies changed settings to the tasks. All tasks are locked before the turn counter (see `nextTurn`).
+    fileprivate func apply(
+        _ new: Project, after old: Project, events: inout [AuditEntry], at: Timestamp
+    ) throws(StoreError) {
+        let quorumChanged = new.policy != old.policy
+        let needsDeciding = quorumChanged || new.adjudication.experts != old.adjudication.experts
+        let ownUploadsChanged = new.dispatch.servesOwnUploads != old.dispatch.servesOwnUploads
+        if (new.dispatch.order, new.dispatch.seed) != (old.dispatch.order, old.dispatch.seed) { try reorder(new) }
+        if quorumChanged { try setQuorumOfFreshTasks(of: new) }
+        guard needsDeciding || ownUploadsChanged else { return }
+        let undecided = try lockUndecidedTasks(of: new.id)
+        let unrestricted = ownUploadsChanged ? try updateUploaderExclusions(new) : []
+        if needsDeciding {
+            try decide(undecided.values, in: new, events: &events, at: at)
+        } else {
+            for task in undecided.values.sorted(by: { $0.id < $1.id }) where unrestricted.contains(task.id) {
+                try set(task, to: task.counters, requeues: true)
+            }
+        }
+    }
+}

@@ -1,0 +1,74 @@
+internal import Consensus
+internal import QuorumCore
+
+/// Updates tasks after a change to their project's settings.
+///
+/// In `task`, `turn` is NULL until the task is started, `wanted` is how many annotators may hold it at once, and
+/// `barred` is the uploader who may not label it, or 0.
+extension ProjectStore.Transaction {
+    /// Recomputes the dispatch position of all unstarted tasks.
+    func reorder(_ project: Project) throws(StoreError) {
+        let tasks = try all(
+            """
+            SELECT t.id, c.source, \(Chunk.position), \(PredictionUncertainty.columns)
+            FROM task t JOIN chunk c ON c.id = t.chunk
+            LEFT JOIN prediction p ON p.id = (
+                SELECT MAX(q.id) FROM prediction q WHERE q.task = t.id AND q.entropy IS NOT NULL)
+            WHERE t.project = $1 AND t.turn IS NULL
+            """, project.id)
+        for row in tasks {
+            let (task, source, ordinal, uncertainty) = try row.decode(
+                TaskID.self, Int64.self, Int.self, PredictionUncertainty?.self)
+            let position =
+                uncertainty.flatMap { project.dispatch.position($0) }
+                ?? project.dispatch.position(source: source, ordinal: ordinal)
+            try run("UPDATE task SET position = $2 WHERE id = $1 AND turn IS NULL", task, position)
+        }
+    }
+
+    /// Applies the project's quorum to all unstarted tasks.
+    func setQuorumOfFreshTasks(of project: Project) throws(StoreError) {
+        let wanted = QuorumTally.decide(keys: [], policy: project.policy).wanted
+        try run(
+            """
+            UPDATE task SET max_answers = $2, wanted = $3
+            WHERE project = $1 AND turn IS NULL AND state = 'open' AND gold = 0
+            """, project.id, project.policy.max, wanted)
+    }
+
+    /// Locks the started tasks that have no label yet.
+    ///
+    /// Update the unstarted tasks first, so that a task that starts in between is not missed.
+    func lockUndecidedTasks(of project: ProjectID) throws(StoreError) -> [TaskID: LockedTask] {
+        let ids: [TaskID] = try all(
+            "SELECT t.id FROM task t WHERE t.project = $1 AND t.turn IS NOT NULL AND \(LockedTask.isUndecided)",
+            project
+        ).decodeAll()
+        return try lockTasks(ids)
+    }
+
+    /// Excludes uploaders from labeling their own files, or removes that restriction, as the project's setting
+    /// requires.
+    ///
+    /// - Returns: The tasks that are no longer restricted.
+    func updateUploaderExclusions(_ project: Project) throws(StoreError) -> Set<TaskID> {
+        guard project.dispatch.servesOwnUploads else {
+            try run(
+                """
+                UPDATE task SET barred = COALESCE((
+                    SELECT s.uploader FROM chunk c JOIN source s ON s.id = c.source WHERE c.id = task.chunk), 0)
+                WHERE project = $1
+                """, project.id)
+            return []
+        }
+        let freed = try Set(
+            all("SELECT id FROM task WHERE project = $1 AND barred <> 0", project.id).decodeAll(TaskID.self))
+        try run("UPDATE task SET barred = 0 WHERE project = $1 AND barred <> 0", project.id)
+        return freed
+    }
+}
+
+extension LockedTask {
+    /// SQL condition: `task t` still needs a label.
+    static let isUndecided = "t.gold = 0 AND t.discarded = 0 AND t.state IN ('open', 'contested')"
+}

@@ -1,0 +1,80 @@
+package import QuorumCore
+
+/// Who or what gave a task its label.
+package enum LabelOrigin: String, Sendable, Codable, CaseIterable {
+    case quorum, expert, prediction, gold
+
+    /// - Parameter method: A `ConsensusLabel.method`.
+    init(method: String) {
+        switch method {
+        case ConsensusLabel.adjudicated: self = .expert
+        case ConsensusLabel.predicted: self = .prediction
+        case ConsensusLabel.gold: self = .gold
+        default: self = .quorum
+        }
+    }
+}
+
+/// How a task got its label.
+package struct LabelHistory: Sendable {
+    package struct Label: Sendable {
+        package let text: String
+        package let origin: LabelOrigin
+        package let decidedAt: Timestamp
+
+        fileprivate init(_ label: StoredLabel) {
+            text = label.text
+            origin = LabelOrigin(method: label.method)
+            decidedAt = label.decidedAt
+        }
+    }
+
+    package struct Decision: Sendable {
+        package let adjudication: Adjudication
+        /// The earlier label, if this is a correction.
+        package let replaces: Label?
+        package let undoneBy: UserID?
+        /// Whether `undoAdjudication` would accept it now.
+        package let canUndo: Bool
+    }
+
+    package let project: ProjectID
+    package let label: Label?
+    /// Oldest first.
+    package let decisions: [Decision]
+    package let spotCheck: SpotCheck?
+}
+
+extension ReviewStore {
+    /// Returns a task's label and all decisions about it, including undone ones.
+    ///
+    /// If two experts must agree, other experts' decisions are left out until the task is settled or discarded.
+    package func labelHistory(of id: TaskID, for reader: UserID) async throws(StoreError) -> LabelHistory {
+        try await read { (db) throws(StoreError) in
+            guard let task = try db.lockTask(id, "") else {
+                throw StoreError(.notFound, "There is no task \(id).")
+            }
+            let label = try db.storedLabel(of: id)
+            let isUndecided = task.state == .open || task.state == .contested
+            let isBlind = try db.project(task.project).adjudication.experts > 1 && isUndecided
+            let latestCorrection = try db.latestCorrection(of: id)
+            let undoers: [AdjudicationID: UserID] = try db.all(
+                "SELECT id, undone_by FROM adjudication WHERE task = $1 AND undone_by IS NOT NULL", id
+            ).decodeDictionary()
+            var decisions: [LabelHistory.Decision] = []
+            for entry in try db.adjudications("d.task = $1 ORDER BY d.id", [id]) {
+                if isBlind, entry.expert != reader, entry.action != .moreVotes { continue }
+                let canUndo =
+                    entry.undoneAt == nil && entry.groupAction == nil && !task.isGold
+                    && (latestCorrection ?? entry.id) == entry.id && (entry.action != .moreVotes || isUndecided)
+                decisions.append(
+                    LabelHistory.Decision(
+                        adjudication: entry, replaces: try db.label(replacedBy: entry.id).map(LabelHistory.Label.init),
+                        undoneBy: undoers[entry.id], canUndo: canUndo))
+            }
+            return LabelHistory(
+                project: task.project, label: label.map(LabelHistory.Label.init), decisions: decisions,
+                spotCheck: try db.spotCheck(of: id))
+        }
+    }
+}

@@ -1,0 +1,141 @@
+internal import Consensus
+package import QuorumCore
+
+/// An unlabeled task and the text by which it is compared with others.
+package struct GroupCandidate: Sendable, Hashable {
+    package let task: TaskID
+    package let text: String
+
+    package init(task: TaskID, text: String) {
+        self.task = task
+        self.text = text
+    }
+}
+
+extension ReviewStore {
+    /// Returns the open and contested tasks that are neither gold nor in a group, in ID order.
+    ///
+    /// - Parameters:
+    ///   - basis: For `.answer`, the text is the most frequent answer (the earliest on a tie), and unanswered tasks are
+    ///     skipped.
+    ///   - limit: The maximum number of tasks.
+    package func groupCandidates(
+        in project: ProjectID, by basis: TaskGroup.Basis, limit: Int
+    ) async throws(StoreError) -> [GroupCandidate] {
+        try await read { (db) throws(StoreError) in
+            switch basis {
+            case .text: try db.texts(groupableIn: project, limit: limit)
+            case .answer: try db.mostFrequentAnswers(groupableIn: project, limit: limit)
+            }
+        }
+    }
+
+    /// Stores proposed groups. They cannot be labeled until an expert confirms them.
+    ///
+    /// Tasks that were grouped or labeled in the meantime are dropped, as are groups left with fewer than two tasks.
+    package func propose(
+        _ groups: [[TaskID]], by basis: TaskGroup.Basis, in project: ProjectID, requestedBy expert: UserID,
+        at: Timestamp
+    ) async throws(StoreError) -> [TaskGroupID] {
+        try await write { (db) throws(StoreError) in
+            // Lock the project, or two concurrent proposals could claim the same tasks.
+            _ = try db.first("SELECT id FROM project WHERE id = $1 \(db.dialect.forUpdate)", project)
+            let groupable = try db.groupableTasks(among: groups.flatMap { $0 }, in: project)
+            var created: [TaskGroupID] = []
+            for group in groups {
+                let tasks = group.filter(groupable.contains)
+                guard tasks.count > 1 else { continue }
+                let id: TaskGroupID = try db.insertGroup(in: project, by: basis, .proposed, at: at)
+                try db.insert(tasks.map { [$0.sql, id.sql] }, into: "task_group_member", ["task", "task_group"])
+                created.append(id)
+            }
+            try db.audit(
+                "groups.proposed", "project \(project)", detail: "\(created.count) by \(basis.rawValue)", by: expert,
+                at: at)
+            return created
+        }
+    }
+}
+
+extension ReviewStore.Transaction {
+    func insertGroup(
+        in project: ProjectID, by basis: TaskGroup.Basis, _ state: TaskGroup.State, at: Timestamp
+    ) throws(StoreError) -> TaskGroupID {
+        try one(
+            "INSERT INTO task_group (project, basis, state, created_at) VALUES ($1, $2, $3, $4) RETURNING id",
+            project, basis.rawValue, state.rawValue, at
+        ).decode()
+    }
+
+    /// SQL condition: `task t` needs a label and is not in a group.
+    private var isGroupable: String {
+        """
+        t.state IN ('open', 'contested') AND t.discarded = 0 AND t.gold = 0
+        AND NOT EXISTS (SELECT 1 FROM task_group_member m WHERE m.task = t.id)
+        """
+    }
+
+    fileprivate func groupableTasks(among tasks: [TaskID], in project: ProjectID) throws(StoreError) -> Set<TaskID> {
+        try Set(
+            query(
+                tasks, after: [project],
+                { "SELECT t.id FROM task t WHERE t.project = $1 AND \(isGroupable) AND t.id IN \($0)" }
+            ).decodeAll(TaskID.self))
+    }
+
+    fileprivate func texts(groupableIn project: ProjectID, limit: Int) throws(StoreError) -> [GroupCandidate] {
+        var candidates: [GroupCandidate] = []
+        for row in try all(
+            """
+            SELECT t.id, c.text, \(TextPair.columns) FROM task t JOIN chunk c ON c.id = t.chunk
+            WHERE t.project = $1 AND \(isGroupable) AND c.text IS NOT NULL ORDER BY t.id LIMIT $2
+            """, project, limit)
+        {
+            let (task, text, pair) = try row.decode(TaskID.self, String.self, TextPair?.self)
+            let parts = [text, pair?.a, pair?.b].compactMap { $0 }
+            candidates.append(GroupCandidate(task: task, text: parts.joined(separator: "\n")))
+        }
+        return candidates
+    }
+
+    fileprivate func mostFrequentAnswers(groupableIn project: ProjectID, limit: Int) throws(StoreError)
+        -> [GroupCandidate]
+    {
+        var candidates: [GroupCandidate] = []
+        var answers: [(answer: String, key: String)] = []
+        var current: TaskID?
+        func flush() {
+            guard let current, let leading = Self.mostFrequent(answers) else { return }
+            candidates.append(GroupCandidate(task: current, text: leading))
+        }
+        // `a.pause IS NULL` leaves out the answers that were set aside when their annotator was paused.
+        for row in try all(
+            """
+            SELECT a.task, a.answer, a.answer_key FROM annotation a
+            WHERE a.pause IS NULL AND a.task IN (
+                SELECT t.id FROM task t WHERE t.project = $1 AND \(isGroupable) AND t.answers > 0 ORDER BY t.id LIMIT $2)
+            ORDER BY a.task, a.id
+            """, project, limit)
+        {
+            let (task, answer, key) = try row.decode(TaskID.self, String.self, String.self)
+            if task != current {
+                flush()
+                current = task
+                answers.removeAll(keepingCapacity: true)
+            }
+            answers.append((answer, key))
+        }
+        flush()
+        return candidates
+    }
+
+    /// Returns the most frequent answer, or the earliest on a tie.
+    private static func mostFrequent(_ answers: [(answer: String, key: String)]) -> String? {
+        let counts = Dictionary(answers.map { ($0.key, 1) }, uniquingKeysWith: +)
+        guard let maxCount = counts.values.max(), let key = answers.first(where: { counts[$0.key] == maxCount })?.key
+        else {
+            return nil
+        }
+        return Representative.answer(for: key, among: answers)
+    }
+}

@@ -1,0 +1,76 @@
+package import QuorumCore
+
+/// A page of search results.
+package struct TaskPage: Sendable {
+    package let tasks: [FoundTask]
+    /// nil on the last page.
+    package let next: TaskCursor?
+}
+
+/// The values that a project's tasks can be filtered by.
+package struct TaskFilterChoices: Sendable {
+    package let columns: [String]
+    package let sources: [(id: SourceID, name: String)]
+    /// Everybody who answered a task, by name.
+    package let annotators: [(id: UserID, name: String)]
+}
+
+extension ReviewStore {
+    /// Finds a page of tasks. The caller must record the answers and labels that it shows.
+    package func searchTasks(
+        in project: Project, matching filter: TaskFilter, order: TaskOrder, after cursor: TaskCursor?, limit: Int,
+        for reader: UserID
+    ) async throws(StoreError) -> TaskPage {
+        try await read { (db) throws(StoreError) in
+            let matches = try TaskQuery(listing: filter, in: project, db: db)
+                .page(in: order, after: cursor, limit: limit + 1, db: db)
+            return TaskPage(
+                tasks: try db.foundTasks(matches.prefix(limit).map(\.task), in: project.id, for: reader),
+                next: matches.count > limit ? matches[limit - 1] : nil)
+        }
+    }
+
+    /// Counts the matches in each state, whichever state the filter asks for. Like the project's progress, the counts
+    /// leave out gold tasks.
+    package func countTasks(
+        in project: Project, matching filter: TaskFilter
+    ) async throws(StoreError) -> [TaskState: Int] {
+        try await read { (db) throws(StoreError) in
+            var filter = filter
+            // Each count reads its own range of an index, which is faster than grouping.
+            var counts: [TaskState: Int] = [:]
+            for state in TaskState.allCases {
+                filter.state = state
+                var query = try TaskQuery(listing: filter, in: project, db: db)
+                // Testing `t.gold` would read every row instead of only the index.
+                query.require("t.id NOT IN (SELECT g.id FROM task g WHERE g.project = $1 AND g.gold = 1)")
+                counts[state] = try db.queryOnce("SELECT COUNT(*) \(query.clauses)", query.arguments).first?.decode(
+                    Int.self)
+            }
+            return counts
+        }
+    }
+
+    package func filterChoices(in project: ProjectID) async throws(StoreError) -> TaskFilterChoices {
+        try await read { (db) throws(StoreError) in
+            try TaskFilterChoices(
+                columns: db.all(
+                    """
+                    SELECT DISTINCT m.name FROM source s JOIN source_column m ON m.source = s.id WHERE s.project = $1
+                    ORDER BY m.name
+                    """, project
+                ).decodeAll(),
+                sources: db.all(
+                    "SELECT id, filename FROM source WHERE project = $1 AND state = 'ready' ORDER BY filename, id",
+                    project
+                ).decodeAll { (row) throws(StoreError) in try (id: row.next(), name: row.next()) },
+                annotators: db.all(
+                    """
+                    SELECT u.id, u.name FROM account u WHERE EXISTS (
+                        SELECT 1 FROM assignment a WHERE a.annotator = u.id AND a.project = $1 AND a.state = 'answered')
+                    ORDER BY u.name_key
+                    """, project
+                ).decodeAll { (row) throws(StoreError) in try (id: row.next(), name: row.next()) })
+        }
+    }
+}

@@ -1,4 +1,0 @@
-extension Schema {
-    /// Stores the extra fields of an imported item.
-    static func itemMetadata(_ dialect: Dialect) -> [String] { ["ALTER TABLE chunk ADD COLUMN metadata TEXT"] }
-}

@@ -1,0 +1,145 @@
+package import QuorumCore
+
+/// The cut between two adjacent audio chunks.
+package struct Cut: Sendable {
+    package let before: ChunkTask
+    package let after: ChunkTask
+
+    package init(before: ChunkTask, after: ChunkTask) {
+        self.before = before
+        self.after = after
+    }
+}
+
+/// The user who moves a cut.
+package struct CutMover: Sendable {
+    package let id: UserID
+    /// An expert may void other people's work, and an annotator only their own.
+    package let isExpert: Bool
+
+    package init(id: UserID, isExpert: Bool) {
+        self.id = id
+        self.isExpert = isExpert
+    }
+}
+
+extension SourceStore {
+    /// Whether the user may move the cut now. `move` checks again, so this only saves writing files in vain.
+    package func mayMove(_ cut: Cut, _ mover: CutMover, at: Timestamp) async throws(StoreError) -> Bool {
+        try await read { (db) throws(StoreError) in try db.mayMove(cut, mover, at: at) }
+    }
+
+    /// Replaces the chunks on both sides of a cut, and gives each new chunk an open task.
+    ///
+    /// The old tasks are discarded for good: their leases end and their labels are deleted. Their chunks, answers and
+    /// decisions stay, because frozen versions refer to them.
+    ///
+    /// - Returns: The new tasks in time order, or nil if the user may not move the cut.
+    /// - Throws: `.conflict` if either chunk has been replaced or erased in the meantime.
+    package func move(
+        _ cut: Cut, to spans: (before: AudioSpan, after: AudioSpan), by mover: CutMover, at: Timestamp
+    ) async throws(StoreError) -> [TaskID]? {
+        try await write { (db) throws(StoreError) in
+            // Lock order: project, source, tasks. The source's lock serialises moves and the ordinals that they take.
+            let source = cut.before.chunk.source
+            let project = try db.lockProjectSettings(db.source(source).project)
+            _ = try db.first("SELECT 1 FROM source WHERE id = $1 \(db.dialect.forUpdate)", source)
+            let oldTasks = try db.lockTasks([cut.before.task, cut.after.task])
+            for task in oldTasks.keys {
+                let context = try db.context(of: task)
+                if context.current.isReplaced || context.isMediaErased { throw StoreError.chunkReplaced }
+            }
+            guard try db.mayMove(cut, mover, at: at) else { return nil }
+            let newTasks = [
+                try db.replace(cut.before, with: spans.before, in: project, at: at),
+                try db.replace(cut.after, with: spans.after, in: project, at: at),
+            ]
+            var events = [
+                AuditEntry(
+                    "cut.moved", "source \(source)",
+                    detail: "tasks \(cut.before.task) \(cut.after.task) replaced by \(newTasks[0]) \(newTasks[1]) "
+                        + "at sample \(spans.after.startSample)", by: mover.id)
+            ]
+            try db.decide(oldTasks.values, in: project, by: mover.id, detail: "cut moved", events: &events, at: at)
+            try db.audit(events, at: at)
+            return newTasks
+        }
+    }
+}
+
+extension StoreError {
+    package static var chunkReplaced: StoreError {
+        StoreError(.conflict, "Somebody has moved a cut of these chunks in the meantime; go on with the next task.")
+    }
+}
+
+extension LabelingTask {
+    /// SQL that selects the tasks of project `$1` whose chunks were replaced. It reads only the discarded tasks.
+    static let replaced = """
+        SELECT x.id FROM task x CROSS JOIN chunk y
+        WHERE x.project = $1 AND x.state = 'contested' AND x.discarded = 1 AND y.id = x.chunk
+            AND y.replaced_at IS NOT NULL
+        """
+}
+
+extension TaskDeciding {
+    /// Returns the tasks whose chunks were replaced. Nothing reopens or settles them.
+    func replacedTasks(among tasks: [TaskID]) throws(StoreError) -> [TaskID] {
+        try query(tasks, after: []) {
+            "SELECT t.id FROM task t JOIN chunk c ON c.id = t.chunk WHERE t.id IN \($0) AND c.replaced_at IS NOT NULL"
+        }.decodeAll()
+    }
+}
+
+extension SourceStore.Transaction {
+    fileprivate func mayMove(_ cut: Cut, _ mover: CutMover, at: Timestamp) throws(StoreError) -> Bool {
+        let (before, after) = (cut.before.task, cut.after.task)
+        // A gold answer is right only for the audio that it was written for.
+        guard try first("SELECT 1 FROM task WHERE id IN ($1, $2) AND gold = 1", before, after) == nil else {
+            return false
+        }
+        if mover.isExpert { return true }
+        // Imported predictions would be lost, but a connected model can write its own again.
+        return try first(
+            """
+            SELECT 1 FROM task t WHERE t.id IN ($1, $2) AND (
+                t.discarded = 1
+                OR EXISTS (SELECT 1 FROM annotation a WHERE a.task = t.id AND a.annotator <> $3)
+                OR EXISTS (SELECT 1 FROM assignment a
+                           WHERE a.task = t.id AND a.annotator <> $3 AND a.state = 'live' AND a.expires_at > $4)
+                OR EXISTS (SELECT 1 FROM adjudication o WHERE o.task = t.id)
+                OR EXISTS (SELECT 1 FROM prediction p WHERE p.task = t.id
+                           AND NOT EXISTS (SELECT 1 FROM model_task m WHERE m.task = t.id AND m.model = p.model))
+                OR EXISTS (SELECT 1 FROM version_example e WHERE e.task = t.id)
+                OR EXISTS (SELECT 1 FROM pause z WHERE z.project = t.project AND z.annotator = $3 AND z.lifted_at IS NULL))
+            """, before, after, mover.id, at) == nil
+    }
+
+    /// Adds a chunk and a task that take over from the old ones. The caller must then decide the old task.
+    fileprivate func replace(
+        _ old: ChunkTask, with span: AudioSpan, in project: Project, at: Timestamp
+    ) throws(StoreError) -> TaskID {
+        let source = old.chunk.source
+        let ordinal = try one("SELECT MAX(ordinal) + 1 FROM chunk WHERE source = $1", source).decode(Int.self)
+        let chunk = try insert(.audio(span), of: source, ordinal: ordinal)
+        try run("UPDATE chunk SET original_ordinal = $2 WHERE id = $1", chunk, old.position)
+        try run("UPDATE chunk SET replaced_at = $2 WHERE id = $1", old.chunk.id, at)
+        let (barred, allocation) = try one("SELECT barred, allocation FROM task WHERE id = $1", old.task).decode(
+            Int64.self, Int64.self)
+        let position = project.dispatch.position(source: source.value, ordinal: old.position)
+        let task = try insertTask(for: chunk, in: project, at: position, excluding: barred).id
+        try run("UPDATE task SET allocation = $2 WHERE id = $1", task, allocation)
+        try queuePredictions(of: source, ordinals: ordinal...ordinal, in: project.id, at: at)
+        // Whoever saw the old answers would not answer independently, because most of the audio is the same.
+        try run(
+            """
+            INSERT INTO answer_reader (account, task)
+            SELECT account, CAST($2 AS BIGINT) FROM answer_reader WHERE task = $1
+            UNION SELECT r.account, CAST($2 AS BIGINT) FROM version_example e
+                JOIN version_reader r ON r.version = e.version WHERE e.task = $1
+            """, old.task, task)
+        try run("UPDATE flag SET task = $2 WHERE task = $1 AND reason <> 'cut'", old.task, task)
+        try run("UPDATE flag SET resolved_at = $2 WHERE task = $1 AND resolved_at IS NULL", old.task, at)
+        return task
+    }
+}

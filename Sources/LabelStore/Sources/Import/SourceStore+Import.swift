@@ -1,0 +1,68 @@
+package import QuorumCore
+
+extension SourceStore {
+    /// Validates imported rows against the database without changing it.
+    ///
+    /// - Parameter seenItems: The new items from earlier rows. New items from these rows are added.
+    /// - Throws: `.invalid` or `.conflict` with the row and, if known, the field.
+    package func check(
+        _ items: [ImportedItem], into project: Project, _ seenItems: inout SeenItems
+    ) async throws(StoreError) {
+        let earlier = seenItems.subset(for: items)
+        seenItems.add(
+            try await read { (db) throws(StoreError) in
+                var seenItems = earlier
+                _ = try db.validated(items, in: project, &seenItems)
+                _ = try db.accounts(of: items.annotators, in: project.id)
+                return seenItems
+            })
+    }
+
+    /// Imports rows in one transaction. Existing data is left unchanged, so it is safe to import a file again, or an
+    /// extended copy of it.
+    ///
+    /// New predictions are appended. Each task is decided once, from its answers in order, and tasks that are already
+    /// decided stay so.
+    ///
+    /// - Parameter actor: nil for the operator on the command line.
+    /// - Throws: `.invalid` or `.conflict` with the row. In that case, none of the rows are added.
+    package func add(
+        _ items: [ImportedItem], from file: ImportFile, to project: ProjectID, by actor: UserID?, at: Timestamp
+    ) async throws(StoreError) -> ImportCounts {
+        try await write { (db) throws(StoreError) in
+            // Without the lock, two imports of the same file would both find its rows new.
+            if let lock = db.dialect.lockImports { _ = try db.all(lock, project) }
+            let project = try db.lockProjectSettings(project)
+            try db.requireActive(project.id)
+            var seenItems = SeenItems()
+            var validated = try db.validated(items, in: project, &seenItems)
+            var counts = ImportCounts()
+            try db.addItems(&validated, from: file, to: project, by: actor, &counts, at: at)
+            try db.addPredictions(of: validated, in: project, &counts, at: at)
+            try db.addGold(of: validated, in: project, &counts, at: at)
+            var events: [AuditEntry] = []
+            try db.addAnnotations(of: validated, in: project, &counts, events: &events, at: at)
+            if counts.hasNew, let first = items.first, let last = items.last {
+                let rows = "rows \(first.row + 1) to \(last.row + 1) of \(file.sha256)"
+                events.append(
+                    AuditEntry(
+                        "rows.imported", "project \(project.id)", detail: "\(rows): \(counts.auditDetail)", by: actor))
+            }
+            try db.audit(events, at: at)
+            return counts
+        }
+    }
+}
+
+extension [ImportedItem] {
+    /// The annotator of every answer, with its row.
+    var annotators: [(name: String, row: Int)] {
+        flatMap { item in item.annotations.map { ($0.annotator, item.row) } }
+    }
+}
+
+extension ImportCounts {
+    fileprivate var auditDetail: String {
+        "\(items) items, \(predictions) predictions, \(annotations) answers, \(gold) gold"
+    }
+}

@@ -1,0 +1,51 @@
+package import QuorumCore
+
+/// A file that was uploaded to a project and is cut into tasks.
+package struct UploadedFile: Sendable {
+    package let source: SourceID
+    package let name: String
+    package let sha256: String
+    /// nil until the file is cut.
+    package let kind: MediaKind?
+}
+
+/// A task and the part of an uploaded file that it covers.
+package struct UploadedTask: Sendable {
+    package let task: TaskID
+    package let content: ChunkContent
+}
+
+extension SourceStore {
+    package func uploadedFiles(in project: ProjectID) async throws(StoreError) -> [UploadedFile] {
+        try await read { (db) throws(StoreError) in
+            try db.all(
+                "SELECT id, filename, sha256, kind FROM source WHERE project = $1 AND origin = 'upload'", project
+            ).map { (row) throws(StoreError) in
+                let (source, name, sha256, kind) = try row.decode(
+                    SourceID.self, String.self, String.self, MediaKind?.self)
+                return UploadedFile(source: source, name: name, sha256: sha256, kind: kind)
+            }
+        }
+    }
+
+    /// Returns the rows that are about an imported item, whatever upload they also name.
+    package func rowsOfExisting(_ items: [ImportedItem], in project: ProjectID) async throws(StoreError) -> Set<Int> {
+        try await read { (db) throws(StoreError) in try db.rowsOfExisting(items, in: project) }
+    }
+
+    /// Returns a file's tasks in order, without those that were replaced or erased.
+    package func tasks(of file: UploadedFile) async throws(StoreError) -> [UploadedTask] {
+        try await read { (db) throws(StoreError) in
+            try db.all(
+                """
+                SELECT t.id, \(Chunk.columns) FROM chunk c JOIN task t ON t.chunk = c.id
+                WHERE c.source = $1 AND c.replaced_at IS NULL AND c.erasure IS NULL
+                ORDER BY \(Chunk.position)
+                """, file.source
+            ).map { (row) throws(StoreError) in
+                let (task, chunk) = try row.decode(TaskID.self, Chunk.self)
+                return UploadedTask(task: task, content: chunk.content)
+            }
+        }
+    }
+}

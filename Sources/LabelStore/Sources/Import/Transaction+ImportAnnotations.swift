@@ -1,0 +1,125 @@
+internal import QuorumCore
+
+/// An imported answer that is not stored yet.
+private struct NewAnswer {
+    let annotator: UserID
+    let answer: ValidatedItem.Answer
+    let row: Int
+}
+
+extension SourceStore.Transaction {
+    /// Adds imported answers and decides their tasks.
+    func addAnnotations(
+        of items: [ValidatedItem], in project: Project, _ counts: inout ImportCounts, events: inout [AuditEntry],
+        at: Timestamp
+    ) throws(StoreError) {
+        let annotatedItems = items.filter { !$0.annotations.isEmpty }
+        guard !annotatedItems.isEmpty else { return }
+        let annotators = annotatedItems.flatMap { item in item.annotations.map { (name: $0.annotator, row: item.row) } }
+        let accounts = try accounts(of: annotators, in: project.id, &counts, at: at)
+        let tasks = try lockTasks(annotatedItems.compactMap(\.task))
+        var answers = try newAnswers(of: annotatedItems, accounts, &counts)
+        for id in answers.keys.sorted() {
+            guard let task = tasks[id], let new = answers[id] else { continue }
+            guard task.answers + task.leases + new.count <= QuorumPolicy.answerLimit else {
+                throw StoreError(
+                    .invalid, "A task can have at most \(QuorumPolicy.answerLimit) answers; leave some out.",
+                    field: "annotator", row: new[0].row)
+            }
+        }
+        answers = answers.filter { !$0.value.isEmpty }
+        try insert(answers, in: project.id, at: at)
+        let answered = answers.keys.compactMap { tasks[$0] }
+        for task in answered where task.isGold { try gradeAnswers(to: task.id, in: project) }
+        let states = try decide(answered.filter { !$0.isGold }, in: project, events: &events, at: at)
+        counts.settled += states.count { $0.value == .settled && tasks[$0.key]?.state != .settled }
+    }
+
+    /// Returns the first answer of each annotator who has not answered the task yet.
+    private func newAnswers(
+        of items: [ValidatedItem], _ accounts: [String: UserID], _ counts: inout ImportCounts
+    ) throws(StoreError) -> [TaskID: [NewAnswer]] {
+        var answered: [TaskID: Set<UserID>] = [:]
+        for row in try query(
+            Set(items.compactMap(\.task)).sorted(), after: [],
+            { "SELECT a.task, a.annotator FROM annotation a WHERE a.task IN \($0)" })
+        {
+            let (task, annotator) = try row.decode(TaskID.self, UserID.self)
+            answered[task, default: []].insert(annotator)
+        }
+        var new: [TaskID: [NewAnswer]] = [:]
+        for item in items {
+            guard let task = item.task else { throw StoreError(.corrupt, "A row that was just added is missing.") }
+            for answer in item.annotations {
+                guard let annotator = accounts[answer.annotator] else { continue }
+                if answered[task, default: []].insert(annotator).inserted {
+                    new[task, default: []].append(NewAnswer(annotator: annotator, answer: answer, row: item.row))
+                    counts.annotations += 1
+                } else {
+                    counts.annotationsPresent += 1
+                }
+            }
+        }
+        return new
+    }
+
+    /// Inserts the answers, each with its own assignment. `knew_others` is set, because an imported answer's annotator
+    /// may have seen the other answers.
+    private func insert(
+        _ answers: [TaskID: [NewAnswer]], in project: ProjectID, at: Timestamp
+    ) throws(StoreError) {
+        let tasks = answers.keys.sorted()
+        // An imported answer replaces its annotator's live, skipped or expired assignment.
+        try deleteUnansweredAssignments(tasks, answers)
+        try insert(
+            tasks.flatMap { task in
+                (answers[task] ?? []).map { new in
+                    let time = new.answer.at ?? at
+                    return [
+                        project.sql, task.sql, new.annotator.sql, "answered".sql, time.sql, time.sql, 0.sql,
+                    ]
+                }
+            }, into: "assignment", ["project", "task", "annotator", "state", "created_at", "expires_at", "place"])
+        var assignments: [TaskID: [UserID: AssignmentID]] = [:]
+        for row in try query(
+            tasks, after: [], { "SELECT a.task, a.annotator, a.id FROM assignment a WHERE a.task IN \($0)" })
+        {
+            let (task, annotator, assignment) = try row.decode(TaskID.self, UserID.self, AssignmentID.self)
+            assignments[task, default: [:]][annotator] = assignment
+        }
+        var rows: [[SQLValue]] = []
+        for task in tasks {
+            for new in answers[task] ?? [] {
+                guard let assignment = assignments[task]?[new.annotator] else {
+                    throw StoreError(.corrupt, "A row that was just added is missing.")
+                }
+                rows.append([
+                    task.sql, new.annotator.sql, assignment.sql, new.answer.answer.sql, new.answer.key.sql,
+                    (new.answer.at ?? at).sql, 1.sql,
+                ])
+            }
+        }
+        try insert(
+            rows, into: "annotation",
+            ["task", "annotator", "assignment", "answer", "answer_key", "submitted_at", "knew_others"])
+    }
+
+    /// Deletes the unanswered assignments that would conflict with the imported answers.
+    private func deleteUnansweredAssignments(_ tasks: [TaskID], _ answers: [TaskID: [NewAnswer]]) throws(StoreError) {
+        for row in try query(
+            tasks, after: [],
+            {
+                """
+                SELECT a.id, a.task, a.annotator, a.state FROM assignment a
+                WHERE a.task IN \($0) AND a.state <> 'answered'
+                """
+            })
+        {
+            let (id, task, annotator, state) = try row.decode(
+                AssignmentID.self, TaskID.self, UserID.self, AssignmentState.self)
+            guard answers[task]?.contains(where: { $0.annotator == annotator }) == true else { continue }
+            try run("DELETE FROM assignment WHERE id = $1", id)
+            if state == .live { try endLease(of: task) }
+        }
+    }
+}

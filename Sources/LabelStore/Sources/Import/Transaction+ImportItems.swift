@@ -1,0 +1,136 @@
+internal import Consensus
+internal import QuorumCore
+
+extension SourceStore.Transaction {
+    /// Creates tasks for the new items and fills in their task IDs.
+    func addItems(
+        _ items: inout [ValidatedItem], from file: ImportFile, to project: Project, by actor: UserID?,
+        _ counts: inout ImportCounts, at: Timestamp
+    ) throws(StoreError) {
+        let newItems = items.filter { $0.isNew }
+        counts.items = newItems.count
+        counts.itemsPresent = items.count { !$0.isNew && $0.content != nil }
+        guard !newItems.isEmpty else { return }
+        let source = try importSource(of: file, in: project.id, by: actor, at: at)
+        try insert(
+            newItems.compactMap { item in
+                item.content.map { content in
+                    [
+                        source.sql, item.row.sql, 0.sql, content.bytes.sql, content.text.sql, (content.pair?.a).sql,
+                        (content.pair?.b).sql, content.group.sql, content.metadata.sql,
+                    ]
+                }
+            }, into: "chunk",
+            ["source", "ordinal", "first_unit", "end_unit", "text", "option_a", "option_b", "group_name", "metadata"])
+        let rowsWithColumns = newItems.filter { $0.content?.metadata != nil }.map(\.row)
+        if let first = rowsWithColumns.min(), let last = rowsWithColumns.max() {
+            try recordColumns(of: source, rows: first...last)
+        }
+        try insertTasks(of: newItems, from: source, in: project)
+        let rows = newItems.map(\.row)
+        let ordinals = (rows.min() ?? 0)...(rows.max() ?? 0)
+        try allocateNewTasks(of: source, ordinals: ordinals, in: project.id, at: at)
+        try queuePredictions(of: source, ordinals: ordinals, in: project.id, at: at)
+        try fillInTaskIDs(of: &items, from: source, in: project)
+    }
+
+    /// Returns the file's source, creating it if needed.
+    private func importSource(
+        of file: ImportFile, in project: ProjectID, by actor: UserID?, at: Timestamp
+    ) throws(StoreError) -> SourceID {
+        if let row = try first(
+            "SELECT id, origin, filename FROM source WHERE project = $1 AND sha256 = $2 \(dialect.forUpdate)", project,
+            file.sha256)
+        {
+            let (id, origin, filename) = try row.decode(SourceID.self, String.self, String.self)
+            guard origin == "import" else {
+                throw StoreError(
+                    .conflict,
+                    "This file was already uploaded as \"\(filename)\" and split into tasks; "
+                        + "refer to them by task ID to import answers or predictions.")
+            }
+            return id
+        }
+        try storageRules(of: project).check(file.details)
+        return try one(
+            """
+            INSERT INTO source (project, filename, sha256, bytes, kind, state, language, licence, consent, created_at,
+                                uploader, origin)
+            VALUES ($1, $2, $3, $4, 'text', 'ready', $5, $6, $7, $8, $9, 'import') RETURNING id
+            """, project, file.name, file.sha256, file.bytes, file.details.language, file.details.licence,
+            file.details.consent, at, actor
+        ).decode()
+    }
+
+    /// Creates an open task for each item's chunk.
+    ///
+    /// `wanted` is how many annotators may hold it at once, `position` its place in the serving order, and `barred` the
+    /// uploader if they may not label it, or else 0.
+    private func insertTasks(
+        of items: [ValidatedItem], from source: SourceID, in project: Project
+    ) throws(StoreError) {
+        let chunks = try chunks(of: source, rows: items.map(\.row))
+        let excludedAccount = try project.dispatch.servesOwnUploads ? 0 : uploader(of: source)
+        let maxLeases = QuorumTally.decide(keys: [], policy: project.policy).wanted
+        var rows: [[SQLValue]] = []
+        rows.reserveCapacity(items.count)
+        for item in items {
+            guard let chunk = chunks[item.row], case .item(let name) = item.reference else {
+                throw StoreError(.corrupt, "A row that was just added is missing.")
+            }
+            let uncertainty = item.predictions.last?.prediction.uncertainty
+            let position =
+                uncertainty.flatMap { project.dispatch.position($0) }
+                ?? project.dispatch.position(source: source.value, ordinal: item.row)
+            rows.append([
+                project.id.sql, chunk.sql, "open".sql, 0.sql, 0.sql, maxLeases.sql, project.policy.max.sql,
+                position.sql,
+                excludedAccount.sql, name.sql,
+            ])
+        }
+        try insert(
+            rows, into: "task",
+            ["project", "chunk", "state", "answers", "leases", "wanted", "max_answers", "position", "barred", "item"])
+    }
+
+    private func chunks(of source: SourceID, rows: [Int]) throws(StoreError) -> [Int: ChunkID] {
+        try all(
+            "SELECT ordinal, id FROM chunk WHERE source = $1 AND ordinal >= $2 AND ordinal <= $3", source,
+            rows.min() ?? 0, rows.max() ?? 0
+        ).decodeDictionary()
+    }
+
+    private func uploader(of source: SourceID) throws(StoreError) -> Int64 {
+        try one("SELECT COALESCE(uploader, 0) FROM source WHERE id = $1", source).decode(Int64.self)
+    }
+
+    /// Looks up the IDs of the new tasks, if any row has predictions, answers or gold that need them.
+    private func fillInTaskIDs(
+        of items: inout [ValidatedItem], from source: SourceID, in project: Project
+    ) throws(StoreError) {
+        guard items.contains(where: { $0.task == nil && !$0.hasNoLabels }) else {
+            return
+        }
+        let rows = items.map(\.row)
+        let tasks: [String: TaskID] = try all(
+            """
+            SELECT t.item, t.id FROM chunk c JOIN task t ON t.chunk = c.id AND t.project = $1
+            WHERE c.source = $2 AND c.ordinal >= $3 AND c.ordinal <= $4
+            """, project.id, source, rows.min() ?? 0, rows.max() ?? 0
+        ).decodeDictionary()
+        for index in items.indices where items[index].task == nil {
+            if case .item(let name) = items[index].reference { items[index].task = tasks[name] }
+        }
+    }
+
+    /// Records the names of the imported columns in some rows of a source.
+    private func recordColumns(of source: SourceID, rows: ClosedRange<Int>) throws(StoreError) {
+        try run(
+            """
+            INSERT INTO source_column (source, name)
+            SELECT DISTINCT c.source, m.key FROM chunk c, \(dialect.metadataMembers) m
+            WHERE c.source = $1 AND c.ordinal BETWEEN $2 AND $3 AND c.metadata IS NOT NULL AND \(dialect.isListedColumn)
+            ON CONFLICT DO NOTHING
+            """, source, rows.lowerBound, rows.upperBound)
+    }
+}

@@ -1,0 +1,177 @@
+internal import Consensus
+internal import QuorumCore
+
+/// The parts of an existing task that an imported row must match.
+private struct ExistingItem {
+    let task: TaskID
+    let text: String?
+    let pair: TextPair?
+
+    func hasText(of content: ImportedContent) -> Bool { text == content.text && pair == content.pair }
+}
+
+extension ExistingItem: RowRecord {
+    /// Columns of `task t` and `chunk c`.
+    static let columns: ColumnList = "t.id, c.text, \(TextPair.columns)"
+
+    init(row: inout Row) throws(StoreError) {
+        try self.init(task: row.next(), text: row.next(), pair: row.next())
+    }
+}
+
+extension PredictionWriting {
+    /// Validates imported rows against the project's settings and its existing tasks.
+    ///
+    /// - Parameter seenItems: The new items from earlier rows. New items from these rows are added.
+    /// - Throws: `.invalid` or `.conflict` with the row and, if known, the field.
+    func validated(
+        _ items: [ImportedItem], in project: Project, _ seenItems: inout SeenItems
+    ) throws(StoreError) -> [ValidatedItem] {
+        let existing = try existing(items, in: project.id)
+        let labels = try projectLabels(of: project.id)
+        var checked: [ValidatedItem] = []
+        checked.reserveCapacity(items.count)
+        for item in items {
+            let stored = existing[item.reference]
+            if let content = item.content {
+                let hasDifferentText =
+                    if let stored {
+                        !stored.hasText(of: content)
+                    } else {
+                        seenItems.contradicts(item.reference, content)
+                    }
+                guard !hasDifferentText else {
+                    throw StoreError(
+                        .conflict,
+                        "\(item.reference) already exists with a different text; give each item a unique ID.",
+                        field: "id", row: item.row)
+                }
+            }
+            let isNew = stored == nil && !seenItems.contains(item.reference)
+            if isNew {
+                guard let content = item.content, case .item = item.reference else {
+                    throw StoreError(
+                        .invalid, "There is no \(item.reference) in the project; import the items first.", field: "id",
+                        row: item.row)
+                }
+                seenItems.add(item.reference, content)
+            }
+            checked.append(
+                try ValidatedItem(
+                    item, task: stored?.task, isNew: isNew, of: item.content?.text ?? stored?.text, in: project,
+                    labels: labels))
+        }
+        return checked
+    }
+
+    fileprivate func existing(
+        _ items: [ImportedItem], in project: ProjectID
+    ) throws(StoreError) -> [ItemReference: ExistingItem] {
+        var names: [String] = []
+        var tasks: [TaskID] = []
+        for item in items {
+            switch item.reference {
+            case .item(let name): names.append(name)
+            case .task(let id): tasks.append(id)
+            }
+        }
+        var existing: [ItemReference: ExistingItem] = [:]
+        // Skip the lookup by name on a project's first import.
+        if try first("SELECT 1 FROM task WHERE project = $1 AND item IS NOT NULL LIMIT 1", project) == nil {
+            names = []
+        }
+        for row in try query(
+            names, after: [project],
+            {
+                """
+                SELECT \(ExistingItem.columns), t.item FROM task t JOIN chunk c ON c.id = t.chunk
+                WHERE t.project = $1 AND t.item IN \($0)
+                """
+            })
+        {
+            let (item, name) = try row.decode(ExistingItem.self, String.self)
+            existing[.item(name)] = item
+        }
+        for row in try query(
+            tasks, after: [project],
+            {
+                """
+                SELECT \(ExistingItem.columns) FROM task t JOIN chunk c ON c.id = t.chunk
+                WHERE t.project = $1 AND t.id IN \($0)
+                """
+            })
+        {
+            let item = try row.decode(ExistingItem.self)
+            existing[.task(item.task)] = item
+        }
+        return existing
+    }
+}
+
+extension SourceStore.Transaction {
+    /// Returns the rows that name an item of the project, and give no other text than it has.
+    func rowsOfExisting(_ items: [ImportedItem], in project: ProjectID) throws(StoreError) -> Set<Int> {
+        let existing = try existing(items, in: project)
+        let matching = items.filter { item in
+            guard let stored = existing[item.reference] else { return false }
+            return item.content.map(stored.hasText) ?? true
+        }
+        return Set(matching.map(\.row))
+    }
+}
+
+extension ValidatedItem {
+    fileprivate init(
+        _ item: ImportedItem, task: TaskID?, isNew: Bool, of text: String?, in project: Project, labels: ProjectLabels
+    ) throws(StoreError) {
+        row = item.row
+        reference = item.reference
+        content = item.content
+        self.task = task
+        self.isNew = isNew
+        var predictions: [(prediction: NewPrediction, key: String)] = []
+        for prediction in item.predictions {
+            let label = try Self.canonical(
+                prediction.label, of: text, in: project, labels, field: "prediction", row: item.row)
+            predictions.append(
+                (
+                    NewPrediction(
+                        model: prediction.model, label: label.answer, score: prediction.score,
+                        uncertainty: prediction.uncertainty, words: prediction.words), label.key
+                ))
+        }
+        self.predictions = predictions
+        var annotations: [Answer] = []
+        for annotation in item.annotations {
+            let label = try Self.canonical(
+                annotation.answer, of: text, in: project, labels, field: "label", row: item.row)
+            annotations.append(
+                Answer(annotator: annotation.annotator, answer: label.answer, key: label.key, at: annotation.at))
+        }
+        self.annotations = annotations
+        gold =
+            if let answer = item.gold {
+                try Self.canonical(answer, of: text, in: project, labels, field: "label", row: item.row)
+            } else {
+                nil
+            }
+    }
+
+    private static func canonical(
+        _ answer: String, of text: String?, in project: Project, _ labels: ProjectLabels, field: String, row: Int
+    ) throws(StoreError) -> (answer: String, key: String) {
+        let canonical: String
+        do {
+            canonical = try labels.canonical(answer, of: text, in: project, allowing: labels.retired.keys)
+        } catch {
+            throw StoreError(.invalid, error.message, field: field, row: row)
+        }
+        let key = AnswerKey.key(for: canonical, kind: project.kind, normalisation: project.policy.normalisation)
+        guard !key.isEmpty else {
+            throw StoreError(
+                .invalid, "The answer has no visible characters; fill it in or remove the row.", field: field,
+                row: row)
+        }
+        return (canonical, key)
+    }
+}

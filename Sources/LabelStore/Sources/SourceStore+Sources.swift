@@ -1,0 +1,170 @@
+package import QuorumCore
+
+extension SourceStore {
+    /// Returns whether a project's sources are recordings, texts or both.
+    package func mediaKinds(in project: ProjectID) async throws(StoreError) -> Set<MediaKind> {
+        try await read { (db) throws(StoreError) in
+            let kinds: [MediaKind] = try db.all(
+                "SELECT DISTINCT kind FROM source WHERE project = $1 AND state = 'ready' AND kind IS NOT NULL", project
+            ).decodeAll()
+            return Set(kinds)
+        }
+    }
+
+    /// Adds a source and queues its chunking job.
+    ///
+    /// Uploading a failed file again retries it under the same ID.
+    ///
+    /// - Throws: `.conflict` if the project has an identical file, or `.invalid` or `.quotaFull` if its storage rules
+    ///   reject this one.
+    package func addSource(_ new: NewSource, by admin: UserID, at: Timestamp) async throws(StoreError) -> Source {
+        try await write { (db) throws(StoreError) in
+            _ = try db.project(new.project)
+            try db.reserve(new.bytes, in: new.project, filename: new.filename, details: new.details)
+            return try db.source(db.addSource(new, by: admin, at: at))
+        }
+    }
+
+    /// Deletes a failed source with its jobs and failure message. The audit log still shows that it existed.
+    ///
+    /// - Throws: `.conflict` if the source has not failed, because answers may depend on it.
+    package func removeFailedSource(
+        _ id: SourceID, in project: ProjectID, by admin: UserID, at: Timestamp
+    ) async throws(StoreError) {
+        try await revoke { (db) throws(StoreError) in
+            guard
+                let row = try db.first(
+                    """
+                    SELECT state, filename, created_at FROM source
+                    WHERE id = $1 AND project = $2 \(db.dialect.forUpdate)
+                    """,
+                    id,
+                    project)
+            else { throw StoreError(.notFound, "The project has no source \(id).") }
+            let (state, filename, createdAt) = try row.decode(SourceState.self, String.self, Timestamp.self)
+            guard state == .failed else {
+                throw StoreError(.conflict, "\"\(filename)\" did not fail; only failed files can be removed.")
+            }
+            try db.recordRevocations([Revocation(.source, id, createdAt: createdAt)], at: at)
+            try db.run("DELETE FROM job WHERE source = $1", id)
+            try db.run("DELETE FROM upload WHERE source = $1", id)
+            try db.run("DELETE FROM source WHERE id = $1", id)
+            try db.redactFailures(of: id, at: at)
+            try db.audit("source.removed", "source \(id)", by: admin, at: at)
+        }
+    }
+
+    /// Returns whether any source in any project needs this blob. Failed sources and those with erased media do not.
+    package func isInUse(sha256: String) async throws(StoreError) -> Bool {
+        try await read { (db) throws(StoreError) in
+            try db.first(
+                """
+                SELECT 1 FROM source WHERE sha256 = $1 AND state <> 'failed' AND origin = 'upload'
+                AND media_erased_at IS NULL LIMIT 1
+                """, sha256) != nil
+        }
+    }
+
+    /// Returns the project's sources, oldest first.
+    package func all(in project: ProjectID) async throws(StoreError) -> [Source] {
+        try await read { (db) throws(StoreError) in
+            _ = try db.project(project)
+            return try db.all("SELECT \(Source.columns) FROM source s WHERE s.project = $1 ORDER BY s.id", project)
+                .decodeAll()
+        }
+    }
+
+    package func source(_ id: SourceID) async throws(StoreError) -> Source {
+        try await read { (db) throws(StoreError) in try db.source(id) }
+    }
+}
+
+extension SourceStore.Transaction {
+    func source(_ id: SourceID) throws(StoreError) -> Source {
+        guard let row = try first("SELECT \(Source.columns) FROM source s WHERE s.id = $1", id) else {
+            throw StoreError(.notFound, "There is no source \(id).")
+        }
+        return try row.decode(Source.self)
+    }
+
+    /// Adds a source and queues its chunking job. The caller must have checked the quota.
+    func addSource(_ new: NewSource, by uploader: UserID, at: Timestamp) throws(StoreError) -> SourceID {
+        let existing = try rejectDuplicate(new.sha256, in: new.project)
+        let id: SourceID
+        if let existing {
+            try retry(existing, with: new, by: uploader)
+            id = existing
+        } else {
+            id = try insert(new, by: uploader, at: at)
+        }
+        try run(
+            "INSERT INTO job (project, kind, source, state, created_at) VALUES ($1, 'chunk', $2, 'queued', $3)",
+            new.project, id, at)
+        try audit("source.added", "source \(id)", detail: new.sha256, by: uploader, at: at)
+        return id
+    }
+
+    /// - Returns: The failed source with the same content, if any.
+    /// - Throws: `.conflict` if a source with the same content exists and has not failed.
+    @discardableResult
+    func rejectDuplicate(_ sha256: String, in project: ProjectID) throws(StoreError) -> SourceID? {
+        guard
+            let existing = try first(
+                "SELECT id, filename, state FROM source WHERE project = $1 AND sha256 = $2 \(dialect.forUpdate)",
+                project, sha256)
+        else { return nil }
+        let (id, filename, state) = try existing.decode(SourceID.self, String.self, SourceState.self)
+        guard state == .failed else {
+            throw StoreError(
+                .conflict, "The project already has this file as \"\(filename)\"; there is nothing to do.")
+        }
+        return id
+    }
+
+    fileprivate func insert(_ new: NewSource, by uploader: UserID, at: Timestamp) throws(StoreError) -> SourceID {
+        try one(
+            """
+            INSERT INTO source (project, filename, sha256, bytes, state, group_name, language, licence, consent,
+                                created_at, uploader)
+            VALUES ($1, $2, $3, $4, 'queued', $5, $6, $7, $8, $9, $10) RETURNING id
+            """,
+            new.project, new.filename, new.sha256, new.bytes, new.details.group, new.details.language,
+            new.details.licence, new.details.consent, at, uploader
+        ).decode()
+    }
+
+    fileprivate func retry(_ id: SourceID, with new: NewSource, by uploader: UserID) throws(StoreError) {
+        try run(
+            """
+            UPDATE source SET state = 'queued', failure = NULL, filename = $2, group_name = $3, language = $4,
+                              licence = $5, consent = $6, uploader = $7
+            WHERE id = $1
+            """,
+            id, new.filename, new.details.group, new.details.language, new.details.licence, new.details.consent,
+            uploader)
+    }
+}
+
+extension Source: RowRecord {
+    /// Columns of `source s`.
+    static let columns: ColumnList = """
+        s.id, s.project, s.filename, s.sha256, s.bytes, s.kind, s.state, s.failure, \(SourceDetails.columns), \
+        s.duration, s.created_at
+        """
+
+    init(row: inout Row) throws(StoreError) {
+        try self.init(
+            id: row.next(), project: row.next(), filename: row.next(), sha256: row.next(), bytes: row.next(),
+            kind: row.next(), state: row.next(), failure: row.next(), details: row.next(), duration: row.next(),
+            createdAt: row.next())
+    }
+}
+
+extension SourceDetails: RowRecord {
+    /// Columns of `source s` or `upload s`.
+    static let columns: ColumnList = "s.group_name, s.language, s.licence, s.consent"
+
+    init(row: inout Row) throws(StoreError) {
+        try self.init(group: row.next(), language: row.next(), licence: row.next(), consent: row.next())
+    }
+}

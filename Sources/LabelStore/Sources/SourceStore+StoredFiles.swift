@@ -1,0 +1,52 @@
+package import QuorumCore
+
+extension SourceStore {
+    /// Returns the SHA-256 of every stored upload. Failed uploads, expired uploads and imported tables have no stored
+    /// file.
+    package func uploadsInUse() async throws(StoreError) -> [String] {
+        try await read { (db) throws(StoreError) in
+            try db.all(
+                """
+                SELECT DISTINCT sha256 FROM source
+                WHERE state <> 'failed' AND origin = 'upload' AND media_erased_at IS NULL
+                """
+            ).decodeAll()
+        }
+    }
+
+    /// Returns the sources that have not failed and whose media has not been erased.
+    package func sourcesWithMedia() async throws(StoreError) -> Set<SourceID> {
+        try await read { (db) throws(StoreError) in
+            try Set(
+                db.all("SELECT id FROM source WHERE state <> 'failed' AND media_erased_at IS NULL").decodeAll(
+                    SourceID.self))
+        }
+    }
+
+    package func versionDigests() async throws(StoreError) -> Set<String> {
+        try await read { (db) throws(StoreError) in
+            try Set(db.all("SELECT digest FROM version WHERE unfinished = 0").decodeAll(String.self))
+        }
+    }
+
+    /// Returns a page of the audio chunks whose media still exists, with their storage keys.
+    ///
+    /// - Parameter after: The last chunk of the previous page.
+    package func recordings(
+        after: ChunkID?, limit: Int
+    ) async throws(StoreError) -> [(chunk: ChunkID, key: String)] {
+        try await read { (db) throws(StoreError) in
+            var recordings: [(chunk: ChunkID, key: String)] = []
+            for row in try db.all(
+                """
+                SELECT c.id, c.media_key FROM chunk c JOIN source s ON s.id = c.source
+                WHERE c.id > $1 AND c.media_key IS NOT NULL AND s.media_erased_at IS NULL ORDER BY c.id LIMIT $2
+                """,
+                after?.value ?? 0, limit)
+            {
+                recordings.append(try row.decode(ChunkID.self, String.self))
+            }
+            return recordings
+        }
+    }
+}

@@ -1,0 +1,8 @@
+/// Uploads and imported tables, their chunks, and the tasks that they create.
+package struct SourceStore: Store {
+    struct Transaction: ChunkContextReading, JobEnding, PredictionWriting, RevocationRecording, TaskDeciding,
+        TaskReserving
+    { let connection: any Connection }
+
+    let database: StoreDatabase
+}

@@ -1,0 +1,67 @@
+package import QuorumCore
+
+/// The quarter of an hour for which answers and labels are tallied.
+let millisecondsPerPeriod: Int64 = 900_000
+
+/// When a project's tasks were settled, and whether its people can settle the rest.
+package struct ProjectTimeline: Sendable {
+    /// A quarter of an hour in which tasks were settled.
+    package struct Period: Sendable {
+        package let start: Timestamp
+        package let settled: Int
+        /// The part of `settled` that came from accepted predictions and imported answers.
+        package let bulk: Int
+    }
+
+    /// The number of waiting tasks that are examined for `stuckTasks`.
+    package static let maxExaminedTasks = 500
+
+    /// Oldest first.
+    package let periods: [Period]
+    /// Counts by state, without gold tasks. States with a count of zero are omitted.
+    package let tasks: [TaskState: Int]
+    /// The annotators, and the other members who have answered, unless they are paused.
+    package let workers: Int
+    /// The started tasks that need another answer, which none of the workers can give.
+    package let stuckTasks: Int
+}
+
+extension StatisticsStore {
+    package func hasOpenTasks(in project: ProjectID) async throws(StoreError) -> Bool {
+        try await read { (db) throws(StoreError) in
+            try db.first("SELECT 1 FROM task WHERE project = $1 AND state = 'open' LIMIT 1", project) != nil
+        }
+    }
+
+    /// - Complexity: O(*p*) for *p* periods, plus counting the tasks in an index.
+    package func timeline(of project: ProjectID) async throws(StoreError) -> ProjectTimeline {
+        try await read { (db) throws(StoreError) in
+            _ = try db.project(project)
+            let periods = try db.all(
+                """
+                SELECT period * \(millisecondsPerPeriod), SUM(labels), SUM(bulk) FROM label_tally WHERE project = $1
+                GROUP BY period HAVING SUM(labels) > 0 ORDER BY period
+                """, project
+            ).decodeAll { (row) throws(StoreError) in
+                try ProjectTimeline.Period(start: row.next(), settled: row.next(), bulk: row.next())
+            }
+            let isWorker = """
+                m.project = $1 AND m.role <> 'viewer' AND NOT \(Membership.isPaused) AND (m.role = 'annotator' OR EXISTS (
+                    SELECT 1 FROM answer_tally y WHERE y.project = $1 AND y.annotator = m.account AND y.answers > 0))
+                """
+            let lacksSkill = Allocation.requiresMissingSkill.replacing("$2", with: "m.account")
+            let (workers, stuckTasks) = try db.one(
+                """
+                SELECT (SELECT COUNT(*) FROM membership m WHERE \(isWorker)), COUNT(*) FROM (
+                    SELECT id, barred, allocation, leases FROM task
+                    WHERE project = $1 AND turn IS NOT NULL AND state = 'open' AND leases < wanted
+                    ORDER BY allocation, turn LIMIT $2
+                ) t WHERE t.leases = 0 AND NOT EXISTS (
+                    SELECT 1 FROM membership m WHERE \(isWorker) AND \(Membership.mayTakeTask) AND NOT \(lacksSkill))
+                """, project, ProjectTimeline.maxExaminedTasks
+            ).decode(Int.self, Int.self)
+            return ProjectTimeline(
+                periods: periods, tasks: try db.taskCounts(in: project), workers: workers, stuckTasks: stuckTasks)
+        }
+    }
+}

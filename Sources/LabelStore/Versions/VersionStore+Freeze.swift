@@ -1,0 +1,161 @@
+package import QuorumCore
+
+/// The maximum number of attempts to freeze a version when concurrent changes force a restart.
+private let maxAttempts = 10
+
+extension VersionStore {
+    /// Takes an immutable snapshot of a project's settled tasks and settings, and assigns whole groups to splits.
+    ///
+    /// Splits are determined by the groups, ratios and seed. If the previous version has the same ratios and seed, its
+    /// groups keep their splits, so training data never leaks into a later test set. Freezing identical content returns
+    /// the existing version.
+    ///
+    /// The content is read from one snapshot and written in batches, so other writers are not blocked. Examples are
+    /// left out if their audio was erased, or if their source lacks a required consent or licence.
+    ///
+    /// - Parameters:
+    ///   - includingGold: Whether to include gold tasks, labeled with their gold answers.
+    ///   - filter: Selects the tasks, if not all are wanted. The version records it.
+    /// - Throws: `.conflict` if no task is settled.
+    package func freeze(
+        project: ProjectID, ratios: SplitRatios, seed: UInt64, includingGold: Bool = false,
+        matching filter: VersionFilter? = nil, by admin: UserID, at: Timestamp
+    ) async throws(StoreError) -> DatasetVersion {
+        let request = FreezeRequest(
+            project: project, ratios: ratios, seed: seed, includesGold: includingGold, filter: filter, admin: admin,
+            at: at)
+        let start = ContinuousClock.now
+        // Freeze one version at a time, because each needs two connections.
+        return try await database.freezeLock.withLock("") { () async throws(StoreError) -> DatasetVersion in
+            for _ in 0..<maxAttempts {
+                let now = at.advanced(by: ContinuousClock.now - start)
+                if let version = try await self.attemptFreeze(request, at: now) { return version }
+            }
+            throw StoreError(
+                .unavailable,
+                "Data in this project kept being erased, relabeled or taken back during freezing; try again in a few "
+                    + "minutes.")
+        }
+    }
+
+    /// - Returns: nil if data in the project was erased, relabeled or retracted in the meantime.
+    private func attemptFreeze(_ request: FreezeRequest, at: Timestamp) async throws(StoreError) -> DatasetVersion? {
+        let id = try await write { (db) throws(StoreError) in try db.beginVersion(request, at: at) }
+        do throws(StoreError) {
+            let version = try await copy(request, to: id)
+            if version?.id != id { try await removeUnfinished(id) }
+            return version
+        } catch {
+            try await removeUnfinished(id)
+            throw error
+        }
+    }
+
+    /// Fills the placeholder version `id` from one snapshot and finishes it.
+    ///
+    /// - Returns: That version, an existing one with the same content, or nil if data was erased in the meantime.
+    private func copy(_ request: FreezeRequest, to id: VersionID) async throws(StoreError) -> DatasetVersion? {
+        let copied: CopiedVersion
+        do throws(StoreError) {
+            copied = try await read { (db) throws(StoreError) in
+                let content = try FrozenContent(of: request, in: db)
+                if let existing = try db.version(of: request.project, digest: content.digest) {
+                    return .existing(existing)
+                }
+                try content.write(to: id, from: db, over: self)
+                return .complete(content.summary)
+            }
+        } catch {
+            // A foreign key violation means that rows were erased or retracted after the snapshot.
+            guard error.code == .notFound else { throw error }
+            return nil
+        }
+        switch copied {
+        case .existing(let version): return version
+        case .complete(let summary):
+            return try await write { (db) throws(StoreError) in try db.finishVersion(id, summary, request) }
+        }
+    }
+}
+
+struct FreezeRequest: Sendable {
+    let project: ProjectID
+    let ratios: SplitRatios
+    let seed: UInt64
+    let includesGold: Bool
+    let filter: VersionFilter?
+    let admin: UserID
+    let at: Timestamp
+}
+
+private enum CopiedVersion: Sendable {
+    /// A version with the same content already exists.
+    case existing(DatasetVersion)
+    case complete(FrozenContent.Summary)
+}
+
+extension VersionStore.Transaction {
+    /// Inserts a placeholder version that stays hidden until it is finished.
+    ///
+    /// - Parameter at: The start of this attempt. Authors cannot change their answers to the tasks settled by then.
+    fileprivate func beginVersion(_ request: FreezeRequest, at: Timestamp) throws(StoreError) -> VersionID {
+        try requireActive(request.project)
+        var random = SystemRandomNumberGenerator()
+        let name = "unfinished-\(random.next())-\(random.next())"
+        return try one(
+            """
+            INSERT INTO version (project, name, digest, train, validation, test, seed, examples, created_at, unfinished)
+            VALUES ($1, $2, $2, $3, $4, $5, $6, 1, $7, 1) RETURNING id
+            """, request.project, name, request.ratios.train, request.ratios.validation, request.ratios.test,
+            String(request.seed), at
+        ).decode()
+    }
+
+    /// Names a fully copied version and makes it visible.
+    ///
+    /// - Returns: The version, an identical one that was frozen in the meantime, or nil if data was erased.
+    fileprivate func finishVersion(
+        _ id: VersionID, _ summary: FrozenContent.Summary, _ request: FreezeRequest
+    ) throws(StoreError) -> DatasetVersion? {
+        // The locks keep version names unique and wait for any erasure in progress.
+        _ = try first("SELECT id FROM project WHERE id = $1 \(dialect.forUpdate)", request.project)
+        _ = try storageRules(of: request.project, locking: true)
+        guard try lastErasure(in: request.project) == summary.lastErasure else { return nil }
+        // Relabeling keeps the former answers only for the rows of a version that exist by then.
+        guard try lastRelabeling(in: request.project) == summary.lastRelabeling else { return nil }
+        if let existing = try version(of: request.project, digest: summary.digest) { return existing }
+        let number = try one(
+            "SELECT COUNT(*) FROM version WHERE project = $1 AND unfinished = 0", request.project
+        ).decode(Int.self)
+        let name = "v\(number + 1)"
+        let finished = try run(
+            """
+            UPDATE version SET name = $2, digest = $3, parent = $4, examples = $5, task_filter = $6, created_at = $7,
+                unfinished = 0
+            WHERE id = $1
+            """, id, name, summary.digest, summary.parent, summary.examples, request.filter?.json, request.at)
+        guard finished == 1 else { return nil }
+        try enqueueWebhookEvent(
+            .versionFrozen, in: request.project,
+            WebhookEventData().with("version", name).with("digest", summary.digest)
+                .with("examples", Int64(summary.examples)), at: request.at)
+        try audit(
+            "version.frozen", "version \(id)", detail: "\(name) \(summary.digest)", by: request.admin, at: request.at)
+        return try version(of: request.project, digest: summary.digest)
+    }
+
+    func version(of project: ProjectID, digest: String) throws(StoreError) -> DatasetVersion? {
+        try first(
+            """
+            SELECT \(DatasetVersion.columns) FROM version v
+            WHERE v.project = $1 AND v.digest = $2 AND v.unfinished = 0
+            """, project, digest
+        )?.decode(DatasetVersion.self)
+    }
+}
+
+extension ExportTracing {
+    func lastErasure(in project: ProjectID) throws(StoreError) -> Int64 {
+        try one("SELECT COALESCE(MAX(id), 0) FROM erasure WHERE project = $1", project).decode(Int64.self)
+    }
+}

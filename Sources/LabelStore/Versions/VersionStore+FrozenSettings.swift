@@ -1,0 +1,39 @@
+package import QuorumCore
+
+extension VersionStore {
+    /// Returns a version's project with the name, guidelines, labels and settings that it had when the version was
+    /// frozen.
+    package func project(of version: VersionID) async throws(StoreError) -> Project {
+        try await read { (db) throws(StoreError) in
+            guard
+                let row = try db.first(
+                    "SELECT \(Project.columns) FROM version_project p WHERE p.version = $1", version)
+            else { throw StoreError(.notFound, "There is no version \(version).") }
+            let labels: [String] = try db.all(
+                "SELECT label FROM version_label WHERE version = $1 ORDER BY ordinal", version
+            ).decodeAll()
+            return try row.decode { (row) throws(StoreError) in try Project(row: &row, frozenLabels: labels, in: db) }
+        }
+    }
+}
+
+/// A copy of a project's settings to store with a version.
+struct FrozenSettings: Sendable {
+    /// The project's row: one value for each column name in `Project.settings`.
+    let values: [SQLValue]
+    let labels: [String]
+}
+
+extension VersionStore.Transaction {
+    func settings(of project: Project) throws(StoreError) -> FrozenSettings {
+        let row = try one("SELECT \(Project.columns) FROM project p WHERE p.id = $1", project.id)
+        return FrozenSettings(values: Array(row.values), labels: project.labels)
+    }
+
+    func insert(_ settings: FrozenSettings, of version: VersionID) throws(StoreError) {
+        try insert([[version.sql] + settings.values], into: "version_project", ["version"] + Project.settings)
+        try insert(
+            settings.labels.enumerated().map { [version.sql, $0.sql, $1.sql] }, into: "version_label",
+            ["version", "ordinal", "label"])
+    }
+}

@@ -1,0 +1,215 @@
+package import QuorumCore
+
+extension VersionStore {
+    /// Returns the project's versions, oldest first.
+    package func all(of project: ProjectID) async throws(StoreError) -> [DatasetVersion] {
+        try await read { (db) throws(StoreError) in try db.versions(of: project) }
+    }
+
+    package func version(_ id: VersionID) async throws(StoreError) -> DatasetVersion {
+        try await read { (db) throws(StoreError) in
+            let row = try db.first(
+                "SELECT \(DatasetVersion.columns) FROM version v WHERE v.id = $1 AND v.unfinished = 0", id)
+            guard let row else { throw StoreError(.notFound, "There is no version \(id).") }
+            return try row.decode(DatasetVersion.self)
+        }
+    }
+
+    package func versionHistory(of project: ProjectID) async throws(StoreError) -> VersionHistory {
+        try await read { (db) throws(StoreError) in
+            try VersionHistory(
+                versions: db.versions(of: project),
+                tags: db.all("SELECT name, version FROM version_tag WHERE project = $1", project).decodeDictionary(),
+                seeds: db.all("SELECT id, seed FROM version WHERE project = $1", project).decodeDictionary(),
+                filters: db.all(
+                    "SELECT id, task_filter FROM version WHERE project = $1 AND task_filter IS NOT NULL", project
+                ).decodeDictionary())
+        }
+    }
+
+    /// - Parameter name: A name such as `v1`, a tag, a digest, or a unique digest prefix of at least eight digits.
+    package func version(named name: String, of project: ProjectID) async throws(StoreError) -> DatasetVersion {
+        try await versionHistory(of: project).version(named: name)
+    }
+
+    /// Returns a range of a version's examples in order, without erased ones.
+    ///
+    /// - Parameters:
+    ///   - splits: The split of each ordinal, if known from an earlier pass. Looking splits up doubles the time.
+    ///   - withAnnotations: Whether to list each label's supporting answers.
+    package func examples(
+        of version: VersionID, ordinals: Range<Int>, splits: [Split?]? = nil, withAnnotations: Bool = false
+    ) async throws(StoreError) -> [VersionExample] {
+        try await read { (db) throws(StoreError) in
+            let supporters = withAnnotations ? try db.supporters(of: version, ordinals) : [:]
+            let rows = try db.all(
+                """
+                SELECT \(ExampleRow.columns), \(splits == nil ? "g.split" : "NULL")
+                FROM version_example d \(splits == nil ? VersionExample.groupJoin : "")
+                JOIN task t ON t.id = d.task JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source
+                WHERE d.version = $1 AND d.ordinal >= $2 AND d.ordinal < $3 AND \(VersionExample.hasContent)
+                ORDER BY d.ordinal
+                """, version, ordinals.lowerBound, ordinals.upperBound)
+            let examples = try rows.map { (row) throws(StoreError) in try row.decode(ExampleRow.self, Split?.self) }
+            let sources = try db.sources(Set(examples.map { example, _ in example.chunk.source }))
+            return try examples.map { (example, joinedSplit) throws(StoreError) in
+                guard let source = sources[example.chunk.source], let split = joinedSplit ?? splits?[example.ordinal]
+                else {
+                    throw StoreError(.corrupt, "Example \(example.ordinal) has no source or no split.")
+                }
+                return VersionExample(
+                    ordinal: example.ordinal, split: split, group: example.group, chunk: example.chunk, source: source,
+                    label: example.label.consensus(among: supporters[example.label.task] ?? []), item: example.item)
+            }
+        }
+    }
+
+    /// Returns a page of a version's votes in annotation ID order.
+    package func votes(
+        of version: VersionID, after: AnnotationID?, limit: Int
+    ) async throws(StoreError) -> [VersionVote] {
+        try await read { (db) throws(StoreError) in
+            try db.votes(
+                """
+                version_vote o JOIN annotation a ON a.id = o.annotation
+                WHERE o.version = $1 AND o.annotation > $2 ORDER BY o.annotation LIMIT $3
+                """, [version, after?.value ?? 0, limit])
+        }
+    }
+
+    /// Returns a version's votes for the given tasks, sorted by task and annotation ID.
+    package func votes(of version: VersionID, tasks: [TaskID]) async throws(StoreError) -> [VersionVote] {
+        guard !tasks.isEmpty else { return [] }
+        return try await read { (db) throws(StoreError) in
+            let placeholders = tasks.indices.map { "$\($0 + 2)" }.joined(separator: ", ")
+            let arguments: [any SQLConvertible] = [version] + tasks
+            var votes = try db.votes(
+                """
+                annotation a \(VersionVote.lookup) AND a.task IN (\(placeholders))
+                """, arguments)
+            // The rows are nearly sorted. Swift's sort benefits from that, and the database's does not.
+            votes.sort { ($0.task, $0.annotation) < ($1.task, $1.annotation) }
+            return votes
+        }
+    }
+}
+
+extension VersionStore.Transaction {
+    fileprivate func versions(of project: ProjectID) throws(StoreError) -> [DatasetVersion] {
+        _ = try self.project(project)
+        return try all(
+            "SELECT \(DatasetVersion.columns) FROM version v WHERE v.project = $1 AND v.unfinished = 0 ORDER BY v.id",
+            project
+        ).decodeAll()
+    }
+
+    /// Fetches each source once instead of with each of its many chunks.
+    func sources(_ ids: Set<SourceID>) throws(StoreError) -> [SourceID: Source] {
+        var sources: [SourceID: Source] = [:]
+        for row in try query(
+            ids.sorted(), after: [], { "SELECT \(Source.columns) FROM source s WHERE s.id IN \($0)" })
+        {
+            let source = try row.decode(Source.self)
+            sources[source.id] = source
+        }
+        return sources
+    }
+
+    fileprivate func supporters(
+        of version: VersionID, _ ordinals: Range<Int>
+    ) throws(StoreError) -> [TaskID: [Annotation]] {
+        var annotations: [TaskID: [Annotation]] = [:]
+        for row in try all(
+            """
+            SELECT \(Annotation.frozenColumns) FROM version_example e JOIN annotation a ON a.task = e.task
+            \(VersionVote.lookup) AND e.version = $1 AND e.ordinal >= $2 AND e.ordinal < $3
+            ORDER BY a.id
+            """, version, ordinals.lowerBound, ordinals.upperBound)
+        {
+            let annotation = try row.decode(Annotation.self)
+            annotations[annotation.task, default: []].append(annotation)
+        }
+        return annotations
+    }
+
+    /// - Parameter source: The query after `FROM`, with `annotation a` and `version_vote o`.
+    fileprivate func votes(_ source: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [VersionVote] {
+        try query("SELECT \(VersionVote.columns) FROM \(source)", arguments).decodeAll()
+    }
+}
+
+/// A `VersionExample` without its source and split, which are looked up separately.
+private struct ExampleRow {
+    let ordinal: Int
+    let group: String
+    let label: StoredLabel
+    let chunk: Chunk
+    let item: String?
+}
+
+extension ExampleRow: RowRecord {
+    /// Columns of `version_example d`, `chunk c` and `task t`.
+    static let columns: ColumnList = "d.ordinal, d.group_name, \(StoredLabel.columns), \(Chunk.columns), t.item"
+
+    init(row: inout Row) throws(StoreError) {
+        try self.init(ordinal: row.next(), group: row.next(), label: row.next(), chunk: row.next(), item: row.next())
+    }
+}
+
+extension VersionVote: RowRecord {
+    /// Columns of `annotation a` and `version_vote o`.
+    static let columns: ColumnList = "a.id, a.task, a.annotator, \(answerAndKey), a.knew_others"
+    /// The answer and its key as they were frozen. Only answers that consist of labels are ever rewritten, and those are
+    /// their own keys.
+    static let answerAndKey = "COALESCE(o.frozen_answer, a.answer), COALESCE(o.frozen_answer, a.answer_key)"
+    /// SQL that keeps the rows of `annotation a` that are votes of version `$1`. CROSS JOIN makes SQLite start from these
+    /// few answers instead of scanning all of the version's votes.
+    static let lookup = "CROSS JOIN version_vote o WHERE o.version = $1 AND o.annotation = a.id"
+
+    init(row: inout Row) throws(StoreError) {
+        try self.init(
+            annotation: row.next(), task: row.next(), annotator: Self.pseudonymPrefix + String(row.next(Int64.self)),
+            answer: row.next(), key: row.next(), isBlind: !row.next(Bool.self))
+    }
+}
+
+extension VersionExample {
+    /// Joins `version_example d` to its group, which holds the split.
+    fileprivate static let groupJoin =
+        "JOIN version_group g ON g.version = d.version AND g.group_name = d.group_name"
+
+    /// SQL for the split of `version_example e`. Unlike a join, it cannot make the planner start from the groups.
+    static let splitLookup =
+        "(SELECT g.split FROM version_group g WHERE g.version = e.version AND g.group_name = e.group_name)"
+
+    /// SQL condition: the content of `chunk c` in `source s` still exists. Retention deletes audio but never text.
+    static let hasContent = "(s.media_erased_at IS NULL OR c.text IS NOT NULL)"
+}
+
+extension DatasetVersion: RowRecord {
+    /// Columns of `version v`.
+    static let columns: ColumnList = """
+        v.id, v.project, v.name, v.digest, v.parent, \(SplitRatios.columns), v.examples, \
+        (SELECT COALESCE(CAST(SUM(ve.examples) AS BIGINT), 0) FROM version_erasure ve WHERE ve.version = v.id), \
+        v.created_at
+        """
+
+    init(row: inout Row) throws(StoreError) {
+        try self.init(
+            id: row.next(), project: row.next(), name: row.next(), digest: row.next(), parent: row.next(),
+            ratios: row.next(), exampleCount: row.next(), erasedCount: row.next(), createdAt: row.next())
+    }
+}
+
+extension SplitRatios: RowRecord {
+    /// Columns of `version v`.
+    static let columns: ColumnList = "v.train, v.validation, v.test"
+
+    init(row: inout Row) throws(StoreError) {
+        do {
+            self = try SplitRatios(train: row.next(), validation: row.next(), test: row.next())
+        } catch {
+            throw StoreError(.corrupt, "The stored split ratios of a version are invalid: \(error)")
+        }
+    }
+}

@@ -1,0 +1,81 @@
+import Foundation
+package import LabelServices
+import LabelStore
+import MediaStorage
+import QuorumCore
+
+/// Reports that a restore cannot reapply erasures because the revocation log is missing.
+package struct MissingRevocationLog: Sendable {
+    package let reason: ServerError
+    /// Whether a log existed when the backup was made. Older versions had none.
+    package let logExisted: Bool
+}
+
+/// Reapplies to a restored data folder, before it is published, the erasures and revocations made since the backup.
+struct RevocationReplay {
+    /// The restored folder.
+    let data: DataDirectory
+    /// The current path of the data folder that was backed up, if known.
+    let original: String?
+    /// Whether a log existed when the backup was made.
+    let logExisted: Bool
+    let environment: [String: String]
+
+    /// - Parameter onMissingLog: Called if the log is missing. Throw from it to abort the restore.
+    /// - Returns: What was reapplied; nil if there was nothing.
+    func apply(to store: LabelStore, onMissingLog: (MissingRevocationLog) throws -> Void) async throws
+        -> AppliedRevocations?
+    {
+        let isLocal = try await store.sources.mediaLocation() == SourceStore.mediaFolder
+        guard let entries = try await entries(for: store) else {
+            try onMissingLog(MissingRevocationLog(reason: missingLogError(isLocal: isLocal), logExisted: logExisted))
+            // Without the log, any session in the backup may have been revoked since.
+            try await store.accounts.endSessions()
+            return nil
+        }
+        let applied = try await store.erasure.apply(entries, at: .now)
+        // Remote files belong to the original deployment until this one claims them.
+        if isLocal { try await removeFiles(of: store) }
+        return applied
+    }
+
+    /// Returns nil if the log is missing.
+    private func entries(for store: LabelStore) async throws -> [RevocationEntry]? {
+        let settings = try MediaSettings(location: try await store.sources.mediaLocation(), environment: environment)
+        let media = settings.open(dataFolder: original ?? data.path) { .now }
+        do {
+            let entries = try await RevocationFiles(media, data).entries()
+            await media.close()
+            return entries
+        } catch {
+            await media.close()
+            throw error
+        }
+    }
+
+    /// Writes the log into the restored folder, for future restores.
+    func writeLog(of store: LabelStore) async throws {
+        guard try await store.sources.mediaLocation() == SourceStore.mediaFolder else { return }
+        let log = RevocationFiles(FolderMediaStore(path: data.path), data)
+        try await log.create()
+        for entry in try await store.erasure.revocationEntries() { try await log.add(entry) }
+    }
+
+    private func removeFiles(of store: LabelStore) async throws {
+        let media = FolderMediaStore(path: data.path)
+        let blobs = BlobStore(data: data, media: media, store: store)
+        try await ErasedFileSweep(store: store, media: media, blobs: blobs, data: data).run()
+    }
+
+    private func missingLogError(isLocal: Bool) -> ServerError {
+        let remedy =
+            isLocal
+            ? "Pass the previous data folder with --old-data"
+            : "Restore \(MediaKey.revocations) in the service's storage"
+        let location = isLocal ? original.map { " from \($0)" } ?? "" : ""
+        return ServerError(
+            .revocations,
+            "The log of what was erased and revoked since the backup is missing\(location). \(remedy), or pass "
+                + "--without-revocations and repeat the erasures yourself.")
+    }
+}

@@ -1,0 +1,83 @@
+package import LabelServices
+package import LabelStore
+package import Logging
+package import MediaStorage
+import QuorumCore
+
+extension WorkerSettings {
+    /// Opens the media store, which the caller must close.
+    package func openMedia() -> any MediaStore { media.open(dataFolder: data) { .now } }
+
+    /// Whether all state is in PostgreSQL and remote storage, so that a worker does not need the server's data folder.
+    var isStateless: Bool { database != nil && media != .folder }
+
+    package func owner(store: LabelStore, media: any MediaStore, data: DataDirectory, blobs: BlobStore) -> MediaOwner {
+        MediaOwner(store: store, media: media, data: data, blobs: blobs, location: self.media.name)
+    }
+
+    /// Checks that the configured media store is the one that belongs to this database.
+    ///
+    /// - Throws: `ServerError` if the database records another location or another deployment owns the files;
+    ///   `StoreError`.
+    package func validateMedia(with store: LabelStore, media mediaStore: any MediaStore) async throws {
+        // Claim the storage before recording its location, so that a rejected location is never saved.
+        let expectedLocation = try await store.sources.mediaLocation(orNew: media.name)
+        if expectedLocation == media.name { try await claim(mediaStore, of: store) }
+        let recorded = try await store.sources.initialiseMediaLocation(media.name)
+        guard recorded == media.name else {
+            let displayNames = [SourceStore.mediaFolder: "the data folder"]
+            throw ServerError(
+                .media,
+                "This database's files are stored in \(displayNames[recorded] ?? recorded), not in "
+                    + "\(displayNames[media.name] ?? media.name); correct --media or QUORUM_MEDIA, or move them with "
+                    + "quorum media move.")
+        }
+    }
+
+    /// Two deployments in one location would overwrite each other's files. An unreachable store does not prevent
+    /// startup; maintenance checks it later.
+    private func claim(_ mediaStore: any MediaStore, of store: LabelStore) async throws {
+        let data = DataDirectory(path: data)
+        let blobs = BlobStore(data: data, media: mediaStore, store: store)
+        let ownership: MediaOwner.Ownership
+        do {
+            ownership = try await owner(store: store, media: mediaStore, data: data, blobs: blobs).renewOrClaim(
+                surveying: false)
+        } catch is MediaError {
+            return
+        }
+        if let error = ownership.ownershipError(at: mediaStore.name) { throw error }
+    }
+}
+
+extension MediaStore {
+    /// Logs an error if the store is not accessible. Startup continues, because much of the service needs no files.
+    package func logIfInaccessible(to logger: Logger) async {
+        do {
+            try await check()
+        } catch {
+            logger.error("The media storage is not accessible", metadata: ["media": "\(name)", "error": "\(error)"])
+        }
+    }
+}
+
+extension MediaOwner.Ownership {
+    /// The error that forbids using the files at `location`; nil if they may be used.
+    package func ownershipError(at location: String) -> ServerError? {
+        switch self {
+        case .own, .unmarked: return nil
+        case .unreadable:
+            return ServerError(
+                .media,
+                "\(MediaKey.owner) in \(location) is damaged or from a newer version of Quorum, so the owner of the "
+                    + "files is unknown. If they belong to this service, run quorum media claim --yes.")
+        case .foreign(let marker):
+            let owner =
+                marker.isContested ? "two services, one a copy of the other," : "another service (\(marker.deployment))"
+            return ServerError(
+                .media,
+                "The files in \(location) were claimed by \(owner) at \(marker.at). Give this service its own "
+                    + "location. If it replaces the other one, shut that down permanently and run quorum media claim.")
+        }
+    }
+}

@@ -1,0 +1,60 @@
+import LabelServices
+package import LabelStore
+package import MediaStorage
+import QuorumCore
+
+/// Deletes the files of erased records, including any that an interrupted erasure left behind.
+package struct ErasedFileSweep: MaintenanceTask {
+    package let name = "remove erased files"
+    package let store: LabelStore
+    package let media: any MediaStore
+    let blobs: BlobStore
+    /// Cleans up partial uploads in this data folder. Other data folders are cleaned by their own processes.
+    private let uploadSweep: UploadSweep
+
+    package init(store: LabelStore, media: any MediaStore, blobs: BlobStore, data: DataDirectory) {
+        self.store = store
+        self.media = media
+        self.blobs = blobs
+        uploadSweep = UploadSweep(store: store, data: data)
+    }
+
+    /// - Parameter dataFolder: The data folder that belongs to `store`. Its server may be running.
+    package init(store: LabelStore, media: any MediaStore, dataFolder: String) {
+        let data = DataDirectory(path: dataFolder)
+        self.init(
+            store: store, media: media, blobs: BlobStore(data: data, media: media, store: store),
+            data: data)
+    }
+
+    package func run() async throws {
+        while true {
+            let files = try await store.erasure.erasedFiles()
+            guard !files.isEmpty else { break }
+            for file in files {
+                try await remove(file)
+                try await store.erasure.confirmDeletion(file)
+            }
+        }
+        try await uploadSweep.removeOrphanedFiles()
+    }
+
+    private func remove(_ file: ErasedFile) async throws {
+        switch file {
+        case .blob(let sha256):
+            try await blobs.removeIfUnused(sha256: sha256)
+            if try await !store.sources.isInUse(sha256: sha256) {
+                try await media.abortMultipartUploads(MediaKey.blob(sha256), before: .now)
+            }
+        case .media(let key): try await removeAll(MediaKey.chunk(key) + "/")
+        case .result(let digest):
+            try await removeAll(MediaKey.report(digest) + "/")
+            try await removeAll(MediaKey.exports(digest) + "/")
+        }
+    }
+
+    private func removeAll(_ prefix: String) async throws {
+        try await media.removeAll(prefix)
+        try await media.abortMultipartUploads(prefix, before: .now)
+    }
+}

@@ -1,0 +1,19 @@
+import LabelServices
+import LabelStore
+import QuorumCore
+
+/// Removes the temporary folders of killed processes and the tables that were previewed but not imported. Both may hold
+/// data that has since been erased.
+struct WorkFolderSweep: MaintenanceTask {
+    let name = "remove abandoned work"
+    let store: LabelStore
+    let data: DataDirectory
+
+    func run() async throws {
+        try await blocking { try StagedFiles(data: data).removeExpired() }
+        // A job whose worker died counts as running until it is taken over, or an erasure ends it.
+        try await WorkFolder.removeAbandoned(in: data) { job in
+            try await store.jobs.unfinishedJobs().contains { $0.id == job && $0.state == .running }
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package import AudioChunker
+import LabelServices
+import LabelStore
+import Logging
+import MediaStorage
+package import QuorumCore
+
+/// Cuts an uploaded file into chunks and creates a task for each.
+struct ChunkJobHandler: Sendable {
+    let store: LabelStore
+    let data: DataDirectory
+    let media: any MediaStore
+    let blobs: BlobStore
+    let runner: ChildProcessRunner
+    /// Resource limits for the child process.
+    let maxMemoryBytes: Int64
+    let maxCPUSeconds: Int
+    let maxFileBytes: Int64
+
+    func perform(_ claim: JobClaim, onProgress: @escaping JobProgressHandler, logger: Logger) async throws {
+        let job = claim.job
+        onProgress(.cutting, 0)
+        guard let id = job.source else { throw JobFailure("The job has no source; upload the file again.") }
+        let source = try await store.sources.source(id)
+        // An earlier attempt finished the work but was stopped before it could complete the job.
+        if source.state == .ready { return }
+        let project = try await store.projects.project(source.project)
+        try await WorkFolder.use(for: "job-\(job.id)", in: data) { folder in
+            let outputFolder = folder + "/out"
+            let input = try await blobs.fetch(source.sha256, to: folder + "/source")
+            let result = try await runner.run(
+                arguments(for: input, source, of: project, outputFolder: outputFolder), in: folder,
+                secrets: [ChildEnvironment.filename: source.filename]
+            ) { onProgress(.cutting, $0) }
+            guard result.isSuccess else {
+                logger.warning("Chunking failed", metadata: result.metadata(hiding: source.filename))
+                throw JobFailure(
+                    result, subject: source.filename,
+                    redacting: [
+                        (input, source.filename), (outputFolder, "the output"), (data.path, "the data folder"),
+                    ], advice: "Convert it to WAV or FLAC and upload that.")
+            }
+            let manifest = try await blocking { try ChunkManifest.read(directory: outputFolder) }
+            try check(manifest, of: source)
+            onProgress(.storing, 1)
+            guard try await store.jobs.isValid(claim) else { throw CancellationError() }
+            // Each attempt has its own prefix, so one that has lost its lease cannot overwrite another's files.
+            let attemptPrefix = "\(source.id)/\(job.id)-\(job.attempt)"
+            do {
+                try await media.putFolder(
+                    outputFolder, as: MediaKey.chunk(attemptPrefix), last: ChunkManifest.chunksFile)
+                try await store.sources.completeChunking(
+                    of: source.id, kind: manifest.source.kind, duration: manifest.source.duration,
+                    chunks: manifest.chunks.map { $0.content(in: attemptPrefix) }, under: claim, at: .now)
+            } catch let error as StoreError {
+                // No record references these files, so nothing else would remove them soon.
+                if error.code == .conflict {
+                    await removeFiles(MediaKey.chunk(attemptPrefix) + "/", except: nil, logger)
+                }
+                throw error
+            }
+            await removeFiles(MediaKey.chunk("\(source.id)/"), except: MediaKey.chunk(attemptPrefix) + "/", logger)
+        }
+    }
+
+    /// Removes the files of failed attempts. Uses a new task, because the current one is cancelled as soon as the lease
+    /// ends, even on success.
+    private func removeFiles(_ prefix: String, except keptPrefix: String?, _ logger: Logger) async {
+        await Task {
+            do {
+                try await media.removeAll(prefix, but: keptPrefix)
+            } catch {
+                logger.notice("Cannot remove the files of failed attempts", metadata: ["error": "\(error)"])
+            }
+        }.value
+    }
+
+    /// Values are attached with `=` so that none can be mistaken for an option.
+    private func arguments(for input: String, _ source: Source, of project: Project, outputFolder: String) -> [String] {
+        var arguments = [
+            "chunk", input, "--out=\(outputFolder)", "--json", "--progress",
+            "--jobs=1",
+            "--min=\(project.chunking.minimum)", "--max=\(project.chunking.maximum)",
+            "--pause=\(project.chunking.pause)", "--limit-memory=\(maxMemoryBytes)", "--limit-cpu=\(maxCPUSeconds)",
+            "--limit-file-size=\(maxFileBytes)",
+        ]
+        if let medium = project.kind.medium { arguments.append("--kind=\(medium.rawValue)") }
+        if project.kind.hasTextPair { arguments.append("--pairs") }
+        if let language = source.details.language { arguments.append("--language=\(language)") }
+        return arguments
+    }
+
+    private func check(_ manifest: ChunkManifest, of source: Source) throws {
+        guard manifest.source.sha256 == source.sha256 else {
+            throw JobFailure("\(source.filename): its bytes on the server have changed; upload the file again.")
+        }
+        guard !manifest.chunks.isEmpty else {
+            throw JobFailure("\(source.filename): it contains nothing to label; upload a file with sound or text.")
+        }
+    }
+}
+
+extension ChunkRecord {
+    /// - Parameter folder: What the chunk's media key starts with.
+    package func content(in folder: String) -> ChunkContent {
+        switch self {
+        case .audio(let record):
+            .audio(
+                AudioSpan(
+                    sampleRate: record.sampleRate, startSample: record.startSample, endSample: record.endSample,
+                    start: record.start, end: record.end, cut: record.cut, confidence: record.confidence,
+                    mediaKey: "\(folder)/\(record.path)", peakDBFS: record.peakDBFS, rmsDBFS: record.rmsDBFS))
+        case .text(let record):
+            .text(
+                TextSpan(
+                    startByte: record.startByte, endByte: record.endByte, text: record.text,
+                    pair: record.a.flatMap { a in record.b.map { TextPair(a: a, b: $0) } }))
+        }
+    }
+}

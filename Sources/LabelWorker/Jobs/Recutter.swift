@@ -1,0 +1,93 @@
+import Foundation
+import LabelServices
+import LabelStore
+package import Logging
+package import MediaStorage
+package import QuorumCore
+
+/// What `quorum recut` writes and reports.
+package enum RecutOutput {
+    /// The levels of one chunk. The command prints a JSON array with one for each stem.
+    package struct Levels: Codable, Sendable {
+        package let peakDBFS: Double
+        package let rmsDBFS: Double
+
+        package init(peakDBFS: Double, rmsDBFS: Double) {
+            self.peakDBFS = peakDBFS
+            self.rmsDBFS = rmsDBFS
+        }
+    }
+
+    /// The chunks' file names, without `.flac` and `.peaks.json`.
+    package static let stems = ["before", "after"]
+}
+
+/// Writes two adjacent chunks again with another cut between them. A child process decodes them, like all media.
+package struct Recutter: Sendable {
+    private let data: DataDirectory
+    private let media: any MediaStore
+    private let runner: ChildProcessRunner
+    private let limits: [String]
+    private let logger: Logger
+
+    package init(_ settings: WorkerSettings, data: DataDirectory, media: any MediaStore, logger: Logger) {
+        self.data = data
+        self.media = media
+        self.logger = logger
+        runner = ChildProcessRunner(executable: settings.executable, data: data)
+        limits = settings.childLimits
+    }
+
+    /// Stores the new chunks' files, and calls `record` with their spans. The files are removed again if `record`
+    /// returns nil or reports a conflict. After other errors it may have committed, so they are left to the sweep.
+    package func withChunks<Value>(
+        _ first: AudioSpan, _ second: AudioSpan, cutAt sample: Int64, of source: SourceID,
+        record: ((before: AudioSpan, after: AudioSpan)) async throws -> Value?
+    ) async throws -> Value? {
+        // The folder is named like a chunking attempt's, `JOB-ATTEMPT`, so backups and sweeps cover it. No job has ID 0.
+        let prefix = "\(source)/0-\(UInt64.random(in: 0...UInt64.max))"
+        let levels = try await write([first, second], firstLength: sample - first.startSample, to: prefix)
+        // Measured from the old cut, because the source's timeline may have gaps elsewhere in the chunks.
+        let shift = Double(sample - second.startSample) / Double(second.sampleRate)
+        let time = (((shift < 0 ? first.end : second.start) + shift) * 1e6).rounded() / 1e6
+        let before = AudioSpan(
+            sampleRate: first.sampleRate, startSample: first.startSample, endSample: sample, start: first.start,
+            end: time, cut: .pause, confidence: 1, mediaKey: "\(prefix)/\(RecutOutput.stems[0]).flac",
+            peakDBFS: levels[0].peakDBFS, rmsDBFS: levels[0].rmsDBFS)
+        let after = AudioSpan(
+            sampleRate: second.sampleRate, startSample: sample, endSample: second.endSample, start: time,
+            end: second.end, cut: second.cut, confidence: second.confidence,
+            mediaKey: "\(prefix)/\(RecutOutput.stems[1]).flac", peakDBFS: levels[1].peakDBFS, rmsDBFS: levels[1].rmsDBFS
+        )
+        do {
+            if let value = try await record((before, after)) { return value }
+        } catch let error as StoreError where error.code == .conflict || error.code == .notFound {
+            try? await media.removeAll(MediaKey.chunk(prefix) + "/")
+            throw error
+        }
+        try? await media.removeAll(MediaKey.chunk(prefix) + "/")
+        return nil
+    }
+
+    private func write(_ spans: [AudioSpan], firstLength: Int64, to prefix: String) async throws -> [RecutOutput.Levels]
+    {
+        try await WorkFolder.use(for: "cut", in: data) { folder in
+            var inputs: [String] = []
+            for (span, stem) in zip(spans, RecutOutput.stems) {
+                inputs.append(try await media.localPath(of: span, downloadingTo: "\(folder)/\(stem).flac"))
+            }
+            let total = spans.reduce(0) { $0 + $1.endSample - $1.startSample }
+            let lengths = ["--first=\(firstLength)", "--second=\(total - firstLength)"]
+            let result = try await runner.run(["recut", "--out=\(folder)/out"] + inputs + lengths + limits, in: folder)
+            guard result.isSuccess,
+                let levels = try? JSONDecoder().decode([RecutOutput.Levels].self, from: Data(result.output.utf8)),
+                levels.count == spans.count
+            else {
+                logger.error("Cannot move a cut", metadata: ["error": "\(result.errorOutput)"])
+                throw DomainError(.failed, "The chunks could not be written again; ask the operator to check the log.")
+            }
+            try await media.putFolder(folder + "/out", as: MediaKey.chunk(prefix), last: RecutOutput.stems[1] + ".flac")
+            return levels
+        }
+    }
+}

@@ -1,0 +1,107 @@
+import Exporter
+import Foundation
+import LabelServices
+import LabelStore
+import Logging
+import MediaStorage
+import Publishing
+import QuorumCore
+
+extension VersionJobHandler {
+    /// Runs an export job and reports it to OpenLineage.
+    ///
+    /// A stored export is reused if it went through the same quality gate: the checks that can stop an export.
+    func export(_ claim: JobClaim, onProgress: @escaping JobProgressHandler, logger: Logger) async throws {
+        let job = claim.job
+        onProgress(.measuring, 0)
+        let (version, project) = try await versionAndProject(of: job)
+        guard let format = job.format else { throw JobFailure("The job has no format; export again.") }
+        let request = try job.options.map { try ExportRequest(storedJSON: $0) } ?? ExportRequest(format: format)
+        let name = job.exportName ?? format
+        // A name other than the plain format means that the job had options. If an erasure has cleared them, fail
+        // rather than export without the filters.
+        guard job.options != nil || name == format else {
+            throw JobFailure("Data in this version has been erased; run the job again.")
+        }
+        let prefix = MediaKey.export(version.digest, format: name)
+        if let gate = try await storedGate(at: prefix, of: version), request.isSatisfied(by: gate) {
+            return try await record(gate, of: claim)
+        }
+        let identity = ExportIdentity(
+            project: project.name, version: version.name, digest: version.digest, format: format)
+        let lineage = OpenLineageEmitter(
+            openLineage, now: { .now }, warn: { logger.warning("Lineage event lost", metadata: ["reason": "\($0)"]) })
+        try await lineage.track(identity) {
+            let manifest = try await write(
+                request, of: version, in: project, to: prefix, claim: claim, onProgress: onProgress, logger: logger)
+            return Publication(manifest: manifest, locations: [ExportLocation("\(media.name)/\(prefix)")])
+        }
+    }
+
+    /// Runs `quorum export` and stores its files.
+    private func write(
+        _ request: ExportRequest, of version: DatasetVersion, in project: Project, to prefix: String, claim: JobClaim,
+        onProgress: @escaping JobProgressHandler, logger: Logger
+    ) async throws -> Manifest {
+        let job = claim.job
+        return try await WorkFolder.resume(job.id, in: data) { folder in
+            let output = folder + "/export"
+            // A killed attempt may have finished writing, and the command does not overwrite a folder.
+            try? await blocking { try FileManager.default.removeItem(atPath: output) }
+            let arguments =
+                ["export", "--out=\(output)", "--record-as=\(prefix)", "--json", "--progress"]
+                + versionArguments(project, version) + request.arguments
+            let result = try await WorkFolder.use(for: "job-\(job.id)", in: data) { logs in
+                try await runner.run(arguments, in: logs, secrets: secrets) { onProgress(.writing, $0) }
+            }
+            if result.exitCode == 1, let gate = try? Refusal(storedJSON: result.output).error.gate {
+                try await record(gate, of: claim)
+                throw JobFailure(stoppedBy: gate, version: version)
+            }
+            guard result.isSuccess else { throw failure(result, version, logger) }
+            onProgress(.storing, 1)
+            let manifest = try await blocking { try ExportInventory(folder: output).manifest }
+            try await replaceExport(at: prefix, with: output, of: version)
+            if let gate = manifest.gate { try await record(gate, of: claim) }
+            return manifest
+        }
+    }
+
+    private func replaceExport(at prefix: String, with folder: String, of version: DatasetVersion) async throws {
+        if media.isRemote {
+            // A manifest marks an export as complete. Remote files are replaced one by one, so remove it first.
+            try await media.remove("\(prefix)/\(Manifest.fileName)")
+            try await media.removeAll(prefix + "/")
+        }
+        try await publish(folder, of: version, as: prefix, last: Manifest.fileName)
+    }
+
+    /// The gate result of a stored export; nil if there is no such export, it has no result, or it predates an erasure.
+    private func storedGate(at prefix: String, of version: DatasetVersion) async throws -> GateResult? {
+        guard let json = try await media.bytes(of: "\(prefix)/\(Manifest.fileName)") else { return nil }
+        guard let manifest = try? Manifest(json: json), (manifest.version.erased ?? 0) == version.erasedCount else {
+            return nil
+        }
+        return manifest.gate
+    }
+
+    private func record(_ gate: GateResult, of claim: JobClaim) async throws {
+        try await store.jobs.recordVerdict(gate.verdict.rawValue, gate: gate.storedJSON(), of: claim)
+    }
+}
+
+/// What `quorum export --json` prints if the gate stops it.
+private struct Refusal: Decodable {
+    struct Failure: Decodable { let gate: GateResult }
+
+    let error: Failure
+}
+
+extension JobFailure {
+    fileprivate init(stoppedBy gate: GateResult, version: DatasetVersion) {
+        let findings = gate.failures.map(\.description).joined(separator: "; ")
+        self.init(
+            "The quality gate stopped the export of \(version.name): \(findings). Fix the data and freeze a new "
+                + "version, export anyway with a \"reason\", or choose other checks with \"fail_on\".")
+    }
+}

@@ -1,0 +1,81 @@
+import Foundation
+import LabelServices
+import LabelStore
+import Logging
+import MediaStorage
+import Publishing
+import QuorumCore
+
+/// Measures and exports frozen versions.
+struct VersionJobHandler: Sendable {
+    let store: LabelStore
+    let data: DataDirectory
+    let media: any MediaStore
+    let runner: ChildProcessRunner
+    /// The environment variables that give a child process access to the database and the media store.
+    let secrets: [String: String]
+    let openLineage: OpenLineageSettings?
+
+    /// Writes the report of a version.
+    func measure(_ claim: JobClaim, onProgress: @escaping JobProgressHandler, logger: Logger) async throws {
+        let job = claim.job
+        onProgress(.measuring, 0)
+        let (version, project) = try await versionAndProject(of: job)
+        try await WorkFolder.use(for: "job-\(job.id)", in: data) { folder in
+            let outputFolder = folder + "/report"
+            try await blocking {
+                try FileManager.default.createDirectory(atPath: outputFolder, withIntermediateDirectories: false)
+            }
+            let result = try await runner.run(
+                ["measure"] + versionArguments(project, version) + [
+                    "--json=\(outputFolder)/report.json", "--html=\(outputFolder)/report.html",
+                ],
+                in: folder, secrets: secrets)
+            // Exit code 1 means that the data failed a check, which is still a valid report.
+            guard [0, 1].contains(result.exitCode),
+                FileManager.default.fileExists(atPath: outputFolder + "/report.json")
+            else { throw failure(result, version, logger) }
+            let verdict = try await blocking {
+                let report = try Data(contentsOf: URL(fileURLWithPath: outputFolder + "/report.json"))
+                return try JSONDecoder().decode(ReportSummary.self, from: report).verdict
+            }
+            onProgress(.storing, 1)
+            try await publish(outputFolder, of: version, as: MediaKey.report(version.digest), last: "report.json")
+            try await store.jobs.recordVerdict(verdict, of: claim)
+        }
+    }
+
+    /// Stores a finished report or export, unless examples were erased while it was being created.
+    ///
+    /// - Parameter last: The file to store last, whose presence marks the folder as complete.
+    func publish(_ folder: String, of version: DatasetVersion, as prefix: String, last: String) async throws {
+        // Use a new task: an erasure cancels the current one, and the cleanup below must still run.
+        try await Task {
+            try await media.putFolder(folder, as: prefix, last: last)
+            // Any erasure after this check finds the files and removes them itself.
+            guard try await store.versions.version(version.id).erasedCount != version.erasedCount else { return }
+            try await media.removeAll(prefix + "/")
+            throw JobFailure("\(version.name): examples were erased while the job ran; run it again.")
+        }.value
+    }
+
+    func versionAndProject(of job: Job) async throws -> (DatasetVersion, Project) {
+        guard let id = job.version else { throw JobFailure("The job has no version; run it again.") }
+        let version = try await store.versions.version(id)
+        return (version, try await store.projects.project(version.project))
+    }
+
+    func versionArguments(_ project: Project, _ version: DatasetVersion) -> [String] {
+        ["--data=\(data.path)", "--project=\(project.id)", "--version=\(version.digest)"]
+    }
+
+    func failure(_ result: ChildProcessRunner.Result, _ version: DatasetVersion, _ logger: Logger) -> JobFailure {
+        logger.warning("Command failed", metadata: result.metadata())
+        return JobFailure(result, subject: version.name, redacting: [(data.path, "the data folder")])
+    }
+}
+
+/// The part of `report.json` that is recorded with the job.
+private struct ReportSummary: Decodable {
+    let verdict: String
+}

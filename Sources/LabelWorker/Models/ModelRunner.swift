@@ -1,0 +1,102 @@
+import LabelServices
+import LabelStore
+import Logging
+import MediaStorage
+import ModelClient
+import OutboundHTTP
+import QuorumCore
+import ServiceLifecycle
+import Tracing
+
+/// Claims model runs from the database and performs them. Any number of runners can share a database.
+///
+/// Runs mostly wait for the network, for hours at times, so they do not take the slots of `JobRunner`.
+final class ModelRunner: Service {
+    private static let maxConcurrentRuns = 16
+    /// How long a run waits for a server that is unreachable or busy.
+    private static let retryPolicy = RetryPolicy(patience: .seconds(3600))
+
+    private let settings: WorkerSettings
+    private let store: LabelStore
+    private let media: any MediaStore
+    private let logger: Logger
+    private let poller = WorkPoller(maxConcurrent: ModelRunner.maxConcurrentRuns)
+
+    init(settings: WorkerSettings, store: LabelStore, media: any MediaStore, logger: Logger) {
+        self.settings = settings
+        self.store = store
+        self.media = media
+        self.logger = logger
+    }
+
+    /// Looks for queued runs now.
+    @Sendable func wake() { poller.wake() }
+
+    func run() async throws {
+        await poller.run(logger: logger) {
+            let token = Secret()
+            let claim = try await self.store.models.claimModelRun(
+                audioTokenHash: token.hash, for: self.settings.jobLease, at: .now)
+            return claim.map { ($0, token) }
+        } perform: { claim, token in
+            await withSpan("model run", context: .topLevel, ofKind: .consumer) { _ in
+                await self.hold(claim, token: token)
+            }
+        }
+    }
+
+    private func hold(_ claim: ModelRunClaim, token: Secret) async {
+        var logger = logger
+        logger[metadataKey: "run"] = "\(claim.run.id)"
+        let lease = JobLease(duration: settings.jobLease, logger: logger) { [store, settings] _, _ in
+            try await store.models.renew(claim, for: settings.jobLease, at: .now)
+        } isValid: { [store] in
+            try await store.models.holdsLease(claim)
+        }
+        let outcome = await lease.hold { _ in
+            let problem: ModelProblem?
+            do {
+                problem = try await self.perform(claim, token: token)
+            } catch let error as ModelError {
+                problem = error.problem
+            }
+            try await self.store.models.finish(claim, problem: problem, at: .now)
+        }
+        var retryDelay: Duration?
+        if case .interrupted(let error) = outcome, !(error is CancellationError) {
+            logger.error("Model run interrupted by an error", metadata: ["error": "\(error)"])
+            retryDelay = settings.jobRetryDelay
+        }
+        do {
+            try await store.models.release(claim, retryDelay: retryDelay, at: .now)
+        } catch {
+            // The lease will expire and the run will be resumed.
+            logger.error("A model run cannot be released", metadata: ["error": "\(error)"])
+        }
+    }
+
+    /// - Returns: The problem that stopped the run, or nil if it is done.
+    private func perform(_ claim: ModelRunClaim, token: Secret) async throws -> ModelProblem? {
+        let (model, project) = (claim.model, claim.project)
+        var key: String?
+        if let stored = model.key {
+            let origin = try OutboundURL(model.settings.url, allowsPrivate: true).origin
+            key = try await ModelKeys(settings).open(stored, for: project.id, origin: origin)
+        }
+        let predictor = model.settings.predictor(
+            for: ModelQuestion(
+                project: project.id.value, createdAt: project.createdAt, schema: project.answers,
+                guidelines: project.guidelines),
+            key: key, audio: StoredAudio(settings, media: media, quorumURL: model.quorumURL, token: token),
+            allowsPrivate: settings.allowsPrivateModels)
+        let version = try await PredictionLoop.prepare(predictor, policy: Self.retryPolicy) { problem, delay in
+            try await store.models.report(problem, of: claim, retryAt: Timestamp.now.advanced(by: delay))
+        }
+        let queue = try await WaitingTasks(
+            of: claim, model: model.settings.predictionName(reportedVersion: version), store: store)
+        return try await PredictionLoop(
+            predictor, settings: model.settings, policy: Self.retryPolicy, queue: queue,
+            spent: store.models.modelSpending(in: project.id).cost
+        ).run()
+    }
+}

@@ -1,0 +1,48 @@
+import Foundation
+import LabelServices
+import Logging
+import MediaStorage
+import ModelClient
+import QuorumCore
+
+/// Gives a model the audio of a project's chunks. A child process decodes them, like all media.
+struct StoredAudio: ModelAudio {
+    private let data: DataDirectory
+    private let media: any MediaStore
+    private let runner: ChildProcessRunner
+    private let limits: [String]
+    private let quorumURL: String
+    private let token: Secret
+
+    /// - Parameter token: Lets the model's server download the tasks that it is answering.
+    init(_ settings: WorkerSettings, media: any MediaStore, quorumURL: String?, token: Secret) {
+        self.media = media
+        self.quorumURL = quorumURL ?? ""
+        self.token = token
+        data = DataDirectory(path: settings.data)
+        runner = ChildProcessRunner(executable: settings.executable, data: data)
+        limits = settings.childLimits
+    }
+
+    func wav(of chunks: [AudioSpan]) async throws -> [UInt8] {
+        try await WorkFolder.use(for: "window", in: data) { folder in
+            var inputs: [String] = []
+            for (index, chunk) in chunks.enumerated() {
+                do {
+                    inputs.append(try await media.localPath(of: chunk, downloadingTo: "\(folder)/\(index).flac"))
+                } catch let error as MediaError where error.code == .missing {
+                    throw ModelError(.unreadableAudio, detail: "its file is missing")
+                }
+            }
+            let output = folder + "/window.wav"
+            let result = try await runner.run(["join-chunks", "--out=\(output)"] + inputs + limits, in: folder)
+            guard result.isSuccess else { throw ModelError(.unreadableAudio, detail: "its file is missing or damaged") }
+            return try await blocking { try [UInt8](Data(contentsOf: URL(filePath: output))) }
+        }
+    }
+
+    /// The token is in the query, which is not logged.
+    func url(of item: ModelItem) -> String {
+        "\(quorumURL)/api/v1/model-audio/\(item.id)/audio.flac?token=\(token.text)"
+    }
+}

@@ -1,0 +1,92 @@
+import LabelServices
+import LabelStore
+import ModelClient
+import QuorumCore
+
+/// The tasks of one run, as the queue of a `PredictionLoop`.
+actor WaitingTasks: PredictionQueue {
+    private static let pageSize = 256
+    /// How long a response is kept while the database cannot store it. Getting it again would cost time or money.
+    private static let databasePatience: Duration = .seconds(300)
+
+    private let store: LabelStore
+    private let claim: ModelRunClaim
+    /// The name of the predictions.
+    private let model: String
+    private var cursor: TaskID
+    private var remaining: Int
+
+    /// Counts the run's tasks, and records that it has begun.
+    init(of claim: ModelRunClaim, model: String, store: LabelStore) async throws {
+        let run = claim.run
+        self.store = store
+        self.claim = claim
+        self.model = model
+        cursor = TaskID(try await store.models.includeLeftoverTasks(in: claim, model: model).value - 1)
+        let waiting = try await store.models.countUnpredictedTasks(in: run.project, by: model, after: cursor)
+        // Tasks that arrive later are left to the next run.
+        remaining = min(waiting, run.maxTasks.map { max(0, $0 - run.finishedTasks) } ?? waiting)
+        try await store.models.begin(claim, model: model, tasks: run.finishedTasks + remaining)
+    }
+
+    func nextItems() async throws -> [ModelItem] {
+        guard remaining > 0 else { return [] }
+        let tasks = try await store.models.unpredictedTasks(
+            in: claim.run.project, by: model, after: cursor, limit: min(Self.pageSize, remaining))
+        cursor = tasks.last?.id ?? cursor
+        remaining -= tasks.count
+        // The IDs of recordings that were chunked at the same time can interleave.
+        return tasks.sorted { ($0.chunk.source, $0.id) < ($1.chunk.source, $1.id) }.map(ModelItem.init)
+    }
+
+    func willSend(_ items: [ModelItem], charging estimate: ModelUsage) async throws -> Set<Int64> {
+        do {
+            let obsolete = try await store.models.willSend(
+                items.map(\.task), to: model, charging: estimate, under: claim)
+            return Set(obsolete.map(\.value))
+        } catch {
+            throw error.code == .stale ? CancellationError() : error
+        }
+    }
+
+    func didSend(_ items: [ModelItem], outcomes: [ModelOutcome]?, correction: ModelUsage) async throws {
+        let deadline = ContinuousClock.now + Self.databasePatience
+        while true {
+            do {
+                return try await store.models.didSend(
+                    items.map(\.task), to: model, outcomes: outcomes?.map(ModelTaskOutcome.init),
+                    correction: correction, under: claim, at: .now)
+            } catch {
+                guard [.unavailable, .diskFull].contains(error.code), .now < deadline else { throw error }
+            }
+            try await Task.sleep(for: .seconds(1))
+        }
+    }
+
+    func isRetrying(after problem: ModelProblem, in delay: Duration) async throws {
+        try await store.models.report(problem, of: claim, retryAt: Timestamp.now.advanced(by: delay))
+    }
+}
+
+extension ModelItem {
+    fileprivate init(_ task: UnpredictedTask) {
+        let content: Content =
+            switch task.chunk.content {
+            case .text(let span): .text(span)
+            case .audio(let span): .audio(span, recording: task.chunk.source.value)
+            }
+        self.init(id: task.id.value, content: content, language: task.language)
+    }
+
+    fileprivate var task: TaskID { TaskID(id) }
+}
+
+extension ModelTaskOutcome {
+    fileprivate init(_ outcome: ModelOutcome) {
+        switch outcome {
+        case .answer(let answer): self = .predicted(label: answer.label, score: answer.score, words: answer.words)
+        case .empty: self = .empty
+        case .failed(let problem): self = .failed(problem)
+        }
+    }
+}
