@@ -17,7 +17,8 @@ struct AdjudicationStoreTests {
     }
 
     private func queue(_ world: World, _ expert: User) async throws -> [ContestedTask] {
-        try await world.store.review.contestedTasks(in: world.project.id, for: expert.id, after: nil, limit: 10)
+        try await world.store.review.contestedTasks(
+            in: world.project.id, for: Viewer(expert.id, at: World.now), after: nil, limit: 10)
     }
 
     private func act(
@@ -86,7 +87,8 @@ struct AdjudicationStoreTests {
             #expect(seen.history.isEmpty)
             await expectRefusal(.conflict, mentioning: "already") { _ = try await act(world, .discard) }
             #expect(try await act(world, .write("yellow whirl"), by: other).taskState == .contested)
-            let theirs = try await store.review.adjudications(in: world.project.id, by: other.id, limit: 9)
+            let theirs = try await store.review.adjudications(
+                in: world.project.id, by: Viewer(other.id, at: World.now), limit: 9)
             _ = try await store.review.undoAdjudication(theirs[0].id, by: other.id, at: World.now)
             #expect(try await act(world, .write("hello world"), by: other).taskState == .settled)
             let version = try await world.freeze()
@@ -200,7 +202,10 @@ struct AdjudicationStoreTests {
                 _ = try await store.review.adjudicate(
                     TaskID(999), by: world.admin.id, AdjudicationInput(.discard), at: World.now)
             }
-            #expect(try await store.review.adjudications(in: world.project.id, by: world.admin.id, limit: 9).isEmpty)
+            #expect(
+                try await store.review.adjudications(
+                    in: world.project.id, by: Viewer(world.admin.id, at: World.now), limit: 9
+                ).isEmpty)
             #expect(try await queue(world, world.admin).count == 1)
         }
     }

@@ -58,7 +58,8 @@ struct GroupStoreTests {
                 .source(source.id), in: project, by: world.expert, at: World.now)
             #expect(erasure.chunks == 4)
             #expect(try await world.details().isEmpty)
-            let acts = try await world.store.review.groupActions(in: project, for: world.expert, limit: 10)
+            let acts = try await world.store.review.groupActions(
+                in: project, for: Viewer(world.expert, at: World.now), limit: 10)
             #expect(acts.map(\.label) == ["", nil])
             #expect(acts.map(\.taskCount) == [0, 0])
         }

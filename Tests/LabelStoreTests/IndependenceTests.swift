@@ -13,7 +13,7 @@ struct IndependenceTests {
             // Viewing the answers ends the viewer's lease and frees it for others.
             let held = try #require(try await world.serve(reader))
             #expect(held.task.id == first)
-            try await store.review.recordViewing(of: [store.review.task(first)], by: reader.id, at: World.now)
+            _ = try await store.review.task(first, for: Viewer(reader.id, at: World.now))
             await expectRefusal(.taskClosed, mentioning: "what others answered") {
                 _ = try await store.labeling.submit(held.assignment.id, by: reader.id, answer: "a", at: World.now)
             }
@@ -32,8 +32,8 @@ struct IndependenceTests {
     func nothingToSee(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "2/3", people: 2, chunks: 1)
-            let all = try await store.review.tasks(in: world.project.id, state: nil, after: nil, limit: 10)
-            try await store.review.recordViewing(of: all, by: world.people[0].id, at: World.now)
+            let viewer = Viewer(world.people[0].id, at: World.now)
+            _ = try await store.review.tasks(in: world.project.id, state: nil, after: nil, limit: 10, for: viewer)
             #expect(try await world.answer(world.people[0], "a")?.taskState == .open)
         }
     }
@@ -47,7 +47,7 @@ struct IndependenceTests {
             let settled = try await world.act(group, .settle("x", errors: [])).action.id
             let version = try await world.world.freeze()
             let (reader, other) = (world.world.people[2], world.world.people[3])
-            try await store.review.recordViewing(of: version, by: reader.id, at: World.now)
+            try await store.review.recordViewing(of: version, by: Viewer(reader.id, at: World.now))
             try await world.undo(settled)
             #expect(try await world.world.serve(reader) == nil)
             #expect(try await world.world.serve(other) != nil)
@@ -81,7 +81,9 @@ struct IndependenceTests {
                 name: "Grace", passwordHash: "hash", role: .admin, by: world.expert, at: World.now)
             func queue() async throws -> ContestedTask {
                 try #require(
-                    try await store.review.contestedTasks(in: project, for: second.id, after: nil, limit: 9).first)
+                    try await store.review.contestedTasks(
+                        in: project, for: Viewer(second.id, at: World.now), after: nil, limit: 9
+                    ).first)
             }
             let decided = try await store.review.adjudicate(
                 world.tasks[0], by: world.expert, AdjudicationInput(.write("x"), note: "clearly x"), at: World.now)
@@ -94,7 +96,8 @@ struct IndependenceTests {
             let act = try await world.act(group, .settle("x", errors: [])).action
             #expect(act.label == "x")
             func visibleAction() async throws -> GroupActionRecord? {
-                try await store.review.groupActions(in: project, for: second.id, limit: 9).first { $0.id == act.id }
+                try await store.review.groupActions(in: project, for: Viewer(second.id, at: World.now), limit: 9).first
+                { $0.id == act.id }
             }
             #expect(try await visibleAction()?.label == nil)
             let waiting = try await queue()

@@ -37,8 +37,10 @@ struct LineageStoreTests {
             try await world.settleAll()
             let new = try await world.freeze()
             for pageSize in [1, 2, 4, 5, 12] {
-                let forward = try await store.versions.diff(from: old, to: new, maxExamples: 3, pageSize: pageSize)
-                let backward = try await store.versions.diff(from: new, to: old, maxExamples: 0, pageSize: pageSize)
+                let forward = try await store.versions.diff(
+                    from: old, to: new, maxExamples: 3, for: nil, pageSize: pageSize)
+                let backward = try await store.versions.diff(
+                    from: new, to: old, maxExamples: 0, for: nil, pageSize: pageSize)
                 let listed = forward.examples[.added]?.map(\.task.value)
                 #expect(forward.counts == [.added: 8])
                 #expect(backward.counts == [.removed: 8])

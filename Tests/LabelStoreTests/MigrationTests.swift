@@ -143,9 +143,12 @@ struct MigrationTests {
         try await withMigrated(database, from: schema) { store in
             let project = try #require(try await store.projects.all().first { $0.name == "Reviews" }).id
             let lead = try #require(try await store.accounts.users().first { $0.name == "lead" }).id
-            let groups = try await store.review.groups(in: project, state: nil, after: nil, limit: 10).map(\.group)
+            let groups = try await store.review.groups(in: project, state: nil, after: nil, limit: 10, for: nil).map(
+                \.group)
             #expect(groups.map(\.state) == [.confirmed] && groups[0].taskCount > 1)
-            #expect(try await store.review.groupActions(in: project, for: lead, limit: 10).count == 1)
+            #expect(
+                try await store.review.groupActions(in: project, for: Viewer(lead, at: World.now), limit: 10).count == 1
+            )
             let webhooks = try await store.webhooks.all(in: project)
             #expect(webhooks.map(\.url) == ["https://1.1.1.1/quorum"])
             #expect(webhooks.map(\.events) == [[.taskSettled]])

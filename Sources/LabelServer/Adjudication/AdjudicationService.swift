@@ -16,9 +16,7 @@ struct AdjudicationService: Sendable {
         in id: ProjectID, for expert: User, after: TaskID?, limit: Int
     ) async throws -> (project: Project, tasks: [ContestedTask], remaining: Int) {
         let project = try await store.projects.project(id)
-        let tasks = try await store.review.contestedTasks(in: id, for: expert.id, after: after, limit: limit)
-        try await store.review.recordViewing(
-            of: tasks.flatMap { [$0.before, $0.detail, $0.after].compactMap(\.self) }, by: expert.id, at: .now)
+        let tasks = try await store.review.contestedTasks(in: id, for: expert.viewer, after: after, limit: limit)
         return (project, tasks, try await store.review.contestedCount(in: id))
     }
 
@@ -26,7 +24,7 @@ struct AdjudicationService: Sendable {
     func history(in project: ProjectID, of expert: User, limit: Int) async throws -> [Adjudication] {
         // Throws if the project does not exist.
         _ = try await store.projects.project(project)
-        return try await store.review.adjudications(in: project, by: expert.id, limit: limit)
+        return try await store.review.adjudications(in: project, by: expert.viewer, limit: limit)
     }
 
     func adjudicate(_ task: TaskID, _ draft: AdjudicationDraft, by expert: User) async throws -> AdjudicationOutcome {
@@ -43,11 +41,7 @@ struct AdjudicationService: Sendable {
 
     /// The history shows labels, so the reader can no longer answer the task as an annotator.
     func labelHistory(of task: TaskID, for reader: User) async throws -> LabelHistory {
-        let history = try await store.review.labelHistory(of: task, for: reader.id)
-        if history.label != nil || !history.decisions.isEmpty {
-            try await store.review.recordViewing(of: [task], in: history.project, by: reader.id, at: .now)
-        }
-        return history
+        try await store.review.labelHistory(of: task, for: reader.viewer)
     }
 
     func undo(_ adjudication: AdjudicationID, by expert: User) async throws -> AdjudicationOutcome {

@@ -34,24 +34,34 @@ struct CutService: Sendable {
         }
         try Self.check(sample, between: first, and: second)
         let mover = CutMover(id: member.user.id, isExpert: member.role.may(.adjudicate))
-        if try await store.sources.mayMove(cut, mover, at: .now) {
+        if try await store.sources.obstacle(toMoving: cut, mover, at: .now) == nil {
             let tasks = try await recutter.withChunks(first, second, cutAt: sample, of: current.chunk.source) {
                 try await store.sources.move(cut, to: $0, by: mover, at: .now)
             }
             if let tasks { return .moved(cut, newTasks: tasks) }
         }
-        guard !mover.isExpert else {
-            // This reveals as much as the task list does, so it counts as viewing the tasks.
-            let tasks = [try await store.review.task(cut.before.task), try await store.review.task(cut.after.task)]
-            try await store.review.recordViewing(of: tasks, by: mover.id, at: .now)
-            throw DomainError.conflict("One of the two chunks is a gold task, so its cuts cannot be moved.")
-        }
+        if mover.isExpert { throw try await refusal(toMove: cut, by: mover, as: member.user.viewer) }
         let shift = Double(sample - second.startSample) / Double(second.sampleRate)
         let note =
             "Proposal: move the \(edge.rawValue) of this chunk \(String(format: "%.2f", abs(shift))) s "
             + "\(shift < 0 ? "earlier" : "later"), to sample \(sample)."
         return .proposed(
             try await store.labeling.flag(task, as: .cut, note: note, in: member.project, by: mover.id, at: .now))
+    }
+
+    /// Tells an expert why the cut stays. An annotator is not told, because that would give gold tasks away.
+    private func refusal(toMove cut: Cut, by mover: CutMover, as viewer: Viewer) async throws -> DomainError {
+        switch try await store.sources.obstacle(toMoving: cut, mover, at: .now) {
+        case .gold:
+            // This reveals as much as the task list does, so it counts as viewing the tasks.
+            for task in [cut.before.task, cut.after.task] { _ = try await store.review.task(task, for: viewer) }
+            return .conflict("One of the two chunks is a gold task, so its cuts cannot be moved.")
+        case .discarded:
+            return .conflict("One of the two chunks was discarded, and would come back; undo that decision first.")
+        case .checked:
+            return .conflict("The label of one of the two chunks was spot-checked; undo that check first.")
+        case .needsExpert, nil: return .conflict("One of the two tasks has just changed; try again.")
+        }
     }
 
     private static func check(_ sample: Int64, between first: AudioSpan, and second: AudioSpan) throws {

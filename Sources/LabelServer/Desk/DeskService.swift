@@ -32,14 +32,8 @@ struct DeskService: Sendable {
         guard !remark.isEmpty else {
             throw DomainError.invalid("remark", "The remark is empty; tell the author what to change.")
         }
-        let reviewer = context.user.id
-        let returned = try await store.labeling.returnAnswer(
-            id, in: context.project, remark: remark, by: reviewer, at: .now)
-        // The response quotes the answer.
-        if returned.annotator != reviewer {
-            try await store.review.recordViewing(of: [returned.task], in: context.project, by: reviewer, at: .now)
-        }
-        return returned
+        return try await store.labeling.returnAnswer(
+            id, in: context.project, remark: remark, by: context.user.id, at: .now)
     }
 
     func closeReturn(_ id: AnswerReturn.ID, by context: MemberContext) async throws {
@@ -49,7 +43,7 @@ struct DeskService: Sendable {
     func answerRecord(
         of task: TaskID, for context: MemberContext
     ) async throws -> (answers: [UncountedAnswer], returns: [AnswerReturn]) {
-        try await store.labeling.answerRecord(of: task, in: context.project, for: context.user.id, at: .now)
+        try await store.review.answerRecord(of: task, for: context.user.viewer)
     }
 
     func userNames() async throws -> UserNames { try await store.accounts.userNames() }

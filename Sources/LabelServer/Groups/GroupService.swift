@@ -4,8 +4,6 @@ import LabelStore
 import QuorumCore
 
 /// Groups similar tasks and applies experts' actions to the groups.
-///
-/// Reading a group reveals its tasks' answers, so `recordViewing` bars the expert from answering those tasks.
 struct GroupService: Sendable {
     static let similarityRange = 0.5...1.0
     /// Allows 15% of the bytes to differ.
@@ -22,8 +20,7 @@ struct GroupService: Sendable {
     func groups(
         in id: ProjectID, state: TaskGroup.State?, after: TaskGroupID?, limit: Int, for expert: User
     ) async throws -> (Project, [GroupSummary]) {
-        let groups = try await store.review.groups(in: id, state: state, after: after, limit: limit)
-        try await store.review.recordViewing(of: groups.map(\.example), by: expert.id, at: .now)
+        let groups = try await store.review.groups(in: id, state: state, after: after, limit: limit, for: expert.viewer)
         return (try await store.projects.project(id), groups)
     }
 
@@ -31,8 +28,8 @@ struct GroupService: Sendable {
     func group(
         _ id: TaskGroupID, in project: ProjectID, after: TaskID?, limit: Int, for expert: User
     ) async throws -> (Project, TaskGroup, [TaskDetail]) {
-        let (group, tasks) = try await store.review.group(id, in: project, after: after, limit: limit)
-        try await store.review.recordViewing(of: tasks, by: expert.id, at: .now)
+        let (group, tasks) = try await store.review.group(
+            id, in: project, after: after, limit: limit, for: expert.viewer)
         return (try await store.projects.project(project), group, tasks)
     }
 
@@ -77,7 +74,7 @@ struct GroupService: Sendable {
     }
 
     func history(of project: ProjectID, limit: Int, for expert: User) async throws -> [GroupActionRecord] {
-        try await store.review.groupActions(in: project, for: expert.id, limit: limit)
+        try await store.review.groupActions(in: project, for: expert.viewer, limit: limit)
     }
 
     func undo(_ action: GroupActionID, in project: ProjectID, by expert: User) async throws -> GroupOutcome {

@@ -33,8 +33,8 @@ struct AssignmentController: Controller {
         ) { _, context, input in
             let count = input.take ?? 0
             let submission = try await labeling.submit(
-                input.answer.text, isSwapped: input.swapped ?? false, to: context.id("assignment"), by: context.user,
-                taking: count)
+                input.answer.text, isSwapped: input.swapped ?? false, to: context.id("assignment"),
+                task: input.task, by: context.user, taking: count)
             return SubmissionJSON(submission, for: context.role, requested: count)
         }
 
@@ -46,7 +46,8 @@ struct AssignmentController: Controller {
             response: .json(SubmissionJSON.Annotation.self, under: "annotation")
         ) { _, context, input in
             let annotation = try await labeling.correct(
-                input.answer.text, isSwapped: input.swapped ?? false, to: context.id("assignment"), by: context.user)
+                input.answer.text, isSwapped: input.swapped ?? false, to: context.id("assignment"),
+                task: input.task, by: context.user)
             return SubmissionJSON.Annotation(id: annotation.id)
         }
 
@@ -102,6 +103,8 @@ private struct AnswerInput: Decodable, ConstrainedSchema {
     static let constraints: [String: JSONSchema] = ["take": .range(0...ServeOptions.maxTasks)]
 
     let answer: AnswerText
+    /// The task that the answer is for. If the assignment is for another one, the answer is refused.
+    let task: TaskID?
     /// How many tasks to lease next. The default is none.
     let take: Int?
     /// Whether a comparison was shown with `b` first. The default is false.
@@ -110,6 +113,8 @@ private struct AnswerInput: Decodable, ConstrainedSchema {
 
 private struct CorrectionInput: Decodable {
     let answer: AnswerText
+    /// The task that the answer is for. If the assignment is for another one, the answer is refused.
+    let task: TaskID?
     /// Whether a comparison was shown with `b` first. The default is false.
     let swapped: Bool?
 }

@@ -30,7 +30,7 @@ struct LabelingService: Sendable {
 
     /// - Parameter count: The number of tasks to lease next, which may be 0.
     func submit(
-        _ answer: String, isSwapped: Bool, to assignment: AssignmentID, by user: User, taking count: Int
+        _ answer: String, isSwapped: Bool, to assignment: AssignmentID, task: TaskID?, by user: User, taking count: Int
     ) async throws -> Submission {
         let answer = try validated(answer)
         guard (0...ServeOptions.maxTasks).contains(count) else {
@@ -38,15 +38,15 @@ struct LabelingService: Sendable {
                 "take", "The field \"take\" is \(count); ask for 0 to \(ServeOptions.maxTasks) tasks.")
         }
         return try await store.labeling.submit(
-            assignment, by: user.id, answer: answer, isSwapped: isSwapped,
+            assignment, task: task, by: user.id, answer: answer, isSwapped: isSwapped,
             serving: count == 0 ? nil : serveOptions(count), at: .now)
     }
 
     func correct(
-        _ answer: String, isSwapped: Bool, to assignment: AssignmentID, by user: User
+        _ answer: String, isSwapped: Bool, to assignment: AssignmentID, task: TaskID?, by user: User
     ) async throws -> Annotation {
         try await store.labeling.correctAnswer(
-            to: assignment, by: user.id, answer: validated(answer), isSwapped: isSwapped, at: .now)
+            to: assignment, task: task, by: user.id, answer: validated(answer), isSwapped: isSwapped, at: .now)
     }
 
     /// Takes the answer back and leases the task to its author again.
@@ -74,7 +74,7 @@ struct LabelingService: Sendable {
     /// A task's audio, for users who were assigned the task or may see results.
     func recording(of task: TaskID, for user: User, as role: ProjectRole) async throws -> AudioSpan {
         try await store.requireAccess(to: task, for: user, as: role)
-        guard case .audio(let span) = try await store.review.task(task).chunk.content else {
+        guard case .audio(let span) = try await store.labeling.chunk(of: task).content else {
             throw DomainError.notFound("This is a text task; it has no recording.")
         }
         return span
@@ -86,15 +86,14 @@ struct LabelingService: Sendable {
         in project: ProjectID, state: TaskState?, after: TaskID?, limit: Int, for reader: User
     ) async throws -> (Project, [TaskDetail]) {
         let project = try await store.projects.project(project)
-        let tasks = try await store.review.tasks(in: project.id, state: state, after: after, limit: limit)
-        try await store.review.recordViewing(of: tasks, by: reader.id, at: .now)
+        let tasks = try await store.review.tasks(
+            in: project.id, state: state, after: after, limit: limit, for: reader.viewer)
         return (project, tasks)
     }
 
     /// A task with all its answers. The reader can no longer answer it, unless it has none yet.
     func task(_ id: TaskID, for reader: User) async throws -> (Project, TaskDetail) {
-        let detail = try await store.review.task(id)
-        try await store.review.recordViewing(of: [detail], by: reader.id, at: .now)
+        let detail = try await store.review.task(id, for: reader.viewer)
         return (try await store.projects.project(detail.task.project), detail)
     }
 

@@ -8,6 +8,8 @@ extension Endpoint {
         // Erasing data and revoking access cannot wait.
         "erase_data", "delete_source", "delete_upload", "remove_member", "update_member", "revoke_invitation",
         "delete_webhook", "disconnect_model", "cancel_model_run",
+        // The store refuses these itself, and keeps the answer as late.
+        "submit_answer", "correct_answer",
         // Frozen versions can still be measured and exported.
         "measure_version", "export_version", "cancel_job",
     ]

@@ -73,7 +73,7 @@ private struct LookupJSON: Codable, Sendable, NamedSchema {
     let unreadable: Int
 
     init(_ result: LookupService.Result, names: UserNames) {
-        let tasks = Dictionary(uniqueKeysWithValues: result.tasks.map { ($0.found.detail.task.id, $0) })
+        let tasks = Dictionary(uniqueKeysWithValues: result.tasks.map { ($0.detail.task.id, $0) })
         matches = result.output.matches.compactMap { match in
             guard let task = tasks[match.task] else { return nil }
             return Match(

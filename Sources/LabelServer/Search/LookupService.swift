@@ -9,7 +9,7 @@ import QuorumCore
 struct LookupService: Sendable {
     struct Result: Sendable {
         let output: LookupOutput
-        let tasks: [ListedTask]
+        let tasks: [FoundTask]
         let placements: [TaskID: [VersionPlacement]]
     }
 
@@ -75,9 +75,10 @@ struct LookupService: Sendable {
         let printed = try await run("compare", [path, "--data=\(data.path)"], in: folder, secrets: secrets)
         let output = try JSONDecoder().decode(LookupOutput.self, from: Data(printed.utf8))
         let ids = output.matches.map(\.task)
-        let found = try await search.store.review.foundTasks(ids, in: reader.project, for: reader.user.id)
+        let found = try await search.store.review.foundTasks(
+            ids, in: reader.project, revealing: !reader.role.may(.label), for: reader.user.viewer)
         return try await Result(
-            output: output, tasks: search.list(found, revealing: false, for: reader),
+            output: output, tasks: found,
             placements: search.store.review.placements(of: ids))
     }
 

@@ -28,7 +28,7 @@ struct TaskDownload: Sendable {
         return Array("\u{FEFF}".utf8) + Self.csvLine((Self.names + imported).map(JSONValue.string))
     }
 
-    func lines(of tasks: [ListedTask], names: UserNames) throws -> [UInt8] {
+    func lines(of tasks: [FoundTask], names: UserNames) throws -> [UInt8] {
         let encoder = JSONEncoder.api
         var bytes: [UInt8] = []
         for task in tasks {
@@ -69,9 +69,9 @@ struct TaskDownload: Sendable {
     }
 
     /// The answers that count, or null if they are hidden.
-    private static func answers(to task: ListedTask, names: UserNames) -> JSONValue {
-        let annotations = task.found.detail.annotations
-        guard task.showsAnswers || annotations.isEmpty else { return .null }
+    private static func answers(to task: FoundTask, names: UserNames) -> JSONValue {
+        let annotations = task.detail.annotations
+        guard !task.detail.isHidden || annotations.isEmpty else { return .null }
         return .array(
             annotations.filter { !$0.isSetAside }.map {
                 .object(["annotator": .string(names[$0.annotator]), "answer": .string($0.answer)])

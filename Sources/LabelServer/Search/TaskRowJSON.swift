@@ -33,22 +33,22 @@ struct TaskRowJSON: Codable, Sendable, NamedSchema {
     /// Whether the task has answers or a gold label that the caller has not seen and did not ask for.
     let hidden: Bool
 
-    init(_ listed: ListedTask, names: UserNames) {
-        let detail = listed.found.detail
+    init(_ found: FoundTask, names: UserNames) {
+        let detail = found.detail
         let counted = detail.annotations.filter { !$0.isSetAside }
         id = detail.task.id
-        item = listed.found.item
+        item = found.item
         state = detail.task.state
         replaced = detail.isReplaced
         chunk = TaskJSON.Chunk(detail.chunk, of: detail.source)
-        group = listed.found.group
+        group = found.group
         answers = counted.count
         maxAnswers = detail.task.maxAnswers
         annotators = detail.annotations.map(\.annotator).sorted().map { names[$0] }
         answeredAt = detail.annotations.map(\.submittedAt).max()?.dateTime
-        flags = listed.found.openFlags
-        hidden = !listed.showsAnswers && (!detail.annotations.isEmpty || detail.consensus != nil)
-        guard listed.showsAnswers else { return }
+        flags = found.openFlags
+        hidden = detail.isHidden
+        guard !hidden else { return }
         if let label = detail.consensus {
             consensus = TaskJSON.Consensus(
                 label: label.label, support: label.support, votes: label.votes, agreement: label.agreement,

@@ -31,7 +31,6 @@ struct SpotCheckService: Sendable {
         let now = Timestamp.now
         let checks = try await store.review.leaseSpotChecks(
             in: project, to: reviewer.id, skipping: Set(skipped), until: now.advanced(by: Self.lease), at: now)
-        try await store.review.recordViewing(of: checks.map(\.detail), by: reviewer.id, at: now)
         return (try await store.projects.project(project), checks)
     }
 

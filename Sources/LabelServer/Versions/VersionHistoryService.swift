@@ -24,8 +24,7 @@ struct VersionHistoryService: Sendable {
         guard let base = chosen ?? history.parent(of: version) else {
             throw DomainError.invalid("base", "\(version.name) has no parent; name a version to compare it with.")
         }
-        let diff = try await store.versions.diff(from: base, to: version, maxExamples: maxExamples)
-        try await store.review.recordViewing(of: diff, by: reader.id, at: .now)
+        let diff = try await store.versions.diff(from: base, to: version, maxExamples: maxExamples, for: reader.viewer)
         return diff
     }
 

@@ -71,7 +71,7 @@ package struct VersionService: Sendable {
     package func reportPrefix(ofVersion version: String, in project: ProjectID, for reader: User) async throws -> String
     {
         let version = try await self.version(version, of: project)
-        try await store.review.recordViewing(of: version, by: reader.id, at: .now)
+        try await store.review.recordViewing(of: version, by: reader.viewer)
         return MediaKey.report(version.digest)
     }
 
@@ -87,7 +87,7 @@ package struct VersionService: Sendable {
             throw DomainError.notFound("The export has no such file; see its manifest for the files.")
         }
         // The manifest contains no labels, so reading it is not recorded.
-        if file != [Manifest.fileName] { try await store.review.recordViewing(of: version, by: reader.id, at: .now) }
+        if file != [Manifest.fileName] { try await store.review.recordViewing(of: version, by: reader.viewer) }
         return ([MediaKey.export(version.digest, format: name.text)] + file).joined(separator: "/")
     }
 

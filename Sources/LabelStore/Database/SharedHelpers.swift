@@ -21,8 +21,8 @@ protocol AccessChanging: AuditLogging, ProjectReading {}
 /// Locking tasks, validating answers, and deriving the tasks' states and labels.
 protocol TaskDeciding: AuditLogging, ProjectReading, WebhookEnqueuing {}
 
-/// Locking annotators and assignments, and ending leases.
-protocol LeaseEnding: TaskDeciding {}
+/// Locking annotators and assignments, asking who may answer a task, and ending leases.
+protocol Leasing: TaskDeciding {}
 
 /// Applying allocations to tasks.
 protocol TaskReserving: StoreTransaction {}

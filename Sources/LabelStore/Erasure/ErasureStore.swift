@@ -1,6 +1,6 @@
 /// Erasing users, data and projects, and the revocation log that repeats this after a restore.
 package struct ErasureStore: Store {
-    struct Transaction: AccessChanging, ExportTracing, JobEnding, LeaseEnding, RevocationRecording {
+    struct Transaction: AccessChanging, ExportTracing, JobEnding, Leasing, RevocationRecording {
         let connection: any Connection
     }
 

@@ -45,9 +45,10 @@ extension LabelingStore.Transaction {
                 AssignmentID.self, TaskID.self, AssignmentState.self, Timestamp.self)
             guard let task = try lockTask(taskID, dialect.forUpdateSkippingLocked) else { continue }
             try run("UPDATE assignment SET released = 0 WHERE id = $1", id)
-            guard state == .expired, try !isRevealed(taskID, to: annotator.id) else { continue }
+            guard state == .expired else { continue }
             if expiresAt > at {
-                if task.isGold || task.counters.isAvailable { tasks.append(task) }
+                guard task.isGold || task.counters.isAvailable else { continue }
+                if try obstacle(to: task, for: annotator, isHeld: false, at: at) == nil { tasks.append(task) }
             } else if task.isGold {
                 // A gold task is only drawn once per annotator, and they never got to this one.
                 try run("DELETE FROM assignment WHERE id = $1", id)

@@ -29,7 +29,7 @@ extension LabelingStore {
         while true {
             let (served, expiredCount) = try await write { (db) throws(StoreError) in
                 let lockedAnnotator = try db.lockAnnotator(annotator, in: project)
-                guard !lockedAnnotator.isPaused else { throw StoreError.paused }
+                try lockedAnnotator.requireAtWork()
                 var events: [AuditEntry] = []
                 let expiredCount = try db.expireLeases(in: project, events: &events, at: at)
                 // Requeuing an expired task locks the counter that orders the queue (`nextTurn`). Tasks must be locked
@@ -51,15 +51,15 @@ extension LabelingStore {
         _ id: AssignmentID, by annotator: UserID, lease: Duration, at: Timestamp
     ) async throws(StoreError) -> Assignment {
         try await write { (db) throws(StoreError) in
-            guard try !db.lockAnnotator(annotator, ofAssignment: id).isPaused else { throw StoreError.paused }
+            let lockedAnnotator = try db.lockAnnotator(annotator, ofAssignment: id)
+            try lockedAnnotator.requireAtWork()
             let locked = try db.lockAssignment(id, of: annotator)
             guard locked.state != .answered else {
                 throw StoreError(.conflict, "You have already answered this task; take the next one.")
             }
-            try db.requireNotRevealed(locked.task.id, by: annotator)
-            guard locked.canAnswer else { throw locked.closedError }
+            try db.requireAnswerable(locked, by: lockedAnnotator, at: at)
             let expiresAt = at.advanced(by: lease)
-            if locked.state != .live { try db.revive(locked, until: expiresAt) }
+            if locked.state != .live, locked.task.hasFreeSlot { try db.revive(locked, until: expiresAt) }
             try db.extendLeases(of: annotator, in: locked.task.project, until: expiresAt)
             return Assignment(id: id, task: locked.task.id, annotator: annotator, expiresAt: expiresAt)
         }
@@ -119,7 +119,7 @@ extension LabelingStore.Transaction {
     }
 }
 
-extension LeaseEnding {
+extension Leasing {
     /// Frees one of a task's answer slots.
     ///
     /// - Parameter requeues: Whether the previous holder may be offered the task again.

@@ -8,21 +8,26 @@ extension LabelingStore {
     /// lease expired still counts if a slot is free. Otherwise it is refused, but kept in the task's record.
     ///
     /// - Parameters:
+    ///   - task: The task that the answer is meant for, if the client names it.
     ///   - isSwapped: Whether the annotator saw a comparison with `b` first.
     ///   - serving: How to serve the next tasks, or nil to serve none.
     /// - Throws: `.invalid` for an invalid answer, `.conflict` for a different second answer, `.leaseExpired` if
     ///   another annotator took the slot, or `.taskClosed` if the task is decided.
     package func submit(
-        _ id: AssignmentID, by annotator: UserID, answer: String, isSwapped: Bool = false,
+        _ id: AssignmentID, task: TaskID? = nil, by annotator: UserID, answer: String, isSwapped: Bool = false,
         serving: ServeOptions? = nil, at: Timestamp
     ) async throws(StoreError) -> Submission {
-        try await keepingLateAnswer(answer, to: id, by: annotator, at: at) { (db) throws(StoreError) in
+        try await keepingLateAnswer(answer, to: id, task: task, by: annotator, at: at) { (db) throws(StoreError) in
             // Lock order: annotator before task. This also makes a concurrent pause wait for the answer.
             var lockedAnnotator = try db.lockAnnotator(annotator, ofAssignment: id)
-            let locked = try db.lockAssignment(id, of: annotator)
+            let locked = try db.lockAssignment(id, of: annotator, task: task)
             let project = try db.project(locked.task.project)
             let answer = try db.canonicalAnswer(answer, to: locked.task.id, in: project)
-            if locked.state != .answered { try db.recordSides(isSwapped: isSwapped, of: id, in: project) }
+            if locked.state != .answered {
+                try db.requireAnswerable(locked, by: lockedAnnotator, at: at)
+                try db.rejectRepeat(ofReturned: answer, to: locked)
+                try db.recordSides(isSwapped: isSwapped, of: id, in: project)
+            }
             var events: [AuditEntry] = []
             let (annotation, state) =
                 try locked.state == .answered
@@ -87,20 +92,16 @@ extension LabelingStore.Transaction {
         let annotation = try row.decode(Annotation.self)
         guard annotation.answer == answer else {
             throw StoreError(
-                .conflict, "You have already given a different answer to this task; correct that one instead.")
+                .conflict, "You already have a different answer to this task, so this one is kept but does not count.")
         }
         return (annotation, locked.task.isGold ? .open : locked.task.state)
     }
 
-    /// Stores an answer in canonical form, and decides the task or grades the answer.
+    /// Stores an answer in canonical form, and decides the task or grades the answer. Its author must be eligible.
     func add(
         _ answer: String, to locked: LockedAssignment, in project: Project, submittedAt: Timestamp,
         events: inout [AuditEntry], at: Timestamp
     ) throws(StoreError) -> (Annotation, TaskState) {
-        // Viewing a task's answers ends the lease, so a live assignment needs no check.
-        if locked.state != .live { try requireNotRevealed(locked.task.id, by: locked.assignment.annotator) }
-        guard locked.canAnswer else { throw locked.closedError }
-        guard try !isPaused(locked.assignment.annotator, in: project.id) else { throw StoreError.paused }
         try run(
             "UPDATE assignment SET state = 'answered', expires_at = $2 WHERE id = $1", locked.assignment.id, submittedAt
         )
@@ -122,12 +123,14 @@ extension LabelingStore.Transaction {
     ) throws(StoreError) -> Annotation {
         let key = AnswerKey.key(for: answer, kind: project.kind, normalisation: project.policy.normalisation)
         guard !key.isEmpty else { throw StoreError(.invalid, "The answer has no visible characters; enter it again.") }
-        let id: AnnotationID = try one(
+        let (id, isSecondAttempt) = try one(
             """
             INSERT INTO annotation (task, annotator, assignment, answer, answer_key, submitted_at, prediction)
-            VALUES ($1, $2, $3, $4, $5, $6, (SELECT prediction FROM assignment WHERE id = $3)) RETURNING id
+            VALUES ($1, $2, $3, $4, $5, $6, (SELECT prediction FROM assignment WHERE id = $3))
+            RETURNING id, CASE WHEN \(UncountedAnswer.exists(task: "$1", annotator: "$2")) THEN 1 ELSE 0 END
             """, locked.task.id, locked.assignment.annotator, locked.assignment.id, answer, key, at
-        ).decode()
+        ).decode(AnnotationID.self, Bool.self)
+        if isSecondAttempt { try markIfNotBlind(id, of: locked) }
         return Annotation(
             id: id, task: locked.task.id, annotator: locked.assignment.annotator, answer: answer, key: key,
             submittedAt: at)

@@ -16,24 +16,25 @@ struct LockedAnnotator {
     let gold: GoldPolicy
     let goldSecret: Int64
     let isPaused: Bool
+    let isArchived: Bool
 }
 
 extension LockedAnnotator {
     /// Columns of `project p`, for annotator `$2`.
     static let columns: ColumnList = """
         p.id, p.kind, p.own_uploads, p.prefill, p.holdout, p.gold_rate, p.gold_secret, \
-        (SELECT COUNT(*) FROM pause z WHERE z.project = p.id AND z.annotator = $2 AND z.lifted_at IS NULL)
+        (SELECT COUNT(*) FROM pause z WHERE z.project = p.id AND z.annotator = $2 AND z.lifted_at IS NULL), p.archived_at
         """
 
     fileprivate init(row: inout Row, id: UserID) throws(StoreError) {
         try self.init(
             id: id, project: row.next(), kind: row.next(), hasBarredTasks: !row.next(Bool.self),
             seesPredictions: row.next(), holdout: row.next(), gold: GoldPolicy(rate: row.next()),
-            goldSecret: row.next(), isPaused: row.next())
+            goldSecret: row.next(), isPaused: row.next(), isArchived: row.next(Timestamp?.self) != nil)
     }
 }
 
-extension LeaseEnding {
+extension Leasing {
     func lockAnnotator(_ annotator: UserID, in project: ProjectID) throws(StoreError) -> LockedAnnotator {
         guard try first("SELECT 1 FROM account WHERE id = $1 \(dialect.forUpdate)", annotator) != nil else {
             throw StoreError(.notFound, "There is no user \(annotator).")

@@ -34,7 +34,7 @@ struct LockedTask {
 extension LockedTask: RowRecord {
     /// Columns of `task t`.
     static let columns: ColumnList = """
-        t.id, t.project, \(LabelingTask.state), t.answers, t.leases, t.wanted, t.max_answers, t.turn, t.gold
+        t.id, t.project, \(LabelingTask.stateColumn), t.answers, t.leases, t.wanted, t.max_answers, t.turn, t.gold
         """
 
     init(row: inout Row) throws(StoreError) {

@@ -25,17 +25,3 @@ package struct Submission: Sendable, Hashable {
     /// Set for gold tasks if the project gives feedback.
     package let feedback: GoldFeedback?
 }
-
-/// A task with its content, answers and label.
-package struct TaskDetail: Sendable, Hashable {
-    package let task: LabelingTask
-    package let chunk: Chunk
-    package let source: Source
-    /// Oldest first.
-    package let annotations: [Annotation]
-    package let consensus: ConsensusLabel?
-    /// For a comparison, the answers whose authors saw `b` first. Otherwise nil.
-    package internal(set) var swappedAnswers: Set<AnnotationID>?
-    /// Whether the task was discarded because a cut of its chunk was moved.
-    package var isReplaced = false
-}

@@ -37,16 +37,9 @@ extension LabelingStore.Transaction {
         var total = 0
         for queue in own + shared where total < limit {
             let max = min(limit - total, queue.room)
-            var count = 0
-            for barred in try freshPartitions(of: queue, for: annotator) where count < max {
-                count += try all(
-                    "SELECT 1 \(Self.freshTasks) LIMIT $5", annotator.project, annotator.id, barred, queue.allocation,
-                    max - count
-                ).count
-            }
-            count += try startedTaskCount(in: queue, for: annotator, limit: max - count)
+            var count = try taskCount(in: queue, for: annotator, limit: max)
             if count == 0, let rewound = queue.rewound {
-                count = try startedTaskCount(in: rewound, for: annotator, limit: max)
+                count = try taskCount(in: rewound, for: annotator, limit: max)
             }
             total += min(count, max)
         }
@@ -54,10 +47,14 @@ extension LabelingStore.Transaction {
     }
 
     /// Stops counting at the page that reaches `limit`. Among leftovers, which are mostly not to be had, it gives up early.
-    private func startedTaskCount(
-        in queue: TaskQueue, for annotator: LockedAnnotator, limit: Int
-    ) throws(StoreError) -> Int {
+    private func taskCount(in queue: TaskQueue, for annotator: LockedAnnotator, limit: Int) throws(StoreError) -> Int {
         var (count, turn) = (0, try cursor(of: annotator.id, over: queue, in: annotator.project))
+        for barred in try freshPartitions(of: queue, for: annotator) where count < limit {
+            count += try all(
+                "SELECT 1 \(Self.freshTasks(in: queue)) LIMIT $5", annotator.project, annotator.id, barred,
+                queue.allocation, limit - count
+            ).count
+        }
         for _ in 0..<(queue.isLeftovers ? maxPages : .max) {
             guard count < limit else { break }
             let page = try startedTasks(in: queue, after: turn, for: annotator.id, in: annotator.project)
@@ -77,10 +74,11 @@ extension LabelingStore.Transaction {
         for queue in queues {
             if let task = try startedTask(in: queue, for: annotator, pages: .max, lock) { return task }
         }
-        for queue in queues.compactMap(\.rewound) {
+        let rewound = queues.compactMap(\.rewound)
+        for queue in rewound {
             if let task = try startedTask(in: queue, for: annotator, pages: maxPages, lock) { return task }
         }
-        return nil
+        return try freshTask(in: rewound, for: annotator, lock)
     }
 
     private func startedTask(
@@ -104,13 +102,10 @@ extension LabelingStore.Transaction {
     private func startedTasks(
         in queue: TaskQueue, after turn: Int64, for annotator: UserID, in project: ProjectID
     ) throws(StoreError) -> (candidates: [LockedTask], last: Int64, isFull: Bool) {
-        // A subquery instead of a join forces a single index lookup per task.
         let rows = try all(
             """
-            SELECT CASE WHEN t.barred = $2 OR COALESCE(
-                    (SELECT a.state FROM assignment a WHERE a.task = t.id AND a.annotator = $2), 'expired'
-                ) <> 'expired' OR \(LabelingTask.isRevealedToUser) \(queue.isLeftovers ? "OR \(Allocation.holdsTask)" : "")
-                THEN 1 ELSE 0 END, t.turn, \(LockedTask.columns)
+            SELECT CASE WHEN \(Eligibility.userMayTake) \(queue.isLeftovers ? "AND NOT \(Allocation.holdsTask)" : "")
+                THEN 0 ELSE 1 END, t.turn, \(LockedTask.columns)
             FROM task t
             WHERE t.project = $1 AND t.allocation = $5 AND t.turn IS NOT NULL AND t.state = 'open'
                 AND t.leases < t.wanted AND t.turn > $3
@@ -137,14 +132,19 @@ extension LabelingStore.Transaction {
         return nil
     }
 
-    /// SQL from `FROM` on: the never-assigned tasks of project `$1` and allocation `$4` that bar the account `$3` and are
-    /// new to annotator `$2`, in dispatch order.
-    private static var freshTasks: String {
-        """
-        FROM task t WHERE t.project = $1 AND t.allocation = $4 AND t.barred = $3 AND t.turn IS NULL
-            AND t.state = 'open' AND NOT \(LabelingTask.isRevealedToUser)
-        ORDER BY t.position, t.id
-        """
+    /// SQL from `FROM` on: the never-assigned tasks of project `$1` and allocation `$4` that bar the account `$3` and that
+    /// annotator `$2` may take, in dispatch order.
+    private static func freshTasks(in queue: TaskQueue) -> String {
+        let fresh = """
+            FROM task t WHERE t.project = $1 AND t.allocation = $4 AND t.barred = $3 AND t.turn IS NULL
+            AND t.state = 'open'
+            """
+        let order = "ORDER BY t.position, t.id"
+        guard queue.isRewound else { return "\(fresh) AND \(Eligibility.admitsUser) \(order)" }
+        return """
+            FROM task t WHERE t.id IN (SELECT t.id \(fresh) \(order) LIMIT \(pageSize)) AND t.turn IS NULL
+            AND \(Eligibility.admitsUser) AND NOT \(Allocation.holdsTask) \(order)
+            """
     }
 
     /// Returns the first never-assigned task in dispatch order.
@@ -155,7 +155,8 @@ extension LabelingStore.Transaction {
         for queue in queues {
             for barred in try freshPartitions(of: queue, for: annotator) {
                 let row = try first(
-                    "SELECT \(LockedTask.columns), t.position \(Self.freshTasks) LIMIT 1 \(lock)", annotator.project,
+                    "SELECT \(LockedTask.columns), t.position \(Self.freshTasks(in: queue)) LIMIT 1 \(lock)",
+                    annotator.project,
                     annotator.id, barred, queue.allocation)
                 if let row { candidates.append(try row.decode(LockedTask.self, Int64.self)) }
             }

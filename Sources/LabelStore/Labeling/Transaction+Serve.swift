@@ -7,7 +7,7 @@ extension LabelingStore.Transaction {
     func serve(
         _ annotator: LockedAnnotator, _ options: ServeOptions, waits: Bool, events: inout [AuditEntry], at: Timestamp
     ) throws(StoreError) -> [ServedTask] {
-        guard !annotator.isPaused else { return [] }
+        guard annotator.obstacle == nil else { return [] }
         let expiresAt = at.advanced(by: options.lease)
         var held = try heldAssignments(of: annotator, until: expiresAt, events: &events, at: at)
         var released = try reclaimReleasedTasks(of: annotator, at: at)[...]
@@ -22,7 +22,11 @@ extension LabelingStore.Transaction {
         let returns = try leasedReturns(of: annotator)
         var served: [ServedTask] = []
         for (assignment, _) in held.prefix(options.taskCount) {
-            served.append(try self.served(assignment, to: annotator, returned: returns[assignment.task]))
+            let returned = returns[assignment.task]
+            if let returned {
+                try run("UPDATE answer_return SET served_at = $2 WHERE id = $1 AND served_at IS NULL", returned.id, at)
+            }
+            served.append(try self.served(assignment, to: annotator, returned: returned))
         }
         return served
     }
@@ -36,15 +40,14 @@ extension LabelingStore.Transaction {
     }
 
     /// Extends and returns the annotator's assignments: those that came back to them, then the others, oldest first.
-    /// Those whose task is no longer open are released.
+    /// Those that they can no longer answer are released.
     private func heldAssignments(
         of annotator: LockedAnnotator, until expiresAt: Timestamp, events: inout [AuditEntry], at: Timestamp
     ) throws(StoreError) -> [(assignment: Assignment, slot: Int?)] {
         // `place` is the lease slot. Gold tasks are stored as settled but can always be answered.
         let rows = try all(
             """
-            SELECT a.id, a.task, a.place, CASE WHEN t.gold = 1 THEN 'open' ELSE t.state END
-            FROM assignment a JOIN task t ON t.id = a.task
+            SELECT a.id, a.place, \(LockedTask.columns) FROM assignment a JOIN task t ON t.id = a.task
             WHERE a.project = $1 AND a.annotator = $2 AND a.state = 'live'
             ORDER BY a.place IS NOT NULL, a.created_at, a.id
             """, annotator.project, annotator.id)
@@ -52,9 +55,9 @@ extension LabelingStore.Transaction {
         try extendLeases(of: annotator.id, in: annotator.project, until: expiresAt)
         var held: [(assignment: Assignment, slot: Int?)] = []
         for row in rows {
-            let (id, task, slot, state) = try row.decode(AssignmentID.self, TaskID.self, Int?.self, TaskState.self)
-            if state == .open {
-                held.append((Assignment(id: id, task: task, annotator: annotator.id, expiresAt: expiresAt), slot))
+            let (id, slot, task) = try row.decode(AssignmentID.self, Int?.self, LockedTask.self)
+            if task.state == .open || task.isGold, try obstacle(to: task, for: annotator, isHeld: true, at: at) == nil {
+                held.append((Assignment(id: id, task: task.id, annotator: annotator.id, expiresAt: expiresAt), slot))
             } else {
                 let locked = try lockAssignment(id, of: annotator.id)
                 guard locked.state == .live else { continue }

@@ -8,7 +8,8 @@ enum Schema {
 
     private static let migrations =
         firstMigrations.map(statements) + [
-            Migration { (db) throws(StoreError) in try v45NumberMarks(db) }
+            Migration { (db) throws(StoreError) in try v45NumberMarks(db) },
+            statements(v46ServedReturns),
         ]
 
     private static let firstMigrations: [@Sendable (Dialect) -> [String]] = [

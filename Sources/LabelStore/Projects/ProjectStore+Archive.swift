@@ -50,7 +50,7 @@ extension ProjectStore {
     }
 }
 
-extension Store where Transaction: LeaseEnding {
+extension Store where Transaction: Leasing {
     /// Releases all of a project's leases, a few per transaction.
     func endLeases(in project: ProjectID, at: Timestamp) async throws(StoreError) {
         try await write { (db) throws(StoreError) in

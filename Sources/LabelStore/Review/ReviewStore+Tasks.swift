@@ -1,8 +1,8 @@
 package import QuorumCore
 
 extension ReviewStore {
-    package func task(_ id: TaskID) async throws(StoreError) -> TaskDetail {
-        try await read { (db) throws(StoreError) in
+    package func task(_ id: TaskID, for viewer: Viewer?) async throws(StoreError) -> TaskDetail {
+        try await read(for: viewer) { (db) throws(StoreError) in
             guard let detail = try db.details("t.id = $1", [id]).first else {
                 throw StoreError(.notFound, "There is no task \(id).")
             }
@@ -14,9 +14,9 @@ extension ReviewStore {
     ///
     /// - Parameter after: The last task of the previous page.
     package func tasks(
-        in project: ProjectID, state: TaskState?, after: TaskID?, limit: Int
+        in project: ProjectID, state: TaskState?, after: TaskID?, limit: Int, for viewer: Viewer?
     ) async throws(StoreError) -> [TaskDetail] {
-        try await read { (db) throws(StoreError) in
+        try await read(for: viewer) { (db) throws(StoreError) in
             let last = after?.value ?? 0
             guard let state else {
                 return try db.details("t.project = $1 AND t.id > $2", [project, last], limit: limit)
@@ -27,12 +27,32 @@ extension ReviewStore {
                 [project, last, (state == .discarded ? .contested : state).rawValue, state == .discarded], limit: limit)
         }
     }
+
+    /// Returns a task's uncounted answers and the remarks on its answers, oldest first.
+    package func answerRecord(
+        of task: TaskID, for viewer: Viewer
+    ) async throws(StoreError) -> (answers: [UncountedAnswer], returns: [AnswerReturn]) {
+        try await read(for: viewer) { (db) throws(StoreError) in
+            let answers: [UncountedAnswer] = try db.all(
+                "SELECT \(UncountedAnswer.columns) FROM uncounted_answer u WHERE u.task = $1 ORDER BY u.id", task
+            ).decodeAll()
+            let returns: [AnswerReturn] = try db.all(
+                "SELECT \(AnswerReturn.columns) FROM answer_return r WHERE r.task = $1 ORDER BY r.id", task
+            ).decodeAll()
+            let authors = answers.map(\.annotator) + returns.map(\.annotator)
+            if authors.contains(where: { $0 != viewer.id }) { try db.show([task]) }
+            return (answers, returns)
+        }
+    }
 }
 
 extension ReviewStore.Transaction {
-    /// - Parameter condition: A condition on `task t`, with placeholders for `arguments`.
+    /// - Parameters:
+    ///   - condition: A condition on `task t`, with placeholders for `arguments`.
+    ///   - hides: Selects tasks whose answers and label are blanked, and so are not recorded as seen.
     func details(
-        _ condition: String, _ arguments: [any SQLConvertible], limit: Int = 1
+        _ condition: String, _ arguments: [any SQLConvertible], limit: Int = 1,
+        hiding hides: (TaskDetail) -> Bool = { _ in false }
     ) throws(StoreError) -> [TaskDetail] {
         let page = "SELECT t.id FROM task t WHERE \(condition) ORDER BY t.id LIMIT $\(arguments.count + 1)"
         let arguments = arguments + [limit]
@@ -51,11 +71,12 @@ extension ReviewStore.Transaction {
             let (task, chunk, source, label) = try row.decode(
                 LabelingTask.self, Chunk.self, Source.self, StoredLabel?.self)
             let answers = annotations[task.id] ?? []
-            details.append(
-                TaskDetail(
-                    task: task, chunk: chunk, source: source, annotations: answers,
-                    consensus: label?.consensus(among: answers), isReplaced: isReplaced))
+            let detail = TaskDetail(
+                task: task, chunk: chunk, source: source, annotations: answers,
+                consensus: label?.consensus(among: answers), isReplaced: isReplaced)
+            details.append(detail.showsAnswers && hides(detail) ? detail.hidden : detail)
         }
+        try show(details.filter(\.showsAnswers).map(\.task.id))
         guard details.contains(where: \.chunk.isPair) else { return details }
         let swapped = try swappedAnswers(ofTasks: page, arguments)
         for index in details.indices where details[index].chunk.isPair {

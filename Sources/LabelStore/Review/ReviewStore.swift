@@ -1,6 +1,19 @@
 /// Experts' work: reading and searching answers, adjudication, groups and spot checks.
+///
+/// Only this store loads a task's answers or label for a person, and only in a transaction that names its `Viewer`.
 package struct ReviewStore: Store {
-    struct Transaction: ChunkContextReading, LeaseEnding { let connection: any Connection }
+    struct Transaction: ChunkContextReading, Leasing {
+        let connection: any Connection
+        private(set) var viewing: Viewing?
+
+        init(connection: any Connection) { self.connection = connection }
+
+        func showing(_ viewing: Viewing) -> Self {
+            var transaction = self
+            transaction.viewing = viewing
+            return transaction
+        }
+    }
 
     let database: StoreDatabase
 }

@@ -22,7 +22,7 @@ package struct ProjectTimeline: Sendable {
     package let tasks: [TaskState: Int]
     /// The annotators, and the other members who have answered, unless they are paused.
     package let workers: Int
-    /// The started tasks that need another answer, which none of the workers can give.
+    /// The tasks that need another answer, which none of the workers can give.
     package let stuckTasks: Int
 }
 
@@ -49,17 +49,21 @@ extension StatisticsStore {
                 m.project = $1 AND m.role <> 'viewer' AND NOT \(Membership.isPaused) AND (m.role = 'annotator' OR EXISTS (
                     SELECT 1 FROM answer_tally y WHERE y.project = $1 AND y.annotator = m.account AND y.answers > 0))
                 """
-            let lacksSkill = Allocation.requiresMissingSkill.replacing("$2", with: "m.account")
-            let (workers, stuckTasks) = try db.one(
-                """
-                SELECT (SELECT COUNT(*) FROM membership m WHERE \(isWorker)), COUNT(*) FROM (
-                    SELECT id, barred, allocation, leases FROM task
-                    WHERE project = $1 AND turn IS NOT NULL AND state = 'open' AND leases < wanted
-                    ORDER BY allocation, turn LIMIT $2
-                ) t WHERE t.leases = 0 AND NOT EXISTS (
-                    SELECT 1 FROM membership m WHERE \(isWorker) AND \(Membership.mayTakeTask) AND NOT \(lacksSkill))
-                """, project, ProjectTimeline.maxExaminedTasks
-            ).decode(Int.self, Int.self)
+            let workers: Int = try db.one("SELECT COUNT(*) FROM membership m WHERE \(isWorker)", project).decode()
+            let started = "turn IS NOT NULL AND state = 'open' AND leases < wanted ORDER BY allocation, turn"
+            let fresh = "turn IS NULL AND state = 'open' ORDER BY allocation, barred, position, id"
+            var stuckTasks = 0
+            // A project that nobody works on yet is not stuck.
+            for waiting in workers > 0 ? [started, fresh] : [started] {
+                stuckTasks += try db.one(
+                    """
+                    SELECT COUNT(*) FROM (
+                        SELECT id, chunk, barred, allocation, leases FROM task WHERE project = $1 AND \(waiting) LIMIT $2
+                    ) t WHERE t.leases = 0 AND NOT EXISTS (
+                        SELECT 1 FROM membership m WHERE \(isWorker) AND \(Eligibility.memberMayTake))
+                    """, project, ProjectTimeline.maxExaminedTasks - stuckTasks
+                ).decode(Int.self)
+            }
             return ProjectTimeline(
                 periods: periods, tasks: try db.taskCounts(in: project), workers: workers, stuckTasks: stuckTasks)
         }

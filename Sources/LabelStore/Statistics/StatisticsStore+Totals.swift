@@ -39,7 +39,9 @@ extension StatisticsStore.Transaction {
                 (state == .discarded ? .contested : state).rawValue, state == .discarded
             ).decode(Int.self)
         }
-        for row in try all("SELECT \(LabelingTask.state) FROM task t WHERE t.project = $1 AND t.gold = 1", project) {
+        for row in try all(
+            "SELECT \(LabelingTask.stateColumn) FROM task t WHERE t.project = $1 AND t.gold = 1", project)
+        {
             counts[try row.decode(TaskState.self), default: 0] -= 1
         }
         counts[.discarded, default: 0] -= try one("SELECT COUNT(*) FROM (\(LabelingTask.replaced)) r", project)

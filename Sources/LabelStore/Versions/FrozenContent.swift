@@ -37,7 +37,7 @@ struct FrozenContent {
                 .conflict, "No task in the project is settled yet, so there is nothing to freeze; label some first.")
         }
         project = project.withLabels(project.labels + (try db.retiredLabels(of: project, usedBy: tasks)))
-        let (parent, previousSplits) = try db.ancestry(of: request)
+        let (parent, previousSplits) = try db.ancestry(of: request, groups: Set(tasks.groups.keys))
         let groups = tasks.groups.map { (name: $0.key, examples: $0.value) }.sorted { $0.name < $1.name }
         let splits = GroupSplit.assign(groups, ratios: request.ratios, seed: request.seed, keeping: previousSplits)
         var digest = NetstringDigest()
@@ -101,14 +101,14 @@ extension VersionStore.Transaction {
 
     /// The parent of a new version, and the splits that its groups must keep.
     ///
-    /// A filtered version has only some of the groups, so it must not replace its predecessors. The splits come from the
-    /// latest unfiltered version and all later ones, if their ratios and seed are the same. The parent is the latest of
-    /// those versions that has the same filter or none.
+    /// A group keeps its split from the latest version that has it and has the same ratios and seed, however long ago
+    /// that was. The parent is the latest version with the same filter or none.
     fileprivate func ancestry(
-        of request: FreezeRequest
+        of request: FreezeRequest, groups: Set<String>
     ) throws(StoreError) -> (parent: VersionID?, splits: [String: Split]) {
         var parent: VersionID?
         var splits: [String: Split] = [:]
+        var unplaced = groups
         for row in try all(
             """
             SELECT \(DatasetVersion.columns), v.seed, v.task_filter FROM version v
@@ -117,13 +117,17 @@ extension VersionStore.Transaction {
         {
             let (version, seed, filter) = try row.decode(DatasetVersion.self, String.self, String?.self)
             if parent == nil, filter == nil || filter == request.filter?.json { parent = version.id }
-            if version.ratios == request.ratios, UInt64(seed) == request.seed {
-                let earlier: [String: Split] = try all(
-                    "SELECT group_name, split FROM version_group WHERE version = $1", version.id
-                ).decodeDictionary()
-                splits.merge(earlier) { later, _ in later }
+            guard version.ratios == request.ratios, UInt64(seed) == request.seed else { continue }
+            let placed = "SELECT group_name, split FROM version_group WHERE version = $1"
+            // Older versions usually lack only a few new groups, which are quicker to look up than to read past.
+            let rows =
+                try unplaced.count < version.exampleCount / 4
+                ? query(Array(unplaced), after: [version.id]) { "\(placed) AND group_name IN \($0)" }
+                : all(placed, version.id)
+            for row in rows {
+                let (group, split) = try row.decode(String.self, Split.self)
+                if unplaced.remove(group) != nil { splits[group] = split }
             }
-            if filter == nil { break }
         }
         return (parent, splits)
     }

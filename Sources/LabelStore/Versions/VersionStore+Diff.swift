@@ -3,10 +3,13 @@ package import QuorumCore
 extension VersionStore {
     /// Compares two versions of a project with a merge join on their tasks, one page per transaction.
     ///
-    /// - Parameter maxExamples: How many examples to return for each kind of change.
+    /// - Parameters:
+    ///   - maxExamples: How many examples to return for each kind of change.
+    ///   - viewer: nil for the operator on the command line.
     /// - Complexity: O(*n*) for *n* examples, with one page in memory.
     package func diff(
-        from base: DatasetVersion, to version: DatasetVersion, maxExamples: Int, pageSize: Int = 4096
+        from base: DatasetVersion, to version: DatasetVersion, maxExamples: Int, for viewer: Viewer?,
+        pageSize: Int = 4096
     ) async throws(StoreError) -> VersionDiff {
         var diff = VersionDiff(base: base, version: version)
         var cursor = TaskID(0)
@@ -14,7 +17,7 @@ extension VersionStore {
             let page = try await read { [cursor] (db) throws(StoreError) in
                 try db.pairs(of: base.id, and: version.id, after: cursor, limit: pageSize)
             }
-            guard let last = page.last else { return diff }
+            guard let last = page.last else { break }
             cursor = last.task
             var listed: [VersionDiff.Kind: [ExamplePair]] = [:]
             // `diff.count` tallies every pair. Only the first `maxExamples` of each kind are listed.
@@ -29,6 +32,11 @@ extension VersionStore {
                 diff.examples[kind, default: []] += examples
             }
         }
+        if let viewer {
+            let shown = diff.examples.values.joined().map(\.task)
+            try await ReviewStore(database: database).recordViewing(of: shown, by: viewer)
+        }
+        return diff
     }
 }
 

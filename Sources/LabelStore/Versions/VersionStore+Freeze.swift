@@ -6,8 +6,8 @@ private let maxAttempts = 10
 extension VersionStore {
     /// Takes an immutable snapshot of a project's settled tasks and settings, and assigns whole groups to splits.
     ///
-    /// Splits are determined by the groups, ratios and seed. If the previous version has the same ratios and seed, its
-    /// groups keep their splits, so training data never leaks into a later test set. Freezing identical content returns
+    /// Splits are determined by the groups, ratios and seed. A group keeps its split from any earlier version
+    /// with the same ratios and seed, so training data never leaks into a later test set. Freezing identical content returns
     /// the existing version.
     ///
     /// The content is read from one snapshot and written in batches, so other writers are not blocked. Examples are
@@ -97,7 +97,7 @@ private enum CopiedVersion: Sendable {
 extension VersionStore.Transaction {
     /// Inserts a placeholder version that stays hidden until it is finished.
     ///
-    /// - Parameter at: The start of this attempt. Authors cannot change their answers to the tasks settled by then.
+    /// - Parameter at: The start of this attempt. Authors can no longer change their earlier answers.
     fileprivate func beginVersion(_ request: FreezeRequest, at: Timestamp) throws(StoreError) -> VersionID {
         try requireActive(request.project)
         var random = SystemRandomNumberGenerator()

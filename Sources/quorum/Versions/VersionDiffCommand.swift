@@ -27,7 +27,7 @@ struct VersionDiffCommand: AsyncParsableCommand {
     func run() async throws {
         try await subject.options.withStore { store in
             let (base, version) = try await comparedVersions(in: store)
-            let diff = try await store.versions.diff(from: base, to: version, maxExamples: limit)
+            let diff = try await store.versions.diff(from: base, to: version, maxExamples: limit, for: nil)
             if subject.options.json { print(try OperatorVersions.show(diff).json) } else { show(diff) }
         }
     }

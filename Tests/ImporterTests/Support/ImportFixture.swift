@@ -34,7 +34,7 @@ struct ImportFixture {
     }
 
     func tasks() async throws -> [TaskDetail] {
-        try await store.review.tasks(in: project.id, state: nil, after: nil, limit: 500)
+        try await store.review.tasks(in: project.id, state: nil, after: nil, limit: 500, for: nil)
     }
 
     /// Creates a fixture for the duration of `body`.

@@ -83,8 +83,7 @@ extension RandomHistory {
     mutating func viewAnswers() async throws -> String {
         let person = world.people.randomElement(using: &random)!.id
         let index = model.tasks.indices.randomElement(using: &random)!
-        let detail = try await store.review.task(model.tasks[index].id)
-        try await store.review.recordViewing(of: [detail], by: person, at: now)
+        let detail = try await store.review.task(model.tasks[index].id, for: Viewer(person, at: now))
         guard !model.tasks[index].answers.isEmpty || model.tasks[index].label != nil else { return "nothing to see" }
         if !model.tasks[index].isGold { model.tasks[index].holders[person] = nil }
         model.tasks[index].readers.insert(person)

@@ -36,7 +36,7 @@ extension RandomHistory {
 
     mutating func undoOpinion() async throws -> String {
         let expert = expertUsers.randomElement(using: &random)!.id
-        let all = try await store.review.adjudications(in: world.project.id, by: expert, limit: 30)
+        let all = try await store.review.adjudications(in: world.project.id, by: Viewer(expert, at: now), limit: 30)
         // Prefer the latest decision, because later actions may depend on older ones.
         let standing = all.filter { $0.undoneAt == nil && $0.groupAction == nil }
             .prefix(Bool.random(using: &random) ? 1 : 30)
@@ -68,8 +68,9 @@ extension RandomHistory {
     mutating func settleGroup() async throws -> String {
         let expert = expertUsers.randomElement(using: &random)!.id
         let project = world.project.id
-        var confirmed = try await store.review.groups(in: project, state: .confirmed, after: nil, limit: 10).map(
-            \.group)
+        var confirmed = try await store.review.groups(in: project, state: .confirmed, after: nil, limit: 10, for: nil)
+            .map(
+                \.group)
         if confirmed.isEmpty || Bool.random(using: &random) {
             let some = model.tasks.filter { !$0.isDecided }.map(\.id).shuffled(using: &random).prefix(3)
             let created = try await store.review.propose(
@@ -82,7 +83,8 @@ extension RandomHistory {
             ]
         }
         let group = confirmed.randomElement(using: &random)!
-        let members = try await store.review.group(group.id, in: project, after: nil, limit: 1000).tasks.map(\.task.id)
+        let members = try await store.review.group(group.id, in: project, after: nil, limit: 1000, for: nil).tasks.map(
+            \.task.id)
         let label = Self.labels.randomElement(using: &random)!
         let act = try await store.review.applyGroupAction(
             to: group.id, in: project, by: expert, GroupAction(.settle(label, errors: []), revision: group.revision),

@@ -61,7 +61,7 @@ struct GroupWorld {
     /// Applies an action to the group's current revision.
     func act(_ group: TaskGroupID, _ verb: GroupAction.Operation, by actor: UserID? = nil) async throws -> GroupOutcome
     {
-        let seen = try await store.review.group(group, in: world.project.id, after: nil, limit: 1).group
+        let seen = try await store.review.group(group, in: world.project.id, after: nil, limit: 1, for: nil).group
         return try await store.review.applyGroupAction(
             to: group, in: world.project.id, by: actor ?? expert,
             GroupAction(verb, revision: seen.revision, note: "alike"), at: World.now)
@@ -72,11 +72,11 @@ struct GroupWorld {
     }
 
     func members(_ group: TaskGroupID) async throws -> [TaskID] {
-        try await store.review.group(group, in: world.project.id, after: nil, limit: 100).tasks.map(\.task.id)
+        try await store.review.group(group, in: world.project.id, after: nil, limit: 100, for: nil).tasks.map(\.task.id)
     }
 
     func groups() async throws -> [TaskGroupID: TaskGroup.State] {
-        let found = try await store.review.groups(in: world.project.id, state: nil, after: nil, limit: 100)
+        let found = try await store.review.groups(in: world.project.id, state: nil, after: nil, limit: 100, for: nil)
         return Dictionary(uniqueKeysWithValues: found.map { ($0.group.id, $0.group.state) })
     }
 

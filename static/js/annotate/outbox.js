@@ -7,11 +7,12 @@ const TIMEOUT_MS = 30_000;
 /** After this many internal server errors, the fault is taken to lie with the entry. */
 const MAX_FAILURES = 3;
 
-/** Each request is safe to repeat. */
+/** Each request is safe to repeat. Answers name their task, because a restored database reuses assignment IDs. */
 const REQUESTS = {
   submit: (api, path, { answer, task }, take) =>
-    api.post(`${path}/annotation`, { answer, take, swapped: task.swapped }),
-  correct: (api, path, { answer, task }) => api.put(`${path}/annotation`, { answer, swapped: task.swapped }),
+    api.post(`${path}/annotation`, { answer, take, task: task.id, swapped: task.swapped }),
+  correct: (api, path, { answer, task }) =>
+    api.put(`${path}/annotation`, { answer, task: task.id, swapped: task.swapped }),
   withdraw: (api, path) => api.delete(`${path}/annotation`),
   skip: (api, path) => api.delete(path),
   unskip: (api, path) => api.post(`${path}/heartbeat`),

@@ -79,14 +79,15 @@ extension Allocation {
     /// SQL condition: one of the people whom `task t` is allocated to can still take it.
     static let holdsTask = """
         EXISTS (SELECT 1 FROM allocation l CROSS JOIN membership m
-                WHERE l.id = t.allocation AND \(awaitsMember) AND \(Membership.mayTakeTask))
+                WHERE l.id = t.allocation AND \(awaitsMember) AND \(Eligibility.memberMayTake))
         """
 
-    /// SQL condition: `task t` permanently requires a skill that the user `$2` lacks.
-    static let requiresMissingSkill = """
+    /// SQL condition: at the time `$3`, `task t` waits for other people than user `$2`. `TaskQueue` searches by this.
+    static let reservesTaskForOthers = """
         EXISTS (SELECT 1 FROM allocation l
-                WHERE l.id = t.allocation AND l.permanent = 1 AND l.ended_at IS NULL AND NOT EXISTS (
-                    SELECT 1 FROM member_skill k WHERE k.project = l.project AND k.account = $2 AND k.skill = l.skill))
+                WHERE l.id = t.allocation AND l.ended_at IS NULL AND (l.due_at IS NULL OR l.due_at > $3)
+                AND NOT EXISTS (SELECT 1 FROM membership m WHERE m.account = $2 AND \(awaitsMember))
+                AND (l.permanent = 1 OR \(holdsTask)))
         """
 }
 
@@ -94,14 +95,6 @@ extension Membership {
     /// SQL condition: the member `m` is paused.
     static let isPaused = """
         EXISTS (SELECT 1 FROM pause z WHERE z.project = m.project AND z.annotator = m.account AND z.lifted_at IS NULL)
-        """
-
-    /// SQL condition: nothing in the history of `task t` keeps the member `m` from taking it.
-    static let mayTakeTask = """
-        t.barred <> m.account
-        AND NOT EXISTS (SELECT 1 FROM assignment a WHERE a.task = t.id AND a.annotator = m.account
-                        AND a.state <> 'expired')
-        AND NOT \(LabelingTask.isRevealedToUser.replacing("$2", with: "m.account"))
         """
 }
 

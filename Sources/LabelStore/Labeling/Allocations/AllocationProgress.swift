@@ -52,7 +52,7 @@ extension LabelingStore.Transaction {
         var tasks: [TaskState: Int] = [:]
         for row in try all(
             """
-            SELECT \(LabelingTask.state), COUNT(*) FROM task t
+            SELECT \(LabelingTask.stateColumn), COUNT(*) FROM task t
             WHERE t.allocation = $1 AND t.allocation <> 0 AND t.gold = 0 GROUP BY t.state, t.discarded
             """, allocation.id)
         {

@@ -26,10 +26,12 @@ struct TaskQueue {
     /// out without a lease, as by viewing its answers. Cursors miss such a task, but it ends up at the front of the queue.
     var rewound: TaskQueue? { isLeftovers ? TaskQueue(allocation: allocation, access: access, cursorScope: nil) : nil }
 
-    /// Whether the annotator may take the fresh tasks that exclude the account `barred`. Such a task is left over only
-    /// if it is reserved for nobody but its uploader.
+    var isRewound: Bool { cursorScope == nil }
+
+    /// Whether to look among the fresh tasks that exclude the account `barred`. All of them are left over if they are
+    /// reserved for nobody but their uploader. Single ones are looked for only in the rewound queue.
     func offersFreshTasks(barring barred: Int64) -> Bool {
-        guard case .leftovers(let people) = access else { return true }
+        guard case .leftovers(let people) = access, !isRewound else { return true }
         return people.allSatisfy { $0.value == barred }
     }
 }

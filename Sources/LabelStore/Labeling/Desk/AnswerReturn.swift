@@ -34,7 +34,7 @@ extension AnswerReturn: RowRecord {
     static let pending = """
         FROM answer_return r JOIN assignment s ON s.task = r.task AND s.annotator = r.annotator
         WHERE r.project = $1 AND r.annotator = $2 AND r.closed_at IS NULL
-            AND (r.reopened = 0 OR s.state IN ('live', 'expired'))
+            AND (r.reopened = 0 OR r.served_at IS NULL OR s.state IN ('live', 'expired'))
         """
 }
 
@@ -49,7 +49,7 @@ extension LabelingStore {
     package func returnAnswer(
         _ id: AnnotationID, in project: ProjectID, remark: String, by reviewer: UserID, at: Timestamp
     ) async throws(StoreError) -> AnswerReturn {
-        try await write { (db) throws(StoreError) in
+        let returned = try await write { (db) throws(StoreError) in
             let missing = StoreError(.notFound, "This answer was changed or returned in the meantime; reload the task.")
             let row = try db.first(
                 """
@@ -57,15 +57,16 @@ extension LabelingStore {
                 WHERE a.id = $1 AND s.project = $2
                 """, id, project)
             guard let (assignment, author) = try row?.decode(AssignmentID.self, UserID.self) else { throw missing }
-            let isPaused = try db.lockAnnotator(author, in: project).isPaused
-            guard try db.mayLabel(author, in: project) else {
+            let lockedAuthor = try db.lockAnnotator(author, in: project)
+            guard try db.isAllowed(author, to: .label, in: project) else {
                 throw StoreError(.conflict, "The author of this answer no longer works in this project.")
             }
             let locked = try db.lockAssignment(assignment, of: author)
             guard let annotation = try db.annotation(of: assignment), annotation.id == id else { throw missing }
             let settings = try db.project(project)
             // A graded answer stays as it is, because the remark may give the gold answer away.
-            var reopens = try db.isRetractable(annotation) && !isPaused && !locked.task.isGold
+            var reopens =
+                try db.isRetractable(annotation, to: locked.task, by: lockedAuthor, at: at) && !locked.task.isGold
             if reopens { reopens = try db.isOpen(locked.task, without: annotation, in: settings) }
             var events: [AuditEntry] = []
             if reopens {
@@ -94,6 +95,11 @@ extension LabelingStore {
                 id: returnID, task: annotation.task, annotator: author, reviewer: reviewer, answer: annotation.answer,
                 remark: remark, isReopened: reopens, createdAt: at)
         }
+        // The result quotes the answer.
+        if returned.annotator != reviewer {
+            try await ReviewStore(database: database).recordViewing(of: [returned.task], by: Viewer(reviewer, at: at))
+        }
+        return returned
     }
 
     /// Records that the author has read a remark.
@@ -113,7 +119,7 @@ extension LabelingStore {
     }
 }
 
-extension LeaseEnding {
+extension Leasing {
     /// Lets the tasks that came back to somebody who can no longer answer go to others now, instead of in days.
     func endReservations(of annotator: UserID, in project: ProjectID, at: Timestamp) throws(StoreError) {
         try run(
@@ -125,8 +131,16 @@ extension LeaseEnding {
 }
 
 extension LabelingStore.Transaction {
-    fileprivate func mayLabel(_ user: UserID, in project: ProjectID) throws(StoreError) -> Bool {
-        if try role(of: user, in: project)?.may(.label) == true { return true }
-        return try first("SELECT 1 FROM account WHERE id = $1 AND role = 'admin'", user) != nil
+    /// Refuses an answer that was sent back if its author cannot know that yet, as when a client repeats a request.
+    func rejectRepeat(ofReturned answer: String, to locked: LockedAssignment) throws(StoreError) {
+        // A returned answer's reservation has no slot until it is served anew.
+        guard locked.slot == nil else { return }
+        let unseen = try first(
+            """
+            SELECT 1 FROM answer_return WHERE project = $1 AND annotator = $2 AND task = $3 AND answer = $4
+            AND reopened = 1 AND closed_at IS NULL AND served_at IS NULL
+            """, locked.task.project, locked.assignment.annotator, locked.task.id, answer)
+        guard unseen != nil else { return }
+        throw StoreError(.conflict, "An expert has sent this answer back with a remark; take the next task to read it.")
     }
 }

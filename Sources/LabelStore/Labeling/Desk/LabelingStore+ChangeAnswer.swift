@@ -1,24 +1,25 @@
 package import QuorumCore
 
 extension LabelingStore {
-    /// Takes back the annotator's answer and leases the task to them again. Does nothing if there is no answer.
+    /// Takes back the annotator's answer, so that they can answer the task again. Does nothing if there is no answer.
     ///
-    /// - Throws: `.taskClosed` if the answer can no longer be changed, or if the other answers settle the task.
+    /// - Throws: `.taskClosed` if the answer can no longer be changed.
     package func withdrawAnswer(
         to id: AssignmentID, by annotator: UserID, lease: Duration, at: Timestamp
     ) async throws(StoreError) {
         try await write { (db) throws(StoreError) in
-            guard try !db.lockAnnotator(annotator, ofAssignment: id).isPaused else { throw StoreError.paused }
+            let author = try db.lockAnnotator(annotator, ofAssignment: id)
+            try author.requireAtWork()
             let locked = try db.lockAssignment(id, of: annotator)
             guard let annotation = try db.annotation(of: id) else { return }
             let project = try db.project(locked.task.project)
-            guard try db.isChangeable(annotation, in: project, at: at) else { throw StoreError.unchangeable }
+            guard try db.isChangeable(annotation, to: locked.task, by: author, in: project, at: at) else {
+                throw StoreError.unchangeable
+            }
             var events: [AuditEntry] = []
             try db.retract(
                 annotation, of: locked, as: .withdrawn, in: project, by: annotator, until: at.advanced(by: lease),
                 events: &events, at: at)
-            // If the other answers settle the task, the lease has ended. Throwing rolls the withdrawal back.
-            guard try db.lockAssignment(id, of: annotator).state == .live else { throw StoreError.unchangeable }
             try db.audit(events, at: at)
         }
     }
@@ -31,18 +32,21 @@ extension LabelingStore {
     /// - Throws: `.taskClosed` if the answer can no longer be changed, or `.conflict` if there is none. The correction
     ///   is then kept as a late answer.
     package func correctAnswer(
-        to id: AssignmentID, by annotator: UserID, answer: String, isSwapped: Bool, at: Timestamp
+        to id: AssignmentID, task: TaskID? = nil, by annotator: UserID, answer: String, isSwapped: Bool, at: Timestamp
     ) async throws(StoreError) -> Annotation {
-        try await keepingLateAnswer(answer, to: id, by: annotator, at: at) { (db) throws(StoreError) in
-            guard try !db.lockAnnotator(annotator, ofAssignment: id).isPaused else { throw StoreError.paused }
-            let locked = try db.lockAssignment(id, of: annotator)
+        try await keepingLateAnswer(answer, to: id, task: task, by: annotator, at: at) { (db) throws(StoreError) in
+            let author = try db.lockAnnotator(annotator, ofAssignment: id)
+            try author.requireAtWork()
+            let locked = try db.lockAssignment(id, of: annotator, task: task)
             let project = try db.project(locked.task.project)
             let answer = try db.canonicalAnswer(answer, to: locked.task.id, in: project)
             guard let earlier = try db.annotation(of: id) else {
                 throw StoreError(.conflict, "You have no answer to this task that could be corrected.")
             }
             guard earlier.answer != answer else { return earlier }
-            guard try db.isChangeable(earlier, in: project, at: at) else { throw StoreError.unchangeable }
+            guard try db.isChangeable(earlier, to: locked.task, by: author, in: project, at: at) else {
+                throw StoreError.unchangeable
+            }
             try db.recordSides(isSwapped: isSwapped, of: id, in: project)
             var events: [AuditEntry] = []
             try db.retract(

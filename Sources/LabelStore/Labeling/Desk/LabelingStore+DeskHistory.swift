@@ -51,28 +51,34 @@ extension LabelingStore {
                 answers: Array(answers.sorted { $0.submittedAt > $1.submittedAt }.prefix(limit)), remarks: remarks)
         }
     }
+
+    /// Returns what a task asks about.
+    package func chunk(of task: TaskID) async throws(StoreError) -> Chunk {
+        try await read { (db) throws(StoreError) in try db.content(of: task).1 }
+    }
 }
 
 extension LabelingStore.Transaction {
     fileprivate func countedAnswers(
         of annotator: UserID, in project: Project, limit: Int, at: Timestamp
     ) throws(StoreError) -> [DeskHistory.Answer] {
-        let isPaused = try isPaused(annotator, in: project.id)
+        let author = try self.annotator(annotator, in: project.id)
         var answers: [DeskHistory.Answer] = []
         for row in try all(
             """
-            SELECT s.id, \(Annotation.columns) FROM assignment s CROSS JOIN annotation a
-            WHERE s.project = $1 AND s.annotator = $2 AND s.state = 'answered' AND a.assignment = s.id
+            SELECT s.id, \(Annotation.columns), \(LockedTask.columns)
+            FROM assignment s CROSS JOIN annotation a CROSS JOIN task t
+            WHERE s.project = $1 AND s.annotator = $2 AND s.state = 'answered' AND a.assignment = s.id AND t.id = s.task
             ORDER BY s.expires_at DESC LIMIT $3
             """, project.id, annotator, limit)
         {
-            let (assignment, annotation) = try row.decode(AssignmentID.self, Annotation.self)
+            let (assignment, annotation, locked) = try row.decode(AssignmentID.self, Annotation.self, LockedTask.self)
             let (task, chunk) = try content(of: annotation.task)
             answers.append(
                 DeskHistory.Answer(
                     assignment: assignment, task: task, chunk: chunk, answer: annotation.answer,
                     submittedAt: annotation.submittedAt, isCounted: true,
-                    isChangeable: try isChangeable(annotation, in: project, at: at) && !isPaused))
+                    isChangeable: try isChangeable(annotation, to: locked, by: author, in: project, at: at)))
         }
         return answers
     }
@@ -99,10 +105,11 @@ extension LabelingStore.Transaction {
     }
 
     fileprivate func content(of task: TaskID) throws(StoreError) -> (LabelingTask, Chunk) {
-        try one(
+        let row = try first(
             """
             SELECT \(LabelingTask.columns), \(Chunk.columns) FROM task t JOIN chunk c ON c.id = t.chunk WHERE t.id = $1
-            """, task
-        ).decode(LabelingTask.self, Chunk.self)
+            """, task)
+        guard let row else { throw StoreError(.notFound, "There is no task \(task).") }
+        return try row.decode(LabelingTask.self, Chunk.self)
     }
 }

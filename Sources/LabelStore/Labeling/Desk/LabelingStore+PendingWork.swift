@@ -59,8 +59,7 @@ extension LabelingStore.Transaction {
         """
         FROM assignment s CROSS JOIN task t
         WHERE s.project = $1 AND s.state = 'live' AND t.id = s.task AND t.state = 'open' AND t.leases >= t.wanted
-            AND t.barred <> $2 AND NOT \(LabelingTask.isRevealedToUser) AND NOT \(Allocation.requiresMissingSkill)
-            AND NOT EXISTS (SELECT 1 FROM assignment a WHERE a.task = t.id AND a.annotator = $2 AND a.state <> 'expired')
+            AND \(Eligibility.userMayTake)
         """
     }
 
@@ -70,7 +69,7 @@ extension LabelingStore.Transaction {
             """
             FROM assignment s CROSS JOIN task t
             WHERE s.project = $1 AND s.annotator = $2 AND s.state = 'live' AND t.id = s.task
-                AND (t.state = 'open' OR t.gold = 1)
+                AND (t.state = 'open' OR t.gold = 1) AND \(Eligibility.admitsUser)
             """, person)
         count += try availableTaskCount(for: annotator, limit: PendingWork.maxCount, at: at)
         // Leases that have run out are only released when somebody asks for a task.

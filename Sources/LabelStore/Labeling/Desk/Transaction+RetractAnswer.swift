@@ -1,59 +1,85 @@
 internal import Consensus
 internal import QuorumCore
 
-/// How long an author can change an answer even though the quorum has settled its task.
-///
-/// Undo must also work for the answer that settles a task. Allowing it for every recent answer means that it reveals
-/// nothing about the other votes.
+/// How long an author can change any answer.
 private let undoPeriod = Duration.seconds(10 * 60)
+/// The number of an author's last answers in a project that they can change after that.
+private let changeableCount = 50
+
+/// SQL condition: an expert or an accepted prediction has had a say about `task t`.
+private let isReviewed = """
+    (EXISTS (SELECT 1 FROM adjudication o WHERE o.task = t.id AND o.undone_at IS NULL AND o.action <> 'more_votes')
+     OR EXISTS (SELECT 1 FROM spot_check k WHERE k.task = t.id AND k.checked_at IS NOT NULL)
+     OR EXISTS (SELECT 1 FROM consensus d WHERE d.task = t.id
+                AND d.method IN ('\(ConsensusLabel.adjudicated)', '\(ConsensusLabel.predicted)')))
+    """
 
 extension LabelingStore.Transaction {
-    /// Whether an answer can stop counting: no frozen version, expert or accepted prediction depends on it, and its
-    /// author can still answer independently.
-    func isRetractable(_ annotation: Annotation) throws(StoreError) -> Bool {
-        try first(
+    /// Whether an answer can stop counting: it was given in Quorum, no version or expert depends on it, and its author
+    /// may still answer the task.
+    func isRetractable(
+        _ annotation: Annotation, to task: LockedTask, by author: LockedAnnotator, at: Timestamp
+    ) throws(StoreError) -> Bool {
+        guard try obstacle(to: task, for: author, isHeld: true, at: at) == nil else { return false }
+        // A first answer that is not known to be blind was imported.
+        return try first(
             """
-            SELECT 1 FROM annotation a JOIN task t ON t.id = a.task JOIN chunk c ON c.id = t.chunk
-                JOIN source s ON s.id = c.source
-            WHERE a.id = $1 AND a.pause IS NULL AND a.knew_others = 0 AND t.discarded = 0
-                AND \(VersionExample.hasContent) AND NOT \(LabelingTask.isRevealedToUser)
-                AND NOT EXISTS (SELECT 1 FROM version_vote v WHERE v.annotation = a.id)
-                AND NOT EXISTS (SELECT 1 FROM adjudication o
-                                WHERE o.task = t.id AND o.undone_at IS NULL AND o.action <> 'more_votes')
-                AND NOT EXISTS (SELECT 1 FROM spot_check k WHERE k.task = t.id AND k.checked_at IS NOT NULL)
-                AND NOT EXISTS (SELECT 1 FROM consensus d WHERE d.task = t.id
-                                AND d.method IN ('\(ConsensusLabel.adjudicated)', '\(ConsensusLabel.predicted)'))
-            """, annotation.id, annotation.annotator) != nil
+            SELECT 1 FROM annotation a JOIN task t ON t.id = a.task
+            WHERE a.id = $1 AND a.pause IS NULL AND t.discarded = 0 AND NOT \(isReviewed)
+            AND (a.knew_others = 0 OR \(UncountedAnswer.exists(task: "a.task", annotator: "a.annotator")))
+            AND NOT EXISTS (SELECT 1 FROM version_vote v WHERE v.annotation = a.id)
+            """, annotation.id) != nil
     }
 
     /// Whether the author may correct or withdraw an answer.
-    func isChangeable(_ annotation: Annotation, in project: Project, at: Timestamp) throws(StoreError) -> Bool {
-        guard try isRetractable(annotation) else { return false }
-        let (state, isGold) = try one("SELECT state, gold FROM task WHERE id = $1", annotation.task)
-            .decode(TaskState.self, Bool.self)
-        if isGold, project.gold.givesFeedback { return false }
-        if !isGold, try isBeingFrozen(annotation.task, in: project.id) { return false }
-        if at < annotation.submittedAt.advanced(by: undoPeriod) { return true }
-        guard isGold else { return state != .settled }
-        // A gold task that was always or never open would stand out, so it behaves like the task before it.
-        let previous = try first(
+    ///
+    /// This must not depend on the other answers, or trying one's own would reveal them. A freeze or a pause therefore
+    /// makes all earlier answers final, although it only touches those to settled or to unsettled tasks.
+    func isChangeable(
+        _ annotation: Annotation, to task: LockedTask, by author: LockedAnnotator, in project: Project, at: Timestamp
+    ) throws(StoreError) -> Bool {
+        if task.isGold, project.gold.givesFeedback { return false }
+        let (laterEvents, laterAnswers) = try one(
             """
-            SELECT t.state FROM assignment s CROSS JOIN task t
-            WHERE s.project = $1 AND s.annotator = $2 AND s.state = 'answered' AND s.expires_at <= $3
-                AND t.id = s.task AND t.gold = 0
-            ORDER BY s.expires_at DESC LIMIT 1
-            """, project.id, annotation.annotator, annotation.submittedAt)
-        return try previous?.decode(TaskState.self) != .settled
+            SELECT (SELECT COUNT(*) FROM version WHERE project = $1 AND created_at >= $3)
+                + (SELECT COUNT(*) FROM pause WHERE project = $1 AND annotator = $2 AND created_at >= $3),
+                (SELECT COUNT(*) FROM (
+                    SELECT 1 FROM assignment WHERE project = $1 AND annotator = $2 AND state = 'answered'
+                    AND expires_at > $3 LIMIT \(changeableCount)) s)
+            """, project.id, author.id, annotation.submittedAt
+        ).decode(Int.self, Int.self)
+        let isRecent = at < annotation.submittedAt.advanced(by: undoPeriod) || laterAnswers < changeableCount
+        guard isRecent, laterEvents == 0 else { return false }
+        return try isRetractable(annotation, to: task, by: author, at: at)
     }
 
-    /// Whether the task was settled when a freeze that is still running began. Changing one of its answers would make
-    /// that freeze start again, and a busy project would never finish one.
-    private func isBeingFrozen(_ task: TaskID, in project: ProjectID) throws(StoreError) -> Bool {
-        try first(
+    /// Whether the annotator withdrew their answer from a task that the other votes settle without it. They may answer
+    /// again, as if they still had the lease, because a refusal would tell them that the others agree.
+    func isWithdrawnFromSettledTask(_ locked: LockedAssignment) throws(StoreError) -> Bool {
+        let task = locked.task
+        guard task.state == .settled, !task.isGold, task.answers < task.maxAnswers else { return false }
+        return try first(
             """
-            SELECT 1 FROM consensus d CROSS JOIN version v
-            WHERE d.task = $1 AND v.project = $2 AND v.unfinished = 1 AND v.created_at >= d.decided_at
-            """, task, project) != nil
+            SELECT 1 FROM task t JOIN uncounted_answer u ON u.task = t.id
+            WHERE t.id = $1 AND u.annotator = $2 AND u.reason = 'withdrawn' AND NOT \(isReviewed)
+            """, task.id, locked.assignment.annotator) != nil
+    }
+
+    /// Marks a second answer as not blind if its author could see how the task took the first: they may see results,
+    /// such as a task's state, and somebody else has answered.
+    func markIfNotBlind(_ annotation: AnnotationID, of locked: LockedAssignment) throws(StoreError) {
+        guard try isAllowed(locked.assignment.annotator, to: .results, in: locked.task.project) else { return }
+        try run(
+            """
+            UPDATE annotation SET knew_others = 1
+            WHERE id = $1 AND EXISTS (SELECT 1 FROM annotation o WHERE o.task = $2 AND o.id <> $1)
+            """, annotation, locked.task.id)
+    }
+
+    /// Whether the user has a permission in the project, by their role or as an admin.
+    func isAllowed(_ user: UserID, to permission: Permission, in project: ProjectID) throws(StoreError) -> Bool {
+        if try role(of: user, in: project)?.may(permission) == true { return true }
+        return try first("SELECT 1 FROM account WHERE id = $1 AND role = 'admin'", user) != nil
     }
 
     /// Whether the task would need another answer without this one. If not, its author could not answer again.
@@ -68,6 +94,7 @@ extension LabelingStore.Transaction {
     }
 
     /// Moves an answer to the task's record, leases the task to its author again and decides it without the answer.
+    /// The lease ends if the other answers settle the task.
     ///
     /// The answer must be retractable. Its row is deleted rather than updated, so that a version that is being frozen
     /// from an earlier snapshot fails its foreign key and starts again.
@@ -92,7 +119,11 @@ extension LabelingStore.Transaction {
                 "annotation.\(reason.rawValue)", "annotation \(annotation.id)", detail: "task \(task.id)", by: actor))
         guard !task.isGold else { return }
         try run("UPDATE task SET state = 'open', answers = answers - 1, leases = leases + 1 WHERE id = $1", task.id)
-        try decide([task], in: project, by: actor, events: &events, at: at)
+        let state = try decide([task], in: project, by: actor, events: &events, at: at)[task.id]
+        // The other answers alone may give another label.
+        if task.state == .settled, state == .settled {
+            try enqueueWebhookEvent(.settled, of: task.id, in: project.id, at: at)
+        }
     }
 
     func annotation(of assignment: AssignmentID) throws(StoreError) -> Annotation? {

@@ -30,6 +30,14 @@ extension UncountedAnswer: RowRecord {
     /// Columns of `uncounted_answer u`.
     static let columns: ColumnList = "u.annotator, u.answer, u.reason, u.submitted_at, u.recorded_at"
 
+    /// SQL condition: an earlier answer of the annotator counted for the task, and was taken back.
+    static func exists(task: String, annotator: String) -> String {
+        """
+        EXISTS (SELECT 1 FROM uncounted_answer u
+                WHERE u.task = \(task) AND u.annotator = \(annotator) AND u.reason <> 'late')
+        """
+    }
+
     init(row: inout Row) throws(StoreError) {
         try self.init(
             annotator: row.next(), answer: row.next(), reason: row.next(), submittedAt: row.next(),
@@ -38,29 +46,9 @@ extension UncountedAnswer: RowRecord {
 }
 
 extension LabelingStore {
-    /// Returns a task's uncounted answers and the remarks on its answers, oldest first. The reader can no longer answer
-    /// the task if any of them is somebody else's.
-    package func answerRecord(
-        of task: TaskID, in project: ProjectID, for reader: UserID, at: Timestamp
-    ) async throws(StoreError) -> (answers: [UncountedAnswer], returns: [AnswerReturn]) {
-        let (answers, returns) = try await read { (db) throws(StoreError) in
-            (
-                try db.all(
-                    "SELECT \(UncountedAnswer.columns) FROM uncounted_answer u WHERE u.task = $1 ORDER BY u.id", task
-                ).decodeAll(UncountedAnswer.self),
-                try db.all("SELECT \(AnswerReturn.columns) FROM answer_return r WHERE r.task = $1 ORDER BY r.id", task)
-                    .decodeAll(AnswerReturn.self)
-            )
-        }
-        if (answers.map(\.annotator) + returns.map(\.annotator)).contains(where: { $0 != reader }) {
-            try await ReviewStore(database: database).recordViewing(of: [task], in: project, by: reader, at: at)
-        }
-        return (answers, returns)
-    }
-
     /// Runs a write that stores an answer. If the task cannot take the answer, keeps it as late and rethrows.
     func keepingLateAnswer<Value: Sendable>(
-        _ answer: String, to id: AssignmentID, by annotator: UserID, at: Timestamp,
+        _ answer: String, to id: AssignmentID, task: TaskID?, by annotator: UserID, at: Timestamp,
         _ body: @escaping @Sendable (Transaction) throws(StoreError) -> Value
     ) async throws(StoreError) -> Value {
         do throws(StoreError) {
@@ -68,7 +56,9 @@ extension LabelingStore {
         } catch {
             guard [.leaseExpired, .taskClosed, .conflict].contains(error.code) else { throw error }
             // The refusal rolled its transaction back, so this needs another one.
-            try await write { (db) throws(StoreError) in try db.keepLate(answer, to: id, by: annotator, at: at) }
+            try await write { (db) throws(StoreError) in
+                try db.keepLate(answer, to: db.lockAssignment(id, of: annotator, task: task), at: at)
+            }
             throw error
         }
     }
@@ -76,14 +66,14 @@ extension LabelingStore {
 
 extension LabelingStore.Transaction {
     /// Stores a refused answer once, however often it is sent. Beyond `maxLateAnswers`, it replaces the oldest.
-    fileprivate func keepLate(
-        _ answer: String, to id: AssignmentID, by annotator: UserID, at: Timestamp
-    ) throws(StoreError) {
-        let task = try lockAssignment(id, of: annotator).task
+    fileprivate func keepLate(_ answer: String, to locked: LockedAssignment, at: Timestamp) throws(StoreError) {
+        let (task, annotator) = (locked.task, locked.assignment.annotator)
         let answer = try canonicalAnswer(answer, to: task.id, in: project(task.project))
         let kept = try first(
-            "SELECT 1 FROM uncounted_answer WHERE task = $1 AND annotator = $2 AND answer = $3 AND reason = 'late'",
-            task.id, annotator, answer)
+            """
+            SELECT 1 FROM uncounted_answer
+            WHERE task = $1 AND annotator = $2 AND answer = $3 AND reason IN ('late', 'returned')
+            """, task.id, annotator, answer)
         guard kept == nil else { return }
         try record(
             UncountedAnswer(annotator: annotator, answer: answer, reason: .late, submittedAt: at, recordedAt: at),

@@ -55,4 +55,11 @@ extension LabelingStore.Transaction {
         let (isCorrect, answer) = try row.decode(Bool.self, String.self)
         return GoldFeedback(isCorrect: isCorrect, answer: answer)
     }
+
+    /// Records that the author of an answer to a gold task may know the correct one, so that they cannot change theirs.
+    func recordViewing(ofGold annotation: Annotation) throws(StoreError) {
+        try run(
+            "INSERT INTO answer_reader (account, task) VALUES ($1, $2) ON CONFLICT DO NOTHING", annotation.annotator,
+            annotation.task)
+    }
 }

@@ -40,17 +40,26 @@ extension LabelingStore.Transaction {
         return try goldTask(for: annotator, from: 0)
     }
 
-    /// Skips tasks that the annotator has had, has seen the answers to, lacks the skill for, or is barred from as their
-    /// uploader.
+    /// Skips the tasks that the annotator has had or may not answer.
     private func goldTask(for annotator: LockedAnnotator, from startID: Int64) throws(StoreError) -> LockedTask? {
-        try first(
-            """
-            SELECT \(LockedTask.columns) FROM task t
-            WHERE t.project = $1 AND t.gold = 1 AND t.id >= $3 AND t.barred <> $2
+        let labels = try annotator.kind.hasLabels ? projectLabels(of: annotator.project) : ProjectLabels()
+        // Without former labels, the first candidate will do.
+        let pageSize = labels.retired.isEmpty && labels.successors.isEmpty ? 1 : 64
+        var next = startID
+        while true {
+            let rows = try all(
+                """
+                SELECT \(LockedTask.columns), \(LabelingTask.goldAnswer) FROM task t
+                WHERE t.project = $1 AND t.gold = 1 AND t.id >= $3
                 AND NOT EXISTS (SELECT 1 FROM assignment a WHERE a.task = t.id AND a.annotator = $2)
-                AND NOT \(LabelingTask.isRevealedToUser) AND NOT \(Allocation.requiresMissingSkill)
-            ORDER BY t.id LIMIT 1
-            """, annotator.project, annotator.id, startID
-        )?.decode(LockedTask.self)
+                AND \(Eligibility.admitsUser) ORDER BY t.id LIMIT $4
+                """, annotator.project, annotator.id, next, pageSize)
+            for row in rows {
+                let (task, answer) = try row.decode(LockedTask.self, String.self)
+                if labels.areCurrent(in: answer, of: annotator.kind) { return task }
+                next = task.id.value + 1
+            }
+            guard rows.count == pageSize else { return nil }
+        }
     }
 }

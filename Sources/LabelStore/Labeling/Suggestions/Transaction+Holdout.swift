@@ -14,14 +14,16 @@ struct HoldoutDraw {
 extension LabelingStore.Transaction {
     /// Decides whether a task is served with its prediction, alike for all its annotators.
     ///
-    /// - Returns: nil if there is no prediction to show.
+    /// - Returns: nil if there is no prediction, or none that could be given as an answer.
     func drawHoldout(of task: LockedTask, for annotator: LockedAnnotator) throws(StoreError) -> HoldoutDraw? {
-        guard annotator.seesPredictions, let prediction = try lastPrediction(of: task.id)?.id else { return nil }
+        guard annotator.seesPredictions, let prediction = try lastPrediction(of: task.id) else { return nil }
+        let labels = try annotator.kind.hasLabels ? projectLabels(of: task.project) : ProjectLabels()
+        guard labels.areCurrent(in: prediction.label, of: annotator.kind) else { return nil }
         let share = try earlierShare(of: task) ?? annotator.holdout
         // The gold draws use the same secret, but never mix it first, so the two are independent.
         let seed = SplitMix64.mix(UInt64(bitPattern: annotator.goldSecret))
         var generator = SplitMix64(seed: seed ^ SplitMix64.mix(UInt64(bitPattern: task.id.value)))
-        return HoldoutDraw(prediction: prediction, isHeldOut: generator.unit() < share, share: share)
+        return HoldoutDraw(prediction: prediction.id, isHeldOut: generator.unit() < share, share: share)
     }
 
     /// A task keeps the share that it was first drawn with, so that changing the setting does not split its annotators.

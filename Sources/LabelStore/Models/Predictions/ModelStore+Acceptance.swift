@@ -8,8 +8,8 @@ extension ModelStore {
     /// Accepts a model's confident predictions as labels for unstarted tasks. A random sample is left for annotators as
     /// a spot check.
     ///
-    /// Only the model's latest prediction for a task counts, and a sampled task is never accepted later. The work is
-    /// done in batches; after an interruption, call it again for the remaining tasks.
+    /// Only the model's latest prediction for a task counts, unless it has a retired label, and a sampled task is never
+    /// accepted later. The work is done in batches; after an interruption, call it again for the remaining tasks.
     ///
     /// - Returns: The acceptance with its counts, which are lower if it was undone in the meantime.
     package func accept(
@@ -17,6 +17,7 @@ extension ModelStore {
     ) async throws(StoreError) -> Acceptance {
         let id = try await write { (db) throws(StoreError) -> AcceptanceID in
             _ = try db.project(project)
+            try db.requireNoRelabeling(in: project)
             let id: AcceptanceID = try db.one(
                 """
                 INSERT INTO acceptance (project, model, threshold, checked_share, seed, manager, created_at)
@@ -101,12 +102,13 @@ extension ModelStore.Transaction {
             """
             SELECT t.id, p.id, p.label, p.answer_key FROM task t JOIN prediction p ON p.task = t.id
             WHERE t.project = $1 AND t.state = 'open' AND t.discarded = 0 AND t.id > $2
-                AND t.turn IS NULL AND t.answers = 0
-                AND p.model = $3 AND p.score >= $4
+                AND t.turn IS NULL AND t.answers = 0 AND \(Eligibility.hasContent)
+            AND p.model = $3 AND p.score >= $4
                 AND p.id = (SELECT MAX(q.id) FROM prediction q WHERE q.task = t.id AND q.model = $3)
                 AND NOT EXISTS (SELECT 1 FROM acceptance_task c WHERE c.task = t.id AND c.outcome = 'checked')
             ORDER BY t.id LIMIT \(pageSize) \(dialect.forUpdate(of: "t"))
             """, project, after, rule.model, rule.threshold)
+        let (kind, known) = try (self.project(project).kind, projectLabels(of: project))
         var labels: [[SQLValue]] = []
         var outcomes: [[SQLValue]] = []
         var lastTask: TaskID?
@@ -114,6 +116,7 @@ extension ModelStore.Transaction {
             let (task, prediction, label, key) = try row.decode(
                 TaskID.self, PredictionID.self, String.self, String.self)
             lastTask = task
+            guard known.areCurrent(in: label, of: kind) else { continue }
             let isSpotChecked = rule.checks(task)
             outcomes.append([id.sql, task.sql, prediction.sql, (isSpotChecked ? "checked" : "accepted").sql])
             guard !isSpotChecked else { continue }

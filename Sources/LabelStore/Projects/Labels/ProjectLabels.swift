@@ -12,6 +12,11 @@ package struct ProjectLabels: Sendable, Hashable {
     /// The current labels in order, then the retired ones by name.
     package var all: [String] { current + retired.keys.sorted() }
 
+    /// Whether all labels of a stored answer can still be chosen.
+    func areCurrent(in answer: String, of kind: TaskKind) -> Bool {
+        !kind.hasLabels || kind.answerShape.labels(in: answer).allSatisfy(current.contains)
+    }
+
     /// Validates an answer and returns its stored form, with former names replaced by the present ones.
     ///
     /// - Parameter allowedRetired: The retired labels that the answer may use.

@@ -11,7 +11,7 @@ extension ReviewStore {
     package func adjudicate(
         _ task: TaskID, by expert: UserID, _ request: AdjudicationInput, at: Timestamp
     ) async throws(StoreError) -> AdjudicationOutcome {
-        try await write { (db) throws(StoreError) in
+        try await write(by: expert, at: at) { (db) throws(StoreError) in
             guard let locked = try db.lockTask(task, db.dialect.forUpdate) else {
                 throw StoreError(.notFound, "There is no task \(task).")
             }

@@ -7,9 +7,10 @@ extension ReviewStore {
     ///
     /// - Parameter after: The last task of the previous page.
     package func contestedTasks(
-        in project: ProjectID, for expert: UserID, after: TaskID?, limit: Int
+        in project: ProjectID, for viewer: Viewer, after: TaskID?, limit: Int
     ) async throws(StoreError) -> [ContestedTask] {
-        try await read { (db) throws(StoreError) in
+        let expert = viewer.id
+        return try await read(for: viewer) { (db) throws(StoreError) in
             let details = try db.details(
                 """
                 t.project = $1 AND t.state = 'contested' AND t.discarded = 0 AND t.id > $2
@@ -46,11 +47,11 @@ extension ReviewStore {
 
     /// Returns an expert's adjudications in a project, newest first.
     package func adjudications(
-        in project: ProjectID, by expert: UserID, limit: Int
+        in project: ProjectID, by expert: Viewer, limit: Int
     ) async throws(StoreError) -> [Adjudication] {
-        try await read { (db) throws(StoreError) in
+        try await read(for: expert) { (db) throws(StoreError) in
             try db.adjudications(
-                "t.project = $1 AND d.expert = $2 ORDER BY d.id DESC LIMIT $3", [project, expert, limit])
+                "t.project = $1 AND d.expert = $2 ORDER BY d.id DESC LIMIT $3", [project, expert.id, limit])
         }
     }
 }
@@ -73,7 +74,11 @@ extension ReviewStore.Transaction {
     func adjudications(
         _ condition: String, _ arguments: [any SQLConvertible]
     ) throws(StoreError) -> [Adjudication] {
-        try Adjudication.all(where: condition, arguments, in: self)
+        let found = try Adjudication.all(where: condition, arguments, in: self)
+        // One's own decision may quote an answer, unless it was written for a whole group.
+        try show(
+            found.filter { $0.expert != viewing?.viewer || ($0.label != nil && $0.groupAction == nil) }.map(\.task))
+        return found
     }
 }
 

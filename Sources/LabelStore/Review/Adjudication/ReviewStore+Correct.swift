@@ -26,7 +26,7 @@ extension ReviewStore {
     package func correct(
         _ task: TaskID, from seen: String, _ correction: Correction, by expert: UserID, at: Timestamp
     ) async throws(StoreError) -> AdjudicationOutcome {
-        try await write { (db) throws(StoreError) in
+        try await write(by: expert, at: at) { (db) throws(StoreError) in
             let (locked, label) = try db.lockLabel(of: task, expecting: seen)
             var events: [AuditEntry] = []
             let id = try db.correct(label, of: locked, correction, by: expert, events: &events, at: at)
@@ -38,7 +38,11 @@ extension ReviewStore {
 
 extension ReviewStore.Transaction {
     func storedLabel(of task: TaskID) throws(StoreError) -> StoredLabel? {
-        try first("SELECT \(StoredLabel.columns) FROM consensus d WHERE d.task = $1", task)?.decode(StoredLabel.self)
+        guard let row = try first("SELECT \(StoredLabel.columns) FROM consensus d WHERE d.task = $1", task) else {
+            return nil
+        }
+        try show([task])
+        return try row.decode(StoredLabel.self)
     }
 
     /// Locks a settled task and checks that its label is still the one that an expert saw.

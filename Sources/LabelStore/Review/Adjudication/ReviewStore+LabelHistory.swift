@@ -49,8 +49,8 @@ extension ReviewStore {
     /// Returns a task's label and all decisions about it, including undone ones.
     ///
     /// If two experts must agree, other experts' decisions are left out until the task is settled or discarded.
-    package func labelHistory(of id: TaskID, for reader: UserID) async throws(StoreError) -> LabelHistory {
-        try await read { (db) throws(StoreError) in
+    package func labelHistory(of id: TaskID, for viewer: Viewer) async throws(StoreError) -> LabelHistory {
+        try await read(for: viewer) { (db) throws(StoreError) in
             guard let task = try db.lockTask(id, "") else {
                 throw StoreError(.notFound, "There is no task \(id).")
             }
@@ -63,7 +63,7 @@ extension ReviewStore {
             ).decodeDictionary()
             var decisions: [LabelHistory.Decision] = []
             for entry in try db.adjudications("d.task = $1 ORDER BY d.id", [id]) {
-                if isBlind, entry.expert != reader, entry.action != .moreVotes { continue }
+                if isBlind, entry.expert != viewer.id, entry.action != .moreVotes { continue }
                 let canUndo =
                     entry.undoneAt == nil && entry.groupAction == nil && !task.isGold
                     && (latestCorrection ?? entry.id) == entry.id && (entry.action != .moreVotes || isUndecided)

@@ -10,7 +10,7 @@ extension ReviewStore {
     package func undoAdjudication(
         _ id: AdjudicationID, by expert: UserID, at: Timestamp
     ) async throws(StoreError) -> AdjudicationOutcome {
-        try await write { (db) throws(StoreError) in
+        try await write(by: expert, at: at) { (db) throws(StoreError) in
             try db.undoAdjudication(id, by: expert, at: at)
         }
     }

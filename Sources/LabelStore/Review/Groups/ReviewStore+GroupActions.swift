@@ -11,7 +11,7 @@ extension ReviewStore {
     package func applyGroupAction(
         to id: TaskGroupID, in project: ProjectID, by expert: UserID, _ request: GroupAction, at: Timestamp
     ) async throws(StoreError) -> GroupOutcome {
-        try await write { (db) throws(StoreError) in
+        try await write(by: expert, at: at) { (db) throws(StoreError) in
             // Keep erasures and group proposals from taking its tasks in the meantime.
             _ = try db.lockProjectSettings(project)
             let groups = try db.lockGroups([id] + request.others, in: project)

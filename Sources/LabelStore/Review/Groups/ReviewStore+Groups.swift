@@ -15,9 +15,9 @@ extension ReviewStore {
     ///   - state: nil for all states.
     ///   - after: The last group of the previous page.
     package func groups(
-        in project: ProjectID, state: TaskGroup.State?, after: TaskGroupID?, limit: Int
+        in project: ProjectID, state: TaskGroup.State?, after: TaskGroupID?, limit: Int, for viewer: Viewer?
     ) async throws(StoreError) -> [GroupSummary] {
-        try await read { (db) throws(StoreError) in
+        try await read(for: viewer) { (db) throws(StoreError) in
             let states = (state.map { [$0] } ?? [.proposed, .confirmed, .settled]).map { "'\($0.rawValue)'" }
             var summaries: [GroupSummary] = []
             for group in try db.groups(
@@ -39,9 +39,9 @@ extension ReviewStore {
     ///
     /// - Throws: `.notFound` if the group is not in the project.
     package func group(
-        _ id: TaskGroupID, in project: ProjectID, after: TaskID?, limit: Int
+        _ id: TaskGroupID, in project: ProjectID, after: TaskID?, limit: Int, for viewer: Viewer?
     ) async throws(StoreError) -> (group: TaskGroup, tasks: [TaskDetail]) {
-        try await read { (db) throws(StoreError) in
+        try await read(for: viewer) { (db) throws(StoreError) in
             let group = try db.group(id, in: project)
             return (
                 group,
@@ -53,10 +53,10 @@ extension ReviewStore {
     /// Returns a project's group actions, newest first. Other experts' labels are hidden while they await a second
     /// opinion.
     package func groupActions(
-        in project: ProjectID, for expert: UserID, limit: Int
+        in project: ProjectID, for expert: Viewer, limit: Int
     ) async throws(StoreError) -> [GroupActionRecord] {
-        try await read { (db) throws(StoreError) in
-            try db.groupActions("x.project = $2 ORDER BY x.id DESC LIMIT $3", [project, limit], for: expert)
+        try await read(for: expert) { (db) throws(StoreError) in
+            try db.groupActions("x.project = $2 ORDER BY x.id DESC LIMIT $3", [project, limit], for: expert.id)
         }
     }
 
@@ -102,8 +102,14 @@ extension ReviewStore.Transaction {
     fileprivate func groupActions(
         _ condition: String, _ arguments: [any SQLConvertible], for expert: UserID
     ) throws(StoreError) -> [GroupActionRecord] {
-        try query("SELECT \(GroupActionRecord.columns) FROM group_act x WHERE \(condition)", [expert] + arguments)
-            .decodeAll()
+        let actions: [GroupActionRecord] = try query(
+            "SELECT \(GroupActionRecord.columns) FROM group_act x WHERE \(condition)", [expert] + arguments
+        ).decodeAll()
+        let labeled = actions.filter { $0.label != nil && $0.expert != expert }.map(\.id)
+        try show(
+            query(labeled, after: []) { "SELECT task FROM adjudication WHERE group_act IN \($0)" }.decodeAll(
+                TaskID.self))
+        return actions
     }
 }
 

@@ -10,7 +10,7 @@ extension ReviewStore {
     package func undoGroupAction(
         _ id: GroupActionID, in project: ProjectID, by expert: UserID, at: Timestamp
     ) async throws(StoreError) -> GroupOutcome {
-        try await write { (db) throws(StoreError) in
+        try await write(by: expert, at: at) { (db) throws(StoreError) in
             _ = try db.lockProjectSettings(project)
             let change = try db.change(of: db.groupAction(id, in: project, for: expert))
             _ = try db.lockGroups(change.states.map(\.group), in: project)

@@ -7,53 +7,66 @@ package struct FoundTask: Sendable {
     package let item: String?
     package let group: String?
     package let openFlags: Int
-    /// Whether the reader has seen its answers before.
-    package let isRevealed: Bool
 }
 
 extension ReviewStore {
     /// The tasks in the given order, without those that do not exist in the project.
+    ///
+    /// - Parameter revealing: See `searchTasks`.
     package func foundTasks(
-        _ ids: [TaskID], in project: ProjectID, for reader: UserID
+        _ ids: [TaskID], in project: ProjectID, revealing: Bool, for viewer: Viewer
     ) async throws(StoreError) -> [FoundTask] {
-        try await read { (db) throws(StoreError) in try db.foundTasks(ids, in: project, for: reader) }
+        try await read(for: viewer) { (db) throws(StoreError) in
+            try db.foundTasks(ids, in: project, revealing: revealing, for: viewer.id)
+        }
     }
 }
 
 extension ReviewStore.Transaction {
-    func foundTasks(_ ids: [TaskID], in project: ProjectID, for reader: UserID) throws(StoreError) -> [FoundTask] {
-        let details = try details(of: ids)
-        var found: [TaskID: FoundTask] = [:]
+    func foundTasks(
+        _ ids: [TaskID], in project: ProjectID, revealing: Bool, for reader: UserID
+    ) throws(StoreError) -> [FoundTask] {
+        var facts: [TaskID: (item: String?, group: String?, openFlags: Int, wasSeen: Bool)] = [:]
         // The unary plus makes SQLite look the tasks up by their IDs instead of reading the project's index.
-        for row in try query(
+        for var row in try query(
             ids, after: [project, reader],
             {
                 """
                 SELECT t.id, t.item, \(TaskQuery.group),
                     (SELECT COUNT(*) FROM flag f WHERE f.task = t.id AND f.resolved_at IS NULL),
-                    CASE WHEN \(LabelingTask.isRevealedToUser) THEN 1 ELSE 0 END
+                    CASE WHEN \(Eligibility.hasSeenAnswers("$2")) THEN 1 ELSE 0 END
                 FROM task t JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source
                 WHERE +t.project = $1 AND t.id IN \($0)
                 """
             })
         {
-            var row = row
             let id: TaskID = try row.next()
-            guard let detail = details[id] else { continue }
-            found[id] = try FoundTask(
-                detail: detail, item: row.next(), group: row.next(), openFlags: row.next(), isRevealed: row.next())
+            facts[id] = try (row.next(), row.next(), row.next(), row.next())
         }
-        return ids.compactMap { found[$0] }
+        let details = try details(of: Array(facts.keys)) { detail in
+            // An expert can send a contested task back for more answers.
+            let isUnsettled = [.open, .contested].contains(detail.task.state)
+            let isGold = detail.consensus?.method == ConsensusLabel.gold
+            return !revealing && (isUnsettled || isGold) && facts[detail.task.id]?.wasSeen != true
+        }
+        return ids.compactMap { id in
+            guard let detail = details[id], let fact = facts[id] else { return nil }
+            return FoundTask(detail: detail, item: fact.item, group: fact.group, openFlags: fact.openFlags)
+        }
     }
 
-    private func details(of ids: [TaskID]) throws(StoreError) -> [TaskID: TaskDetail] {
+    private func details(
+        of ids: [TaskID], hiding hides: (TaskDetail) -> Bool
+    ) throws(StoreError) -> [TaskID: TaskDetail] {
         let batchSize = 64
         let condition = "t.id IN (\((1...batchSize).map { "$\($0)" }.joined(separator: ", ")))"
         var found: [TaskID: TaskDetail] = [:]
         for start in stride(from: 0, to: ids.count, by: batchSize) {
             // Pad the last batch so that all batches share one prepared statement.
             let batch = (start..<start + batchSize).map { ids[min($0, ids.count - 1)] }
-            for detail in try details(condition, batch, limit: batchSize) { found[detail.task.id] = detail }
+            for detail in try details(condition, batch, limit: batchSize, hiding: hides) {
+                found[detail.task.id] = detail
+            }
         }
         return found
     }

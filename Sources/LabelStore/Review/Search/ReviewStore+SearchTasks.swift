@@ -16,16 +16,19 @@ package struct TaskFilterChoices: Sendable {
 }
 
 extension ReviewStore {
-    /// Finds a page of tasks. The caller must record the answers and labels that it shows.
+    /// Finds a page of tasks.
+    ///
+    /// - Parameter revealing: Whether to show the answers to the tasks that the viewer could still be served.
     package func searchTasks(
         in project: Project, matching filter: TaskFilter, order: TaskOrder, after cursor: TaskCursor?, limit: Int,
-        for reader: UserID
+        revealing: Bool, for viewer: Viewer
     ) async throws(StoreError) -> TaskPage {
-        try await read { (db) throws(StoreError) in
+        try await read(for: viewer) { (db) throws(StoreError) in
             let matches = try TaskQuery(listing: filter, in: project, db: db)
                 .page(in: order, after: cursor, limit: limit + 1, db: db)
             return TaskPage(
-                tasks: try db.foundTasks(matches.prefix(limit).map(\.task), in: project.id, for: reader),
+                tasks: try db.foundTasks(
+                    matches.prefix(limit).map(\.task), in: project.id, revealing: revealing, for: viewer.id),
                 next: matches.count > limit ? matches[limit - 1] : nil)
         }
     }

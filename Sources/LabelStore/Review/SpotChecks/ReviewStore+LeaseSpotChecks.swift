@@ -6,9 +6,11 @@ private let leaseCount = 2
 extension ReviewStore {
     /// Reserves the next checks for a reviewer, in the sample's random order, and renews those that they hold.
     ///
-    /// A reviewer only gets a task that they answered or decided if every member who may adjudicate did so too.
+    /// A reviewer only gets a task that they answered, decided or lack the skill for if that is so for every member who
+    /// may adjudicate.
     ///
     /// - Parameter skipped: Tasks that the reviewer leaves to others.
+    /// - Throws: `.forbidden` if the reviewer is paused.
     package func leaseSpotChecks(
         in project: ProjectID, to reviewer: UserID, skipping skipped: Set<TaskID>, until: Timestamp, at: Timestamp
     ) async throws(StoreError) -> [LeasedSpotCheck] {
@@ -18,7 +20,7 @@ extension ReviewStore {
             let candidates = try await read { (db) throws(StoreError) in
                 try db.spotCheckCandidates(in: project, for: reviewer, skipping: skipped, at: at)
             }
-            let leased = try await write { (db) throws(StoreError) in
+            let leased = try await write(by: reviewer, at: at) { (db) throws(StoreError) in
                 try db.lease(candidates, in: project, to: reviewer, until: until, at: at)
             }
             // Otherwise other reviewers took all of the candidates in between.
@@ -32,14 +34,15 @@ extension ReviewStore.Transaction {
     fileprivate func spotCheckCandidates(
         in project: ProjectID, for reviewer: UserID, skipping skipped: Set<TaskID>, at: Timestamp
     ) throws(StoreError) -> [TaskID] {
+        try annotator(reviewer, in: project).requireAtWork()
         let held = try leasedSpotChecks(of: reviewer, in: project)
         let roles = ProjectRole.allCases.filter { $0.may(.adjudicate) }.map { "'\($0.rawValue)'" }
         let free: [TaskID] = try all(
             """
             SELECT k.task \(SpotCheck.waiting) AND (k.leased_until <= $3 OR k.reviewer = $2)
-                AND (NOT \(hasWorkedOnTask("$2")) OR NOT EXISTS (
+                AND (\(isSuited("$2")) OR NOT EXISTS (
                     SELECT 1 FROM membership m WHERE m.project = $1 AND m.role IN (\(roles.joined(separator: ", ")))
-                        AND NOT \(hasWorkedOnTask("m.account"))))
+                        AND NOT \(Membership.isPaused) AND \(isSuited("m.account"))))
             ORDER BY k.draw LIMIT $4
             """, project, reviewer, at, leaseCount + skipped.count
         ).decodeAll()
@@ -84,6 +87,11 @@ extension ReviewStore.Transaction {
         // With ORDER BY, the planner would scan the whole sample in draw order.
         let tasks: [Int64: TaskID] = try rows.decodeDictionary()
         return tasks.sorted { $0.key < $1.key }.map(\.value)
+    }
+
+    /// SQL condition: the user is a good choice for checking `task t`.
+    private func isSuited(_ user: String) -> String {
+        "NOT \(hasWorkedOnTask(user)) AND NOT \(Eligibility.lacksSkill(user))"
     }
 
     /// SQL condition: the user answered `task t`, or made a decision on it that stands.

@@ -13,7 +13,7 @@ extension ReviewStore {
     package func recordSpotCheck(
         of task: TaskID, seeing seen: String, correction: Correction?, by reviewer: UserID, at: Timestamp
     ) async throws(StoreError) -> SpotCheck {
-        try await write { (db) throws(StoreError) in
+        try await write(by: reviewer, at: at) { (db) throws(StoreError) in
             let (locked, label) = try db.lockLabel(of: task, expecting: seen)
             let changed = try db.run(
                 """
@@ -43,7 +43,7 @@ extension ReviewStore {
     package func undoSpotCheck(
         of task: TaskID, by expert: UserID, leasingUntil until: Timestamp, at: Timestamp
     ) async throws(StoreError) {
-        try await write { (db) throws(StoreError) in
+        try await write(by: expert, at: at) { (db) throws(StoreError) in
             _ = try db.lockTask(task, db.dialect.forUpdate)
             guard let check = try db.spotCheck(of: task) else {
                 throw StoreError(.conflict, "This task has no spot check to undo.")

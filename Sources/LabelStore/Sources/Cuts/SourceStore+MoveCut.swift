@@ -23,10 +23,23 @@ package struct CutMover: Sendable {
     }
 }
 
+/// Why a cut must stay where it is.
+package enum CutObstacle: Sendable {
+    /// A gold answer is right only for the audio that it was written for.
+    case gold
+    /// The new task would bring back the audio.
+    case discarded
+    /// A spot check has confirmed or corrected a label.
+    case checked
+    /// An annotator may not answer one of the tasks, or would void other people's work.
+    case needsExpert
+}
+
 extension SourceStore {
-    /// Whether the user may move the cut now. `move` checks again, so this only saves writing files in vain.
-    package func mayMove(_ cut: Cut, _ mover: CutMover, at: Timestamp) async throws(StoreError) -> Bool {
-        try await read { (db) throws(StoreError) in try db.mayMove(cut, mover, at: at) }
+    /// What keeps the user from moving the cut now. `move` checks again, so this only saves writing files in vain.
+    package func obstacle(toMoving cut: Cut, _ mover: CutMover, at: Timestamp) async throws(StoreError) -> CutObstacle?
+    {
+        try await read { (db) throws(StoreError) in try db.obstacle(toMoving: cut, mover, at: at) }
     }
 
     /// Replaces the chunks on both sides of a cut, and gives each new chunk an open task.
@@ -49,7 +62,7 @@ extension SourceStore {
                 let context = try db.context(of: task)
                 if context.current.isReplaced || context.isMediaErased { throw StoreError.chunkReplaced }
             }
-            guard try db.mayMove(cut, mover, at: at) else { return nil }
+            guard try db.obstacle(toMoving: cut, mover, at: at) == nil else { return nil }
             let newTasks = [
                 try db.replace(cut.before, with: spans.before, in: project, at: at),
                 try db.replace(cut.after, with: spans.after, in: project, at: at),
@@ -92,27 +105,37 @@ extension TaskDeciding {
 }
 
 extension SourceStore.Transaction {
-    fileprivate func mayMove(_ cut: Cut, _ mover: CutMover, at: Timestamp) throws(StoreError) -> Bool {
+    fileprivate func obstacle(toMoving cut: Cut, _ mover: CutMover, at: Timestamp) throws(StoreError) -> CutObstacle? {
         let (before, after) = (cut.before.task, cut.after.task)
-        // A gold answer is right only for the audio that it was written for.
-        guard try first("SELECT 1 FROM task WHERE id IN ($1, $2) AND gold = 1", before, after) == nil else {
-            return false
+        let tasks: [LockedTask] = try all(
+            "SELECT \(LockedTask.columns) FROM task t WHERE t.id IN ($1, $2)", before, after
+        )
+        .decodeAll()
+        if tasks.contains(where: \.isGold) { return .gold }
+        if tasks.contains(where: { $0.state == .discarded }) { return .discarded }
+        if try first("SELECT 1 FROM spot_check WHERE task IN ($1, $2) AND checked_at IS NOT NULL", before, after) != nil
+        {
+            return .checked
         }
-        if mover.isExpert { return true }
+        if mover.isExpert { return nil }
+        for task in tasks {
+            let annotator = try annotator(mover.id, in: task.project)
+            if try obstacle(to: task, for: annotator, isHeld: true, at: at) != nil { return .needsExpert }
+        }
         // Imported predictions would be lost, but a connected model can write its own again.
-        return try first(
+        let othersWork = try first(
             """
             SELECT 1 FROM task t WHERE t.id IN ($1, $2) AND (
-                t.discarded = 1
-                OR EXISTS (SELECT 1 FROM annotation a WHERE a.task = t.id AND a.annotator <> $3)
+                EXISTS (SELECT 1 FROM annotation a WHERE a.task = t.id AND a.annotator <> $3)
                 OR EXISTS (SELECT 1 FROM assignment a
                            WHERE a.task = t.id AND a.annotator <> $3 AND a.state = 'live' AND a.expires_at > $4)
                 OR EXISTS (SELECT 1 FROM adjudication o WHERE o.task = t.id)
                 OR EXISTS (SELECT 1 FROM prediction p WHERE p.task = t.id
                            AND NOT EXISTS (SELECT 1 FROM model_task m WHERE m.task = t.id AND m.model = p.model))
-                OR EXISTS (SELECT 1 FROM version_example e WHERE e.task = t.id)
-                OR EXISTS (SELECT 1 FROM pause z WHERE z.project = t.project AND z.annotator = $3 AND z.lifted_at IS NULL))
-            """, before, after, mover.id, at) == nil
+                OR EXISTS (SELECT 1 FROM acceptance_task x WHERE x.task = t.id AND x.outcome = 'accepted')
+                OR EXISTS (SELECT 1 FROM version_example e WHERE e.task = t.id))
+            """, before, after, mover.id, at)
+        return othersWork == nil ? nil : .needsExpert
     }
 
     /// Adds a chunk and a task that take over from the old ones. The caller must then decide the old task.

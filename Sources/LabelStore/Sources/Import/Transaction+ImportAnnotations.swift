@@ -69,11 +69,10 @@ extension SourceStore.Transaction {
         _ answers: [TaskID: [NewAnswer]], in project: ProjectID, at: Timestamp
     ) throws(StoreError) {
         let tasks = answers.keys.sorted()
-        // An imported answer replaces its annotator's live, skipped or expired assignment.
-        try deleteUnansweredAssignments(tasks, answers)
+        let assigned = try closeUnansweredAssignments(tasks, answers, at: at)
         try insert(
             tasks.flatMap { task in
-                (answers[task] ?? []).map { new in
+                (answers[task] ?? []).filter { assigned[task]?.contains($0.annotator) != true }.map { new in
                     let time = new.answer.at ?? at
                     return [
                         project.sql, task.sql, new.annotator.sql, "answered".sql, time.sql, time.sql, 0.sql,
@@ -104,8 +103,14 @@ extension SourceStore.Transaction {
             ["task", "annotator", "assignment", "answer", "answer_key", "submitted_at", "knew_others"])
     }
 
-    /// Deletes the unanswered assignments that would conflict with the imported answers.
-    private func deleteUnansweredAssignments(_ tasks: [TaskID], _ answers: [TaskID: [NewAnswer]]) throws(StoreError) {
+    /// Gives imported answers the unanswered assignments that their annotators have, so that an answer which is still
+    /// on its way finds its task and is kept as late.
+    ///
+    /// - Returns: The annotators of those assignments.
+    private func closeUnansweredAssignments(
+        _ tasks: [TaskID], _ answers: [TaskID: [NewAnswer]], at: Timestamp
+    ) throws(StoreError) -> [TaskID: Set<UserID>] {
+        var closed: [TaskID: Set<UserID>] = [:]
         for row in try query(
             tasks, after: [],
             {
@@ -117,9 +122,16 @@ extension SourceStore.Transaction {
         {
             let (id, task, annotator, state) = try row.decode(
                 AssignmentID.self, TaskID.self, UserID.self, AssignmentState.self)
-            guard answers[task]?.contains(where: { $0.annotator == annotator }) == true else { continue }
-            try run("DELETE FROM assignment WHERE id = $1", id)
+            guard let new = answers[task]?.first(where: { $0.annotator == annotator }) else { continue }
+            try run(
+                """
+                UPDATE assignment SET state = 'answered', created_at = $2, expires_at = $2, released = 0, swapped = 0,
+                    prediction = NULL, withheld = NULL, holdout = NULL
+                WHERE id = $1
+                """, id, new.answer.at ?? at)
             if state == .live { try endLease(of: task) }
+            closed[task, default: []].insert(annotator)
         }
+        return closed
     }
 }

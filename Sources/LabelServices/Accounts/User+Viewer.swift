@@ -1,0 +1,7 @@
+package import LabelStore
+package import QuorumCore
+
+extension User {
+    /// The user as somebody who is shown answers or labels now.
+    package var viewer: Viewer { Viewer(id, at: .now) }
+}

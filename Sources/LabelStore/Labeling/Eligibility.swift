@@ -1,0 +1,121 @@
+internal import QuorumCore
+
+/// The one rule for whether a person may answer a task.
+///
+/// Searches for a task filter by its SQL. Whatever is about one task asks `obstacle(to:for:isHeld:at:)`, which adds
+/// what SQL cannot or need not say for each row. The conditions are about `task t` and an expression for an account.
+enum Eligibility {
+    /// Why a person may not answer a task.
+    enum Obstacle: String, ColumnValue {
+        case archived, paused, ownUpload, sawAnswers, lacksSkill, noContent
+        /// The gold answer has a label that can no longer be chosen.
+        case outdatedGold
+        case allocatedToOthers
+    }
+
+    /// SQL condition: user `$2` may answer the task if it has room.
+    static let admitsUser = "(\(obstacle(for: "$2"))) IS NULL"
+    /// SQL condition: user `$2` may be served the task.
+    static let userMayTake = "\(isNew(to: "$2")) AND \(admitsUser)"
+    /// SQL condition: the member `m` may be served the task.
+    static let memberMayTake = "\(isNew(to: "m.account")) AND (\(obstacle(for: "m.account"))) IS NULL"
+
+    /// SQL condition: the task's text or recording has not expired.
+    static let hasContent = """
+        EXISTS (SELECT 1 FROM chunk c JOIN source s ON s.id = c.source
+                WHERE c.id = t.chunk AND \(VersionExample.hasContent))
+        """
+
+    /// SQL condition: the account has been shown other people's answers to the task, or its label.
+    static func hasSeenAnswers(_ account: String) -> String {
+        """
+        (EXISTS (SELECT 1 FROM answer_reader r WHERE r.account = \(account) AND r.task = t.id)
+         OR EXISTS (SELECT 1 FROM version_reader r JOIN version_example e ON e.version = r.version AND e.task = t.id
+                    WHERE r.account = \(account)))
+        """
+    }
+
+    /// SQL condition: the task permanently requires a skill that the account lacks.
+    static func lacksSkill(_ account: String) -> String {
+        """
+        (t.allocation <> 0 AND EXISTS (
+            SELECT 1 FROM allocation l WHERE l.id = t.allocation AND l.permanent = 1 AND l.ended_at IS NULL
+            AND NOT EXISTS (SELECT 1 FROM member_skill k
+                            WHERE k.project = l.project AND k.account = \(account) AND k.skill = l.skill)))
+        """
+    }
+
+    /// SQL for the first `Obstacle` that is stored with the task, or null.
+    private static func obstacle(for account: String) -> String {
+        """
+        CASE WHEN t.barred = \(account) THEN '\(Obstacle.ownUpload)'
+             WHEN \(hasSeenAnswers(account)) THEN '\(Obstacle.sawAnswers)'
+             WHEN \(lacksSkill(account)) THEN '\(Obstacle.lacksSkill)'
+             WHEN NOT \(hasContent) THEN '\(Obstacle.noContent)' END
+        """
+    }
+
+    /// SQL condition: the account does not hold the task, and has neither answered nor skipped it.
+    private static func isNew(to account: String) -> String {
+        // A subquery instead of a join forces a single index lookup per task.
+        """
+        COALESCE((SELECT a.state FROM assignment a WHERE a.task = t.id AND a.annotator = \(account)), 'expired')
+            = 'expired'
+        """
+    }
+
+    /// A query for the obstacle to user `$2` keeping task `$1`.
+    fileprivate static let toKeeping = "SELECT \(obstacle(for: "$2")) FROM task t WHERE t.id = $1"
+
+    /// A query for the obstacle to user `$2` taking task `$1` at the time `$3`.
+    fileprivate static let toTaking = """
+        SELECT COALESCE(\(obstacle(for: "$2")),
+            CASE WHEN t.gold = 0 AND \(Allocation.reservesTaskForOthers) THEN '\(Obstacle.allocatedToOthers)' END)
+        FROM task t WHERE t.id = $1
+        """
+}
+
+extension Eligibility.Obstacle {
+    var error: StoreError {
+        let reason: String
+        switch self {
+        case .archived: return .archived
+        case .paused: return .paused
+        case .ownUpload: reason = "This task is from your own upload"
+        case .sawAnswers: reason = "You have seen what others answered for this task"
+        case .lacksSkill: reason = "This task requires a skill that you are not listed with"
+        case .noContent: reason = "The recording of this task has expired"
+        case .outdatedGold: reason = "The labels have changed since this task was served"
+        case .allocatedToOthers: reason = "This task is now allocated to other people"
+        }
+        return StoreError(.taskClosed, "\(reason), so your answer cannot count; take the next one.")
+    }
+}
+
+extension LockedAnnotator {
+    /// What keeps the annotator from all tasks of the project.
+    var obstacle: Eligibility.Obstacle? { isArchived ? .archived : isPaused ? .paused : nil }
+
+    func requireAtWork() throws(StoreError) {
+        if let obstacle { throw obstacle.error }
+    }
+}
+
+extension Leasing {
+    /// Returns why the annotator may not answer the task, or nil if they may. Whether the task has room for another
+    /// answer is a separate question.
+    ///
+    /// - Parameter isHeld: Whether they already have the task, which a later allocation does not take from them.
+    func obstacle(
+        to task: LockedTask, for annotator: LockedAnnotator, isHeld: Bool, at: Timestamp
+    ) throws(StoreError) -> Eligibility.Obstacle? {
+        if let obstacle = annotator.obstacle { return obstacle }
+        let row =
+            try isHeld
+            ? one(Eligibility.toKeeping, task.id, annotator.id) : one(Eligibility.toTaking, task.id, annotator.id, at)
+        if let obstacle = try row.decode(Eligibility.Obstacle?.self) { return obstacle }
+        guard task.isGold, annotator.kind.hasLabels else { return nil }
+        let gold: String = try one("SELECT \(LabelingTask.goldAnswer) FROM task t WHERE t.id = $1", task.id).decode()
+        return try projectLabels(of: task.project).areCurrent(in: gold, of: annotator.kind) ? nil : .outdatedGold
+    }
+}
