@@ -4,6 +4,7 @@
 -- This is the SQLite dialect. PostgreSQL has BIGINT for INTEGER, DOUBLE PRECISION for REAL and identity columns
 -- for AUTOINCREMENT. Timestamps are milliseconds since 1970, and Booleans are 0 or 1.
 
+-- A manager's order to take a model's confident predictions as labels.
 CREATE TABLE acceptance (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -19,6 +20,7 @@ CREATE TABLE acceptance (
 );
 CREATE INDEX acceptance_project ON acceptance (project, id);
 
+-- What an acceptance did with a task: accepted its prediction, left it to people as a check, or was undone.
 CREATE TABLE acceptance_task (
     acceptance INTEGER NOT NULL REFERENCES acceptance (id),
     task INTEGER NOT NULL REFERENCES task (id),
@@ -29,6 +31,7 @@ CREATE TABLE acceptance_task (
 CREATE INDEX acceptance_task_prediction ON acceptance_task (prediction);
 CREATE INDEX acceptance_task_task ON acceptance_task (task);
 
+-- A user. An erased one keeps its row, without its name.
 CREATE TABLE account (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     name TEXT NOT NULL,
@@ -39,6 +42,7 @@ CREATE TABLE account (
     erased_at INTEGER
 );
 
+-- An expert's decision on a task: a label, a correction, a discard or a request for more votes.
 CREATE TABLE adjudication (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     task INTEGER NOT NULL REFERENCES task (id),
@@ -64,12 +68,14 @@ CREATE UNIQUE INDEX adjudication_opinion ON adjudication (task, expert) WHERE un
 CREATE INDEX adjudication_taken_back_by ON adjudication (taken_back_by) WHERE taken_back_by IS NOT NULL;
 CREATE INDEX adjudication_task ON adjudication (task, id);
 
+-- The kinds of error that an expert noted with a decision.
 CREATE TABLE adjudication_error (
     adjudication INTEGER NOT NULL REFERENCES adjudication (id),
     name TEXT NOT NULL,
     PRIMARY KEY (adjudication, name)
 );
 
+-- Terms on which tasks are reserved for named people or for a skill.
 CREATE TABLE allocation (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id) ON DELETE CASCADE,
@@ -90,6 +96,7 @@ CREATE TABLE allocation (
 );
 CREATE INDEX allocation_project ON allocation (project, id);
 
+-- How far a person has searched an allocation's queue of started tasks.
 CREATE TABLE allocation_cursor (
     allocation INTEGER NOT NULL REFERENCES allocation (id) ON DELETE CASCADE,
     account INTEGER NOT NULL REFERENCES account (id),
@@ -98,12 +105,14 @@ CREATE TABLE allocation_cursor (
     PRIMARY KEY (allocation, account)
 );
 
+-- The people whom an allocation names.
 CREATE TABLE allocation_person (
     allocation INTEGER NOT NULL REFERENCES allocation (id) ON DELETE CASCADE,
     account INTEGER NOT NULL REFERENCES account (id),
     PRIMARY KEY (allocation, account)
 );
 
+-- The answers that each person has given under an allocation. Triggers keep it.
 CREATE TABLE allocation_tally (
     allocation INTEGER NOT NULL REFERENCES allocation (id) ON DELETE CASCADE,
     account INTEGER NOT NULL REFERENCES account (id),
@@ -117,6 +126,7 @@ CREATE TRIGGER answer_tally_delete AFTER DELETE ON annotation BEGIN INSERT INTO 
 CREATE TRIGGER answer_tally_insert AFTER INSERT ON annotation BEGIN INSERT INTO answer_tally (project, annotator, period, answers) SELECT t.project, NEW.annotator, NEW.submitted_at / 900000, +(1) FROM task t WHERE t.id = NEW.task AND 1 = 1 ON CONFLICT (project, annotator, period) DO UPDATE SET answers = answer_tally.answers + excluded.answers; END;
 CREATE TRIGGER answer_tally_update AFTER UPDATE OF task, annotator, submitted_at ON annotation BEGIN INSERT INTO answer_tally (project, annotator, period, answers) SELECT t.project, OLD.annotator, OLD.submitted_at / 900000, -(1) FROM task t WHERE t.id = OLD.task AND 1 = 1 ON CONFLICT (project, annotator, period) DO UPDATE SET answers = answer_tally.answers + excluded.answers; INSERT INTO answer_tally (project, annotator, period, answers) SELECT t.project, NEW.annotator, NEW.submitted_at / 900000, +(1) FROM task t WHERE t.id = NEW.task AND 1 = 1 ON CONFLICT (project, annotator, period) DO UPDATE SET answers = answer_tally.answers + excluded.answers; END;
 
+-- A person's answer to a task. It is a vote unless a pause has set it aside.
 CREATE TABLE annotation (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     task INTEGER NOT NULL REFERENCES task (id),
@@ -133,6 +143,7 @@ CREATE TABLE annotation (
 CREATE INDEX annotation_pause ON annotation (pause) WHERE pause IS NOT NULL;
 CREATE INDEX annotation_prediction ON annotation (prediction) WHERE prediction IS NOT NULL;
 
+-- Who has been shown a task's answers or label, and so may no longer answer it.
 CREATE TABLE answer_reader (
     account INTEGER NOT NULL REFERENCES account (id),
     task INTEGER NOT NULL REFERENCES task (id),
@@ -140,6 +151,7 @@ CREATE TABLE answer_reader (
 );
 CREATE INDEX answer_reader_task ON answer_reader (task);
 
+-- An expert's remark on an answer, for its author.
 CREATE TABLE answer_return (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -155,6 +167,7 @@ CREATE TABLE answer_return (
 CREATE UNIQUE INDEX answer_return_open ON answer_return (project, annotator, task) WHERE closed_at IS NULL;
 CREATE INDEX answer_return_task ON answer_return (task, id);
 
+-- Answers per person and quarter of an hour. Triggers keep it.
 CREATE TABLE answer_tally (
     project INTEGER NOT NULL REFERENCES project (id) ON DELETE CASCADE,
     annotator INTEGER NOT NULL REFERENCES account (id),
@@ -164,6 +177,7 @@ CREATE TABLE answer_tally (
 );
 CREATE INDEX answer_tally_answers ON answer_tally (project, annotator, period, answers);
 
+-- The hash and the scopes of an API token.
 CREATE TABLE api_token (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     token_hash TEXT NOT NULL UNIQUE,
@@ -176,6 +190,7 @@ CREATE TABLE api_token (
 );
 CREATE INDEX api_token_account ON api_token (account, id);
 
+-- A task that was served to a person: their lease, and then whether they answered or skipped.
 CREATE TABLE assignment (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -200,6 +215,7 @@ CREATE INDEX assignment_prediction ON assignment (prediction) WHERE prediction I
 CREATE INDEX assignment_released ON assignment (project, annotator, created_at) WHERE released = 1;
 CREATE INDEX assignment_withheld ON assignment (withheld) WHERE withheld IS NOT NULL;
 
+-- The audit log. Each event's hash covers the one before.
 CREATE TABLE audit_event (
     sequence INTEGER PRIMARY KEY,
     at INTEGER NOT NULL,
@@ -211,12 +227,14 @@ CREATE TABLE audit_event (
 );
 CREATE INDEX audit_event_source_failed ON audit_event (subject) WHERE action = 'source.failed';
 
+-- The last event of the audit log. Appending locks this row.
 CREATE TABLE audit_head (
     one INTEGER PRIMARY KEY CHECK (one = 1),
     sequence INTEGER NOT NULL,
     hash TEXT NOT NULL
 );
 
+-- What a task asks about: a part of a recording or a text, or a row of a table.
 CREATE TABLE chunk (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     source INTEGER NOT NULL REFERENCES source (id),
@@ -251,6 +269,7 @@ CREATE TRIGGER training_tally_delete AFTER DELETE ON consensus BEGIN INSERT INTO
 CREATE TRIGGER training_tally_insert AFTER INSERT ON consensus BEGIN INSERT INTO training_tally (project, model, writer, labels) SELECT t.project, COALESCE((SELECT m.id FROM model_debut m WHERE m.project = t.project AND m.predicted_at <= NEW.decided_at ORDER BY m.predicted_at DESC, m.id DESC LIMIT 1), 0), 0, +(1) FROM task t WHERE t.id = NEW.task AND NEW.method NOT IN ('gold', 'prediction') ON CONFLICT (project, model, writer) DO UPDATE SET labels = training_tally.labels + excluded.labels; END;
 CREATE TRIGGER training_tally_update AFTER UPDATE OF task, method, decided_at ON consensus BEGIN INSERT INTO training_tally (project, model, writer, labels) SELECT t.project, COALESCE((SELECT m.id FROM model_debut m WHERE m.project = t.project AND m.predicted_at <= OLD.decided_at ORDER BY m.predicted_at DESC, m.id DESC LIMIT 1), 0), 0, -(1) FROM task t WHERE t.id = OLD.task AND OLD.method NOT IN ('gold', 'prediction') ON CONFLICT (project, model, writer) DO UPDATE SET labels = training_tally.labels + excluded.labels; INSERT INTO training_tally (project, model, writer, labels) SELECT t.project, COALESCE((SELECT m.id FROM model_debut m WHERE m.project = t.project AND m.predicted_at <= NEW.decided_at ORDER BY m.predicted_at DESC, m.id DESC LIMIT 1), 0), 0, +(1) FROM task t WHERE t.id = NEW.task AND NEW.method NOT IN ('gold', 'prediction') ON CONFLICT (project, model, writer) DO UPDATE SET labels = training_tally.labels + excluded.labels; END;
 
+-- The current label of a settled task.
 CREATE TABLE consensus (
     task INTEGER PRIMARY KEY REFERENCES task (id),
     label TEXT NOT NULL,
@@ -262,11 +281,13 @@ CREATE TABLE consensus (
     CHECK (support >= 0 AND support <= votes AND (support >= 1 OR method IN ('adjudicated', 'prediction', 'gold')))
 );
 
+-- The counter that orders a project's queue of started tasks.
 CREATE TABLE dispatch (
     project INTEGER PRIMARY KEY REFERENCES project (id),
     turn INTEGER NOT NULL
 );
 
+-- How far a person has searched that queue.
 CREATE TABLE dispatch_progress (
     project INTEGER NOT NULL REFERENCES project (id),
     annotator INTEGER NOT NULL REFERENCES account (id),
@@ -274,6 +295,7 @@ CREATE TABLE dispatch_progress (
     PRIMARY KEY (project, annotator)
 );
 
+-- A record that data was erased, and how much.
 CREATE TABLE erasure (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -288,6 +310,7 @@ CREATE TABLE erasure (
 );
 CREATE INDEX erasure_project ON erasure (project, id);
 
+-- Files that an erasure has yet to delete.
 CREATE TABLE erasure_file (
     erasure INTEGER NOT NULL REFERENCES erasure (id),
     kind TEXT NOT NULL CHECK (kind IN ('blob', 'media', 'result')),
@@ -296,6 +319,7 @@ CREATE TABLE erasure_file (
 );
 CREATE INDEX erasure_file_erasure ON erasure_file (erasure);
 
+-- A person's report of a problem with a task, or their question about it.
 CREATE TABLE flag (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -310,6 +334,7 @@ CREATE INDEX flag_author ON flag (author, project, id);
 CREATE INDEX flag_open ON flag (project, id) WHERE resolved_at IS NULL;
 CREATE INDEX flag_project ON flag (project, id);
 
+-- The notes and replies on a flag.
 CREATE TABLE flag_comment (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     flag INTEGER NOT NULL REFERENCES flag (id),
@@ -320,6 +345,7 @@ CREATE TABLE flag_comment (
 );
 CREATE INDEX flag_comment_flag ON flag_comment (flag, id);
 
+-- A label that was retired, or renamed or merged into its successor.
 CREATE TABLE former_label (
     project INTEGER NOT NULL REFERENCES project (id),
     label TEXT NOT NULL,
@@ -328,6 +354,7 @@ CREATE TABLE former_label (
     PRIMARY KEY (project, label)
 );
 
+-- The known answer to a gold task. The latest row counts.
 CREATE TABLE gold (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     task INTEGER NOT NULL REFERENCES task (id),
@@ -337,6 +364,7 @@ CREATE TABLE gold (
 );
 CREATE INDEX gold_task ON gold (task, id);
 
+-- Whether an answer to a gold task was correct.
 CREATE TABLE gold_answer (
     annotation INTEGER PRIMARY KEY REFERENCES annotation (id),
     project INTEGER NOT NULL REFERENCES project (id),
@@ -345,6 +373,7 @@ CREATE TABLE gold_answer (
 );
 CREATE INDEX gold_answer_person ON gold_answer (project, annotator, annotation);
 
+-- How many tasks a person was served, which seeds their next draw of a gold task.
 CREATE TABLE gold_progress (
     project INTEGER NOT NULL REFERENCES project (id),
     annotator INTEGER NOT NULL REFERENCES account (id),
@@ -352,6 +381,7 @@ CREATE TABLE gold_progress (
     PRIMARY KEY (project, annotator)
 );
 
+-- An expert's action on a group of similar tasks.
 CREATE TABLE group_act (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -368,6 +398,7 @@ CREATE TABLE group_act (
 );
 CREATE INDEX group_act_project ON group_act (project, id);
 
+-- The tasks that a group action moved, for undoing it.
 CREATE TABLE group_act_move (
     act INTEGER NOT NULL REFERENCES group_act (id),
     task INTEGER NOT NULL REFERENCES task (id),
@@ -377,6 +408,7 @@ CREATE TABLE group_act_move (
 );
 CREATE INDEX group_act_move_task ON group_act_move (task);
 
+-- The states of groups that a group action changed, for undoing it.
 CREATE TABLE group_act_state (
     act INTEGER NOT NULL REFERENCES group_act (id),
     task_group INTEGER NOT NULL REFERENCES task_group (id),
@@ -386,6 +418,7 @@ CREATE TABLE group_act_state (
 );
 CREATE INDEX group_act_state_group ON group_act_state (task_group, act);
 
+-- A request's Idempotency-Key, with its encrypted response for replay.
 CREATE TABLE idempotency_key (
     account INTEGER NOT NULL REFERENCES account (id),
     key_hash TEXT NOT NULL,
@@ -400,6 +433,7 @@ CREATE TABLE idempotency_key (
 );
 CREATE INDEX idempotency_expiry ON idempotency_key (expires_at);
 
+-- An account's link to a single sign-on provider.
 CREATE TABLE identity (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     account INTEGER NOT NULL REFERENCES account (id),
@@ -410,6 +444,7 @@ CREATE TABLE identity (
 );
 CREATE INDEX identity_account ON identity (account, id);
 
+-- A pending invitation to a project.
 CREATE TABLE invitation (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     token_hash TEXT NOT NULL UNIQUE,
@@ -422,6 +457,7 @@ CREATE TABLE invitation (
 );
 CREATE INDEX invitation_project ON invitation (project, id);
 
+-- Background work: chunking a source, or measuring or exporting a version.
 CREATE TABLE job (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -452,6 +488,7 @@ CREATE INDEX job_source ON job (source) WHERE source IS NOT NULL;
 CREATE INDEX job_version ON job (version, id) WHERE version IS NOT NULL;
 CREATE INDEX job_waiting ON job (id) WHERE state IN ('queued', 'running');
 
+-- Settled tasks per quarter of an hour. Triggers keep it.
 CREATE TABLE label_tally (
     project INTEGER NOT NULL REFERENCES project (id) ON DELETE CASCADE,
     period INTEGER NOT NULL,
@@ -461,6 +498,7 @@ CREATE TABLE label_tally (
     PRIMARY KEY (project, period, writer)
 );
 
+-- Counts of failed logins, for throttling.
 CREATE TABLE login_failure (
     key TEXT PRIMARY KEY,
     count INTEGER NOT NULL,
@@ -468,12 +506,14 @@ CREATE TABLE login_failure (
 );
 CREATE INDEX login_failure_age ON login_failure (last_at);
 
+-- Where this database's files are stored.
 CREATE TABLE media_location (
     id INTEGER PRIMARY KEY CHECK (id = 1),
     name TEXT NOT NULL,
     restored INTEGER NOT NULL DEFAULT 0
 );
 
+-- This deployment's ID, and the ownership marker that it last wrote to its storage.
 CREATE TABLE media_mark (
     id INTEGER PRIMARY KEY CHECK (id = 1),
     deployment TEXT NOT NULL,
@@ -484,6 +524,7 @@ CREATE TABLE media_mark (
     taken_at INTEGER
 );
 
+-- The skills of a member, which allocations can ask for.
 CREATE TABLE member_skill (
     project INTEGER NOT NULL,
     account INTEGER NOT NULL,
@@ -492,6 +533,7 @@ CREATE TABLE member_skill (
     FOREIGN KEY (account, project) REFERENCES membership (account, project) ON DELETE CASCADE
 );
 
+-- A user's role in a project.
 CREATE TABLE membership (
     account INTEGER NOT NULL REFERENCES account (id),
     project INTEGER NOT NULL REFERENCES project (id),
@@ -501,6 +543,7 @@ CREATE TABLE membership (
 );
 CREATE INDEX membership_project ON membership (project, account);
 
+-- The model that a project is connected to, with its limits and prices.
 CREATE TABLE model (
     project INTEGER PRIMARY KEY REFERENCES project (id),
     api TEXT NOT NULL CHECK (api IN ('transcriptions', 'chat', 'label-studio')),
@@ -527,6 +570,7 @@ CREATE TABLE model (
     CHECK (sealed_key IS NULL OR key_variable IS NULL)
 );
 
+-- When each model first predicted in a project.
 CREATE TABLE model_debut (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -536,6 +580,7 @@ CREATE TABLE model_debut (
 );
 CREATE INDEX model_debut_order ON model_debut (project, predicted_at, id);
 
+-- One pass of a model over tasks, with its lease, progress and cost.
 CREATE TABLE model_run (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -571,6 +616,7 @@ CREATE UNIQUE INDEX model_run_queued ON model_run (project) WHERE state = 'queue
 CREATE UNIQUE INDEX model_run_running ON model_run (project) WHERE state = 'running';
 CREATE INDEX model_run_unfinished ON model_run (project, id) WHERE state IN ('queued', 'running');
 
+-- What became of asking a model about a task.
 CREATE TABLE model_task (
     task INTEGER NOT NULL REFERENCES task (id) ON DELETE CASCADE,
     model TEXT NOT NULL,
@@ -587,6 +633,7 @@ CREATE INDEX model_task_failed ON model_task (project, model, task) WHERE outcom
 CREATE INDEX model_task_run ON model_task (run);
 CREATE INDEX model_task_sent ON model_task (project) WHERE outcome = 'sent';
 
+-- A time in which a person is served no tasks, and their answers to unsettled ones do not count.
 CREATE TABLE pause (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -601,6 +648,7 @@ CREATE TABLE pause (
 CREATE INDEX pause_annotator ON pause (annotator, project);
 CREATE UNIQUE INDEX pause_open ON pause (project, annotator) WHERE lifted_at IS NULL;
 
+-- A model's answer to a task.
 CREATE TABLE prediction (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     task INTEGER NOT NULL REFERENCES task (id),
@@ -616,6 +664,7 @@ CREATE TABLE prediction (
 );
 CREATE INDEX prediction_task ON prediction (task, id);
 
+-- A user's settings for the pages.
 CREATE TABLE preference (
     account INTEGER NOT NULL REFERENCES account (id),
     name TEXT NOT NULL,
@@ -623,6 +672,7 @@ CREATE TABLE preference (
     PRIMARY KEY (account, name)
 );
 
+-- A project and its settings.
 CREATE TABLE project (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     name TEXT NOT NULL UNIQUE,
@@ -658,6 +708,7 @@ CREATE TABLE project (
     CHECK (agree >= 1 AND agree <= max_answers)
 );
 
+-- The kinds of error that a project's experts can note.
 CREATE TABLE project_error_kind (
     project INTEGER NOT NULL REFERENCES project (id),
     ordinal INTEGER NOT NULL,
@@ -666,6 +717,7 @@ CREATE TABLE project_error_kind (
     UNIQUE (project, name)
 );
 
+-- The labels that can be chosen, in order.
 CREATE TABLE project_label (
     project INTEGER NOT NULL REFERENCES project (id),
     ordinal INTEGER NOT NULL,
@@ -674,6 +726,7 @@ CREATE TABLE project_label (
     UNIQUE (project, label)
 );
 
+-- A prediction as it was before its label was renamed or merged, for comparing with earlier versions.
 CREATE TABLE relabeled_prediction (
     prediction INTEGER NOT NULL REFERENCES prediction (id) ON DELETE CASCADE,
     version INTEGER NOT NULL REFERENCES version (id) ON DELETE CASCADE,
@@ -681,6 +734,7 @@ CREATE TABLE relabeled_prediction (
     PRIMARY KEY (prediction, version)
 );
 
+-- The progress of rewriting answers after labels were renamed or merged.
 CREATE TABLE relabeling (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -692,6 +746,7 @@ CREATE TABLE relabeling (
 CREATE INDEX relabeling_project ON relabeling (project, id);
 CREATE UNIQUE INDEX relabeling_unfinished ON relabeling (project) WHERE finished_at IS NULL;
 
+-- The label that a correction replaced, for undoing it.
 CREATE TABLE replaced_label (
     correction INTEGER PRIMARY KEY REFERENCES adjudication (id) ON DELETE CASCADE,
     task INTEGER NOT NULL REFERENCES task (id),
@@ -704,6 +759,7 @@ CREATE TABLE replaced_label (
 );
 CREATE INDEX replaced_label_task ON replaced_label (task);
 
+-- A pending link for choosing a new password.
 CREATE TABLE reset_link (
     account INTEGER PRIMARY KEY REFERENCES account (id),
     token_hash TEXT NOT NULL UNIQUE,
@@ -713,6 +769,7 @@ CREATE TABLE reset_link (
     CHECK (created_by <> account)
 );
 
+-- After how many new labels a project announces that its model should be retrained.
 CREATE TABLE retraining (
     project INTEGER PRIMARY KEY REFERENCES project (id),
     threshold INTEGER CHECK (threshold > 0),
@@ -720,6 +777,7 @@ CREATE TABLE retraining (
     announced INTEGER NOT NULL DEFAULT 0 CHECK (announced >= 0)
 );
 
+-- An erasure or revocation that is repeated after a restore, and whether the log outside has it yet.
 CREATE TABLE revocation (
     key TEXT PRIMARY KEY,
     entry TEXT NOT NULL,
@@ -728,10 +786,12 @@ CREATE TABLE revocation (
 );
 CREATE INDEX revocation_unlisted ON revocation (key) WHERE listed = 0;
 
+-- The migrations that were applied.
 CREATE TABLE schema_version (
     version INTEGER NOT NULL
 );
 
+-- The hash of a login's token.
 CREATE TABLE session (
     token_hash TEXT PRIMARY KEY,
     account INTEGER NOT NULL REFERENCES account (id),
@@ -740,6 +800,7 @@ CREATE TABLE session (
 );
 CREATE INDEX session_expiry ON session (expires_at);
 
+-- An uploaded file or an imported table.
 CREATE TABLE source (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -762,12 +823,14 @@ CREATE TABLE source (
 );
 CREATE INDEX source_content ON source (sha256);
 
+-- The names of a table's other columns, for filters.
 CREATE TABLE source_column (
     source INTEGER NOT NULL REFERENCES source (id) ON DELETE CASCADE,
     name TEXT NOT NULL,
     PRIMARY KEY (source, name)
 );
 
+-- The progress of copying a source into a copy of its project.
 CREATE TABLE source_copy (
     source INTEGER PRIMARY KEY REFERENCES source (id) ON DELETE CASCADE,
     original INTEGER NOT NULL REFERENCES source (id) ON DELETE CASCADE,
@@ -775,6 +838,7 @@ CREATE TABLE source_copy (
 );
 CREATE INDEX source_copy_original ON source_copy (original);
 
+-- A task of the random sample, with its lease and then its finding.
 CREATE TABLE spot_check (
     task INTEGER PRIMARY KEY REFERENCES task (id) ON DELETE CASCADE,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -793,6 +857,7 @@ CREATE INDEX spot_check_done ON spot_check (project, checked_at) WHERE checked_a
 CREATE INDEX spot_check_leased ON spot_check (project, reviewer) WHERE checked_at IS NULL AND reviewer IS NOT NULL;
 CREATE INDEX spot_check_waiting ON spot_check (project, draw, task) WHERE checked_at IS NULL;
 
+-- A project's share of spot checks, and how far its tasks have been drawn from.
 CREATE TABLE spot_check_sample (
     project INTEGER PRIMARY KEY REFERENCES project (id) ON DELETE CASCADE,
     share REAL NOT NULL CHECK (share >= 0 AND share <= 1),
@@ -800,6 +865,7 @@ CREATE TABLE spot_check_sample (
     drawn_through INTEGER NOT NULL
 );
 
+-- A project's quota, requirements for uploads, and retention.
 CREATE TABLE storage_rule (
     project INTEGER PRIMARY KEY REFERENCES project (id),
     quota INTEGER CHECK (quota >= 0),
@@ -811,6 +877,7 @@ CREATE TABLE storage_rule (
     draft_days INTEGER CHECK (draft_days >= 0)
 );
 
+-- A chunk's state in labeling, with the counters and the order by which it is served.
 CREATE TABLE task (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -841,6 +908,7 @@ CREATE UNIQUE INDEX task_item ON task (project, item) WHERE item IS NOT NULL;
 CREATE INDEX task_search ON task (project, id, chunk) WHERE chunk <> 0;
 CREATE INDEX task_state ON task (project, state, discarded, id);
 
+-- Similar tasks that an expert can label together.
 CREATE TABLE task_group (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -851,12 +919,14 @@ CREATE TABLE task_group (
 );
 CREATE INDEX task_group_project ON task_group (project, state, id);
 
+-- The group that a task is in.
 CREATE TABLE task_group_member (
     task INTEGER PRIMARY KEY REFERENCES task (id),
     task_group INTEGER NOT NULL REFERENCES task_group (id)
 );
 CREATE INDEX task_group_member_group ON task_group_member (task_group, task);
 
+-- Labels from people, by the model whose prediction the task had. Triggers keep it.
 CREATE TABLE training_tally (
     project INTEGER NOT NULL REFERENCES project (id) ON DELETE CASCADE,
     model INTEGER NOT NULL,
@@ -865,6 +935,7 @@ CREATE TABLE training_tally (
     PRIMARY KEY (project, model, writer)
 );
 
+-- The tags and the glossary that a project offers to transcribers.
 CREATE TABLE transcription_aid (
     project INTEGER PRIMARY KEY REFERENCES project (id) ON DELETE CASCADE,
     tags TEXT NOT NULL DEFAULT '',
@@ -873,6 +944,7 @@ CREATE TABLE transcription_aid (
     suggests_settled_words INTEGER NOT NULL DEFAULT 1 CHECK (suggests_settled_words IN (0, 1))
 );
 
+-- An answer that is kept but is no vote: late, corrected, withdrawn or returned.
 CREATE TABLE uncounted_answer (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -886,6 +958,7 @@ CREATE TABLE uncounted_answer (
 CREATE INDEX uncounted_answer_author ON uncounted_answer (project, annotator, reason, id);
 CREATE INDEX uncounted_answer_task ON uncounted_answer (task, id);
 
+-- A resumable upload and how much of it has arrived.
 CREATE TABLE upload (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -908,6 +981,7 @@ CREATE INDEX upload_expiry ON upload (expires_at);
 CREATE INDEX upload_project ON upload (project) WHERE source IS NULL;
 CREATE INDEX upload_source ON upload (source) WHERE source IS NOT NULL;
 
+-- A frozen snapshot of a project's settled tasks.
 CREATE TABLE version (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -926,6 +1000,7 @@ CREATE TABLE version (
     UNIQUE (project, digest)
 );
 
+-- The experts' decisions behind a version's labels.
 CREATE TABLE version_adjudication (
     version INTEGER NOT NULL REFERENCES version (id),
     adjudication INTEGER NOT NULL REFERENCES adjudication (id),
@@ -934,6 +1009,7 @@ CREATE TABLE version_adjudication (
 );
 CREATE INDEX version_adjudication_act ON version_adjudication (adjudication);
 
+-- How many examples a version lost to an erasure.
 CREATE TABLE version_erasure (
     version INTEGER NOT NULL REFERENCES version (id),
     erasure INTEGER NOT NULL REFERENCES erasure (id),
@@ -941,6 +1017,7 @@ CREATE TABLE version_erasure (
     PRIMARY KEY (version, erasure)
 );
 
+-- A task of a version, with its label at that time.
 CREATE TABLE version_example (
     version INTEGER NOT NULL,
     ordinal INTEGER NOT NULL,
@@ -959,6 +1036,7 @@ CREATE TABLE version_example (
 CREATE INDEX version_example_group ON version_example (version, group_name);
 CREATE INDEX version_example_task ON version_example (task);
 
+-- An export that was made of a version, for lineage.
 CREATE TABLE version_export (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     version INTEGER NOT NULL REFERENCES version (id),
@@ -975,6 +1053,7 @@ CREATE TABLE version_export (
     UNIQUE (version, manifest_sha256, destination)
 );
 
+-- The split of each group in a version.
 CREATE TABLE version_group (
     version INTEGER NOT NULL REFERENCES version (id),
     group_name TEXT NOT NULL,
@@ -982,6 +1061,7 @@ CREATE TABLE version_group (
     PRIMARY KEY (version, group_name)
 );
 
+-- The project's labels at the time of a version.
 CREATE TABLE version_label (
     version INTEGER NOT NULL REFERENCES version (id),
     ordinal INTEGER NOT NULL,
@@ -989,6 +1069,7 @@ CREATE TABLE version_label (
     PRIMARY KEY (version, ordinal)
 );
 
+-- The accepted predictions behind a version's labels.
 CREATE TABLE version_prediction (
     version INTEGER NOT NULL REFERENCES version (id),
     prediction INTEGER NOT NULL REFERENCES prediction (id),
@@ -997,6 +1078,7 @@ CREATE TABLE version_prediction (
 );
 CREATE INDEX version_prediction_prediction ON version_prediction (prediction);
 
+-- The project's settings at the time of a version.
 CREATE TABLE version_project (
     version INTEGER PRIMARY KEY REFERENCES version (id),
     id INTEGER NOT NULL REFERENCES project (id),
@@ -1027,12 +1109,14 @@ CREATE TABLE version_project (
     holdout REAL CHECK (holdout >= 0 AND holdout <= 1) NOT NULL DEFAULT 0
 );
 
+-- Who has opened a version's report or export, and so may no longer answer its tasks.
 CREATE TABLE version_reader (
     account INTEGER NOT NULL REFERENCES account (id),
     version INTEGER NOT NULL REFERENCES version (id),
     PRIMARY KEY (account, version)
 );
 
+-- A name that points to a version.
 CREATE TABLE version_tag (
     project INTEGER NOT NULL REFERENCES project (id),
     name TEXT NOT NULL,
@@ -1040,6 +1124,7 @@ CREATE TABLE version_tag (
     PRIMARY KEY (project, name)
 );
 
+-- The answers behind a version's labels.
 CREATE TABLE version_vote (
     version INTEGER NOT NULL REFERENCES version (id),
     annotation INTEGER NOT NULL REFERENCES annotation (id),
@@ -1048,6 +1133,7 @@ CREATE TABLE version_vote (
 );
 CREATE INDEX version_vote_annotation ON version_vote (annotation);
 
+-- A URL that receives a project's events.
 CREATE TABLE webhook (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -1063,6 +1149,7 @@ CREATE TABLE webhook (
 );
 CREATE INDEX webhook_project ON webhook (project, id);
 
+-- A message to a webhook, with its attempts.
 CREATE TABLE webhook_delivery (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     webhook INTEGER NOT NULL REFERENCES webhook (id) ON DELETE CASCADE,
@@ -1079,6 +1166,7 @@ CREATE INDEX webhook_delivery_age ON webhook_delivery (created_at);
 CREATE INDEX webhook_delivery_due ON webhook_delivery (due_at) WHERE state = 'pending';
 CREATE INDEX webhook_delivery_webhook ON webhook_delivery (webhook, id);
 
+-- Events that are yet to become deliveries.
 CREATE TABLE webhook_outbox (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     webhook INTEGER NOT NULL REFERENCES webhook (id) ON DELETE CASCADE,

@@ -8,15 +8,15 @@ import Testing
 struct SchemaTests {
     private static let updateCommand = "make generate"
     private static let header = """
-        -- The current database schema, generated from the migrations in Sources/LabelStore/Migrations. Do not edit it.
-        -- Regenerate it with: \(updateCommand)
+        -- The current database schema, generated from the migrations in Sources/LabelStore/Migrations.
+        -- Edit only the comment above each table, and regenerate the rest with: \(updateCommand)
         --
         -- This is the SQLite dialect. PostgreSQL has BIGINT for INTEGER, DOUBLE PRECISION for REAL and identity columns
         -- for AUTOINCREMENT. Timestamps are milliseconds since 1970, and Booleans are 0 or 1.
 
         """
 
-    @Test("docs/schema.sql is up to date")
+    @Test("docs/schema.sql is up to date, and says what each table is for")
     func documentIsCurrent() async throws {
         let file = URL(filePath: #filePath).appending(path: "../../../docs/schema.sql").standardized
         try await Database.sqlite.withStore { store in
@@ -27,7 +27,17 @@ struct SchemaTests {
                     """
                 ).decodeAll(String.self)
             }
-            let generated = Self.header + statements.map(Self.formatted).joined()
+            let purposes = Dictionary(
+                uniqueKeysWithValues: try String(contentsOf: file, encoding: .utf8)
+                    .matches(of: /\n-- (.+)\nCREATE TABLE (\w+)/).map { ($0.2, $0.1) })
+            var generated = Self.header
+            for statement in statements.map(Self.formatted) {
+                if let table = statement.firstMatch(of: /CREATE TABLE (\w+)/)?.1 {
+                    #expect(purposes[table] != nil, "Say in a comment above CREATE TABLE \(table) what it is for.")
+                    generated += purposes[table].map { "\n-- \($0)" } ?? ""
+                }
+                generated += statement
+            }
             if ProcessInfo.processInfo.environment["QUORUM_UPDATE_SCHEMA"] != nil {
                 try generated.write(to: file, atomically: true, encoding: .utf8)
             }

@@ -9,6 +9,7 @@ import sys
 import pytest
 
 from support.browser import PATIENCE
+from support.crew import running_crew
 from support.exports import FORMATS, LABELS, label_project, manifest_of, speech_uploads, text_uploads
 from support.postgres import postgres_database
 from support.program import REPOSITORY
@@ -67,6 +68,12 @@ def site_on_each_database(request, tmp_path_factory):
         postgres_database() if request.param == "postgres" else contextlib.nullcontext() as url,
         running_site(tmp_path_factory.mktemp("site") / "data", ["--database", url] if url else []) as running,
     ):
+        yield running
+
+
+@pytest.fixture(scope="module", params=["sqlite", "postgres"])
+def crew(request, tmp_path_factory):
+    with running_crew(tmp_path_factory.mktemp("crew"), request.param) as running:
         yield running
 
 

@@ -2,29 +2,24 @@
 ///
 /// Never change a released migration. Append a new one and regenerate that file as its header describes.
 enum Schema {
-    private struct Migration {
-        let run: @Sendable (any Connection) throws(StoreError) -> Void
-    }
+    private typealias Migration = @Sendable (any Connection) throws(StoreError) -> Void
 
-    private static let migrations =
-        firstMigrations.map(statements) + [
-            Migration { (db) throws(StoreError) in try v45NumberMarks(db) },
-            statements(v46ServedReturns),
-        ]
-
-    private static let firstMigrations: [@Sendable (Dialect) -> [String]] = [
-        v1FirstTables, v2Dispatch, v3Adjudication, v4WordQuorum, v5Access, v6Kinds, v7Predictions, v8Workers, v9Gold,
-        v10Idempotency, v11ProjectTokens, v12Storage, v13Erasure, v14Groups, v15GoldSecret, v16Webhooks,
-        v17MediaLocation, v18ErasureIndexes, v19Identities, v20PausedWebhooks, v21MediaMark, v22MediaMarkAge,
-        v23ItemMetadata, v24WithdrawnDecisions, v25FrozenSettings, v26AnswerReaders, v27Revocations, v28Lineage,
-        v29ExportJobs, v30Flags, v31Inputs, v32Cuts, v33Tallies, v34Allocations, v35Desk, v36ResetLinks, v37TaskSearch,
-        v38Corrections, v39SpotChecks, v40Lifecycle, v41LabelChanges, v42Models, v43Retraining, v44Holdout,
+    private static let migrations: [Migration] = [
+        sql(v1FirstTables), sql(v2Dispatch), sql(v3Adjudication), sql(v4WordQuorum), sql(v5Access), sql(v6Kinds),
+        sql(v7Predictions), sql(v8Workers), sql(v9Gold), sql(v10Idempotency), sql(v11ProjectTokens), sql(v12Storage),
+        sql(v13Erasure), sql(v14Groups), sql(v15GoldSecret), sql(v16Webhooks), sql(v17MediaLocation),
+        sql(v18ErasureIndexes), sql(v19Identities), sql(v20PausedWebhooks), sql(v21MediaMark), sql(v22MediaMarkAge),
+        sql(v23ItemMetadata), sql(v24WithdrawnDecisions), sql(v25FrozenSettings), sql(v26AnswerReaders),
+        sql(v27Revocations), sql(v28Lineage), sql(v29ExportJobs), sql(v30Flags), sql(v31Inputs), sql(v32Cuts),
+        sql(v33Tallies), sql(v34Allocations), sql(v35Desk), sql(v36ResetLinks), sql(v37TaskSearch),
+        sql(v38Corrections), sql(v39SpotChecks), sql(v40Lifecycle), sql(v41LabelChanges), sql(v42Models),
+        sql(v43Retraining), sql(v44Holdout), v45NumberMarks, sql(v46ServedReturns),
     ]
 
-    /// A migration that only runs SQL.
-    private static func statements(_ list: @escaping @Sendable (Dialect) -> [String]) -> Migration {
-        Migration { (db) throws(StoreError) in
-            for statement in list(db.dialect) { try db.run(statement) }
+    /// A migration that only runs statements.
+    private static func sql(_ statements: @escaping @Sendable (Dialect) -> [String]) -> Migration {
+        { (db) throws(StoreError) in
+            for statement in statements(db.dialect) { try db.run(statement) }
         }
     }
 
@@ -51,7 +46,7 @@ enum Schema {
         if let lock = db.dialect.lockSchema { _ = try db.all(lock) }
         try db.run("CREATE TABLE IF NOT EXISTS schema_version (version \(db.dialect.integer) NOT NULL)")
         for (index, migration) in migrations.enumerated().dropFirst(try supportedVersion(db)) {
-            try migration.run(db)
+            try migration(db)
             try db.run("INSERT INTO schema_version (version) VALUES ($1)", index + 1)
         }
     }

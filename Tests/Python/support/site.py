@@ -76,8 +76,8 @@ class Site:
 
 
 @contextlib.contextmanager
-def running_site(data: Path, options: list[str] | None = None):
-    with Server(data, options) as visitor:
+def running_site(data: Path, options: list[str] | None = None, environment: dict[str, str] | None = None):
+    with Server(data, options, environment) as visitor:
         account = {"token": set_up_token(data), "name": "lead", "password": PASSWORD}
         lead = Client(visitor.base, visitor.call("POST", "/api/v1/setup", account)["token"])
         yield Site(visitor, lead, data, options or [])
