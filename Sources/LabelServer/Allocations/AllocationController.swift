@@ -1,12 +1,16 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import LabelStore
 import QuorumCore
 
 /// Who does what: allocations of tasks, and the skills of members.
 struct AllocationController: Controller {
     let tag = APITag.members
-    let allocations: AllocationService
+    let store: LabelStore
+
+    /// The number of ended and overdue allocations that are listed.
+    private static let maxPast = 50
 
     var endpoints: [Endpoint] {
         Endpoint(
@@ -15,7 +19,8 @@ struct AllocationController: Controller {
             access: .member(.people, scopes: [.read]),
             response: .json([AllocationJSON].self, under: "allocations")
         ) { _, context in
-            try await allocations.allocations(in: context.project).map(AllocationJSON.init)
+            try await store.labeling.allocations(in: context.project, maxPast: Self.maxPast, at: .now).map(
+                AllocationJSON.init)
         }
 
         Endpoint(
@@ -25,7 +30,10 @@ struct AllocationController: Controller {
             body: .json(AllocationDraft.self),
             response: .json(AllocationJSON.self, status: .created)
         ) { _, context, draft in
-            AllocationJSON(try await allocations.allocate(draft, by: context))
+            let terms = try draft.validatedTerms(now: .now)
+            return try await AllocationJSON(
+                store.labeling.allocate(
+                    terms, to: Set(draft.people ?? []), in: context.project, by: context.user.id, at: .now))
         }
 
         Endpoint(
@@ -34,7 +42,7 @@ struct AllocationController: Controller {
             access: .member(.people, scopes: [.manage]),
             response: .json(AllocationJSON.self)
         ) { _, context in
-            AllocationJSON(try await allocations.setAllocation(context.id("allocation"), isEnded: true, by: context))
+            try await setAllocation(isEnded: true, context)
         }
 
         Endpoint(
@@ -43,7 +51,7 @@ struct AllocationController: Controller {
             access: .member(.people, scopes: [.manage]),
             response: .json(AllocationJSON.self)
         ) { _, context in
-            AllocationJSON(try await allocations.setAllocation(context.id("allocation"), isEnded: false, by: context))
+            try await setAllocation(isEnded: false, context)
         }
 
         Endpoint(
@@ -52,7 +60,7 @@ struct AllocationController: Controller {
             access: .member(.people, scopes: [.read]),
             response: .json([SkilledMemberJSON].self, under: "members")
         ) { _, context in
-            try await allocations.members(of: context.project).map(SkilledMemberJSON.init)
+            try await store.labeling.skilledMembers(of: context.project).map(SkilledMemberJSON.init)
         }
 
         Endpoint(
@@ -62,8 +70,15 @@ struct AllocationController: Controller {
             body: .json(SkillsInput.self),
             response: .noContent
         ) { _, context, input in
-            try await allocations.setSkills(input.skills, of: context.id("user"), by: context)
+            try await store.labeling.setSkills(
+                Skill.names(input.skills), of: context.id("user"), in: context.project, by: context.user.id, at: .now)
         }
+    }
+
+    private func setAllocation(isEnded: Bool, _ context: MemberContext) async throws -> AllocationJSON {
+        try await AllocationJSON(
+            store.labeling.setAllocation(
+                context.id("allocation"), isEnded: isEnded, in: context.project, by: context.user.id, at: .now))
     }
 }
 

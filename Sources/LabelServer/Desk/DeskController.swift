@@ -7,7 +7,9 @@ import QuorumCore
 /// What is left for a person to do, their recent answers, and answers that do not count.
 struct DeskController: Controller {
     let tag = APITag.labeling
-    let desk: DeskService
+    let store: LabelStore
+
+    private static let maxRemarkLength = 2_000
 
     /// The caller's time zone, in minutes east of UTC.
     private let utcOffset = QueryParameter.integer("utc_offset", in: -720...840, default: 0)
@@ -20,7 +22,16 @@ struct DeskController: Controller {
             access: .user(scopes: [.read, .annotate]),
             response: .json([PendingWorkJSON].self, under: "projects")
         ) { _, context in
-            try await desk.pendingWork(of: context).map(PendingWorkJSON.init)
+            var work: [PendingWorkJSON] = []
+            let projects = ProjectService(store: store)
+            for (project, role) in try await projects.projects(
+                of: context.user, tokenProject: context.principal.tokenProject)
+            {
+                let pending = try await store.labeling.pendingWork(
+                    of: context.user.id, in: project.id, as: role, at: .now)
+                work.append(PendingWorkJSON(pending))
+            }
+            return work
         }
 
         Endpoint(
@@ -30,7 +41,13 @@ struct DeskController: Controller {
             query: [utcOffset, limit],
             response: .json(DeskJSON.self)
         ) { request, context in
-            let history = try await desk.history(of: context, utcOffset: request[utcOffset], limit: request[limit])
+            let now = Timestamp.now
+            let sinceMidnight =
+                try (now.milliseconds + Int64(request[utcOffset]) * 60_000) % LocalDays.millisecondsPerDay
+            let history = try await store.labeling.deskHistory(
+                of: context.user.id, in: context.project,
+                countingSince: Timestamp(milliseconds: now.milliseconds - sinceMidnight), limit: request[limit], at: now
+            )
             return DeskJSON(history, of: context.user.id)
         }
 
@@ -41,8 +58,14 @@ struct DeskController: Controller {
             body: .json(ReturnDraft.self),
             response: .json(AnswerRecordJSON.Return.self, status: .created)
         ) { _, context, draft in
-            let returned = try await desk.returnAnswer(context.id("annotation"), remark: draft.remark, by: context)
-            return AnswerRecordJSON.Return(returned, names: try await desk.userNames())
+            let remark = FieldRules.trimmed(
+                try FieldRules.text(draft.remark, field: "remark", maxLength: Self.maxRemarkLength))
+            guard !remark.isEmpty else {
+                throw DomainError.invalid("remark", "The remark is empty; tell the author what to change.")
+            }
+            let returned = try await store.labeling.returnAnswer(
+                context.id("annotation"), in: context.project, remark: remark, by: context.user.id, at: .now)
+            return AnswerRecordJSON.Return(returned, names: try await store.accounts.userNames())
         }
 
         Endpoint(
@@ -51,7 +74,8 @@ struct DeskController: Controller {
             access: .member(.label, scopes: [.annotate]),
             response: .noContent
         ) { _, context in
-            try await desk.closeReturn(context.id("remark"), by: context)
+            try await store.labeling.closeReturn(
+                context.id("remark"), in: context.project, by: context.user.id, at: .now)
         }
 
         Endpoint(
@@ -60,8 +84,9 @@ struct DeskController: Controller {
             access: .member(.results, via: .task, scopes: [.read]),
             response: .json(AnswerRecordJSON.self)
         ) { _, context in
-            let (answers, returns) = try await desk.answerRecord(of: context.id("task"), for: context)
-            return AnswerRecordJSON(answers, returns: returns, names: try await desk.userNames())
+            let (answers, returns) = try await store.review.answerRecord(
+                of: context.id("task"), for: context.user.viewer)
+            return AnswerRecordJSON(answers, returns: returns, names: try await store.accounts.userNames())
         }
     }
 }

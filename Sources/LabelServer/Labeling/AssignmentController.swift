@@ -7,7 +7,11 @@ import QuorumCore
 /// Taking and answering tasks. These endpoints never reveal one annotator's answers to another.
 struct AssignmentController: Controller {
     let tag = APITag.labeling
-    let labeling: LabelingService
+    let labeling: LabelingStore
+    /// How long an annotator keeps a task without a heartbeat.
+    let lease: Duration
+
+    private static let maxAnswerLength = 100_000
 
     /// How many tasks to lease. A client that takes several can prefetch them and work offline.
     private let take = QueryParameter.integer("take", in: 1...ServeOptions.maxTasks, default: 1)
@@ -21,7 +25,9 @@ struct AssignmentController: Controller {
             response: .jsonOrNoContent(ServedJSON.self)
         ) { request, context in
             let count = try request[take]
-            return ServedJSON(try await labeling.take(count, in: context.project, for: context.user), requested: count)
+            let served = try await labeling.serve(
+                project: context.project, to: context.user.id, ServeOptions(lease: lease, taskCount: count), at: .now)
+            return ServedJSON(served, requested: count)
         }
 
         Endpoint(
@@ -31,10 +37,15 @@ struct AssignmentController: Controller {
             body: .json(AnswerInput.self),
             response: .json(SubmissionJSON.self, status: .created)
         ) { _, context, input in
-            let count = input.take ?? 0
+            let (answer, count) = (try validated(input.answer), input.take ?? 0)
+            guard (0...ServeOptions.maxTasks).contains(count) else {
+                throw DomainError.invalid(
+                    "take", "The field \"take\" is \(count); ask for 0 to \(ServeOptions.maxTasks) tasks.")
+            }
             let submission = try await labeling.submit(
-                input.answer.text, isSwapped: input.swapped ?? false, to: context.id("assignment"),
-                task: input.task, by: context.user, taking: count)
+                context.id("assignment"), task: input.task, by: context.user.id, answer: answer,
+                isSwapped: input.swapped ?? false,
+                serving: count == 0 ? nil : ServeOptions(lease: lease, taskCount: count), at: .now)
             return SubmissionJSON(submission, for: context.role, requested: count)
         }
 
@@ -45,9 +56,9 @@ struct AssignmentController: Controller {
             body: .json(CorrectionInput.self),
             response: .json(SubmissionJSON.Annotation.self, under: "annotation")
         ) { _, context, input in
-            let annotation = try await labeling.correct(
-                input.answer.text, isSwapped: input.swapped ?? false, to: context.id("assignment"),
-                task: input.task, by: context.user)
+            let annotation = try await labeling.correctAnswer(
+                to: context.id("assignment"), task: input.task, by: context.user.id, answer: validated(input.answer),
+                isSwapped: input.swapped ?? false, at: .now)
             return SubmissionJSON.Annotation(id: annotation.id)
         }
 
@@ -57,7 +68,7 @@ struct AssignmentController: Controller {
             access: .member(.label, via: .assignment, scopes: [.annotate]),
             response: .noContent
         ) { _, context in
-            try await labeling.withdrawAnswer(to: context.id("assignment"), by: context.user)
+            try await labeling.withdrawAnswer(to: context.id("assignment"), by: context.user.id, lease: lease, at: .now)
         }
 
         Endpoint(
@@ -67,7 +78,8 @@ struct AssignmentController: Controller {
             body: .json(ReleaseInput.self),
             response: .noContent
         ) { _, context, input in
-            try await labeling.releaseLeases(of: context.user, in: context.project, keeping: input.keep)
+            try await labeling.releaseLeases(
+                of: context.user.id, in: context.project, keeping: Set(input.keep), at: .now)
         }
 
         Endpoint(
@@ -76,7 +88,8 @@ struct AssignmentController: Controller {
             access: .member(.label, via: .assignment, scopes: [.annotate]),
             response: .json(AssignmentJSON.self, under: "assignment")
         ) { _, context in
-            AssignmentJSON(try await labeling.renew(context.id("assignment"), by: context.user))
+            AssignmentJSON(
+                try await labeling.renew(context.id("assignment"), by: context.user.id, lease: lease, at: .now))
         }
 
         Endpoint(
@@ -85,7 +98,7 @@ struct AssignmentController: Controller {
             access: .member(.label, via: .assignment, scopes: [.annotate]),
             response: .json(LateSuggestionJSON.self)
         ) { _, context in
-            LateSuggestionJSON(try await labeling.claimSuggestion(for: context.id("assignment"), by: context.user))
+            LateSuggestionJSON(try await labeling.claimSuggestion(for: context.id("assignment"), by: context.user.id))
         }
 
         Endpoint(
@@ -94,8 +107,17 @@ struct AssignmentController: Controller {
             access: .member(.label, via: .assignment, scopes: [.annotate]),
             response: .noContent
         ) { _, context in
-            try await labeling.skip(context.id("assignment"), by: context.user)
+            try await labeling.skip(context.id("assignment"), by: context.user.id, at: .now)
         }
+    }
+
+    private func validated(_ answer: AnswerText) throws -> String {
+        let answer = try FieldRules.text(answer.text, field: "answer", maxLength: Self.maxAnswerLength)
+        guard !FieldRules.trimmed(answer).isEmpty else {
+            throw DomainError.invalid(
+                "answer", "The answer is empty; write one, or skip the task. If nobody speaks, write [silence].")
+        }
+        return answer
     }
 }
 

@@ -1,12 +1,14 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
+import LabelStore
 import MediaStorage
 import QuorumCore
 
 /// Tasks with their answers, and their audio.
 struct TaskController: Controller {
     let tag = APITag.labeling
-    let labeling: LabelingService
+    let store: LabelStore
     let files: MediaServer
 
     private let limit = QueryParameter.limit(max: 500, default: 50)
@@ -20,8 +22,9 @@ struct TaskController: Controller {
             access: .member(.results, via: .task, scopes: [.read]),
             response: .json(TaskJSON.self)
         ) { _, context in
-            let (project, task) = try await labeling.task(context.id("task"), for: context.user)
-            return try await TaskJSON(task, policy: project.policy, names: labeling.userNames())
+            let task = try await store.review.task(context.id("task"), for: context.user.viewer)
+            let project = try await store.projects.project(context.project)
+            return try await TaskJSON(task, policy: project.policy, names: store.accounts.userNames())
         }
 
         Endpoint(
@@ -30,7 +33,7 @@ struct TaskController: Controller {
             access: .member(.see, via: .task, scopes: [.read, .annotate]),
             response: .file("audio/flac")
         ) { request, context in
-            let span = try await labeling.recording(of: context.id("task"), for: context.user, as: context.role)
+            let span = try await recording(context)
             return try await files.response(
                 to: request, context, key: MediaKey.chunk(span.mediaKey), redirectingBrowsers: true)
         }
@@ -41,7 +44,7 @@ struct TaskController: Controller {
             access: .member(.see, via: .task, scopes: [.read, .annotate]),
             response: .file("application/json")
         ) { request, context in
-            let span = try await labeling.recording(of: context.id("task"), for: context.user, as: context.role)
+            let span = try await recording(context)
             return try await files.response(to: request, context, key: MediaKey.chunk(span.peaksKey))
         }
 
@@ -53,10 +56,21 @@ struct TaskController: Controller {
             response: .json(TaskPageJSON.self)
         ) { request, context in
             let limit = try request[limit]
-            let (project, tasks) = try await labeling.tasks(
-                in: context.project, state: request[state], after: request[after], limit: limit, for: context.user)
-            return try await TaskPageJSON(tasks, of: project, limit: limit, names: labeling.userNames())
+            let project = try await store.projects.project(context.project)
+            let tasks = try await store.review.tasks(
+                in: project.id, state: request[state], after: request[after], limit: limit, for: context.user.viewer)
+            return try await TaskPageJSON(tasks, of: project, limit: limit, names: store.accounts.userNames())
         }
+    }
+
+    /// The task's audio, for users who were assigned the task or may see results.
+    private func recording(_ context: MemberContext) async throws -> AudioSpan {
+        let task: TaskID = try context.id("task")
+        try await store.requireAccess(to: task, for: context.user, as: context.role)
+        guard case .audio(let span) = try await store.labeling.chunk(of: task).content else {
+            throw DomainError.notFound("This is a text task; it has no recording.")
+        }
+        return span
     }
 }
 

@@ -1,12 +1,14 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import LabelStore
+import LabelWorker
 import QuorumCore
 
 /// A project's labels and changes to them.
 struct LabelController: Controller {
     let tag = APITag.projects
-    let labels: LabelService
+    let store: LabelStore
 
     var endpoints: [Endpoint] {
         Endpoint(
@@ -15,7 +17,7 @@ struct LabelController: Controller {
             access: .member(.results, scopes: [.read]),
             response: .json(LabelListJSON.self)
         ) { _, context in
-            LabelListJSON(try await labels.usage(in: context.project))
+            LabelListJSON(try await store.projects.labelUsage(in: context.project))
         }
 
         Endpoint(
@@ -25,8 +27,12 @@ struct LabelController: Controller {
             body: .json(LabelChangeDraft.self),
             response: .json(LabelChangeJSON.self)
         ) { _, context, draft in
-            let (preview, progress) = try await labels.change(draft, in: context.project, by: context.user)
-            return LabelChangeJSON(preview, state: progress)
+            let change = try draft.validated()
+            let preview = try await store.projects.preview(change, in: context.project, at: .now)
+            guard draft.confirm ?? false else { return LabelChangeJSON(preview, state: .preview) }
+            try await store.projects.apply(change, in: context.project, by: context.user.id, at: .now)
+            let isDone = try await BatchedWork.relabelings(in: store).advance(context.project)
+            return LabelChangeJSON(preview, state: isDone ? .done : .applying)
         }
     }
 }

@@ -32,7 +32,15 @@ struct LabelListJSON: Codable, Sendable {
 
 /// What a change to the labels touched, or would touch.
 struct LabelChangeJSON: Codable, Sendable {
-    let state: LabelService.ChangeState
+    enum State: String, Codable, CaseIterable, Sendable {
+        /// Nothing was changed.
+        case preview
+        /// The labels have changed, and the server is still rewriting the stored answers.
+        case applying
+        case done
+    }
+
+    let state: State
     let answers: Int
     /// The labels of settled tasks.
     let labels: Int
@@ -45,7 +53,7 @@ struct LabelChangeJSON: Codable, Sendable {
     /// Whether the counts come from a sample of a large project.
     let estimated: Bool
 
-    init(_ preview: LabelChangePreview, state: LabelService.ChangeState) {
+    init(_ preview: LabelChangePreview, state: State) {
         self.state = state
         answers = preview.answers
         labels = preview.labels

@@ -1,12 +1,13 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 import LabelStore
 import QuorumCore
 
 /// Accepting model predictions as labels.
 struct AcceptanceController: Controller {
     let tag = APITag.quality
-    let acceptances: AcceptanceService
+    let store: LabelStore
 
     var endpoints: [Endpoint] {
         Endpoint(
@@ -15,7 +16,7 @@ struct AcceptanceController: Controller {
             access: .member(.results, scopes: [.read]),
             response: .json([AcceptanceJSON].self, under: "acceptances")
         ) { _, context in
-            try await acceptances.acceptances(in: context.project).map(AcceptanceJSON.init)
+            try await store.models.acceptances(in: context.project).map(AcceptanceJSON.init)
         }
 
         Endpoint(
@@ -25,7 +26,8 @@ struct AcceptanceController: Controller {
             body: .json(AcceptanceDraft.self),
             response: .json(AcceptanceJSON.self, status: .created)
         ) { _, context, draft in
-            AcceptanceJSON(try await acceptances.accept(draft, in: context.project, by: context.user))
+            try await AcceptanceJSON(
+                store.models.accept(draft.validated(), in: context.project, by: context.user.id, at: .now))
         }
 
         Endpoint(
@@ -34,7 +36,9 @@ struct AcceptanceController: Controller {
             access: .member(.curate, scopes: [.manage]),
             response: .json(AcceptanceJSON.self)
         ) { _, context in
-            AcceptanceJSON(try await acceptances.undo(context.id("acceptance"), in: context.project, by: context.user))
+            try await AcceptanceJSON(
+                store.models.undoAcceptance(
+                    context.id("acceptance"), in: context.project, by: context.user.id, at: .now))
         }
     }
 }

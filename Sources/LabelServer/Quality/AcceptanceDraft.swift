@@ -1,4 +1,5 @@
 import LabelServices
+import QuorumCore
 
 /// The rule for accepting predictions, before validation.
 struct AcceptanceDraft: Decodable, Sendable, ConstrainedSchema {
@@ -11,4 +12,22 @@ struct AcceptanceDraft: Decodable, Sendable, ConstrainedSchema {
     let checkedShare: Double?
     /// The seed of the spot-check sample.
     let seed: Seed?
+
+    private static let maxNameLength = 200
+    private static let defaultCheckedShare = 0.1
+
+    func validated() throws -> AcceptanceRule {
+        AcceptanceRule(
+            model: try FieldRules.name(model, field: "model", maxLength: Self.maxNameLength),
+            threshold: try Self.validatedFraction(threshold, field: "threshold"),
+            checkedShare: try Self.validatedFraction(checkedShare ?? Self.defaultCheckedShare, field: "checked_share"),
+            seed: seed?.value ?? UInt64.random(in: 0...UInt64(UInt32.max)))
+    }
+
+    private static func validatedFraction(_ value: Double, field: String) throws -> Double {
+        guard (0...1).contains(value) else {
+            throw DomainError.invalid(field, "The \(field) is \(value); give a number from 0 to 1.")
+        }
+        return value
+    }
 }

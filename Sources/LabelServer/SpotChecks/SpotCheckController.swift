@@ -1,11 +1,16 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
+import LabelStore
 import QuorumCore
 
 /// Spot checks of a random sample of settled labels.
 struct SpotCheckController: Controller {
     let tag = APITag.adjudication
-    let checks: SpotCheckService
+    let store: LabelStore
+
+    private static let maxSkippedTasks = 1_000
+    private var leaseEnd: Timestamp { Timestamp.now.advanced(by: .seconds(30 * 60)) }
 
     var endpoints: [Endpoint] {
         Endpoint(
@@ -24,7 +29,10 @@ struct SpotCheckController: Controller {
             body: .json(ShareDraft.self),
             response: .json(SpotCheckResultsJSON.self)
         ) { _, context, draft in
-            try await checks.setShare(draft.share, in: context.project, by: context.user)
+            guard (0...1).contains(draft.share) else {
+                throw DomainError.invalid("share", "The field \"share\" is \(draft.share); use a fraction from 0 to 1.")
+            }
+            try await store.review.setSpotCheckShare(draft.share, in: context.project, by: context.user.id, at: .now)
             return try await results(of: context.project)
         }
 
@@ -35,9 +43,15 @@ struct SpotCheckController: Controller {
             body: .json(LeaseDraft.self),
             response: .json([LeasedSpotCheckJSON].self, under: "checks")
         ) { _, context, draft in
-            let (project, leased) = try await checks.lease(
-                in: context.project, to: context.user, skipping: draft.skip ?? [])
-            let names = try await checks.userNames()
+            let skipped = draft.skip ?? []
+            guard skipped.count <= Self.maxSkippedTasks else {
+                throw DomainError.invalid(
+                    "skip", "There are \(skipped.count) tasks to skip; list at most \(Self.maxSkippedTasks).")
+            }
+            let leased = try await store.review.leaseSpotChecks(
+                in: context.project, to: context.user.id, skipping: Set(skipped), until: leaseEnd, at: .now)
+            let project = try await store.projects.project(context.project)
+            let names = try await store.accounts.userNames()
             return try leased.map { try LeasedSpotCheckJSON($0, of: project, names: names) }
         }
 
@@ -48,8 +62,12 @@ struct SpotCheckController: Controller {
             body: .json(SpotCheckDraft.self),
             response: .json(SpotCheckJSON.self, status: .created)
         ) { _, context, draft in
-            let check = try await checks.record(draft, of: context.id("task"), by: context.user)
-            return SpotCheckJSON(check, names: try await checks.userNames())
+            let correction = try draft.correction.map {
+                try AdjudicationService.validatedCorrection($0.label, errors: $0.errors, note: $0.note)
+            }
+            let check = try await store.review.recordSpotCheck(
+                of: context.id("task"), seeing: draft.label.text, correction: correction, by: context.user.id, at: .now)
+            return SpotCheckJSON(check, names: try await store.accounts.userNames())
         }
 
         Endpoint(
@@ -58,13 +76,14 @@ struct SpotCheckController: Controller {
             access: .member(.adjudicate, via: .task, scopes: [.annotate]),
             response: .json(SpotCheckResultsJSON.self)
         ) { _, context in
-            try await checks.undo(checkOf: context.id("task"), by: context.user)
+            try await store.review.undoSpotCheck(
+                of: context.id("task"), by: context.user.id, leasingUntil: leaseEnd, at: .now)
             return try await results(of: context.project)
         }
     }
 
     private func results(of project: ProjectID) async throws -> SpotCheckResultsJSON {
-        try await SpotCheckResultsJSON(checks.results(of: project), names: checks.userNames())
+        try await SpotCheckResultsJSON(store.review.spotCheckResults(of: project), names: store.accounts.userNames())
     }
 }
 
@@ -76,4 +95,19 @@ private struct ShareDraft: Decodable, Sendable {
 private struct LeaseDraft: Decodable, Sendable {
     /// Tasks to leave to other reviewers.
     let skip: [TaskID]?
+}
+
+/// A reviewer's finding, before validation.
+private struct SpotCheckDraft: Decodable, Sendable {
+    struct Correction: Decodable, Sendable {
+        let label: AnswerText
+        /// The project's error categories that apply.
+        let errors: [String]?
+        let note: String?
+    }
+
+    /// The label that the reviewer saw. The request fails if the task has another one by now.
+    let label: AnswerText
+    /// Omitted if the label is right.
+    let correction: Correction?
 }

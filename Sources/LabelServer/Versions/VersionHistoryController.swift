@@ -7,7 +7,7 @@ import QuorumCore
 /// Tags of dataset versions, and the differences between versions.
 struct VersionHistoryController: Controller {
     let tag = APITag.versions
-    let service: VersionHistoryService
+    let store: LabelStore
 
     private let base = QueryParameter.string("base")
     private let limit = QueryParameter.integer("limit", in: 0...1000, default: 10)
@@ -19,7 +19,7 @@ struct VersionHistoryController: Controller {
             access: .member(.results, scopes: [.read]),
             response: .json(VersionJSON.self)
         ) { _, context in
-            let history = try await service.history(of: context.project)
+            let history = try await store.versions.versionHistory(of: context.project)
             return VersionJSON(try history.version(named: context.pathParameter("version")), in: history)
         }
 
@@ -30,10 +30,14 @@ struct VersionHistoryController: Controller {
             query: [base, limit],
             response: .json(VersionDiffJSON.self)
         ) { request, context in
-            let diff = try await service.diff(
-                from: request[base], to: context.pathParameter("version"), in: context.project,
-                maxExamples: request[limit], for: context.user)
-            return VersionDiffJSON(diff)
+            let history = try await store.versions.versionHistory(of: context.project)
+            let version = try history.version(named: context.pathParameter("version"))
+            guard let base = try request[base].map({ try history.version(named: $0) }) ?? history.parent(of: version)
+            else {
+                throw DomainError.invalid("base", "\(version.name) has no parent; name a version to compare it with.")
+            }
+            return try await VersionDiffJSON(
+                store.versions.diff(from: base, to: version, maxExamples: request[limit], for: context.user.viewer))
         }
 
         Endpoint(
@@ -43,10 +47,10 @@ struct VersionHistoryController: Controller {
             body: .json(TagInput.self),
             response: .json(VersionJSON.self)
         ) { _, context, input in
-            let version = try await service.addTag(
-                input.tag, to: context.pathParameter("version"), in: context.project, moving: input.move ?? false,
-                by: context.user)
-            return VersionJSON(version, in: try await service.history(of: context.project))
+            let version = try await store.versions.version(named: context.pathParameter("version"), of: context.project)
+            try await store.versions.addTag(
+                input.tag, to: version, moving: input.move ?? false, by: context.user.id, at: .now)
+            return VersionJSON(version, in: try await store.versions.versionHistory(of: context.project))
         }
 
         Endpoint(
@@ -55,7 +59,8 @@ struct VersionHistoryController: Controller {
             access: .member(.curate, scopes: [.manage]),
             response: .noContent
         ) { _, context in
-            try await service.removeTag(context.pathParameter("tag"), in: context.project, by: context.user)
+            try await store.versions.removeTag(
+                context.pathParameter("tag"), in: context.project, by: context.user.id, at: .now)
         }
     }
 }

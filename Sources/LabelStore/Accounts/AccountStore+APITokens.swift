@@ -20,7 +20,7 @@ extension AccountStore {
             ).decode()
             let restriction = project.map { ", project \($0)" } ?? ""
             let owner = actor == nil ? ", for user \(user)" : ""
-            try db.audit("token.made", "token \(id)", detail: scopeNames + restriction + owner, by: actor, at: at)
+            db.audit("token.made", "token \(id)", detail: scopeNames + restriction + owner, by: actor, at: at)
             return APIToken(
                 id: id, name: name, scopes: scopes, project: project, createdAt: at, expiresAt: expiresAt)
         }
@@ -49,7 +49,7 @@ extension AccountStore {
             }
             let (createdAt, expiresAt) = try row.decode(Timestamp.self, Timestamp.self)
             try db.recordRevocations([Revocation(.token, id, createdAt: createdAt)], until: expiresAt, at: at)
-            try db.audit("token.revoked", "token \(id)", by: actor, at: at)
+            db.audit("token.revoked", "token \(id)", by: actor, at: at)
         }
     }
 }

@@ -80,7 +80,7 @@ extension AccountStore.Transaction {
         guard let row else { return nil }
         let (id, createdAt) = try row.decode(UserID.self, Timestamp.self)
         let user = User(id: id, name: name, role: role, createdAt: createdAt)
-        try audit("user.claimed", "user \(user.id)", detail: role.rawValue, by: admin, at: at)
+        audit("user.claimed", "user \(user.id)", detail: role.rawValue, by: admin, at: at)
         return user
     }
 
@@ -98,7 +98,7 @@ extension AccountStore.Transaction {
             RETURNING id
             """, name, key, passwordHash, role.rawValue, at
         ).decode()
-        try audit("user.created", "user \(id)", detail: role.rawValue, by: actor ?? id, at: at)
+        audit("user.created", "user \(id)", detail: role.rawValue, by: actor ?? id, at: at)
         return User(id: id, name: name, role: role, createdAt: at)
     }
 }

@@ -46,7 +46,7 @@ extension AccountStore {
                     .conflict,
                     "You have no password, so this is your only way to log in; connect another identity first.")
             }
-            try db.audit("identity.disconnected", "user \(user)", detail: "identity \(identity)", by: user, at: at)
+            db.audit("identity.disconnected", "user \(user)", detail: "identity \(identity)", by: user, at: at)
         }
     }
 
@@ -113,7 +113,7 @@ extension AccountStore.Transaction {
             "INSERT INTO identity (account, issuer, subject, connected_at) VALUES ($1, $2, $3, $4) RETURNING id",
             user, identity.issuer, identity.subject, at
         ).decode()
-        try audit("identity.connected", "user \(user)", detail: "identity \(id)", by: user, at: at)
+        audit("identity.connected", "user \(user)", detail: "identity \(id)", by: user, at: at)
     }
 
     /// Returns `name` if it is available, otherwise the first available of "name 2", "name 3" and so on.

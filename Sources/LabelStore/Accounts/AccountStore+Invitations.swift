@@ -28,7 +28,7 @@ extension AccountStore {
                 VALUES ($1, $2, $3, $4, $5, $6, $7) RETURNING id
                 """, tokenHash, project, role.rawValue, actor, at, expiresAt, invitee
             ).decode()
-            try db.audit("invitation.made", "project \(project)", detail: "invitation \(id) \(role)", by: actor, at: at)
+            db.audit("invitation.made", "project \(project)", detail: "invitation \(id) \(role)", by: actor, at: at)
             return Invitation(
                 id: id, project: project, role: role, createdBy: actor, createdAt: at, expiresAt: expiresAt)
         }
@@ -72,7 +72,7 @@ extension AccountStore {
                 throw StoreError(.forbidden, "Only an owner may revoke an invitation with the role \(role).")
             }
             try db.remove(id, at: at)
-            try db.audit("invitation.revoked", "project \(project)", detail: "invitation \(id)", by: actor, at: at)
+            db.audit("invitation.revoked", "project \(project)", detail: "invitation \(id)", by: actor, at: at)
         }
     }
 
@@ -129,7 +129,7 @@ extension AccountStore.Transaction {
     /// Adds a new member and logs the invitation, so that the inviter can be traced.
     func join(_ user: UserID, by invitation: Invitation, at: Timestamp) throws(StoreError) {
         try addMember(user, to: invitation.project, as: invitation.role, by: user, at: at)
-        try audit(
+        audit(
             "invitation.accepted", "project \(invitation.project)", detail: "invitation \(invitation.id)", by: user,
             at: at)
     }

@@ -71,7 +71,7 @@ extension AccountStore {
             try db.recordRevocations(
                 [Revocation(.role, user, createdAt: member.since, details: ["\(project)", role.rawValue])], at: at)
             if !role.may(.label) { try db.endReservations(of: user, in: project, at: at) }
-            try db.audit("member.changed", "project \(project)", detail: "user \(user) \(role)", by: actor, at: at)
+            db.audit("member.changed", "project \(project)", detail: "user \(user) \(role)", by: actor, at: at)
             if !role.may(.people) { try db.revokeInvitations(by: user, to: project, actor: actor, at: at) }
         }
     }
@@ -88,7 +88,7 @@ extension AccountStore {
             ).decode(Timestamp.self)
             try db.recordRevocations([Revocation(.member, user, createdAt: since, details: ["\(project)"])], at: at)
             try db.endReservations(of: user, in: project, at: at)
-            try db.audit("member.removed", "project \(project)", detail: "user \(user)", by: actor, at: at)
+            db.audit("member.removed", "project \(project)", detail: "user \(user)", by: actor, at: at)
             try db.revokeInvitations(by: user, to: project, actor: actor, at: at)
         }
     }
@@ -103,7 +103,7 @@ extension AccessChanging {
         try run(
             "INSERT INTO membership (account, project, role, since) VALUES ($1, $2, $3, $4)", user, project,
             role.rawValue, at)
-        try audit("member.added", "project \(project)", detail: "user \(user) \(role)", by: actor, at: at)
+        audit("member.added", "project \(project)", detail: "user \(user) \(role)", by: actor, at: at)
     }
 }
 
@@ -116,7 +116,7 @@ extension AccountStore.Transaction {
         for row in try all("SELECT id FROM invitation WHERE project = $1 AND created_by = $2", project, user) {
             let id: InvitationID = try row.decode()
             try remove(id, at: at)
-            try audit("invitation.revoked", "project \(project)", detail: "invitation \(id)", by: actor, at: at)
+            audit("invitation.revoked", "project \(project)", detail: "invitation \(id)", by: actor, at: at)
         }
     }
 }

@@ -33,7 +33,7 @@ extension AccountStore {
             try db.run("DELETE FROM session WHERE account = $1 AND token_hash <> $2", user, session)
             try db.run("DELETE FROM reset_link WHERE account = $1", user)
             try db.recordRevocations([db.revocation(.password, of: user)], at: at)
-            try db.audit("user.password_changed", "user \(user)", by: user, at: at)
+            db.audit("user.password_changed", "user \(user)", by: user, at: at)
         }
     }
 }

@@ -41,7 +41,7 @@ extension AccountStore {
             }
             try db.run("DELETE FROM login_failure")
             try db.recordRevocations([db.revocation(keepsAccess ? .password : .access, of: user)], at: at)
-            try db.audit(
+            db.audit(
                 "user.password_reset", "user \(user)", detail: keepsAccess ? "" : credentials.auditDetail, by: nil,
                 at: at)
             return credentials
@@ -80,7 +80,7 @@ extension AccountStore {
             try db.requireAdmin(besides: user)
             try db.revokeAccess(of: user)
             try db.recordRevocations([db.revocation(.access, of: user)], at: at)
-            try db.audit("user.disabled", "user \(user)", by: nil, at: at)
+            db.audit("user.disabled", "user \(user)", by: nil, at: at)
         }
     }
 }

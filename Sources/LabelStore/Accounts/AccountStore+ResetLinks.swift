@@ -22,7 +22,7 @@ extension AccountStore {
                 VALUES ($1, $2, $3, $4, $5)
                 ON CONFLICT (account) DO UPDATE SET token_hash = $2, created_by = $3, created_at = $4, expires_at = $5
                 """, user, tokenHash, actor, at, expiresAt)
-            try db.audit("user.reset_link_made", "user \(user)", by: actor, at: at)
+            db.audit("user.reset_link_made", "user \(user)", by: actor, at: at)
             return ResetLink(user: account, createdBy: actor, expiresAt: expiresAt)
         }
     }
@@ -49,7 +49,7 @@ extension AccountStore {
             let revoked = try db.credentials(of: user, at: at).auditDetail
             try db.deleteCredentials(of: user)
             try db.recordRevocations([db.revocation(.access, of: user)], at: at)
-            try db.audit("user.password_reset", "user \(user)", detail: revoked, by: link.createdBy, at: at)
+            db.audit("user.password_reset", "user \(user)", detail: revoked, by: link.createdBy, at: at)
             return link.user
         }
     }

@@ -21,7 +21,7 @@ extension AccountStore {
             try db.run(
                 "INSERT INTO session (token_hash, account, created_at, expires_at) VALUES ($1, $2, $3, $4)",
                 tokenHash, user, at, expiresAt)
-            try db.audit("session.opened", "user \(user)", by: user, at: at)
+            db.audit("session.opened", "user \(user)", by: user, at: at)
         }
     }
 
@@ -35,7 +35,7 @@ extension AccountStore {
             let (createdAt, expiresAt) = try row.decode(Timestamp.self, Timestamp.self)
             // Logging out does not wait for the revocation log; the entry is published later.
             try db.recordRevocations([Revocation(.session, user, createdAt: createdAt)], until: expiresAt, at: at)
-            try db.audit("session.closed", "user \(user)", by: user, at: at)
+            db.audit("session.closed", "user \(user)", by: user, at: at)
         }
     }
 
@@ -52,7 +52,7 @@ extension AccountStore {
     ///   there.
     package func recordFailedLogin(of user: UserID?, at: Timestamp) async throws(StoreError) {
         try await write { (db) throws(StoreError) in
-            try db.audit("session.refused", user.map { "user \($0)" } ?? "unknown name", by: nil, at: at)
+            db.audit("session.refused", user.map { "user \($0)" } ?? "unknown name", by: nil, at: at)
         }
     }
 }

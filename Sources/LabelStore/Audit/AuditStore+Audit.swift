@@ -60,40 +60,33 @@ struct AuditEntry {
     let subject: String
     let detail: String
     let actor: UserID?
-
-    init(_ action: String, _ subject: String, detail: String = "", by actor: UserID?) {
-        self.action = action
-        self.subject = subject
-        self.detail = detail
-        self.actor = actor
-    }
+    let at: Timestamp
 }
 
 extension AuditLogging {
-    /// Appends an event to the audit log, in the same transaction as the change that it describes.
+    /// Adds an event to the audit log, in the same transaction as the change that it describes.
     ///
-    /// This locks the head of the log until the transaction ends, so call it last.
-    func audit(
-        _ action: String, _ subject: String, detail: String = "", by actor: UserID?, at: Timestamp
-    ) throws(StoreError) {
-        try audit([AuditEntry(action, subject, detail: detail, by: actor)], at: at)
+    /// Events are appended when the transaction ends, so that the head of the log is the last row that it locks.
+    func audit(_ action: String, _ subject: String, detail: String = "", by actor: UserID?, at: Timestamp) {
+        open.auditEntries.append(AuditEntry(action: action, subject: subject, detail: detail, actor: actor, at: at))
     }
+}
 
-    /// Appends events to the audit log in order.
-    func audit(_ entries: [AuditEntry], at: Timestamp) throws(StoreError) {
+extension Connection {
+    func appendToAuditLog(_ entries: [AuditEntry]) throws(StoreError) {
         guard !entries.isEmpty else { return }
         let head = try one("SELECT sequence, hash FROM audit_head WHERE one = 1 \(dialect.forUpdate)")
         var (sequence, hash) = try head.decode(Int64.self, String.self)
         for entry in entries {
             sequence += 1
             hash = AuditEvent.hash(
-                after: hash, sequence: sequence, at: at, actor: entry.actor, action: entry.action,
+                after: hash, sequence: sequence, at: entry.at, actor: entry.actor, action: entry.action,
                 subject: entry.subject, detail: entry.detail)
             try run(
                 """
                 INSERT INTO audit_event (sequence, at, actor, action, subject, detail, hash)
                 VALUES ($1, $2, $3, $4, $5, $6, $7)
-                """, sequence, at, entry.actor, entry.action, entry.subject, entry.detail, hash)
+                """, sequence, entry.at, entry.actor, entry.action, entry.subject, entry.detail, hash)
         }
         try run("UPDATE audit_head SET sequence = $1, hash = $2 WHERE one = 1", sequence, hash)
     }

@@ -1,6 +1,6 @@
 /// Reading and verifying the audit log.
 package struct AuditStore: Store {
-    struct Transaction: AuditLogging { let connection: any Connection }
+    struct Transaction: AuditLogging { let open: OpenTransaction }
 
     let database: StoreDatabase
 }

@@ -14,9 +14,7 @@ extension Store {
         Task {
             let result: Result<Value, StoreError>
             do throws(StoreError) {
-                result = .success(
-                    try await database.engine.write { (db) throws(StoreError) in try body(Transaction(connection: db)) }
-                )
+                result = .success(try await writeUnmarked(body))
             } catch {
                 result = .failure(error)
             }

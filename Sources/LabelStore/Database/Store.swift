@@ -27,7 +27,7 @@ extension Store {
         let span = span(operation)
         defer { span?.end() }
         do throws(StoreError) {
-            return try await database.engine.read { (db) throws(StoreError) in try body(Transaction(connection: db)) }
+            return try await database.engine.read { (db) throws(StoreError) in try Transaction.run(on: db, body) }
         } catch {
             span?.setStatus(SpanStatus(code: .error))
             throw error
@@ -45,14 +45,22 @@ extension Store {
         defer { span?.end() }
         do throws(StoreError) {
             let request = IdempotentRequest.current
-            return try await database.engine.write { (db) throws(StoreError) in
+            return try await writeUnmarked { (db) throws(StoreError) in
                 if let request { try db.markApplied(request) }
-                return try body(Transaction(connection: db))
+                return try body(db)
             }
         } catch {
             span?.setStatus(SpanStatus(code: .error))
             throw error
         }
+    }
+
+    /// Runs `body` in a write transaction that neither marks the current request as applied nor is traced.
+    @discardableResult
+    func writeUnmarked<Value: Sendable>(
+        _ body: @escaping @Sendable (Transaction) throws(StoreError) -> Value
+    ) async throws(StoreError) -> Value {
+        try await database.engine.write { (db) throws(StoreError) in try Transaction.run(on: db, body) }
     }
 
     /// Starts a span for a transaction. Returns nil outside a trace, for example when a worker polls for jobs.

@@ -1,26 +1,45 @@
+/// A transaction that has not ended yet.
+final class OpenTransaction {
+    fileprivate let connection: any Connection
+    /// What to append to the audit log at its end.
+    var auditEntries: [AuditEntry] = []
+
+    fileprivate init(_ connection: any Connection) { self.connection = connection }
+}
+
 /// A transaction as one store sees it: SQL, the store's own helpers, and the shared ones that it adopts.
 protocol StoreTransaction: Connection, SendableMetatype {
-    var connection: any Connection { get }
+    var open: OpenTransaction { get }
 
-    init(connection: any Connection)
+    init(open: OpenTransaction)
 }
 
 extension StoreTransaction {
-    var dialect: Dialect { connection.dialect }
+    /// Runs `body` on a connection that is in a transaction, and then appends its audit events.
+    static func run<Value>(
+        on connection: any Connection, _ body: (Self) throws(StoreError) -> Value
+    ) throws(StoreError) -> Value {
+        let open = OpenTransaction(connection)
+        let value = try body(Self(open: open))
+        try connection.appendToAuditLog(open.auditEntries)
+        return value
+    }
+
+    var dialect: Dialect { open.connection.dialect }
 
     func query(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [Row] {
-        try connection.query(sql, arguments)
+        try open.connection.query(sql, arguments)
     }
 
     func queryOnce(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [Row] {
-        try connection.queryOnce(sql, arguments)
+        try open.connection.queryOnce(sql, arguments)
     }
 
     func execute(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> Int {
-        try connection.execute(sql, arguments)
+        try open.connection.execute(sql, arguments)
     }
 
     func insert(_ rows: [[SQLValue]], into table: String, _ columns: [String]) throws(StoreError) {
-        try connection.insert(rows, into: table, columns)
+        try open.connection.insert(rows, into: table, columns)
     }
 }

@@ -94,7 +94,7 @@ extension ErasureStore.Transaction {
     func record(_ step: DeletionStep, of id: ProjectID, by actor: UserID?, at: Timestamp) throws(StoreError) {
         let createdAt: Timestamp = try one("SELECT created_at FROM project WHERE id = $1", id).decode()
         try recordRevocations([Revocation(.project, id, createdAt: createdAt, details: [step.rawValue])], at: at)
-        try audit("project.\(step.rawValue)", "project \(id)", by: actor, at: at)
+        audit("project.\(step.rawValue)", "project \(id)", by: actor, at: at)
     }
 
     /// Repeats a step on a database that was restored from a backup. A repeated deletion gets a new grace period.

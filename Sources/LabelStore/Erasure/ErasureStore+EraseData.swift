@@ -138,7 +138,7 @@ extension ErasureStore.Transaction {
         let revocations = try revocations(of: subject, in: project, erasure: id)
         try removeMarkedTasks(of: id, at: at)
         try removeSources(of: subject, in: project, erasure: id, at: at)
-        try audit(
+        audit(
             "data.erased", "project \(project)",
             detail:
                 "erasure \(id) \(kind): \(counts.sources) sources \(counts.chunks) chunks \(counts.answers) answers "
@@ -337,7 +337,7 @@ extension JobEnding {
         for event in events {
             try run("UPDATE audit_event SET detail = $2 WHERE sequence = $1", event.sequence, AuditEvent.erasedDetail)
         }
-        try audit(
+        audit(
             AuditEvent.sourceErasure, "source \(source)", detail: events.map(\.erasureEntry).joined(separator: " "),
             by: nil, at: at)
     }

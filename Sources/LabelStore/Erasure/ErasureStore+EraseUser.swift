@@ -43,8 +43,7 @@ extension ErasureStore {
 
 extension ErasureStore.Transaction {
     func erase(_ user: UserID, at: Timestamp) throws(StoreError) -> UserErasure {
-        var changes: [AuditEntry] = []
-        try detach(user, events: &changes, at: at)
+        try detach(user, at: at)
         try run("DELETE FROM flag_comment WHERE author = $1", user)
         try run("UPDATE answer_return SET remark = '' WHERE annotator = $1 OR reviewer = $1", user)
         // The control character keeps the new `name_key` apart from real user names.
@@ -57,21 +56,21 @@ extension ErasureStore.Transaction {
         for event in events {
             try run("UPDATE audit_event SET detail = $2 WHERE sequence = $1", event.sequence, AuditEvent.erasedDetail)
         }
-        let erasure = AuditEntry(
-            AuditEvent.userErased, "user \(user)", detail: events.map(\.erasureEntry).joined(separator: " "), by: nil)
-        try audit(changes + [erasure], at: at)
+        audit(
+            AuditEvent.userErased, "user \(user)", detail: events.map(\.erasureEntry).joined(separator: " "), by: nil,
+            at: at)
         return UserErasure(user: user, events: events.count, answers: try answerCount(of: user))
     }
 
     /// Releases the user's leases and deletes their credentials, preferences, memberships and idempotency keys.
     fileprivate func detach(
-        _ user: UserID, events: inout [AuditEntry], at: Timestamp
+        _ user: UserID, at: Timestamp
     ) throws(StoreError) {
         for row in try all("SELECT id FROM assignment WHERE annotator = $1 AND state = 'live'", user) {
             let locked = try lockAssignment(row.decode(), of: user)
             guard locked.state == .live else { continue }
             try set(locked.assignment.id, to: .expired)
-            try releaseLease(locked.task, requeues: true, events: &events, at: at)
+            try releaseLease(locked.task, requeues: true, at: at)
         }
         try deleteCredentials(of: user)
         try run("DELETE FROM preference WHERE account = $1", user)

@@ -143,7 +143,7 @@ extension ErasureStore.Transaction {
                 try recordExportLosses(where: "c.source = $1 AND c.text IS NULL", sourceID)
                 try run("UPDATE source SET media_erased_at = $2 WHERE id = $1", sourceID, at)
             }
-            try audit(
+            audit(
                 "source.expired", "source \(sourceID)", detail: "\(entry.scope.rawValue) erasure \(id)", by: nil,
                 at: at
             )

@@ -1,7 +1,7 @@
 /// Erasing users, data and projects, and the revocation log that repeats this after a restore.
 package struct ErasureStore: Store {
     struct Transaction: AccessChanging, ExportTracing, JobEnding, Leasing, RevocationRecording {
-        let connection: any Connection
+        let open: OpenTransaction
     }
 
     let database: StoreDatabase

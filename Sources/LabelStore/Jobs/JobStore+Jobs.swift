@@ -28,10 +28,10 @@ extension JobStore {
                 VALUES ($1, $2, $3, $4, $5, $6, 'queued', $7) RETURNING id
                 """, project, kind.rawValue, version, format, name, options, at
             ).decode()
-            try db.audit(
+            db.audit(
                 "job.queued", "job \(id)", detail: [kind.rawValue, name ?? ""].joined(separator: " "), by: admin, at: at
             )
-            if let reason { try db.audit("export.accepted", "job \(id)", detail: reason, by: admin, at: at) }
+            if let reason { db.audit("export.accepted", "job \(id)", detail: reason, by: admin, at: at) }
             return try db.job(id)
         }
     }
@@ -57,7 +57,7 @@ extension JobStore {
                     .conflict, "Job \(id) has already ended (\(job.state.rawValue)); there is nothing to cancel.")
             }
             try db.endJob(id, as: .cancelled, because: "It was cancelled.", at: at)
-            try db.audit("job.cancelled", "job \(id)", by: actor, at: at)
+            db.audit("job.cancelled", "job \(id)", by: actor, at: at)
             return try db.job(id)
         }
     }

@@ -1,6 +1,6 @@
 /// The queue of background jobs.
 package struct JobStore: Store {
-    struct Transaction: JobEnding, ProjectReading { let connection: any Connection }
+    struct Transaction: JobEnding, ProjectReading { let open: OpenTransaction }
 
     let database: StoreDatabase
 }

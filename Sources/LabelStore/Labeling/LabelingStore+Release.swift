@@ -19,14 +19,12 @@ extension LabelingStore {
             let released = held.filter { !kept.contains($0.key) && returned[$0.value] == nil }
             // Lock order: all tasks come before the turn counter.
             _ = try db.lockTasks(Array(released.values))
-            var events: [AuditEntry] = []
             for id in released.keys.sorted() {
                 let locked = try db.lockAssignment(id, of: annotator)
                 guard locked.state == .live else { continue }
                 try db.run("UPDATE assignment SET state = 'expired', released = 1 WHERE id = $1", id)
-                try db.releaseLease(locked.task, requeues: true, events: &events, at: at)
+                try db.releaseLease(locked.task, requeues: true, at: at)
             }
-            try db.audit(events, at: at)
         }
     }
 }

@@ -30,12 +30,10 @@ extension LabelingStore {
             let (served, expiredCount) = try await write { (db) throws(StoreError) in
                 let lockedAnnotator = try db.lockAnnotator(annotator, in: project)
                 try lockedAnnotator.requireAtWork()
-                var events: [AuditEntry] = []
-                let expiredCount = try db.expireLeases(in: project, events: &events, at: at)
+                let expiredCount = try db.expireLeases(in: project, at: at)
                 // Requeuing an expired task locks the counter that orders the queue (`nextTurn`). Tasks must be locked
                 // before that counter, so waiting for one now could deadlock.
-                let served = try db.serve(lockedAnnotator, options, waits: expiredCount == 0, events: &events, at: at)
-                try db.audit(events, at: at)
+                let served = try db.serve(lockedAnnotator, options, waits: expiredCount == 0, at: at)
                 return (served, expiredCount)
             }
             // If leases were released but nothing was served, try again.
@@ -74,9 +72,8 @@ extension LabelingStore {
             case .skipped: return
             case .live, .expired:
                 try db.set(id, to: .skipped)
-                var events = [AuditEntry("task.skipped", "task \(locked.task.id)", by: annotator)]
-                if locked.state == .live { try db.releaseLease(locked.task, events: &events, at: at) }
-                try db.audit(events, at: at)
+                db.audit("task.skipped", "task \(locked.task.id)", by: annotator, at: at)
+                if locked.state == .live { try db.releaseLease(locked.task, at: at) }
             }
         }
     }
@@ -124,13 +121,13 @@ extension Leasing {
     ///
     /// - Parameter requeues: Whether the previous holder may be offered the task again.
     func releaseLease(
-        _ task: LockedTask, requeues: Bool = false, events: inout [AuditEntry], at: Timestamp
+        _ task: LockedTask, requeues: Bool = false, at: Timestamp
     ) throws(StoreError) {
         guard !task.isGold else { return }
         guard task.answers + task.leases < task.maxAnswers else {
             // The answer limit may have been raised only to cover this lease, so decide the task again.
             try endLease(of: task.id)
-            try decide([task], in: project(task.project), events: &events, at: at)
+            try decide([task], in: project(task.project), at: at)
             return
         }
         var counters = task.counters
@@ -142,7 +139,7 @@ extension Leasing {
     ///
     /// - Returns: The number of released leases.
     func expireLeases(
-        in project: ProjectID, events: inout [AuditEntry], at: Timestamp
+        in project: ProjectID, at: Timestamp
     ) throws(StoreError) -> Int {
         var freed: [TaskID] = []
         for row in try all(
@@ -159,7 +156,7 @@ extension Leasing {
         // Lock order: all tasks come before the turn counter. Read each task again because it may appear twice.
         for id in freed {
             guard let task = try lockTask(id, dialect.forUpdate) else { continue }
-            try releaseLease(task, requeues: true, events: &events, at: at)
+            try releaseLease(task, requeues: true, at: at)
         }
         return freed.count
     }

@@ -28,23 +28,21 @@ extension LabelingStore {
                 try db.rejectRepeat(ofReturned: answer, to: locked)
                 try db.recordSides(isSwapped: isSwapped, of: id, in: project)
             }
-            var events: [AuditEntry] = []
             let (annotation, state) =
                 try locked.state == .answered
                 ? db.replay(answer, to: locked)
-                : db.add(answer, to: locked, in: project, submittedAt: at, events: &events, at: at)
+                : db.add(answer, to: locked, in: project, submittedAt: at, at: at)
             var served: [ServedTask] = []
             // A wrong answer to a gold task may have paused the annotator.
             if locked.task.isGold { lockedAnnotator = try db.lockAnnotator(annotator, ofAssignment: id) }
             if let serving {
                 if db.dialect.hasSingleWriter {
-                    _ = try db.expireLeases(in: locked.task.project, events: &events, at: at)
+                    _ = try db.expireLeases(in: locked.task.project, at: at)
                 }
-                served = try db.serve(lockedAnnotator, serving, waits: false, events: &events, at: at)
+                served = try db.serve(lockedAnnotator, serving, waits: false, at: at)
             }
             let givesFeedback = locked.task.isGold && project.gold.givesFeedback
             if givesFeedback { try db.recordViewing(ofGold: annotation) }
-            try db.audit(events, at: at)
             return Submission(
                 annotation: annotation, taskState: state, served: served,
                 feedback: try givesFeedback ? db.feedback(on: annotation.id) : nil)
@@ -99,21 +97,19 @@ extension LabelingStore.Transaction {
 
     /// Stores an answer in canonical form, and decides the task or grades the answer. Its author must be eligible.
     func add(
-        _ answer: String, to locked: LockedAssignment, in project: Project, submittedAt: Timestamp,
-        events: inout [AuditEntry], at: Timestamp
+        _ answer: String, to locked: LockedAssignment, in project: Project, submittedAt: Timestamp, at: Timestamp
     ) throws(StoreError) -> (Annotation, TaskState) {
         try run(
             "UPDATE assignment SET state = 'answered', expires_at = $2 WHERE id = $1", locked.assignment.id, submittedAt
         )
         let annotation = try insert(answer, to: locked, in: project, at: submittedAt)
-        events.append(
-            AuditEntry(
-                "annotation.submitted", "annotation \(annotation.id)", detail: "task \(annotation.task)",
-                by: annotation.annotator))
+        audit(
+            "annotation.submitted", "annotation \(annotation.id)", detail: "task \(annotation.task)",
+            by: annotation.annotator, at: at)
         guard locked.task.isGold else {
-            return (annotation, try decide(locked, in: project, with: annotation, events: &events, at: at))
+            return (annotation, try decide(locked, in: project, with: annotation, at: at))
         }
-        try grade(annotation, in: project, events: &events, at: at)
+        try grade(annotation, in: project, at: at)
         // Report a gold task as open, so that it looks like any other.
         return (annotation, .open)
     }
@@ -138,13 +134,13 @@ extension LabelingStore.Transaction {
 
     /// Counts an answer that was just added, and decides the task.
     private func decide(
-        _ locked: LockedAssignment, in project: Project, with annotation: Annotation, events: inout [AuditEntry],
+        _ locked: LockedAssignment, in project: Project, with annotation: Annotation,
         at: Timestamp
     ) throws(StoreError) -> TaskState {
         let task = locked.task
         guard task.state == .open else {
             if locked.state == .live { try endLease(of: task.id) }
-            return try decide([task], in: project, events: &events, at: at)[task.id] ?? task.state
+            return try decide([task], in: project, at: at)[task.id] ?? task.state
         }
         // Fast path: the task was open before this answer, so only its answers need to be read.
         var history = TaskHistory()
@@ -162,7 +158,7 @@ extension LabelingStore.Transaction {
         try set(task, to: counters)
         try insertLabel(verdict.label, of: task.id, at: at)
         if verdict.state != .open {
-            events.append(AuditEntry("task.\(verdict.state.rawValue)", "task \(task.id)", by: nil))
+            audit("task.\(verdict.state.rawValue)", "task \(task.id)", by: nil, at: at)
             try enqueueWebhookEvent(verdict.state, of: task.id, in: project.id, at: at)
         }
         return verdict.state

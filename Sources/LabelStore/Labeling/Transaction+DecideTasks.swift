@@ -20,7 +20,7 @@ extension TaskDeciding {
     @discardableResult
     func decide(
         _ tasks: some Sequence<LockedTask>, in project: Project, by actor: UserID? = nil, detail: String = "",
-        events: inout [AuditEntry], at: Timestamp
+        isAudited: Bool = true, at: Timestamp
     ) throws(StoreError) -> [TaskID: TaskState] {
         let previousStates = Dictionary(tasks.map { ($0.id, $0.state) }, uniquingKeysWith: { first, _ in first })
         let ids = previousStates.keys.sorted()
@@ -34,7 +34,7 @@ extension TaskDeciding {
                 let state = try decide(task, by: record, in: project, at: at)
                 states[id] = state
                 guard state != previousStates[id], !task.isGold else { continue }
-                events.append(AuditEntry("task.\(state.rawValue)", "task \(id)", detail: detail, by: actor))
+                if isAudited { audit("task.\(state.rawValue)", "task \(id)", detail: detail, by: actor, at: at) }
                 try enqueueWebhookEvent(state, of: id, in: project.id, at: at)
             }
         }

@@ -5,11 +5,11 @@ extension LabelingStore.Transaction {
     ///
     /// - Parameter waits: Whether to wait for a locked task if no other is available.
     func serve(
-        _ annotator: LockedAnnotator, _ options: ServeOptions, waits: Bool, events: inout [AuditEntry], at: Timestamp
+        _ annotator: LockedAnnotator, _ options: ServeOptions, waits: Bool, at: Timestamp
     ) throws(StoreError) -> [ServedTask] {
         guard annotator.obstacle == nil else { return [] }
         let expiresAt = at.advanced(by: options.lease)
-        var held = try heldAssignments(of: annotator, until: expiresAt, events: &events, at: at)
+        var held = try heldAssignments(of: annotator, until: expiresAt, at: at)
         var released = try reclaimReleasedTasks(of: annotator, at: at)[...]
         let limit = try fairShare(of: annotator, holding: held.count, requested: options.taskCount)
         for slot in 0..<limit where held.count < limit {
@@ -42,7 +42,7 @@ extension LabelingStore.Transaction {
     /// Extends and returns the annotator's assignments: those that came back to them, then the others, oldest first.
     /// Those that they can no longer answer are released.
     private func heldAssignments(
-        of annotator: LockedAnnotator, until expiresAt: Timestamp, events: inout [AuditEntry], at: Timestamp
+        of annotator: LockedAnnotator, until expiresAt: Timestamp, at: Timestamp
     ) throws(StoreError) -> [(assignment: Assignment, slot: Int?)] {
         // `place` is the lease slot. Gold tasks are stored as settled but can always be answered.
         let rows = try all(
@@ -62,7 +62,7 @@ extension LabelingStore.Transaction {
                 let locked = try lockAssignment(id, of: annotator.id)
                 guard locked.state == .live else { continue }
                 try set(locked.assignment.id, to: .expired)
-                try releaseLease(locked.task, requeues: true, events: &events, at: at)
+                try releaseLease(locked.task, requeues: true, at: at)
             }
         }
         return held

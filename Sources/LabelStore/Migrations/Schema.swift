@@ -2,7 +2,9 @@
 ///
 /// Never change a released migration. Append a new one and regenerate that file as its header describes.
 enum Schema {
-    private typealias Migration = @Sendable (any Connection) throws(StoreError) -> Void
+    private struct Migration {
+        let run: @Sendable (any Connection) throws(StoreError) -> Void
+    }
 
     private static let migrations: [Migration] = [
         sql(v1FirstTables), sql(v2Dispatch), sql(v3Adjudication), sql(v4WordQuorum), sql(v5Access), sql(v6Kinds),
@@ -13,12 +15,14 @@ enum Schema {
         sql(v27Revocations), sql(v28Lineage), sql(v29ExportJobs), sql(v30Flags), sql(v31Inputs), sql(v32Cuts),
         sql(v33Tallies), sql(v34Allocations), sql(v35Desk), sql(v36ResetLinks), sql(v37TaskSearch),
         sql(v38Corrections), sql(v39SpotChecks), sql(v40Lifecycle), sql(v41LabelChanges), sql(v42Models),
-        sql(v43Retraining), sql(v44Holdout), v45NumberMarks, sql(v46ServedReturns),
+        sql(v43Retraining), sql(v44Holdout),
+        Migration { (db) throws(StoreError) in try v45NumberMarks(db) },
+        sql(v46ServedReturns),
     ]
 
     /// A migration that only runs statements.
     private static func sql(_ statements: @escaping @Sendable (Dialect) -> [String]) -> Migration {
-        { (db) throws(StoreError) in
+        Migration { (db) throws(StoreError) in
             for statement in statements(db.dialect) { try db.run(statement) }
         }
     }
@@ -46,7 +50,7 @@ enum Schema {
         if let lock = db.dialect.lockSchema { _ = try db.all(lock) }
         try db.run("CREATE TABLE IF NOT EXISTS schema_version (version \(db.dialect.integer) NOT NULL)")
         for (index, migration) in migrations.enumerated().dropFirst(try supportedVersion(db)) {
-            try migration(db)
+            try migration.run(db)
             try db.run("INSERT INTO schema_version (version) VALUES ($1)", index + 1)
         }
     }

@@ -36,7 +36,7 @@ extension ModelStore {
                 VALUES ($1, 'queued', 0, 0, $2, $3) RETURNING id
                 """, project, maxTasks, at
             ).decode()
-            try db.audit("model.started", "project \(project)", detail: "run \(id)", by: manager, at: at)
+            db.audit("model.started", "project \(project)", detail: "run \(id)", by: manager, at: at)
             return try db.modelRun(id, in: project)
         }
     }
@@ -57,7 +57,7 @@ extension ModelStore {
             guard changed == 1 else {
                 throw StoreError(.conflict, "The run has already ended; there is nothing to cancel.")
             }
-            try db.audit("model.cancelled", "project \(project)", detail: "run \(id)", by: manager, at: at)
+            db.audit("model.cancelled", "project \(project)", detail: "run \(id)", by: manager, at: at)
             return run
         }
     }

@@ -33,7 +33,7 @@ extension ModelStore {
                 try db.run("UPDATE project SET holdout = 0.1 WHERE id = $1 AND holdout = 0", project)
             }
             let settings = model.settings
-            try db.audit(
+            db.audit(
                 previous == nil ? "model.connected" : "model.changed", "project \(project)",
                 detail: "\(settings.api.rawValue) \(settings.predictionName()) at \(settings.url.withoutUserInfo)",
                 by: manager, at: at)
@@ -50,7 +50,7 @@ extension ModelStore {
                 UPDATE model_run SET \(ModelRun.cancellation)
                 WHERE project = $1 AND state IN ('queued', 'running')
                 """, project, at)
-            try db.audit("model.disconnected", "project \(project)", by: manager, at: at)
+            db.audit("model.disconnected", "project \(project)", by: manager, at: at)
         }
     }
 }

@@ -33,7 +33,7 @@ extension ProjectStore {
             try db.lockProject(project)
             if let earlier = try db.archivalTime(of: project) { return earlier }
             try db.run("UPDATE project SET archived_at = $2 WHERE id = $1", project, at)
-            try db.audit("project.archived", "project \(project)", by: manager, at: at)
+            db.audit("project.archived", "project \(project)", by: manager, at: at)
             return at
         }
         try await endLeases(in: project, at: at)
@@ -45,7 +45,7 @@ extension ProjectStore {
             try db.lockProject(project)
             guard try db.archivalTime(of: project) != nil else { return }
             try db.run("UPDATE project SET archived_at = NULL WHERE id = $1", project)
-            try db.audit("project.unarchived", "project \(project)", by: manager, at: at)
+            db.audit("project.unarchived", "project \(project)", by: manager, at: at)
         }
     }
 }
@@ -59,9 +59,7 @@ extension Store where Transaction: Leasing {
         var released: Int
         repeat {
             released = try await write { (db) throws(StoreError) in
-                var events: [AuditEntry] = []
-                let released = try db.expireLeases(in: project, events: &events, at: at)
-                try db.audit(events, at: at)
+                let released = try db.expireLeases(in: project, at: at)
                 return released
             }
         } while released > 0

@@ -48,7 +48,7 @@ extension ProjectStore {
                 """, id, copy)
             if options.contains(.members) { try db.copyMembers(of: id, to: copy, by: admin, at: at) }
             if options.contains(.data) { try db.copySources(of: id, to: copy, at: at) }
-            try db.audit("project.copied", "project \(copy)", detail: "from project \(id)", by: admin, at: at)
+            db.audit("project.copied", "project \(copy)", detail: "from project \(id)", by: admin, at: at)
             return try db.project(copy)
         }
     }

@@ -22,10 +22,8 @@ extension ProjectStore {
             guard after != before else { return before }
             try db.checkEdit(from: before, to: after)
             try db.write(after, over: before)
-            var events: [AuditEntry] = []
-            try db.apply(after, after: before, events: &events, at: at)
-            try db.audit(
-                [AuditEntry("project.changed", "project \(after.id)", detail: detail, by: manager)] + events, at: at)
+            db.audit("project.changed", "project \(after.id)", detail: detail, by: manager, at: at)
+            try db.apply(after, after: before, at: at)
             return try db.project(after.id)
         }
     }
@@ -89,7 +87,7 @@ extension ProjectStore.Transaction {
 
     /// Applies changed settings to the tasks. All tasks are locked before the turn counter (see `nextTurn`).
     fileprivate func apply(
-        _ new: Project, after old: Project, events: inout [AuditEntry], at: Timestamp
+        _ new: Project, after old: Project, at: Timestamp
     ) throws(StoreError) {
         let quorumChanged = new.policy != old.policy
         let needsDeciding = quorumChanged || new.adjudication.experts != old.adjudication.experts
@@ -100,7 +98,7 @@ extension ProjectStore.Transaction {
         let undecided = try lockUndecidedTasks(of: new.id)
         let unrestricted = ownUploadsChanged ? try updateUploaderExclusions(new) : []
         if needsDeciding {
-            try decide(undecided.values, in: new, events: &events, at: at)
+            try decide(undecided.values, in: new, at: at)
         } else {
             for task in undecided.values.sorted(by: { $0.id < $1.id }) where unrestricted.contains(task.id) {
                 try set(task, to: task.counters, requeues: true)

@@ -58,7 +58,7 @@ extension ProjectStore.Transaction {
         try addMember(admin, to: id, as: .owner, by: admin, at: at)
         try setErrorKinds(new.adjudication.errorKinds, of: id)
         try setLabels(new.labels, of: id)
-        try audit(
+        audit(
             "project.created", "project \(id)", detail: "\(new.kind.rawValue) \(new.policy) \(new.name)", by: admin,
             at: at)
         return id

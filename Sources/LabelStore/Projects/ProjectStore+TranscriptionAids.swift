@@ -23,7 +23,7 @@ extension ProjectStore {
                 """,
                 project, after.tags.joined(separator: "\n"), after.speakerTags.joined(separator: "\n"),
                 after.glossary.joined(separator: "\n"), after.suggestsSettledWords)
-            try db.audit("project.transcription_aids_changed", "project \(project)", by: user, at: at)
+            db.audit("project.transcription_aids_changed", "project \(project)", by: user, at: at)
         }
     }
 

@@ -1,6 +1,6 @@
 /// Projects with their settings and labels, and archiving and copying them.
 package struct ProjectStore: Store {
-    struct Transaction: AccessChanging, JobEnding, Leasing, PredictionWriting { let connection: any Connection }
+    struct Transaction: AccessChanging, JobEnding, Leasing, PredictionWriting { let open: OpenTransaction }
 
     let database: StoreDatabase
 }

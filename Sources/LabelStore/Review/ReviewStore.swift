@@ -3,10 +3,10 @@
 /// Only this store loads a task's answers or label for a person, and only in a transaction that names its `Viewer`.
 package struct ReviewStore: Store {
     struct Transaction: ChunkContextReading, Leasing {
-        let connection: any Connection
+        let open: OpenTransaction
         private(set) var viewing: Viewing?
 
-        init(connection: any Connection) { self.connection = connection }
+        init(open: OpenTransaction) { self.open = open }
 
         func showing(_ viewing: Viewing) -> Self {
             var transaction = self

@@ -82,8 +82,7 @@ extension ReviewStore {
         }
         guard let project = unrecorded.values.first else { return }
         // This bypasses the request's idempotency key, which a refused request must leave unused.
-        try await database.engine.write { (connection) throws(StoreError) in
-            let db = Transaction(connection: connection)
+        try await writeUnmarked { (db) throws(StoreError) in
             // Wait for any submission in progress.
             _ = try db.lockAnnotator(viewer.id, in: project)
             _ = try db.query(unrecorded.keys.sorted(), after: [viewer.id]) {
@@ -116,7 +115,6 @@ extension ReviewStore {
 extension ReviewStore.Transaction {
     /// Releases the user's leases on tasks whose answers they have seen.
     fileprivate func releaseRevealedTasks(of reader: UserID, in project: ProjectID, at: Timestamp) throws(StoreError) {
-        var events: [AuditEntry] = []
         for row in try all(
             """
             SELECT a.id FROM assignment a JOIN task t ON t.id = a.task
@@ -126,8 +124,7 @@ extension ReviewStore.Transaction {
             let locked = try lockAssignment(row.decode(), of: reader)
             guard locked.state == .live else { continue }
             try set(locked.assignment.id, to: .skipped)
-            try releaseLease(locked.task, events: &events, at: at)
+            try releaseLease(locked.task, at: at)
         }
-        try audit(events, at: at)
     }
 }

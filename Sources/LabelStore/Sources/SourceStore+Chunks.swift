@@ -36,7 +36,7 @@ extension SourceStore {
             }
             try db.allocateNewTasks(of: source, ordinals: 0...chunks.count, in: project.id, at: at)
             try db.queuePredictions(of: source, ordinals: 0...chunks.count, in: project.id, at: at)
-            try db.audit("source.chunked", "source \(source)", detail: "\(chunks.count) chunks", by: nil, at: at)
+            db.audit("source.chunked", "source \(source)", detail: "\(chunks.count) chunks", by: nil, at: at)
             return tasks
         }
     }
@@ -48,7 +48,7 @@ extension JobEnding {
         let changed = try run(
             "UPDATE source SET state = 'failed', failure = $2 WHERE id = $1 AND state <> 'ready'", source, reason)
         guard changed == 1 else { return }
-        try audit("source.failed", "source \(source)", detail: reason, by: nil, at: at)
+        audit("source.failed", "source \(source)", detail: reason, by: nil, at: at)
     }
 }
 

@@ -40,7 +40,7 @@ extension SourceStore {
                 INSERT INTO media_location (id, name) VALUES (1, $1)
                 ON CONFLICT (id) DO UPDATE SET name = excluded.name
                 """, name)
-            try db.audit("storage.moved", "service", by: nil, at: at)
+            db.audit("storage.moved", "service", by: nil, at: at)
         }
     }
 

@@ -67,7 +67,7 @@ extension SourceStore {
     /// Records the deletion of orphaned files in the audit log.
     package func recordOrphanSweep(files: Int, at now: Timestamp) async throws(StoreError) {
         try await write { (db) throws(StoreError) in
-            try db.audit("storage.swept", "service", detail: "\(files) files", by: nil, at: now)
+            db.audit("storage.swept", "service", detail: "\(files) files", by: nil, at: now)
         }
     }
 }

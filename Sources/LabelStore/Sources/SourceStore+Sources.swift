@@ -50,7 +50,7 @@ extension SourceStore {
             try db.run("DELETE FROM upload WHERE source = $1", id)
             try db.run("DELETE FROM source WHERE id = $1", id)
             try db.redactFailures(of: id, at: at)
-            try db.audit("source.removed", "source \(id)", by: admin, at: at)
+            db.audit("source.removed", "source \(id)", by: admin, at: at)
         }
     }
 
@@ -100,7 +100,7 @@ extension SourceStore.Transaction {
         try run(
             "INSERT INTO job (project, kind, source, state, created_at) VALUES ($1, 'chunk', $2, 'queued', $3)",
             new.project, id, at)
-        try audit("source.added", "source \(id)", detail: new.sha256, by: uploader, at: at)
+        audit("source.added", "source \(id)", detail: new.sha256, by: uploader, at: at)
         return id
     }
 

@@ -106,13 +106,13 @@ extension SourceStore.Transaction {
     ) throws(StoreError) {
         if after.quota != before.quota {
             let quota = after.quota.map { "\($0)" } ?? "none"
-            try audit("storage.quota", "project \(project)", detail: quota, by: user, at: at)
+            audit("storage.quota", "project \(project)", detail: quota, by: user, at: at)
         }
         var withNewQuota = before
         withNewQuota.quota = after.quota
         guard after != withNewQuota else { return }
         let types = after.types.isEmpty ? "any" : after.types.joined(separator: " ")
-        try audit(
+        audit(
             "storage.rules", "project \(project)",
             detail: "types \(types) consent \(after.needsConsent) licence \(after.needsLicence) \(after.retention)",
             by: user, at: at)

@@ -2,7 +2,7 @@
 package struct SourceStore: Store {
     struct Transaction: ChunkContextReading, JobEnding, Leasing, PredictionWriting, RevocationRecording,
         TaskReserving
-    { let connection: any Connection }
+    { let open: OpenTransaction }
 
     let database: StoreDatabase
 }

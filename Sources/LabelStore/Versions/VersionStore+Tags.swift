@@ -23,7 +23,7 @@ extension VersionStore {
                 ON CONFLICT (project, name) DO UPDATE SET version = excluded.version
                 """, version.project, tag, version.id)
             let origin = previous.map { " moved from \($0.name)" } ?? ""
-            try db.audit(
+            db.audit(
                 "version.tagged", "version \(version.id)", detail: "\(version.name) \(tag)\(origin)", by: actor, at: at)
         }
     }
@@ -39,7 +39,7 @@ extension VersionStore {
                 throw StoreError(.notFound, "The project has no tag \"\(tag)\".")
             }
             try db.run("DELETE FROM version_tag WHERE project = $1 AND name = $2", project, tag)
-            try db.audit(
+            db.audit(
                 "version.untagged", "version \(version.id)", detail: "\(version.name) \(tag)", by: actor, at: at)
             return version
         }

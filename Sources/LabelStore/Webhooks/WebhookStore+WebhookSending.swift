@@ -210,7 +210,7 @@ extension WebhookStore.Transaction {
         try run("UPDATE webhook SET disabled_at = $2, disabled_because = $3 WHERE id = $1", webhook, at, reason)
         try run("DELETE FROM webhook_outbox WHERE webhook = $1", webhook)
         try run("UPDATE webhook_delivery SET state = 'failed' WHERE webhook = $1 AND state = 'pending'", webhook)
-        try audit(
+        audit(
             "webhook.disabled", "project \(project)", detail: "webhook \(webhook)", by: nil, at: at)
     }
 }

@@ -12,7 +12,7 @@ extension WebhookStore {
                 INSERT INTO webhook (project, url, events, secret, created_at) VALUES ($1, $2, $3, $4, $5) RETURNING id
                 """, project, url, " \(names) ", secret, at
             ).decode()
-            try db.audit("webhook.made", "project \(project)", detail: "webhook \(id) \(names)", by: manager, at: at)
+            db.audit("webhook.made", "project \(project)", detail: "webhook \(id) \(names)", by: manager, at: at)
             return try db.webhook(id, in: project)
         }
     }
@@ -32,7 +32,7 @@ extension WebhookStore {
         try await write { (db) throws(StoreError) in
             _ = try db.webhook(id, in: project)
             try db.run("DELETE FROM webhook WHERE id = $1", id)
-            try db.audit("webhook.removed", "project \(project)", detail: "webhook \(id)", by: manager, at: at)
+            db.audit("webhook.removed", "project \(project)", detail: "webhook \(id)", by: manager, at: at)
         }
     }
 
@@ -61,7 +61,7 @@ extension WebhookStore {
                     "UPDATE webhook SET url = $2, events = $3, failing_since = NULL WHERE id = $1", id, url,
                     " \(events.names) ")
                 let detail = "webhook \(id) \(events.names)\(url == before.url ? "" : " elsewhere")"
-                try db.audit("webhook.changed", "project \(project)", detail: detail, by: manager, at: at)
+                db.audit("webhook.changed", "project \(project)", detail: detail, by: manager, at: at)
             }
             if isActive != before.isActive { try db.set(before, isActive: isActive, by: manager, at: at) }
             return try db.webhook(id, in: project)
@@ -78,7 +78,7 @@ extension WebhookStore {
             try db.requireActive(id, in: project)
             let data = WebhookEventData().with("webhook", id.value).json
             let delivery = try db.insertDelivery(.test, data: data, occurredAt: at, in: project, to: id, at: at)
-            try db.audit("webhook.tested", "project \(project)", detail: "webhook \(id)", by: manager, at: at)
+            db.audit("webhook.tested", "project \(project)", detail: "webhook \(id)", by: manager, at: at)
             return try db.delivery(delivery)
         }
     }
@@ -113,7 +113,7 @@ extension WebhookStore {
                 UPDATE webhook_delivery SET state = 'pending', attempts = 0, due_at = $3 WHERE id = $1 AND webhook = $2
                 """, delivery, id, at)
             guard changed == 1 else { throw StoreError(.notFound, "The webhook has no delivery \(delivery).") }
-            try db.audit(
+            db.audit(
                 "webhook.redelivered", "project \(project)", detail: "delivery \(delivery)", by: manager, at: at)
             return try db.delivery(delivery)
         }
@@ -148,7 +148,7 @@ extension WebhookStore.Transaction {
             UPDATE webhook SET paused_at = $2, disabled_at = NULL, disabled_because = NULL, failing_since = NULL
             WHERE id = $1
             """, webhook.id, pausedAt)
-        try audit(
+        audit(
             isActive ? "webhook.resumed" : "webhook.paused", "project \(webhook.project)",
             detail: "webhook \(webhook.id)", by: manager, at: at)
     }

@@ -86,6 +86,16 @@ def test_a_held_task_is_lost_with_a_required_skill_but_not_to_an_allocation(crew
     assert project.uncounted(second) == [("dog", "late")]
 
 
+def test_a_second_required_skill_takes_over_when_the_first_ends(crew):
+    project = crew.texts(1)
+    first = project.call("lead", "POST", "/allocations", ONLY_WITH_SKILL)
+    project.call("lead", "POST", "/allocations", ONLY_WITH_SKILL | {"skill": "law"})
+    project.call("lead", "PUT", f"/allocations/{first['id']}/end")
+    project.call("lead", "PUT", f"/members/{crew.ids['bob']}/skills", {"skills": ["law"]})
+    assert project.take("ann") is None
+    assert project.take("bob") is not None
+
+
 def test_new_tasks_that_their_people_may_not_answer_go_to_others(crew):
     project = crew.texts(2, columns=PREDICTED)
     project.call("lead", "POST", "/allocations", {"people": [crew.ids["rae"]]})

@@ -40,7 +40,7 @@ extension ErasureStore {
             }
             guard hasNewEntries else { return nil }
             if try db.run("DELETE FROM session") > 0 { applied.add(.session) }
-            try db.audit("revocations.applied", "service", detail: "\(applied)", by: nil, at: at)
+            db.audit("revocations.applied", "service", detail: "\(applied)", by: nil, at: at)
             return applied
         }
         if applied != nil { await database.engine.truncateLog() }
@@ -136,9 +136,7 @@ extension ErasureStore.Transaction {
             WHERE c.source = $1 AND t.state <> 'settled' AND t.discarded = 0
             """, source.id
         ).decodeAll()
-        var events: [AuditEntry] = []
-        try decide(lockTasks(tasks).values, in: project(source.project), events: &events, at: at)
-        try audit(events, at: at)
+        try decide(lockTasks(tasks).values, in: project(source.project), at: at)
     }
 }
 

@@ -37,7 +37,7 @@ extension ErasureStore {
             guard !entries.isEmpty else { return }
             for entry in entries {
                 try await revocationLog.add(entry)
-                _ = try await database.engine.write { (db) throws(StoreError) in
+                try await writeUnmarked { (db) throws(StoreError) in
                     try db.run("UPDATE revocation SET listed = 1 WHERE key = $1", entry.key)
                 }
             }

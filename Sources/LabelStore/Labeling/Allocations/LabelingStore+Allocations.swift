@@ -26,7 +26,7 @@ extension LabelingStore {
             let count = try db.reserveTasks(for: db.allocation(id, in: project), in: project, at: at)
             let progress = try db.progress(of: db.allocation(id, in: project))
             // The value stays out of the log, because it may name a speaker.
-            try db.audit(
+            db.audit(
                 "allocation.created", "allocation \(id)", detail: "project \(project): \(count) tasks", by: manager,
                 at: at)
             return progress
@@ -44,13 +44,17 @@ extension LabelingStore {
             if !isEnded { try db.requireRoomForAllocation(in: project, at: at) }
             try db.run("UPDATE allocation SET ended_at = $2 WHERE id = $1", id, isEnded ? at : nil)
             let after = try db.allocation(id, in: project)
-            if after.isRunning(at: at) {
-                try db.reserveTasks(for: after, in: project, at: at)
+            // The tasks of an ended allocation may match another that requires a skill.
+            let takers = try db.runningAllocations(in: project, at: at).filter {
+                isEnded ? $0.terms.isPermanent && before.terms.isPermanent : $0.id == id
+            }
+            for taker in takers {
+                try db.reserveTasks(for: taker, in: project, at: at)
                 // Started tasks keep their turns, so they may have joined the queue behind somebody's cursor.
-                try db.run("DELETE FROM allocation_cursor WHERE allocation = $1", id)
+                try db.run("DELETE FROM allocation_cursor WHERE allocation = $1", taker.id)
             }
             let progress = try db.progress(of: after)
-            try db.audit(isEnded ? "allocation.ended" : "allocation.resumed", "allocation \(id)", by: manager, at: at)
+            db.audit(isEnded ? "allocation.ended" : "allocation.resumed", "allocation \(id)", by: manager, at: at)
             return progress
         }
     }

@@ -43,7 +43,7 @@ extension LabelingStore {
             try db.insert(
                 skills.map { [project.sql, member.sql, $0.sql] }, into: "member_skill", ["project", "account", "skill"])
             // The skills stay out of the log, because languages say something about a person and the log is kept.
-            try db.audit("member.skills_changed", "project \(project)", detail: "user \(member)", by: manager, at: at)
+            db.audit("member.skills_changed", "project \(project)", detail: "user \(member)", by: manager, at: at)
         }
     }
 }

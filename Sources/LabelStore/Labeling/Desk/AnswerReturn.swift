@@ -68,16 +68,14 @@ extension LabelingStore {
             var reopens =
                 try db.isRetractable(annotation, to: locked.task, by: lockedAuthor, at: at) && !locked.task.isGold
             if reopens { reopens = try db.isOpen(locked.task, without: annotation, in: settings) }
-            var events: [AuditEntry] = []
             if reopens {
                 try db.retract(
                     annotation, of: locked, as: .returned, in: settings, by: reviewer,
-                    until: at.advanced(by: AnswerReturn.reservation), events: &events, at: at)
+                    until: at.advanced(by: AnswerReturn.reservation), at: at)
             } else {
                 if locked.task.isGold { try db.recordViewing(ofGold: annotation) }
-                events.append(
-                    AuditEntry(
-                        "annotation.remarked", "annotation \(id)", detail: "task \(locked.task.id)", by: reviewer))
+                db.audit(
+                    "annotation.remarked", "annotation \(id)", detail: "task \(locked.task.id)", by: reviewer, at: at)
             }
             try db.run(
                 """
@@ -90,7 +88,6 @@ extension LabelingStore {
                 VALUES ($1, $2, $3, $4, $5, $6, $7, $8) RETURNING id
                 """, project, annotation.task, author, reviewer, annotation.answer, remark, reopens, at
             ).decode()
-            try db.audit(events, at: at)
             return AnswerReturn(
                 id: returnID, task: annotation.task, annotator: author, reviewer: reviewer, answer: annotation.answer,
                 remark: remark, isReopened: reopens, createdAt: at)

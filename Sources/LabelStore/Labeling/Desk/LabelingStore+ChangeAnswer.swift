@@ -16,11 +16,9 @@ extension LabelingStore {
             guard try db.isChangeable(annotation, to: locked.task, by: author, in: project, at: at) else {
                 throw StoreError.unchangeable
             }
-            var events: [AuditEntry] = []
             try db.retract(
                 annotation, of: locked, as: .withdrawn, in: project, by: annotator, until: at.advanced(by: lease),
-                events: &events, at: at)
-            try db.audit(events, at: at)
+                at: at)
         }
     }
 
@@ -48,13 +46,10 @@ extension LabelingStore {
                 throw StoreError.unchangeable
             }
             try db.recordSides(isSwapped: isSwapped, of: id, in: project)
-            var events: [AuditEntry] = []
             try db.retract(
-                earlier, of: locked, as: .corrected, in: project, by: annotator, until: at, events: &events, at: at)
+                earlier, of: locked, as: .corrected, in: project, by: annotator, until: at, at: at)
             let (annotation, _) = try db.add(
-                answer, to: db.lockAssignment(id, of: annotator), in: project, submittedAt: earlier.submittedAt,
-                events: &events, at: at)
-            try db.audit(events, at: at)
+                answer, to: db.lockAssignment(id, of: annotator), in: project, submittedAt: earlier.submittedAt, at: at)
             return annotation
         }
     }

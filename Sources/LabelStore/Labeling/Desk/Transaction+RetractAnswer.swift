@@ -100,7 +100,7 @@ extension LabelingStore.Transaction {
     /// from an earlier snapshot fails its foreign key and starts again.
     func retract(
         _ annotation: Annotation, of locked: LockedAssignment, as reason: UncountedAnswer.Reason, in project: Project,
-        by actor: UserID, until expiresAt: Timestamp, events: inout [AuditEntry], at: Timestamp
+        by actor: UserID, until expiresAt: Timestamp, at: Timestamp
     ) throws(StoreError) {
         let task = locked.task
         try record(
@@ -114,12 +114,12 @@ extension LabelingStore.Transaction {
         try run(
             "UPDATE assignment SET state = 'live', place = NULL, expires_at = $2 WHERE id = $1", locked.assignment.id,
             expiresAt)
-        events.append(
-            AuditEntry(
-                "annotation.\(reason.rawValue)", "annotation \(annotation.id)", detail: "task \(task.id)", by: actor))
+        audit(
+            "annotation.\(reason.rawValue)", "annotation \(annotation.id)", detail: "task \(task.id)", by: actor, at: at
+        )
         guard !task.isGold else { return }
         try run("UPDATE task SET state = 'open', answers = answers - 1, leases = leases + 1 WHERE id = $1", task.id)
-        let state = try decide([task], in: project, by: actor, events: &events, at: at)[task.id]
+        let state = try decide([task], in: project, by: actor, at: at)[task.id]
         // The other answers alone may give another label.
         if task.state == .settled, state == .settled {
             try enqueueWebhookEvent(.settled, of: task.id, in: project.id, at: at)

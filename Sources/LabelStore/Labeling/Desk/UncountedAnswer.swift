@@ -82,7 +82,7 @@ extension LabelingStore.Transaction {
         try run(
             "DELETE \(late) AND id NOT IN (SELECT id \(late) ORDER BY id DESC LIMIT \(maxLateAnswers))", task.id,
             annotator)
-        try audit([AuditEntry("annotation.late", "task \(task.id)", by: annotator)], at: at)
+        audit("annotation.late", "task \(task.id)", by: annotator, at: at)
     }
 
     func record(_ answer: UncountedAnswer, to task: LockedTask) throws(StoreError) {

@@ -16,7 +16,7 @@ extension LabelingStore {
                 """, project, task, author, reason.rawValue, at
             ).decode()
             if let note { try db.add(note, to: db.flag(id, in: project), isShared: false, by: author, at: at) }
-            try db.audit("task.flagged", "task \(task)", detail: reason.rawValue, by: author, at: at)
+            db.audit("task.flagged", "task \(task)", detail: reason.rawValue, by: author, at: at)
             return try db.flag(id, in: project)
         }
     }
@@ -54,7 +54,7 @@ extension LabelingStore {
             let flag = try db.flag(id, in: project)
             try db.add(text, to: flag, isShared: isShared, by: author, at: at)
             if author == flag.author { try db.run("UPDATE flag SET resolved_at = NULL WHERE id = $1", id) }
-            try db.audit("flag.commented", "flag \(id)", detail: isShared ? "shared" : "", by: author, at: at)
+            db.audit("flag.commented", "flag \(id)", detail: isShared ? "shared" : "", by: author, at: at)
             return try db.flag(id, in: project)
         }
     }
@@ -66,7 +66,7 @@ extension LabelingStore {
             let flag = try db.flag(id, in: project)
             guard isResolved != (flag.resolvedAt != nil) else { return flag }
             try db.run("UPDATE flag SET resolved_at = $2 WHERE id = $1", id, isResolved ? at : nil)
-            try db.audit(isResolved ? "flag.resolved" : "flag.reopened", "flag \(id)", by: expert, at: at)
+            db.audit(isResolved ? "flag.resolved" : "flag.reopened", "flag \(id)", by: expert, at: at)
             return try db.flag(id, in: project)
         }
     }

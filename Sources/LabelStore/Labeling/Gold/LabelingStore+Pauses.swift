@@ -19,10 +19,8 @@ extension LabelingStore {
             guard try !db.isPaused(annotator, in: project) else {
                 throw StoreError(.conflict, "This annotator is already paused.")
             }
-            var events: [AuditEntry] = []
             try db.pause(
-                annotator, in: project, for: .manager, by: manager, events: &events, at: at)
-            try db.audit(events, at: at)
+                annotator, in: project, for: .manager, by: manager, at: at)
         }
     }
 
@@ -42,7 +40,7 @@ extension LabelingStore {
                     annotator)
             else { throw StoreError(.notFound, "This annotator is not paused.") }
             let id: PauseID = try row.decode()
-            var events = [AuditEntry("pause.lifted", "user \(annotator)", detail: "project \(project)", by: manager)]
+            db.audit("pause.lifted", "user \(annotator)", detail: "project \(project)", by: manager, at: at)
             let settings = try db.lockProjectSettings(project)
             let tasks = try db.lockTasks(db.undecidedTasks(of: id))
             // Gold accuracy counts only answers after `last_annotation`, so the annotator starts afresh.
@@ -51,8 +49,7 @@ extension LabelingStore {
                 UPDATE pause SET lifted_at = $2, lifted_by = $3,
                     last_annotation = (SELECT COALESCE(MAX(id), 0) FROM annotation) WHERE id = $1
                 """, id, at, manager)
-            try db.decide(tasks.values, in: settings, events: &events, at: at)
-            try db.audit(events, at: at)
+            try db.decide(tasks.values, in: settings, at: at)
         }
     }
 
@@ -91,8 +88,7 @@ extension LabelingStore.Transaction {
     ///
     /// - Parameter manager: nil for an automatic pause.
     func pause(
-        _ annotator: UserID, in project: ProjectID, for reason: Pause.Reason, by manager: UserID?,
-        events: inout [AuditEntry], at: Timestamp
+        _ annotator: UserID, in project: ProjectID, for reason: Pause.Reason, by manager: UserID?, at: Timestamp
     ) throws(StoreError) {
         let project = try lockProjectSettings(project)
         try run(
@@ -101,8 +97,7 @@ extension LabelingStore.Transaction {
             VALUES ($1, $2, $3, $4, 0)
             """, project.id, annotator, reason.rawValue, at
         )
-        events.append(
-            AuditEntry("annotator.paused", "user \(annotator)", detail: "project \(project.id) \(reason)", by: manager))
+        audit("annotator.paused", "user \(annotator)", detail: "project \(project.id) \(reason)", by: manager, at: at)
         try enqueueWebhookEvent(
             .annotatorPaused, in: project.id,
             WebhookEventData().with("user", annotator.value).with("reason", reason.rawValue), at: at)
@@ -123,7 +118,7 @@ extension LabelingStore.Transaction {
             "UPDATE assignment SET state = 'expired' WHERE project = $1 AND annotator = $2 AND state = 'live'",
             project.id, annotator)
         for task in leased { try endLease(of: task) }
-        try decide(tasks.values, in: project, events: &events, at: at)
+        try decide(tasks.values, in: project, at: at)
     }
 
     /// Returns the unlabeled tasks that have answers set aside by a pause.

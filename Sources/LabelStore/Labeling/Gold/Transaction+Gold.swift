@@ -31,7 +31,7 @@ extension TaskDeciding {
 extension LabelingStore.Transaction {
     /// Grades an answer to a gold task, and pauses the annotator if their accuracy since their last pause is too low.
     func grade(
-        _ annotation: Annotation, in project: Project, events: inout [AuditEntry], at: Timestamp
+        _ annotation: Annotation, in project: Project, at: Timestamp
     ) throws(StoreError) {
         try recordGrade(annotation, in: project)
         guard let minAccuracy = project.gold.minAccuracy else { return }
@@ -43,7 +43,7 @@ extension LabelingStore.Transaction {
             """, project.id, annotation.annotator)
         let (answers, correct) = try row.decode(Int.self, Int.self)
         guard answers >= project.gold.minAnswers, Double(correct) < minAccuracy * Double(answers) else { return }
-        try pause(annotation.annotator, in: project.id, for: .gold, by: nil, events: &events, at: at)
+        try pause(annotation.annotator, in: project.id, for: .gold, by: nil, at: at)
     }
 
     func feedback(on annotation: AnnotationID) throws(StoreError) -> GoldFeedback {

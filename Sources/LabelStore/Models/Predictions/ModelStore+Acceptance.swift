@@ -24,7 +24,7 @@ extension ModelStore {
                 VALUES ($1, $2, $3, $4, $5, $6, $7) RETURNING id
                 """, project, rule.model, rule.threshold, rule.checkedShare, String(rule.seed), manager, at
             ).decode()
-            try db.audit(
+            db.audit(
                 "predictions.accepted", "project \(project)",
                 detail: "acceptance \(id) from \(rule.threshold), \(rule.checkedShare) checked", by: manager, at: at)
             return id
@@ -58,7 +58,7 @@ extension ModelStore {
                     "UPDATE acceptance SET undone_at = $2, undone_by = $3 WHERE id = $1 AND undone_at IS NULL", id, at,
                     manager) == 1
             else { return }
-            try db.audit("predictions.undone", "project \(project)", detail: "acceptance \(id)", by: manager, at: at)
+            db.audit("predictions.undone", "project \(project)", detail: "acceptance \(id)", by: manager, at: at)
         }
         var cursor: TaskID? = TaskID(0)
         while let lastTask = cursor {
@@ -152,12 +152,9 @@ extension ModelStore.Transaction {
             if task.isStarted { started.append(task) } else { fresh.append(task) }
         }
         let project = try self.project(project)
-        var events: [AuditEntry] = []
-        try decide(started, in: project, events: &events, at: at)
+        try decide(started, in: project, at: at)
         // The single `predictions.undone` event covers the tasks that were never assigned.
-        var unloggedEvents: [AuditEntry] = []
-        try decide(fresh, in: project, events: &unloggedEvents, at: at)
-        try audit(events, at: at)
+        try decide(fresh, in: project, isAudited: false, at: at)
         return ids.count == pageSize ? ids.last : nil
     }
 

@@ -36,7 +36,7 @@ extension ModelStore {
         try await write { (db) throws(StoreError) in
             guard try db.lockRetraining(of: project).threshold != threshold else { return }
             try db.run("UPDATE retraining SET threshold = $2 WHERE project = $1", project, threshold)
-            try db.audit(
+            db.audit(
                 "retraining.changed", "project \(project)", detail: "every \(threshold) labels", by: manager, at: at)
         }
     }

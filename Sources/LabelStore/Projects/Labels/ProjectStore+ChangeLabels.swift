@@ -24,7 +24,7 @@ extension ProjectStore {
                     "INSERT INTO relabeling (project, manager, merges) VALUES ($1, $2, $3)", id, manager, change.merges)
             }
             let (action, detail) = change.auditEntry
-            try db.audit(action, "project \(id)", detail: detail, by: manager, at: at)
+            db.audit(action, "project \(id)", detail: detail, by: manager, at: at)
         }
     }
 
@@ -119,7 +119,6 @@ extension ProjectStore.Transaction {
     fileprivate func decideMerged(
         _ tasks: [LockedTask], in project: Project, by manager: UserID, at: Timestamp
     ) throws(StoreError) {
-        var events: [AuditEntry] = []
         let settled = tasks.filter { $0.state == .settled }.map(\.id)
         for outcome in try mergeOutcomes(of: settled, in: project, successors: [:]) {
             guard let label = outcome.label else { continue }
@@ -128,13 +127,12 @@ extension ProjectStore.Transaction {
                 UPDATE consensus SET label = $2, answer_key = $3, support = $4, votes = $5, method = $6 WHERE task = $1
                 """, outcome.task, label.text, label.key, label.support, label.votes, label.method)
             guard label.text != outcome.previousLabel else { continue }
-            events.append(AuditEntry("task.settled", "task \(outcome.task)", detail: "labels merged", by: manager))
+            audit("task.settled", "task \(outcome.task)", detail: "labels merged", by: manager, at: at)
             try enqueueWebhookEvent(.settled, of: outcome.task, in: project.id, at: at)
         }
         for task in tasks where task.isGold { try gradeAnswers(to: task.id, in: project) }
         let undecided = tasks.filter { !$0.isGold && ($0.state == .open || $0.state == .contested) }
-        try decide(undecided, in: project, by: manager, detail: "labels merged", events: &events, at: at)
-        try audit(events, at: at)
+        try decide(undecided, in: project, by: manager, detail: "labels merged", at: at)
     }
 
     fileprivate func relabelGroupActions(in project: Project, _ successors: [String: String]) throws(StoreError) {

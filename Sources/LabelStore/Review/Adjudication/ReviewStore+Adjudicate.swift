@@ -36,12 +36,10 @@ extension ReviewStore {
                     try db.insert(.discard, request, on: task, by: expert, at: at)
                 }
             let adjudication = try db.adjudication(id)
-            var events = [
-                AuditEntry(
-                    "task.adjudicated", "task \(task)", detail: "adjudication \(id) \(adjudication.action)", by: expert)
-            ]
-            let states = try db.decide([locked], in: project, by: expert, events: &events, at: at)
-            try db.audit(events, at: at)
+            db.audit(
+                "task.adjudicated", "task \(task)", detail: "adjudication \(id) \(adjudication.action)", by: expert,
+                at: at)
+            let states = try db.decide([locked], in: project, by: expert, at: at)
             return AdjudicationOutcome(adjudication: adjudication, taskState: states[task] ?? locked.state)
         }
     }

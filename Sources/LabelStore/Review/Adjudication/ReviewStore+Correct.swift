@@ -28,9 +28,7 @@ extension ReviewStore {
     ) async throws(StoreError) -> AdjudicationOutcome {
         try await write(by: expert, at: at) { (db) throws(StoreError) in
             let (locked, label) = try db.lockLabel(of: task, expecting: seen)
-            var events: [AuditEntry] = []
-            let id = try db.correct(label, of: locked, correction, by: expert, events: &events, at: at)
-            try db.audit(events, at: at)
+            let id = try db.correct(label, of: locked, correction, by: expert, at: at)
             return AdjudicationOutcome(adjudication: try db.adjudication(id), taskState: .settled)
         }
     }
@@ -64,8 +62,7 @@ extension ReviewStore.Transaction {
 
     /// Records a correction together with the label that it replaces, and applies it.
     func correct(
-        _ replaced: StoredLabel, of task: LockedTask, _ correction: Correction, by expert: UserID,
-        events: inout [AuditEntry], at: Timestamp
+        _ replaced: StoredLabel, of task: LockedTask, _ correction: Correction, by expert: UserID, at: Timestamp
     ) throws(StoreError) -> AdjudicationID {
         let project = try project(task.project)
         try project.check(correction.errors)
@@ -88,7 +85,7 @@ extension ReviewStore.Transaction {
         let key = AnswerKey.key(for: label, kind: project.kind, normalisation: project.policy.normalisation)
         history.decisions = [.label(label, key: key)]
         try insertLabel(TaskVerdict(history, policy: project.policy, experts: 1).label, of: task.id, at: at)
-        events.append(AuditEntry("task.corrected", "task \(task.id)", detail: "adjudication \(id)", by: expert))
+        audit("task.corrected", "task \(task.id)", detail: "adjudication \(id)", by: expert, at: at)
         try enqueueWebhookEvent(.settled, of: task.id, in: project.id, at: at)
         return id
     }

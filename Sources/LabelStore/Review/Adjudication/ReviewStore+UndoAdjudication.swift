@@ -48,12 +48,9 @@ extension ReviewStore.Transaction {
             if task.state == .settled { try restore(replaced, in: task.project, at: at) }
         }
         try restoreDecisions(withdrawnBy: id)
-        var events = [
-            AuditEntry("adjudication.undone", "adjudication \(id)", detail: "task \(task.id)", by: expert)
-        ]
+        audit("adjudication.undone", "adjudication \(id)", detail: "task \(task.id)", by: expert, at: at)
         let project = try self.project(task.project)
-        let state = try decide([task], in: project, by: expert, events: &events, at: at)[task.id] ?? task.state
-        try audit(events, at: at)
+        let state = try decide([task], in: project, by: expert, at: at)[task.id] ?? task.state
         let undone = try self.adjudication(id)
         // An expert who may still have to decide the task must not learn the other expert's opinion.
         let isBlind = project.adjudication.experts > 1 && undone.expert != expert && state != .settled

@@ -29,7 +29,6 @@ extension ReviewStore {
                 VALUES ($1, $2, $3, $4, $5, $6, $7) RETURNING id
                 """, project, id, expert, request.action.rawValue, label, request.note, at
             ).decode()
-            var events: [AuditEntry] = []
             let change =
                 switch request.operation {
                 case .confirm: try group.confirmed()
@@ -40,16 +39,14 @@ extension ReviewStore {
                     try db.settle(
                         group, with: action, as: label,
                         AdjudicationInput(.write(label), errors: errors, note: request.note),
-                        by: expert, events: &events, at: at)
+                        by: expert, at: at)
                 case .dissolve: try db.dissolve(group)
                 }
             try db.apply(change, by: action)
             let record = try db.groupAction(action, in: project, for: expert)
-            events.append(
-                AuditEntry(
-                    "group.acted", "group \(id)",
-                    detail: "act \(action) \(request.action.rawValue), \(record.taskCount) tasks", by: expert))
-            try db.audit(events, at: at)
+            db.audit(
+                "group.acted", "group \(id)",
+                detail: "act \(action) \(request.action.rawValue), \(record.taskCount) tasks", by: expert, at: at)
             return GroupOutcome(action: record, group: try db.group(id, in: project), newGroup: change.newGroup)
         }
     }

@@ -49,7 +49,7 @@ extension ReviewStore {
                 try db.insert(tasks.map { [$0.sql, id.sql] }, into: "task_group_member", ["task", "task_group"])
                 created.append(id)
             }
-            try db.audit(
+            db.audit(
                 "groups.proposed", "project \(project)", detail: "\(created.count) by \(basis.rawValue)", by: expert,
                 at: at)
             return created

@@ -22,13 +22,12 @@ extension ReviewStore {
                 throw StoreError(
                     .conflict, "Action \(later) came after this one on the same group; undo it first.")
             }
-            let events = try db.undoLabels(of: id, in: project, by: expert, at: at)
+            try db.undoLabels(of: id, in: project, by: expert, at: at)
             for move in change.moves { try db.revert(move) }
             for state in change.states { try db.set(state.group, to: state.before ?? .dissolved) }
             try db.run("UPDATE group_act SET undone_at = $2, undone_by = $3 WHERE id = $1", id, at, expert)
             let action = try db.groupAction(id, in: project, for: expert)
-            try db.audit(
-                events + [AuditEntry("group.undone", "group \(action.group)", detail: "act \(id)", by: expert)], at: at)
+            db.audit("group.undone", "group \(action.group)", detail: "act \(id)", by: expert, at: at)
             return GroupOutcome(action: action, group: try db.group(action.group, in: project), newGroup: nil)
         }
     }
@@ -73,13 +72,13 @@ extension ReviewStore.Transaction {
     /// Undoes the action's adjudications and decides their tasks again.
     fileprivate func undoLabels(
         of action: GroupActionID, in project: ProjectID, by expert: UserID, at: Timestamp
-    ) throws(StoreError) -> [AuditEntry] {
+    ) throws(StoreError) {
         // If a request for more votes withdrew them, undoing that request must no longer restore them.
         try run("UPDATE adjudication SET taken_back_by = NULL WHERE group_act = $1", action)
         let ids: [TaskID] = try all(
             "SELECT task FROM adjudication WHERE group_act = $1 AND undone_at IS NULL ORDER BY task", action
         ).decodeAll()
-        guard !ids.isEmpty else { return [] }
+        guard !ids.isEmpty else { return }
         let tasks = try lockTasks(ids)
         if let gold = tasks.values.filter(\.isGold).map(\.id).min() {
             throw StoreError(
@@ -87,9 +86,7 @@ extension ReviewStore.Transaction {
         }
         for task in ids where try latestCorrection(of: task) != nil { throw .correctedSince(task) }
         _ = try undoAdjudications("group_act = $1", action, by: expert, at: at)
-        var events: [AuditEntry] = []
         try decide(
-            tasks.values, in: self.project(project), by: expert, detail: "act \(action)", events: &events, at: at)
-        return events
+            tasks.values, in: self.project(project), by: expert, detail: "act \(action)", at: at)
     }
 }

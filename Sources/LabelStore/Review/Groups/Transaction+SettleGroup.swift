@@ -9,8 +9,7 @@ extension ReviewStore.Transaction {
     /// - Throws: `.conflict` if the group is not confirmed, or has no task for this expert to decide.
     func settle(
         _ group: TaskGroup, with action: GroupActionID, as label: String, _ request: AdjudicationInput,
-        by expert: UserID,
-        events: inout [AuditEntry], at: Timestamp
+        by expert: UserID, at: Timestamp
     ) throws(StoreError) -> GroupChange {
         guard group.state == .confirmed else {
             throw StoreError(
@@ -41,7 +40,7 @@ extension ReviewStore.Transaction {
         guard !labeled.isEmpty else {
             throw StoreError(.conflict, "No task in this group is waiting for your label.")
         }
-        let states = try decide(labeled, in: project, by: expert, detail: "group \(group.id)", events: &events, at: at)
+        let states = try decide(labeled, in: project, by: expert, detail: "group \(group.id)", at: at)
         unsettledCount += states.values.count { $0 != .settled }
         var change = GroupChange([group])
         if unsettledCount == 0 { change.set(group.id, to: .settled) }

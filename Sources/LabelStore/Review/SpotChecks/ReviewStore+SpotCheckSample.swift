@@ -48,7 +48,7 @@ extension ReviewStore {
             try db.run(
                 "DELETE FROM spot_check WHERE project = $1 AND checked_at IS NULL AND draw >= $2", project,
                 sample.threshold)
-            try db.audit("spot_checks.changed", "project \(project)", detail: "share \(share)", by: manager, at: at)
+            db.audit("spot_checks.changed", "project \(project)", detail: "share \(share)", by: manager, at: at)
         }
         try await extendSpotCheckSample(of: project)
     }

@@ -23,14 +23,13 @@ extension ReviewStore {
             guard changed == 1 else {
                 throw StoreError(.conflict, "This task is not waiting for your spot check; take the next one.")
             }
-            var events: [AuditEntry] = []
             var id: AdjudicationID?
             if let correction {
-                id = try db.correct(label, of: locked, correction, by: reviewer, events: &events, at: at)
+                id = try db.correct(label, of: locked, correction, by: reviewer, at: at)
                 try db.run("UPDATE spot_check SET correction = $2 WHERE task = $1", task, id)
             }
             let finding = id == nil ? "confirmed" : "corrected"
-            try db.audit(events + [AuditEntry("task.checked", "task \(task)", detail: finding, by: reviewer)], at: at)
+            db.audit("task.checked", "task \(task)", detail: finding, by: reviewer, at: at)
             return SpotCheck(
                 task: task, reviewer: reviewer, checkedAt: at, origin: LabelOrigin(method: label.method), correction: id
             )
@@ -54,7 +53,7 @@ extension ReviewStore {
                 WHERE task = $1
                 """, task, until)
             if let correction = check.correction { _ = try db.undoAdjudication(correction, by: expert, at: at) }
-            try db.audit("spot_check.undone", "task \(task)", by: expert, at: at)
+            db.audit("spot_check.undone", "task \(task)", by: expert, at: at)
         }
     }
 

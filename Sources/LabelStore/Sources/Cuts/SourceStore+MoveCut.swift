@@ -67,14 +67,11 @@ extension SourceStore {
                 try db.replace(cut.before, with: spans.before, in: project, at: at),
                 try db.replace(cut.after, with: spans.after, in: project, at: at),
             ]
-            var events = [
-                AuditEntry(
-                    "cut.moved", "source \(source)",
-                    detail: "tasks \(cut.before.task) \(cut.after.task) replaced by \(newTasks[0]) \(newTasks[1]) "
-                        + "at sample \(spans.after.startSample)", by: mover.id)
-            ]
-            try db.decide(oldTasks.values, in: project, by: mover.id, detail: "cut moved", events: &events, at: at)
-            try db.audit(events, at: at)
+            db.audit(
+                "cut.moved", "source \(source)",
+                detail: "tasks \(cut.before.task) \(cut.after.task) replaced by \(newTasks[0]) \(newTasks[1]) "
+                    + "at sample \(spans.after.startSample)", by: mover.id, at: at)
+            try db.decide(oldTasks.values, in: project, by: mover.id, detail: "cut moved", at: at)
             return newTasks
         }
     }

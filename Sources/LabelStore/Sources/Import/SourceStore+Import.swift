@@ -40,15 +40,13 @@ extension SourceStore {
             try db.addItems(&validated, from: file, to: project, by: actor, &counts, at: at)
             try db.addPredictions(of: validated, in: project, &counts, at: at)
             try db.addGold(of: validated, in: project, &counts, at: at)
-            var events: [AuditEntry] = []
-            try db.addAnnotations(of: validated, in: project, &counts, events: &events, at: at)
+            try db.addAnnotations(of: validated, in: project, &counts, at: at)
             if counts.hasNew, let first = items.first, let last = items.last {
                 let rows = "rows \(first.row + 1) to \(last.row + 1) of \(file.sha256)"
-                events.append(
-                    AuditEntry(
-                        "rows.imported", "project \(project.id)", detail: "\(rows): \(counts.auditDetail)", by: actor))
+                db.audit(
+                    "rows.imported", "project \(project.id)", detail: "\(rows): \(counts.auditDetail)", by: actor,
+                    at: at)
             }
-            try db.audit(events, at: at)
             return counts
         }
     }

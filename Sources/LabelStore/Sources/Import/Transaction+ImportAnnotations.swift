@@ -10,7 +10,7 @@ private struct NewAnswer {
 extension SourceStore.Transaction {
     /// Adds imported answers and decides their tasks.
     func addAnnotations(
-        of items: [ValidatedItem], in project: Project, _ counts: inout ImportCounts, events: inout [AuditEntry],
+        of items: [ValidatedItem], in project: Project, _ counts: inout ImportCounts,
         at: Timestamp
     ) throws(StoreError) {
         let annotatedItems = items.filter { !$0.annotations.isEmpty }
@@ -31,7 +31,7 @@ extension SourceStore.Transaction {
         try insert(answers, in: project.id, at: at)
         let answered = answers.keys.compactMap { tasks[$0] }
         for task in answered where task.isGold { try gradeAnswers(to: task.id, in: project) }
-        let states = try decide(answered.filter { !$0.isGold }, in: project, events: &events, at: at)
+        let states = try decide(answered.filter { !$0.isGold }, in: project, at: at)
         counts.settled += states.count { $0.value == .settled && tasks[$0.key]?.state != .settled }
     }
 

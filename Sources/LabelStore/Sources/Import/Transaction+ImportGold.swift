@@ -35,9 +35,8 @@ extension SourceStore.Transaction {
             try run("DELETE FROM consensus WHERE task = $1", id)
             changed.append(task)
         }
-        // Drop the events, which would reveal which tasks are gold.
-        var unloggedEvents: [AuditEntry] = []
-        try decide(changed, in: project, events: &unloggedEvents, at: at)
+        // Audit events would reveal which tasks are gold.
+        try decide(changed, in: project, isAudited: false, at: at)
         for task in changed { try gradeAnswers(to: task.id, in: project) }
     }
 }

@@ -22,7 +22,7 @@ extension VersionStore {
                 export.verdict, export.reason, count, count - remaining, at, ordinals)
             guard added == 1 else { return }
             if wasErased { try db.redactExports(where: "version = $1", version.id) }
-            try db.audit(
+            db.audit(
                 "export.recorded", "version \(version.id)", detail: "\(export.format) \(export.manifestSHA256)",
                 by: nil, at: at)
         }
