@@ -1,5 +1,5 @@
--- The current database schema, generated from the migrations in Sources/LabelStore/Migrations. Do not edit it.
--- Regenerate it with: make generate
+-- The current database schema, generated from the migrations in Sources/LabelStore/Migrations.
+-- Edit only the comment above each table, and regenerate the rest with: make generate
 --
 -- This is the SQLite dialect. PostgreSQL has BIGINT for INTEGER, DOUBLE PRECISION for REAL and identity columns
 -- for AUTOINCREMENT. Timestamps are milliseconds since 1970, and Booleans are 0 or 1.
@@ -162,7 +162,8 @@ CREATE TABLE answer_return (
     remark TEXT NOT NULL,
     reopened INTEGER NOT NULL CHECK (reopened IN (0, 1)),
     created_at INTEGER NOT NULL,
-    closed_at INTEGER
+    closed_at INTEGER,
+    served_at INTEGER
 );
 CREATE UNIQUE INDEX answer_return_open ON answer_return (project, annotator, task) WHERE closed_at IS NULL;
 CREATE INDEX answer_return_task ON answer_return (task, id);
