@@ -4,7 +4,25 @@ package import QuorumCore
 extension Timestamp {
     /// The current wall-clock time.
     package static var now: Timestamp {
-        Timestamp(milliseconds: Int64(Date.now.timeIntervalSince1970 * 1000))
+        Timestamp(milliseconds: Int64(Date.now.timeIntervalSince1970 * 1000) + testOffset)
+    }
+
+    /// Sleeps until `now` has advanced by the duration.
+    package static func sleep(for duration: Duration) async throws {
+        guard testClock != nil else { return try await Task.sleep(for: duration) }
+        let end = now.advanced(by: duration)
+        while now < end { try await Task.sleep(for: .milliseconds(20)) }
+    }
+
+    #if TEST_BUILD
+        /// A file in which tests say by how many milliseconds the clock is ahead. Only the test build reads it.
+        private static let testClock = ProcessInfo.processInfo.environment["QUORUM_TEST_CLOCK"]
+    #else
+        private static let testClock: String? = nil
+    #endif
+
+    private static var testOffset: Int64 {
+        testClock.flatMap { try? Int64(String(contentsOfFile: $0, encoding: .utf8)) } ?? 0
     }
 
     /// The timestamp in HTTP date format (RFC 9110, section 5.6.7).

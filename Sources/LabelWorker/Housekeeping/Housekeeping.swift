@@ -1,4 +1,6 @@
+import LabelServices
 import Logging
+import QuorumCore
 import ServiceLifecycle
 
 /// A periodic task. It must be safe to run repeatedly and in several processes at once.
@@ -25,7 +27,7 @@ struct Housekeeping: Service {
                         logger.warning("Maintenance task failed", metadata: metadata)
                     }
                 }
-                try? await Task.sleep(for: interval)
+                try? await Timestamp.sleep(for: interval)
             }
         }
     }
