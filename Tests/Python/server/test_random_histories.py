@@ -1,0 +1,62 @@
+"""The model test: seeded random histories of every call that changes something, held to `support/histories/laws`.
+
+To add an operation, write a step for it in `support/histories/steps`. To repeat a history that failed, select its seed:
+`QUORUM_TEST_ALL=1 pytest Tests/Python/server/test_random_histories.py -k seed017`.
+"""
+
+import functools
+from collections import Counter
+
+import pytest
+
+from support.histories.deployment import running_deployment
+from support.histories.kinds import KINDS
+from support.histories.run import DRAWN_OPERATIONS, run_history
+from support.run_size import quick_or_whole
+
+SEEDS = range(quick_or_whole(6, 144))
+CALLS_PER_HISTORY = quick_or_whole(150, 700)
+NEEDS_PROVIDER = "needs a single sign-on provider, touches no project, and is tested in test_oidc.py"
+NOT_DRAWN = {
+    "begin_login": NEEDS_PROVIDER,
+    "complete_login": NEEDS_PROVIDER,
+    "connect_identity": NEEDS_PROVIDER,
+    "disconnect_identity": NEEDS_PROVIDER,
+}
+
+
+def kind_and_engine(seed: int) -> tuple[str, str]:
+    """Any twelve seeds in a row have every kind on both databases."""
+    rounds, place = divmod(seed, len(KINDS))
+    return list(KINDS)[place], ["sqlite", "postgres"][(rounds + place) % 2]
+
+
+@pytest.fixture(scope="module")
+def successes_of(tmp_path_factory):
+    """Runs a seed's history once, and returns how often each operation succeeded in it."""
+
+    @functools.cache
+    def run(seed: int) -> Counter[str]:
+        kind, engine = kind_and_engine(seed)
+        return run_history(tmp_path_factory.mktemp("history"), engine, kind, seed, CALLS_PER_HISTORY)
+
+    return run
+
+
+def test_every_operation_that_may_change_something_is_drawn(tmp_path):
+    with running_deployment(tmp_path, "sqlite") as deployment:
+        operations = deployment.api.operations
+    assert {name for name, operation in operations.items() if operation.may_change} - DRAWN_OPERATIONS == set(NOT_DRAWN)
+    assert operations.keys() >= DRAWN_OPERATIONS
+
+
+@pytest.mark.parametrize("seed", SEEDS, ids=lambda seed: "-".join([f"seed{seed:03}", *kind_and_engine(seed)]))
+def test_a_random_history_keeps_the_laws(successes_of, seed):
+    assert successes_of(seed)["submit_answer"] > 0
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("engine", ["sqlite", "postgres"])
+def test_every_drawn_operation_succeeds_in_some_history(successes_of, engine):
+    successes = sum((successes_of(seed) for seed in SEEDS if kind_and_engine(seed)[1] == engine), Counter())
+    assert DRAWN_OPERATIONS - successes.keys() == set()

@@ -1,0 +1,36 @@
+"""One call of a history, with the project as it was before and after."""
+
+from dataclasses import dataclass
+
+from support.histories.api import Person, Reply
+from support.histories.snapshot import Snapshot
+
+
+@dataclass
+class Event:
+    person: Person | None
+    operation: str
+    body: object
+    parameters: dict
+    # The rows of the table that the call imports, if any.
+    table: list[dict]
+    reply: Reply
+    # The server's time, in seconds since 1970.
+    time: float
+    before: Snapshot
+    after: Snapshot
+
+    def succeeded(self, *operations: str) -> bool:
+        return self.operation in operations and self.reply.ok
+
+    @property
+    def served(self) -> list[dict]:
+        """The assignments and tasks that the reply hands out."""
+        first = None
+        if self.succeeded("take_task"):
+            first = self.reply.json
+        elif self.succeeded("submit_answer"):
+            first = self.reply.json.get("served")
+        if not first:
+            return []
+        return [first, *first.get("upcoming", [first["next"]] if first.get("next") else [])]

@@ -1,0 +1,94 @@
+"""A task is only handed to somebody who may answer it and can."""
+
+from datetime import datetime
+
+from support.histories import kinds
+from support.histories.database import Row
+from support.histories.event import Event
+from support.histories.model import Model
+from support.histories.snapshot import assignment_state, vote_of
+
+
+def served_tasks_can_be_answered(event: Event, model: Model) -> None:
+    tasks = [served["task"]["id"] for served in event.served]
+    assert len(tasks) == len(set(tasks)), f"a task was served twice: {tasks}"
+    if event.succeeded("renew_lease"):
+        tasks.append(model.leases[event.parameters["assignment"]].task)
+    for task in tasks:
+        _check_lease(event.after.tasks[task], event, model)
+
+
+def suggestions_are_valid_answers(event: Event, model: Model) -> None:
+    suggestions = {served["assignment"]["id"]: served["task"].get("suggestion") for served in event.served}
+    if event.succeeded("claim_suggestion"):
+        suggestions[event.parameters["assignment"]] = event.reply.json.get("suggestion")
+    for assignment, suggestion in suggestions.items():
+        # An answer may use a label that was retired after its task was served.
+        earlier = model.leases[assignment].labels if assignment in model.leases else []
+        labels = {*event.after.labels, *map(model.current_name, earlier)}
+        assert not suggestion or kinds.labels_in(model.kind, suggestion) <= labels, f"{suggestion} is suggested"
+
+
+def spot_checks_have_content(event: Event, _: Model) -> None:
+    if event.succeeded("lease_spot_checks"):
+        for check in event.reply.json["checks"]:
+            task = event.before.tasks[check["task"]["id"]]
+            assert task.has_content and task.state == "settled" and not task.gold, task
+
+
+def _check_lease(task: Row, event: Event, model: Model) -> None:
+    person, earlier = event.person.id, event.before.tasks[task.id]
+    assert event.after.may_label(person) and person not in model.paused, f"served to somebody paused: {task}"
+    assert not vote_of(task, person), task
+    # Whoever withdrew an answer may give another even if the others have settled the task, which then has no leases.
+    is_return = event.operation == "renew_lease" and task.state == "settled" and model.retracted.get((task.id, person))
+    assert is_return or assignment_state(task, person) == "live", task
+    assert earlier.has_content and not task.replaced_at, f"served without its content: {task}"
+    assert (task.id, person) not in model.shown, f"served to somebody who was shown its answers: {task}"
+    if task.gold:
+        assert kinds.labels_in(model.kind, task.label) <= set(event.after.labels), f"a retired gold label: {task}"
+    elif event.operation != "renew_lease":
+        assert task.state == "open", task
+    required = [
+        allocation["skill"] for allocation in model.allocations.values()
+        if allocation["permanent"] and _is_running(allocation, event) and _matches(allocation, task)]
+    assert not required or set(required) & set(model.skills[person]), f"served without one of {required}: {task}"
+    # Tasks that somebody holds stay with them when the allocations or the settings change.
+    if assignment_state(earlier, person) != "live":
+        assert event.after.settings.own_uploads or task.uploader != person, f"served to its uploader: {task}"
+        if not task.gold:
+            _check_allocation(task, event, model)
+
+
+def _is_running(allocation: dict, event: Event) -> bool:
+    due = allocation["due_at"]
+    return not allocation["ended_at"] and (not due or event.time < datetime.fromisoformat(due).timestamp())
+
+
+def _matches(allocation: dict, task: Row) -> bool:
+    values = {"any": None, "source": str(task.source), "group": task.speaker}
+    if allocation["basis"] in values:
+        return values[allocation["basis"]] == allocation["value"]
+    return task.allocation == allocation["id"]
+
+
+def _check_allocation(task: Row, event: Event, model: Model) -> None:
+    """Somebody else only gets a reserved task if none of its people can take it."""
+    allocation = model.allocations.get(task.allocation)
+    if not allocation or not _is_running(allocation, event):
+        return
+    tallies = event.after.rows["allocation_tallies"]
+    given = {row.account: row.answers for row in tallies if row.allocation == task.allocation}
+    people = [
+        person for person in event.after.roles
+        if event.after.may_label(person)
+        and (person in allocation["named"] or allocation["skill"] in model.skills[person])]
+    if event.person.id in people:
+        return
+    waiting = [
+        person for person in people
+        if given.get(person, 0) < (allocation["quota"] or float("inf"))
+        and assignment_state(task, person) in (None, "expired")
+        and person not in {row.account for row in task.readers}
+        and (event.after.settings.own_uploads or task.uploader != person)]
+    assert not waiting, f"served although it is reserved for {waiting}: {task}"

@@ -1,0 +1,129 @@
+"""A task's state and label follow from its counted answers and its decisions.
+
+Where whole answers must match, the quorum is replayed. Where parts are voted on, only bounds are checked here; the
+tests of consensus compare those rules with other implementations.
+"""
+
+from collections import Counter
+
+from support.histories import kinds
+from support.histories.database import Row
+from support.histories.event import Event
+from support.histories.model import Model
+from support.histories.snapshot import standing_decisions
+
+DISCARD = object()
+
+
+def verdicts_follow_from_their_history(event: Event, model: Model) -> None:
+    before, after = event.before, event.after
+    are_rules_same = (before.settings, before.paused) == (after.settings, after.paused)
+    for task in after.tasks.values():
+        earlier = before.tasks.get(task.id)
+        if earlier == task and are_rules_same:
+            continue
+        assert (task.state == "settled") == (task.label is not None), task
+        if task.replaced_at:
+            assert task.state == "discarded", task
+        elif task.state in ("open", "contested"):
+            _check_undecided(task, event, model)
+        else:
+            _check_basis(task, event, model)
+        if earlier and earlier.state in ("settled", "discarded"):
+            _check_decided_before(earlier, task, event, model)
+        elif task.state in ("settled", "discarded"):
+            _check_newly_decided(task, event, model)
+
+
+def _counted(task: Row, model: Model) -> list:
+    return [model.meaning(vote.answer) for vote in task.votes if vote.pause is None]
+
+
+def _opinions(task: Row, model: Model) -> list:
+    return [
+        DISCARD if decision.action == "discard" else model.meaning(decision.label)
+        for decision in standing_decisions(task) if decision.action != "more_votes"]
+
+
+def _corrections(task: Row) -> list[Row]:
+    return [decision for decision in standing_decisions(task) if decision.is_correction]
+
+
+def _first_to_reach(count: int, values: list):
+    """The first value to occur that often, or None."""
+    return next((value for place, value in enumerate(values) if values[: place + 1].count(value) >= count), None)
+
+
+def _check_undecided(task: Row, event: Event, model: Model) -> None:
+    settings, answers, opinions = event.after.settings, _counted(task, model), _opinions(task, model)
+    assert task.has_content and not task.gold and not task.accepted, task
+    assert all((vote.pause is not None) == (vote.annotator in event.after.paused) for vote in task.votes), task
+    allowed = settings.max_answers + sum(decision.votes or 0 for decision in standing_decisions(task))
+    assert task.max_answers == max(allowed, len(answers) + task.leases), (task, settings)
+    if opinions:
+        assert task.state == "contested" and _first_to_reach(settings.experts, opinions) is None, (task, settings)
+        return
+    best = max(Counter(answers).values(), default=0)
+    assert best < settings.agree, (task, settings)
+    if best + task.max_answers - len(answers) >= settings.agree:
+        assert task.state == "open", (task, settings)
+    elif settings.match_rule == "answer" or len(answers) == task.max_answers:
+        assert task.state == "contested", (task, settings)
+
+
+def _check_basis(task: Row, event: Event, model: Model) -> None:
+    """Whatever decided the task still stands."""
+    if task.state == "discarded":
+        assert not task.has_content or DISCARD in _opinions(task, model), task
+        return
+    label = model.meaning(task.label)
+    assert not kinds.labels_in(model.kind, task.label) & model.successors.keys(), task
+    assert (task.method == "gold") == bool(task.gold), task
+    if task.gold:
+        assert label == model.meaning(task.gold_answers[-1].answer), task
+    elif corrections := _corrections(task):
+        assert (task.method, label) == ("adjudicated", model.meaning(corrections[-1].label)), task
+    elif task.method == "adjudicated":
+        assert label in _opinions(task, model), task
+    elif task.method == "prediction":
+        assert [label] == [model.meaning(row.label) for row in task.accepted], task
+    elif event.after.settings.match_rule == "answer":
+        assert 1 <= task.support <= _counted(task, model).count(label), task
+    else:
+        assert 1 <= task.support <= len(_counted(task, model)), task
+
+
+def _check_newly_decided(task: Row, event: Event, model: Model) -> None:
+    settings, opinions = event.after.settings, _opinions(task, model)
+    if task.replaced_at or task.gold or _corrections(task) or task.state == "discarded" and not task.has_content:
+        return
+    outcome = DISCARD if task.state == "discarded" else model.meaning(task.label)
+    if task.method == "prediction":
+        assert event.operation == "accept_predictions" and not _counted(task, model), task
+        assert kinds.labels_in(model.kind, task.label) <= set(event.after.labels), f"a retired label: {task}"
+    elif opinions:
+        assert outcome == _first_to_reach(settings.experts, opinions), (task, settings)
+    else:
+        answers = _counted(task, model)
+        assert len(answers) >= settings.agree, (task, settings)
+        assert not any(vote.pause is None and vote.annotator in event.after.paused for vote in task.votes), task
+        if settings.match_rule == "answer" or len(set(answers)) == 1:
+            assert outcome == _first_to_reach(settings.agree, answers), (task, settings)
+
+
+def _check_decided_before(earlier: Row, task: Row, event: Event, model: Model) -> None:
+    """A decision stays until something that it rests on changes."""
+    if event.succeeded("change_labels"):
+        assert task.state == earlier.state, (earlier, task)
+        return
+    undone = [row for row in _corrections(earlier) if row.id not in {row.id for row in _corrections(task)}]
+    if undone and task.label and not task.gold:
+        assert model.meaning(task.label) == model.meaning(model.replaced_labels[undone[0].id]), (earlier, task)
+    elif (task.state, task.label) != (earlier.state, earlier.label):
+        assert _inputs(earlier) != _inputs(task), f"changed without a reason: {earlier} became {task}"
+        if task.state in ("settled", "discarded"):
+            _check_newly_decided(task, event, model)
+
+
+def _inputs(task: Row) -> tuple:
+    return [vote.id for vote in task.votes], task.decisions, task.gold_answers, task.accepted, task.replaced_at

@@ -1,0 +1,45 @@
+"""Frozen versions never change, and a group keeps its split."""
+
+from collections import defaultdict
+
+from support.histories.model import Model
+
+OF_VERSIONS = "JOIN version v ON v.id = x.version WHERE v.project = :project"
+# What exports read of each example.
+EXAMPLE_PARTS = {
+    "examples": f"""
+        SELECT v.name AS version, x.task, x.ordinal, x.group_name, g.split, x.label, x.support, x.votes, x.method,
+            x.decided_at, c.text, c.first_unit, c.end_unit, c.media_key
+        FROM version_example x JOIN version_group g ON g.version = x.version AND g.group_name = x.group_name
+        JOIN task t ON t.id = x.task JOIN chunk c ON c.id = t.chunk {OF_VERSIONS}""",
+    "votes": f"""
+        SELECT v.name AS version, a.task, a.annotator, COALESCE(x.frozen_answer, a.answer) AS answer, a.submitted_at,
+            a.knew_others
+        FROM version_vote x JOIN annotation a ON a.id = x.annotation {OF_VERSIONS} ORDER BY a.id""",
+    "decisions": f"""
+        SELECT v.name AS version, o.task, o.expert, o.action, COALESCE(x.frozen_answer, o.label) AS label
+        FROM version_adjudication x JOIN adjudication o ON o.id = x.adjudication {OF_VERSIONS} ORDER BY o.id""",
+    "predictions": f"""
+        SELECT v.name AS version, p.task, p.model, COALESCE(x.frozen_answer, p.label) AS label
+        FROM version_prediction x JOIN prediction p ON p.id = x.prediction {OF_VERSIONS} ORDER BY p.id""",
+}
+
+
+def versions_are_unchanged(database, project: int, model: Model) -> None:
+    """Remembers the examples of a new version, and compares the others with what was remembered."""
+    stored = defaultdict(lambda: defaultdict(list))
+    for rows in database.read(EXAMPLE_PARTS, project).values():
+        for row in rows:
+            stored[row.version][row.task].append(row)
+    splits = {}
+    for name, version in model.versions.items():
+        if name not in model.examples:
+            assert len(stored[name]) == version["examples"], version
+            model.examples[name] = dict(stored[name])
+        expected = {task: rows for task, rows in model.examples[name].items() if task in model.tasks}
+        assert stored[name].keys() == expected.keys(), f"{name} has gained or lost examples"
+        for task, rows in expected.items():
+            assert stored[name][task] == rows, f"in {name}, {rows} became {stored[name][task]}"
+            example = rows[0]
+            first = splits.setdefault((str(version["ratios"]), version["seed"], example.group_name), example)
+            assert first.split == example.split, f"a group changed its split: {first}, {example}"

@@ -1,0 +1,102 @@
+"""Runs a history from an empty server to the point where no work is left."""
+
+import contextlib
+import re
+from collections import Counter
+from datetime import timedelta
+from pathlib import Path
+
+from support.histories.api import Person
+from support.histories.deployment import running_deployment
+from support.histories.history import History, NothingToDo
+from support.histories.steps import (  # noqa: F401 (importing a module adds its steps)
+    STEPS,
+    accounts,
+    cuts,
+    labeling,
+    lifecycle,
+    members,
+    models,
+    reading,
+    review,
+    settings,
+    sources,
+    versions,
+    webhooks,
+)
+from support.models import ModelServer
+
+DRAWN_OPERATIONS = {operation for step in STEPS for operation in step.operations}
+TEAM = ["annotator", "annotator", "annotator", "annotator", "reviewer", "reviewer", "manager"]
+MIN_OPEN_TASKS = 4
+# Longer than any lease or reservation of a returned answer.
+LONG_WAIT = timedelta(days=4)
+
+
+def run_history(folder: Path, engine: str, kind: str, seed: int, calls: int) -> Counter[str]:
+    """Returns how often each operation succeeded."""
+    with (
+        running_deployment(folder, engine) as deployment,
+        ModelServer(lambda request: models.respond(history, request)) as peer,
+    ):
+        history = History(deployment, peer, seed, kind)
+        try:
+            _begin(history)
+            _draw_steps(history, calls)
+            _finish(history)
+        except Exception as error:
+            error.add_note(f"Seed {seed}, {kind} on {engine}. The last calls:\n" + "\n".join(history.journal))
+            raise
+    return history.successes
+
+
+def _begin(history: History) -> None:
+    admin = Person("admin")
+    account = {"name": admin.name, "password": admin.password, "token": history.deployment.setup_token}
+    session = history.must(None, "create_first_admin", account)
+    admin.id, admin.token = session["user"]["id"], session["token"]
+    history.people.append(admin)
+    history.turn_to(lifecycle.new_project(history)["id"])
+    for role in TEAM:
+        history.must(admin, "add_member", {"name": accounts.add_person(history).name, "role": role})
+    history.must(admin, "set_storage_rules", {"retention": {"media_days": 1}})
+    history.must(admin, "set_spot_check_share", {"share": 0.7})
+
+
+def _draw_steps(history: History, count: int) -> None:
+    """Draws until `count` calls are made. Each history favours other steps, so that rare ones also meet."""
+    weights = [step.weight * history.pick([0.5, 1, 1, 3]) for step in STEPS]
+    end = history.calls + count
+    while history.calls < end:
+        project = history.state.settings
+        with contextlib.suppress(NothingToDo):
+            if project.archived_at or project.deleted_at:
+                is_due, step = history.chance(0.25), lifecycle.reopen_project
+            else:
+                is_due, step = len(history.state.tasks_in("open")) < MIN_OPEN_TASKS, sources.add_tasks
+            (step if is_due else history.random.choices(STEPS, weights)[0].run)(history)
+
+
+def _finish(history: History) -> None:
+    lifecycle.reopen_project(history)
+    admin, state = history.admin, history.state
+    for person in history.people:
+        if state.may_label(person.id) and any(author == person.id for _, author in history.model.remarks):
+            labeling.read_remarks(history, person)
+    history.pass_time(LONG_WAIT)
+    while sum(labeling.answer_next_task(history, person, accuracy=1) for person in history.people):
+        pass
+    left = history.state.tasks_in("open")
+    timeline = history.must(admin, "get_timeline")
+    stuck = timeline["stuck_tasks"]
+    assert stuck == len(left), f"{stuck} tasks are said to be stuck, but nobody is served {left}"
+
+    tasks = [task for task in history.state.tasks.values() if not task.replaced_at and not task.gold]
+    assert +Counter(timeline["tasks"]) == Counter(task.state for task in tasks), timeline
+    history.check_versions()
+    for name, version in history.model.versions.items():
+        assert history.must(admin, "get_version", version=name)["digest"] == version["digest"]
+    audit = history.must(admin, "verify_audit_log")
+    assert audit["is_intact"], audit
+    complaints = re.findall(r".*(?: error | critical |Maintenance task failed).*", history.deployment.log.read_text())
+    assert not complaints, complaints

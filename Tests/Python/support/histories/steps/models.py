@@ -1,0 +1,64 @@
+"""Connected models and accepted predictions."""
+
+import json
+import zlib
+
+from support.histories import kinds
+from support.histories.history import MANAGERS, History
+from support.histories.steps import step
+from support.models import Request
+
+# It never answers, so a run lasts until it is cancelled.
+BUSY_MODEL = "busy"
+
+
+def respond(history: History, request: Request) -> dict | tuple:
+    """Answers as a chat model. The receiver of webhooks is the same server."""
+    if not request.path.endswith("/chat/completions"):
+        return {}
+    if request.json["model"] == BUSY_MODEL:
+        return 503, {}
+    [field] = request.json["response_format"]["json_schema"]["schema"]["properties"]
+    number = zlib.crc32(json.dumps(request.json["messages"][-1]).encode())
+    content = kinds.chat_answer(history.kind, field, kinds.answer(history.kind, history.state.labels, number))
+    return {"choices": [{"message": {"content": content}, "finish_reason": "stop"}]}
+
+
+@step(1.5, "connect_model", "start_model_run")
+def run_model(history: History):
+    manager = history.member(*MANAGERS)
+    model = {"api": "chat", "url": history.peer.url, "name": "tiny", "automatic": history.chance(0.2)}
+    history.get(manager, "connect_model", model)
+    history.call(manager, "start_model_run", {"max_tasks": 4})
+
+
+@step(0.5)
+def cancel_model_run(history: History):
+    manager = history.member(*MANAGERS)
+    model = {"api": "chat", "url": history.peer.url, "name": BUSY_MODEL, "automatic": False}
+    history.get(manager, "connect_model", model)
+    run = history.get(manager, "start_model_run", {}, waits=False)
+    history.call(manager, "cancel_model_run", run=run["id"])
+
+
+@step(1)
+def disconnect_model(history: History):
+    history.call(history.member(*MANAGERS), "disconnect_model")
+
+
+@step(0.5)
+def set_retraining_threshold(history: History):
+    history.call(history.member(*MANAGERS), "set_retraining_threshold", {"threshold": history.pick([1, 5])})
+
+
+@step(4)
+def accept_predictions(history: History):
+    rule = {"model": "m", "threshold": history.pick([0.3, 0.7]), "checked_share": history.pick([0, 0.3]), "seed": 1}
+    history.call(history.member(*MANAGERS), "accept_predictions", rule)
+
+
+@step(3)
+def undo_acceptance(history: History):
+    manager = history.member(*MANAGERS)
+    acceptance = history.pick(history.get(manager, "list_acceptances")["acceptances"][:3])
+    history.call(manager, "undo_acceptance", acceptance=acceptance["id"])

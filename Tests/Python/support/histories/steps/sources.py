@@ -1,0 +1,140 @@
+"""Uploading, importing and erasing data."""
+
+import base64
+import functools
+import json
+
+from support.cuts import bursts
+from support.histories import kinds
+from support.histories.history import MANAGERS, History
+from support.histories.steps import step
+
+SPEAKERS = ["Ada", "Bo", "Cy", "Di", "Ed", "Flo"]
+TUS = {"Tus-Resumable": "1.0.0"}
+
+
+@functools.cache
+def _tones() -> bytes:
+    return bursts(4, rate=8000)
+
+
+def recording(number: int) -> bytes:
+    """The number is in the last sample, so that no two files are the same."""
+    return _tones()[:-2] + number.to_bytes(2, "little")
+
+
+def _file(history: History) -> tuple[str, bytes]:
+    number = next(history.numbers)
+    if history.kind == "transcription" or history.kind in kinds.WITH_RECORDINGS and history.chance(0.9):
+        return f"{number}.wav", recording(number)
+    return f"{number}.txt", "\n\n".join(f"{text} {number}." for text in kinds.TEXTS).encode()
+
+
+def _items(history: History) -> list[dict]:
+    rows = []
+    for _ in range(6):
+        number = next(history.numbers)
+        rows.append(kinds.item(history.kind, number) | {
+            "id": f"item{number}", "group": history.pick([history.pick(SPEAKERS), f"Speaker {number}"]),
+            "topic": history.pick(["news", "sport"]),
+            "prediction": history.answer(number, may_be_outdated=False), "score": round(history.random.random(), 2),
+            "model": "m"})
+    return rows
+
+
+def _table(history: History) -> tuple[str, list[dict]]:
+    """What the rows are, and the rows."""
+    contents = history.pick(["predictions", "annotations", "annotations", "gold", "gold"])
+    recent = list(history.state.tasks)[-history.pick([10, 100]):]
+    tasks = history.some(recent, 2 if contents == "gold" else 6)
+    rows = [{"task": task, "label": history.answer(task)} for task in tasks]
+    for row in rows:
+        if contents == "predictions":
+            row |= {"model": "m", "score": round(history.random.random(), 2)}
+        elif contents == "annotations":
+            person = history.pick(person for person in history.people if history.state.may_label(person.id))
+            row |= {"annotator": person.name, "person": person.id}
+    return contents, rows
+
+
+def _encoded(rows: list[dict]) -> bytes:
+    return "".join(json.dumps(row) + "\n" for row in rows).encode()
+
+
+def _import(history: History, contents: str, rows: list[dict]) -> None:
+    parameters = {"filename": history.name("table") + ".jsonl", "as": contents}
+    history.call(history.member(*MANAGERS), "import_file", _encoded(rows), table=rows, **parameters)
+
+
+def add_tasks(history: History) -> None:
+    if history.kind == "transcription" or history.chance(0.5 if history.kind in kinds.WITH_RECORDINGS else 0.1):
+        upload_source(history)
+    else:
+        _import(history, "items", _items(history))
+
+
+@step(6)
+def import_file(history: History):
+    _import(history, *_table(history))
+
+
+@step(0.6, "preview_import", "import_previewed_file", "discard_import_preview")
+def preview_import(history: History):
+    manager, filename = history.member(*MANAGERS), history.name("table") + ".jsonl"
+    contents, rows = _table(history)
+    file = history.get(manager, "preview_import", _encoded(rows), filename=filename)["file"]
+    if history.chance(0.3):
+        history.call(manager, "discard_import_preview", file=file)
+    history.call(manager, "import_previewed_file", table=rows, file=file, filename=filename, **{"as": contents})
+
+
+@step(0.5)
+def upload_source(history: History):
+    filename, content = _file(history)
+    details = {"group": history.pick(SPEAKERS), "language": history.pick(["en", "ar"])}
+    history.call(history.member(*MANAGERS), "upload_source", content, filename=filename, **details)
+
+
+@step(0.5)
+def delete_source(history: History):
+    """Uploads a file that fails, and may leave it to retention."""
+    manager = history.member(*MANAGERS)
+    source = history.get(manager, "upload_source", b"\0\xff" + history.random.randbytes(60), filename="damaged.wav")
+    if history.chance(0.7):
+        history.call(manager, "delete_source", source=history.pick([source["id"], history.task().source]))
+
+
+@step(0.8, "create_upload", "append_upload", "delete_upload")
+def upload_in_parts(history: History):
+    manager, (filename, content) = history.member(*MANAGERS), _file(history)
+    encoded_name = base64.b64encode(filename.encode()).decode()
+    metadata = {"Upload-Length": len(content), "Upload-Metadata": f"filename {encoded_name}"}
+    created = history.call(manager, "create_upload", headers=TUS | metadata)
+    if not created.ok:
+        return
+    upload, half = created.headers["Location"].rsplit("/", 1)[1], len(content) // 2
+    headers = TUS | {"Content-Type": "application/offset+octet-stream"}
+    history.call(manager, "append_upload", content[:half], headers=headers | {"Upload-Offset": 0}, upload=upload)
+    if history.chance(0.4):
+        history.call(manager, "delete_upload", headers=TUS, upload=upload)
+    if history.chance(0.8):
+        history.call(manager, "append_upload", content[half:], headers=headers | {"Upload-Offset": half}, upload=upload)
+
+
+@step(2)
+def erase_data(history: History):
+    target = history.pick([{"source": history.task().source}, {"speaker": history.pick(SPEAKERS)}])
+    history.call(history.member(*MANAGERS), "erase_data", target | {"confirm": history.chance(0.8)})
+
+
+@step(2)
+def set_storage_rules(history: History):
+    retention = {"media_days": history.pick([None, 1, 1, 3]), "media_after": history.pick(["settled", "frozen"])}
+    history.call(history.member(*MANAGERS), "set_storage_rules", {"retention": retention | {"draft_days": 1}})
+
+
+@step(0.5)
+def set_quota(history: History):
+    history.call(history.admin, "set_quota", {"bytes": 1000})
+    add_tasks(history)
+    history.call(history.admin, "set_quota", {"bytes": None})

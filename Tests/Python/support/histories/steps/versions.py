@@ -1,0 +1,54 @@
+"""Freezing, tagging, measuring and exporting."""
+
+from support.histories.history import EXPERTS, MANAGERS, History
+from support.histories.steps import step
+
+RATIOS = [{"train": 0.5, "validation": 0.25, "test": 0.25}] * 3 + [{"train": 0.8, "validation": 0.1, "test": 0.1}]
+TAGS = ["best", "production"]
+
+
+@step(6)
+def freeze_version(history: History):
+    body = {"ratios": history.pick(RATIOS), "seed": history.pick([1, 1, 1, 2]), "include_gold": history.chance(0.3)}
+    if history.chance(0.4):
+        body["filter"] = {"source": history.task("settled").source}
+    history.call(history.member(*MANAGERS), "freeze_version", body)
+
+
+@step(1.5, "freeze_version")
+def freeze_with_and_without_predictions(history: History):
+    """Groups drop out of one version and are back in the next."""
+    manager, body = history.member(*MANAGERS), {"ratios": RATIOS[0], "seed": 1}
+    for threshold in (0.5, 0):
+        acceptance = history.get(manager, "accept_predictions", {"model": "m", "threshold": threshold})
+        history.call(manager, "freeze_version", body)
+        history.call(manager, "undo_acceptance", acceptance=acceptance["id"])
+        history.call(manager, "freeze_version", body)
+
+
+@step(1, "tag_version", "delete_tag")
+def tag_version(history: History):
+    manager, version = history.member(*MANAGERS), history.pick(history.model.versions)
+    history.call(manager, "tag_version", {"tag": history.pick(TAGS), "move": history.chance(0.5)}, version=version)
+    history.call(manager, "delete_tag", tag=history.pick(TAGS))
+
+
+@step(0.3, "measure_version", "get_report")
+def measure_version(history: History):
+    version = history.pick(history.model.versions)
+    history.call(history.member(*MANAGERS), "measure_version", version=version)
+    history.call(history.member(*EXPERTS), "get_report", version=version)
+
+
+@step(0.3, "export_version", "get_export_archive")
+def export_version(history: History):
+    version, body = history.pick(history.model.versions), {"format": "jsonl", "reason": "A history's data."}
+    job = history.get(history.member(*MANAGERS), "export_version", body, version=version)
+    history.call(history.member(*EXPERTS), "get_export_archive", version=version, format=job["export_name"])
+
+
+@step(0.3)
+def cancel_job(history: History):
+    manager, version = history.member(*MANAGERS), history.pick(history.model.versions)
+    job = history.get(manager, "measure_version", version=version, waits=False)
+    history.call(manager, "cancel_job", job=job["id"])
