@@ -50,7 +50,7 @@ let package = Package(
         // Loads shared libraries on first use.
         .target(name: "CDynamicLoad", linkerSettings: [.linkedLibrary("dl")]),
 
-        // Atomic writes, file hashes and tar archives.
+        // Output files, scratch folders, atomic writes, file hashes and tar archives.
         .target(name: "CSystemCalls"),
         .target(name: "DurableFiles", dependencies: ["CSystemCalls"], swiftSettings: strict),
         .target(
@@ -143,8 +143,8 @@ let package = Package(
         .target(
             name: "DataMeasures",
             dependencies: [
-                "QuorumCore", "AudioAnalysis", "CICU", "CLanguages", "CSystemCalls", "Consensus", "DatasetReader",
-                "DurableFiles", "MapReduce", "Statistics", "TableIO", "TextSimilarity",
+                "QuorumCore", "AudioAnalysis", "CICU", "CLanguages", "Consensus", "CoreAlgorithms", "CSystemCalls",
+                "DatasetReader", "DurableFiles", "MapReduce", "Statistics", "TableIO", "TextSimilarity",
                 .product(name: "Crypto", package: "swift-crypto"),
                 .product(name: "Yams", package: "Yams"),
             ],
@@ -153,7 +153,9 @@ let package = Package(
         ),
 
         // The decoder for the audio checks. It is separate so that DataMeasures builds without FFmpeg.
-        .target(name: "AudioMeasures", dependencies: ["AudioChunker", "DataMeasures"], swiftSettings: strict),
+        .target(
+            name: "AudioMeasures", dependencies: ["AudioChunker", "DataMeasures", "DatasetReader"],
+            swiftSettings: strict),
 
         // Exports trace spans.
         .target(
@@ -169,7 +171,7 @@ let package = Package(
             swiftSettings: strict
         ),
 
-        // Requests to URLs that users choose.
+        // Requests to URLs that users choose, and retries.
         .target(
             name: "OutboundHTTP",
             dependencies: [
@@ -198,7 +200,7 @@ let package = Package(
         .target(
             name: "MediaStorage",
             dependencies: [
-                "QuorumCore", "DurableFiles", "FileHashing",
+                "QuorumCore", "DurableFiles", "FileHashing", "OutboundHTTP",
                 .product(name: "AsyncHTTPClient", package: "async-http-client"),
                 .product(name: "Crypto", package: "swift-crypto"),
                 .product(name: "NIOCore", package: "swift-nio"),
@@ -228,10 +230,7 @@ let package = Package(
             name: "Exporter",
             dependencies: [
                 "QuorumCore", "AudioFeatures", "CICU", "Consensus", "CoreAlgorithms", "CSystemCalls", "CZlib",
-                "DurableFiles",
-                "FileHashing",
-                "LabelStore", "MediaStorage",
-                "TableIO", "Tar",
+                "DurableFiles", "FileHashing", "LabelStore", "MediaStorage", "Statistics", "TableIO", "Tar",
                 .product(name: "Crypto", package: "swift-crypto"),
             ],
             swiftSettings: strict
@@ -241,7 +240,7 @@ let package = Package(
         .target(
             name: "Publishing",
             dependencies: [
-                "QuorumCore", "CZlib", "DurableFiles", "Exporter", "FileHashing", "MediaStorage", "Tar",
+                "QuorumCore", "CZlib", "DurableFiles", "Exporter", "FileHashing", "MediaStorage", "OutboundHTTP", "Tar",
                 .product(name: "AsyncHTTPClient", package: "async-http-client"),
                 .product(name: "Crypto", package: "swift-crypto"),
                 .product(name: "NIOCore", package: "swift-nio"),
@@ -272,6 +271,7 @@ let package = Package(
                 "QuorumCore", "CMarkdown", "Exporter", "LabelStore", "MediaStorage", "OutboundHTTP",
                 .product(name: "Crypto", package: "swift-crypto"),
                 .product(name: "CryptoExtras", package: "swift-crypto"),
+                .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
             ],
             swiftSettings: strict
@@ -315,7 +315,8 @@ let package = Package(
             name: "LabelServer",
             dependencies: [
                 "QuorumCore", "Consensus", "DurableFiles", "Exporter", "FileHashing", "LabelServices", "LabelStore",
-                "LabelWorker", "MediaStorage", "ModelClient", "OTLPTracing", "OutboundHTTP", "Publishing",
+                "LabelWorker", "MediaStorage", "ModelClient", "OTLPTracing", "OutboundHTTP", "Publishing", "Statistics",
+                "TextSimilarity",
                 .product(name: "Hummingbird", package: "hummingbird"),
                 .product(name: "AsyncHTTPClient", package: "async-http-client"),
                 .product(name: "Crypto", package: "swift-crypto"),
@@ -335,10 +336,10 @@ let package = Package(
         .executableTarget(
             name: "quorum",
             dependencies: [
-                "QuorumCore", "AudioChunker", "AudioMeasures", "BoundedMemory", "Consensus", "CSystemCalls",
-                "DataGenerator", "DataMeasures",
-                "DatasetReader", "Exporter", "Importer", "LabelServer", "LabelServices", "LabelStore", "LabelWorker",
-                "LoopbackAudio", "MapReduce", "MediaStorage", "ModelClient", "OTLPTracing", "Publishing", "TableIO",
+                "QuorumCore", "AudioChunker", "AudioMeasures", "BoundedMemory", "Consensus", "CoreAlgorithms",
+                "CSystemCalls", "DataGenerator", "DataMeasures", "DatasetReader", "DurableFiles", "Exporter",
+                "Importer", "LabelServer", "LabelServices", "LabelStore", "LabelWorker", "LoopbackAudio", "MapReduce",
+                "MediaStorage", "ModelClient", "OTLPTracing", "Publishing", "TableIO",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "Logging", package: "swift-log"),
                 .product(name: "Yams", package: "Yams"),
@@ -348,12 +349,15 @@ let package = Package(
 
         .testTarget(name: "DurableFilesTests", dependencies: ["DurableFiles"], swiftSettings: strict),
         .testTarget(name: "FileHashingTests", dependencies: ["FileHashing"], swiftSettings: strict),
-        .testTarget(name: "ModelClientTests", dependencies: ["ModelClient", "QuorumCore"], swiftSettings: strict),
+        .testTarget(
+            name: "ModelClientTests", dependencies: ["ModelClient", "OutboundHTTP", "QuorumCore"], swiftSettings: strict
+        ),
         .testTarget(name: "MapReduceTests", dependencies: ["CBOR", "MapReduce", "QuorumCore"], swiftSettings: strict),
         .testTarget(
             name: "TextSimilarityTests", dependencies: ["TextSimilarity", "QuorumCore"], swiftSettings: strict),
         .testTarget(
-            name: "ConsensusTests", dependencies: ["Consensus", "QuorumCore"], exclude: ["Fixtures"],
+            name: "ConsensusTests", dependencies: ["QuorumCore", "Consensus", "Statistics", "TextSimilarity"],
+            exclude: ["Fixtures"],
             swiftSettings: strict),
         .testTarget(
             name: "MediaStorageTests", dependencies: ["MediaStorage", "QuorumCore"], exclude: ["Fixtures"],
@@ -370,7 +374,10 @@ let package = Package(
             name: "AudioChunkerTests", dependencies: ["AudioChunker", "QuorumCore"], exclude: ["Fixtures"],
             swiftSettings: strict),
         .testTarget(
-            name: "DataMeasuresTests", dependencies: ["DataMeasures", "TableIO", "QuorumCore"], swiftSettings: strict),
+            name: "DataMeasuresTests",
+            dependencies: [
+                "QuorumCore", "CoreAlgorithms", "DataMeasures", "DatasetReader", "TableIO", "TextSimilarity",
+            ], swiftSettings: strict),
         .testTarget(
             name: "LabelStoreTests",
             dependencies: [

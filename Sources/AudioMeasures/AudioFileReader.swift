@@ -1,5 +1,6 @@
 import AudioChunker
 public import DataMeasures
+public import DatasetReader
 
 /// Lets `DataMeasures` decode recordings with the chunker's decoder.
 ///

@@ -1,3 +1,3 @@
-// `ProportionInterval` and `SimilarTexts` are part of this library's public API.
-@_exported public import Statistics
-@_exported public import TextSimilarity
+// The types from `Statistics` and `TextSimilarity` that are part of this library's public API.
+@_exported public import struct Statistics.ProportionInterval
+@_exported public import struct TextSimilarity.SimilarTexts

@@ -1,5 +1,6 @@
 internal import Consensus
 internal import DatasetReader
+internal import Statistics
 
 /// The options for a measurement run.
 public struct MeasureSettings: Sendable {

@@ -1,5 +1,5 @@
 internal import CSystemCalls
-internal import DatasetReader
+public import DatasetReader
 internal import TableIO
 
 /// Runs quality checks on datasets.

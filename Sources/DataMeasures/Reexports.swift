@@ -1,8 +1,8 @@
-// Clients that measure datasets also read them, so `DatasetReader` is re-exported. `Statistics` and `TextSimilarity`
-// are re-exported because nearly every check uses them.
+// Clients that measure datasets also read them, so `DatasetReader` is re-exported.
 @_exported public import DatasetReader
-@_exported public import Statistics
-@_exported public import TextSimilarity
+
+@_exported public import struct Statistics.ProportionInterval
+@_exported public import struct TextSimilarity.SimilarTexts
 
 /// The dataset to measure.
 public typealias MeasureInput = Dataset

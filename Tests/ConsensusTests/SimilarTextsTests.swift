@@ -1,6 +1,7 @@
 import Consensus
 import QuorumCore
 import Testing
+import TextSimilarity
 
 @Suite struct SimilarTextsTests {
     @Test func equalTextsAreGroupedInAnyOrder() {

@@ -1,4 +1,5 @@
 import Consensus
+import QuorumCore
 import Testing
 
 /// Imports only `Consensus`, as a client does.

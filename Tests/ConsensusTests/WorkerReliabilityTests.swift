@@ -1,4 +1,5 @@
 import Consensus
+import Statistics
 import Testing
 
 @Suite struct WorkerReliabilityTests {

@@ -1,3 +1,4 @@
+import DatasetReader
 import Glibc
 import QuorumCore
 import TableIO

@@ -1,4 +1,5 @@
 import DataMeasures
+import DatasetReader
 import TableIO
 import Testing
 

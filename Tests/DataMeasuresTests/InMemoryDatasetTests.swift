@@ -1,4 +1,6 @@
 import DataMeasures
+import DatasetReader
+import TableIO
 import Testing
 
 /// Imports only `DataMeasures`, as a client does.

@@ -1,4 +1,5 @@
 import DataMeasures
+import DatasetReader
 import QuorumCore
 import TableIO
 import Testing

@@ -1,4 +1,5 @@
 import DataMeasures
+import DatasetReader
 import Foundation
 import TableIO
 import Testing

@@ -1,4 +1,5 @@
 import DataMeasures
+import DatasetReader
 import TableIO
 
 /// Builds tables and datasets from literals.

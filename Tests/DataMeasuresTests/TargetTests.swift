@@ -1,3 +1,4 @@
+import DatasetReader
 import QuorumCore
 import TableIO
 import Testing

@@ -1,7 +1,9 @@
+import CoreAlgorithms
 import Foundation
 import QuorumCore
 import TableIO
 import Testing
+import TextSimilarity
 
 @testable import DataMeasures
 

@@ -1,3 +1,5 @@
+internal import Statistics
+
 /// Percentile bootstrap 95% confidence intervals for the agreement coefficients.
 ///
 /// Items with at least two votes are resampled with replacement. An item's votes stay together, because they are not

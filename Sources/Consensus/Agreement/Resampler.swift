@@ -1,4 +1,5 @@
 import QuorumCore
+internal import Statistics
 
 /// Draws seeded bootstrap samples of items.
 struct Resampler {

@@ -1,3 +1,5 @@
+internal import TextSimilarity
+
 /// Krippendorff's alpha for transcripts, which gives partial credit to similar answers.
 ///
 /// The metric (Krippendorff's δ², 2004) is the word edit distance divided by the length of the longer answer, 0...1.

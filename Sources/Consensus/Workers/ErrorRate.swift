@@ -1,3 +1,5 @@
+internal import Statistics
+
 /// A corpus-level word error rate with a 95% confidence interval.
 ///
 /// The sampling unit is the transcript, because errors within one are not independent. The interval is that of a

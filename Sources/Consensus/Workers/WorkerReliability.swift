@@ -1,3 +1,5 @@
+public import Statistics
+
 /// A worker's accuracy and confusion matrix, measured against aggregated labels.
 public struct WorkerReliability: Equatable, Sendable {
     /// The worker's code.

@@ -1,4 +1,4 @@
-internal import DatasetReader
+public import DatasetReader
 
 /// An audio decoder. This module has none of its own, so callers supply one in `MeasureSettings`.
 public protocol AudioReading: Sendable {

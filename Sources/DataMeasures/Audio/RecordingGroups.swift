@@ -1,4 +1,5 @@
 internal import AudioAnalysis
+internal import CoreAlgorithms
 
 /// Groups rows whose recordings are duplicates.
 struct RecordingGroups: Sendable {

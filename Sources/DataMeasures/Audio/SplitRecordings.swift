@@ -1,4 +1,5 @@
 internal import AudioAnalysis
+internal import CoreAlgorithms
 internal import DatasetReader
 internal import TableIO
 

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// A measurement of a dataset that ends in a verdict.
 ///

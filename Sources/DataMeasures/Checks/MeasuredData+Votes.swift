@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 private let rowsAreVotes =
     "rows are votes, and votes on the same task share their text and position; measure the consensus instead"

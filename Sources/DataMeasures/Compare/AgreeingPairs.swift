@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import DatasetReader
 
 /// Counts the pairs of rows that are equal when some columns are ignored.

@@ -1,5 +1,7 @@
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
+internal import TextSimilarity
 
 /// The items of the reference, ready to be searched for in the inputs and targets of examples.
 struct BenchmarkItems {

@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
 
 extension CellSample {
     /// If distinct rows occur this many times on average, they may be the combinations of a few categories.

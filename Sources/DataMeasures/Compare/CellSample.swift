@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
 
 /// The cells of some rows of all splits, from which chance matches are estimated. The order of the rows is arbitrary.

@@ -1,5 +1,7 @@
 internal import DatasetReader
 internal import Glibc
+internal import MapReduce
+internal import Statistics
 internal import TableIO
 
 /// Estimates how many rows have a duplicate purely by chance.

@@ -1,6 +1,8 @@
+internal import CoreAlgorithms
 internal import DatasetReader
 internal import Glibc
 internal import TableIO
+internal import TextSimilarity
 
 /// A column prepared for hashing and exact comparison.
 struct ComparedColumn: Sendable {

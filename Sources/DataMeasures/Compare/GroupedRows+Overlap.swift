@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
 
 extension GroupedRows {
     /// How the labels of one split's rows compare with those of their duplicates in another.

@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
 
 /// Groups of equal rows: all of them on one machine, or those of one bucket.

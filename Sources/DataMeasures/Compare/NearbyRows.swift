@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import DatasetReader
 
 /// Finds points in different splits that match within a tolerance in every coordinate.

@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
 
 extension PartitionedData {
     /// The groups of equal rows. Each is in one bucket.

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// How often rows are equal, over all splits.
 struct RowRepeats: Mergeable, Sendable {

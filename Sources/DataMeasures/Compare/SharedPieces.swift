@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
 
 /// Something that a row has, such as a sentence of a pair, by which it may match rows of other splits.
 struct RowPiece: BitwiseCopyable {

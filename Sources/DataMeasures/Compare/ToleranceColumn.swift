@@ -1,4 +1,7 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
+internal import Statistics
 internal import TableIO
 
 /// A compared column with non-integer numbers, which may differ by a tolerance.

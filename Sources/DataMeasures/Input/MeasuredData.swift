@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import TableIO
+internal import TextSimilarity
 
 /// The rows that one process holds, with a cache of the derived data that checks share.
 ///

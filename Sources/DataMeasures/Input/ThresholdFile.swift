@@ -1,4 +1,4 @@
-internal import DatasetReader
+public import DatasetReader
 internal import Yams
 
 /// A YAML file that overrides default thresholds. It maps check ids to threshold names and values:

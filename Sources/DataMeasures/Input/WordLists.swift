@@ -1,4 +1,4 @@
-internal import DatasetReader
+public import DatasetReader
 internal import Foundation
 
 /// Reads user-supplied word lists with one entry per line. Blank lines and lines that start with # are ignored.

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// Some columns of every row, in one task. This is for methods that can neither be divided nor work on a sample.
 struct AllRows {

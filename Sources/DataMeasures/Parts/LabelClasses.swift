@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
 
 /// The labels of all splits in byte order, so that a class has the same index in every task.
 struct LabelClasses {

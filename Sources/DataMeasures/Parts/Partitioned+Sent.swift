@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 extension Partitioned {
     /// Sends each item to the bucket that it names.

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// The dataset as checks see it: an outline of the whole, and rows that can be reached only through `parts`.
 ///

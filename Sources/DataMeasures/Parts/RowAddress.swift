@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// Identifies a row in every task of a job. Addresses are ordered like the rows of the dataset.
 struct RowAddress: Hashable, Comparable, Codable, BitwiseCopyable, Sendable {

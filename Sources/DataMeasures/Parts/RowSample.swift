@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// The first rows of some tables in `CanonicalOrder`, which are the same wherever the rows lie.
 struct RowSample {

@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
 
 /// The first rows of a population in `CanonicalOrder`, found without bringing the population together.
 ///

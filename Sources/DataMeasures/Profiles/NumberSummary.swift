@@ -1,4 +1,6 @@
 internal import DatasetReader
+internal import MapReduce
+internal import Statistics
 
 /// The first of two passes over the sorted numbers of a column.
 struct NumberSummary: Mergeable, Sendable {

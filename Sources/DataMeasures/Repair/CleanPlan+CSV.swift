@@ -1,4 +1,4 @@
-internal import DatasetReader
+package import DatasetReader
 
 extension CleanPlan {
     /// Lists every input row with its output split, which is empty if the row is dropped.

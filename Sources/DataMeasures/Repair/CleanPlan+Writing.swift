@@ -1,4 +1,4 @@
-internal import DatasetReader
+public import DatasetReader
 internal import DurableFiles
 internal import Foundation
 internal import TableIO

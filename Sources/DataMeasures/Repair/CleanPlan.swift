@@ -1,4 +1,5 @@
-internal import DatasetReader
+public import DatasetReader
+internal import MapReduce
 
 /// A plan for removing duplicate rows and leakage between splits.
 ///

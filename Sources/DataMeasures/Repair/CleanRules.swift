@@ -1,5 +1,7 @@
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
+internal import TextSimilarity
 
 /// The rules of `CleanPlan` that do not depend on where the rows are.
 struct CleanRules {

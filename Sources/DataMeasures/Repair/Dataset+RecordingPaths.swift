@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import Foundation
+internal import MapReduce
 internal import TableIO
 
 extension Dataset {

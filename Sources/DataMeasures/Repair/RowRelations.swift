@@ -1,5 +1,7 @@
+internal import CoreAlgorithms
 internal import DatasetReader
 internal import TableIO
+internal import TextSimilarity
 
 /// The relations that force rows into the same split: equal input, a shared group or passage, or near-duplicate text.
 struct RowRelations {

@@ -1,4 +1,4 @@
-internal import DatasetReader
+public import DatasetReader
 
 /// The results of running checks on a dataset.
 public struct Report: Equatable, Sendable {

@@ -1,4 +1,4 @@
-internal import DatasetReader
+public import DatasetReader
 internal import Foundation
 
 /// The differences between a report and an earlier report on the same dataset or another version of it.

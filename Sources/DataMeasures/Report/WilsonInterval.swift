@@ -1,4 +1,5 @@
 internal import Consensus
+internal import Statistics
 
 /// The 95 % interval of a proportion (Wilson 1927).
 enum WilsonInterval {

@@ -1,4 +1,4 @@
-internal import DatasetReader
+public import DatasetReader
 internal import TableIO
 
 /// The rows of a dataset that are most similar to a query.

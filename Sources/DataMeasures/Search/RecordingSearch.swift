@@ -1,4 +1,5 @@
 internal import AudioAnalysis
+internal import CoreAlgorithms
 internal import DatasetReader
 
 /// Finds recordings that match a query despite re-encoding, a change of gain or trimming.

@@ -1,5 +1,7 @@
+internal import CoreAlgorithms
 internal import DatasetReader
 internal import TableIO
+internal import TextSimilarity
 
 /// Finds the texts that share the most shingles with a query. The query's length decides whether word or character
 /// shingles are used.

@@ -1,4 +1,6 @@
 internal import DatasetReader
+internal import MapReduce
+internal import TextSimilarity
 
 /// The text of the first row of each class, sorted by the key of the class.
 struct ClassTexts: Codable {

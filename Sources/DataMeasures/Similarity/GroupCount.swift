@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// A number of groups, and of the rows in them.
 struct GroupCount: Mergeable {

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// The rows of one split that have the same key and the same label.
 struct LabelTally: BitwiseCopyable {

@@ -1,4 +1,6 @@
 internal import DatasetReader
+internal import MapReduce
+internal import TextSimilarity
 
 private struct ItemsWithTexts<Item: BitwiseCopyable>: Codable {
     let items: Packed<Item>

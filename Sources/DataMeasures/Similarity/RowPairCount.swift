@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// A number of pairs of rows.
 struct RowPairCount: Mergeable {

@@ -1,4 +1,6 @@
 internal import DatasetReader
+internal import MapReduce
+internal import TextSimilarity
 
 /// The search of `SimilarRows` as shuffles, which finds the same pairs.
 ///

@@ -1,4 +1,6 @@
 internal import DatasetReader
+internal import MapReduce
+internal import TextSimilarity
 
 /// The near-duplicate and contained texts of a dataset, on one machine or in parts.
 ///

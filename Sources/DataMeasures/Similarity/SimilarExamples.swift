@@ -1,5 +1,7 @@
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
+internal import TextSimilarity
 
 /// Collects example pairs for a report: near duplicates first, then contained texts, then exact duplicates.
 ///

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import TextSimilarity
 
 /// Classes of texts and the similar pairs of them: all on one machine, or those of one bucket with their neighbours.
 ///

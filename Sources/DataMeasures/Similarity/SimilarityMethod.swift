@@ -1,3 +1,5 @@
+internal import TextSimilarity
+
 /// Describes the near-duplicate search for a report.
 enum SimilarityMethod {
     /// The minimum Jaccard similarity and containment. These are only reported and do not configure the search.

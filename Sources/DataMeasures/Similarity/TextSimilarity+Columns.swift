@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import TableIO
+internal import TextSimilarity
 
 extension PackedTexts {
     init(_ column: Column) {

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// The numbers of a series that lie in one range, with the counts that give their ranks in the whole series.
 struct KeyRange: Sendable {

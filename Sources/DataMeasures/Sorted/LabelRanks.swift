@@ -1,4 +1,6 @@
 internal import DatasetReader
+internal import MapReduce
+internal import Statistics
 
 /// Ranks labeled rows by a key, and adds up the ranks of each class.
 ///

@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
 
 /// The sort keys of labeled rows, in ascending order.
 struct LabeledKeys: Codable {

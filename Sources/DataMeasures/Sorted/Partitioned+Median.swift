@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
 
 extension Partitioned where Element == [Double] {
     /// The number of all values, and the one at index `count / 2` in ascending order, if there is one.

@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import Statistics
 internal import TableIO
 
 extension PartitionedData {

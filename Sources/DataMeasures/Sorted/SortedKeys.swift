@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import DatasetReader
 
 /// Numbers in ascending order, encoded as unsigned integers that sort the same way (`SortKey`).

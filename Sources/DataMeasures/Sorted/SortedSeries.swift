@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
 
 /// Computes exact statistics that need numbers in order, such as quantiles, for many columns at once.
 ///

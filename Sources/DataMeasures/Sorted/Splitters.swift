@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
 
 /// Divides sort keys into consecutive ranges of about equal size. No result depends on where they are divided.
 struct Splitters: Codable, Sendable {

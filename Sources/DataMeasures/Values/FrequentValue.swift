@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// A value and its number of rows. More frequent values come first, and ties are ordered by value.
 struct FrequentValue: Comparable, Codable {

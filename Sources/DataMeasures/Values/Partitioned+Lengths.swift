@@ -1,4 +1,7 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
+internal import Statistics
 
 private struct LengthCount: BitwiseCopyable {
     let length: Int

@@ -1,3 +1,5 @@
+internal import Statistics
+
 extension Distribution {
     var reportedQuantiles: ReportValue {
         .object(zip(Self.levels, quantiles).map { .init(name: "\($0)", value: .number($1)) })

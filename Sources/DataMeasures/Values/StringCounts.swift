@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
 
 /// Distinct byte strings and how often each occurs, in one part or one bucket.

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// The size of a column's `ValueCounts`.
 struct ValueTotals: Mergeable {

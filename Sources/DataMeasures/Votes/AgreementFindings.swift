@@ -1,4 +1,5 @@
 internal import Consensus
+internal import Statistics
 
 /// Inter-annotator agreement: overall coefficients with confidence intervals, and pairwise agreement.
 struct AgreementFindings {

@@ -1,5 +1,5 @@
 internal import Consensus
-internal import DatasetReader
+package import DatasetReader
 package import QuorumCore
 internal import TableIO
 

@@ -1,4 +1,5 @@
 package import Consensus
+internal import CoreAlgorithms
 internal import DatasetReader
 internal import TableIO
 

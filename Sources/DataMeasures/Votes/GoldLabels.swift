@@ -1,4 +1,4 @@
-internal import DatasetReader
+package import DatasetReader
 internal import TableIO
 
 /// The known correct labels, read from a file with the columns `task` and `label`.

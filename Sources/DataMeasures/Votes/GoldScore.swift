@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import Statistics
 
 /// The accuracy of labels, or the error rates of transcripts, against gold.
 enum GoldScore {

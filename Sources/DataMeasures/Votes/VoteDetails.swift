@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import Statistics
 internal import TableIO
 
 /// Per-worker statistics from the optional columns of a vote table: time spent and accuracy on gold.

@@ -1,5 +1,6 @@
 package import Consensus
-internal import DatasetReader
+internal import CoreAlgorithms
+package import DatasetReader
 internal import QuorumCore
 internal import TableIO
 

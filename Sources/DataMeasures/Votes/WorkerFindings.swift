@@ -1,4 +1,5 @@
 package import Consensus
+internal import Statistics
 
 /// Per-worker quality statistics for reports.
 package struct WorkerFindings {

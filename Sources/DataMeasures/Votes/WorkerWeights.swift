@@ -1,4 +1,4 @@
-internal import DatasetReader
+package import DatasetReader
 internal import TableIO
 
 /// Reads worker weights from a file with the columns `worker` and `weight`.

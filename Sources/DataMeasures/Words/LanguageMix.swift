@@ -1,5 +1,8 @@
 internal import Consensus
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
+internal import Statistics
 internal import TableIO
 
 /// The distribution of languages in a text column.

@@ -1,4 +1,5 @@
 internal import Consensus
+internal import Statistics
 
 /// A difference in one language's share between the training split and another split.
 struct LanguageShift {

@@ -1,5 +1,7 @@
+internal import CoreAlgorithms
 internal import DatasetReader
 internal import TableIO
+internal import TextSimilarity
 
 /// The texts of a column in `CanonicalOrder`, so that any prefix is a random sample.
 struct OrderedTexts: Sendable {

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// An n-gram as `WordCounts` spells it. More frequent ones come first, and ties are broken alphabetically.
 private struct CountedNGram: Comparable, Codable {

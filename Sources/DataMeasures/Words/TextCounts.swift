@@ -1,6 +1,8 @@
 internal import CICU
+internal import CoreAlgorithms
 internal import DatasetReader
 internal import TableIO
+internal import TextSimilarity
 
 /// Word, length and script counts for a text column.
 struct TextCounts: Sendable {

@@ -1,5 +1,7 @@
+internal import CoreAlgorithms
 internal import DatasetReader
 internal import TableIO
+internal import TextSimilarity
 
 extension TextNormaliser {
     /// Converts every cell to lowercase NFC, with white space trimmed and folded to single spaces.

@@ -1,4 +1,5 @@
 internal import TableIO
+internal import TextSimilarity
 
 /// Draws tokenised samples from several tables. Each text is tokenised once, however many samples include it.
 final class TextSampler {

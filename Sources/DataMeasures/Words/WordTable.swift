@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import DatasetReader
 
 /// An open-addressing hash table that assigns codes to words and counts them, ignoring ASCII case.

@@ -1,3 +1,4 @@
+internal import DatasetReader
 internal import QuorumCore
 
 /// Encodes reports as JSON (`quorum.report/1`). Members keep their order, so equal reports produce equal bytes.

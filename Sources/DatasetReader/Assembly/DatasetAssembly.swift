@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// Turns raw tables into a dataset: aligns columns, normalises values and detects roles, the same way for every

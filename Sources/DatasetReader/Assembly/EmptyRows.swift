@@ -1,3 +1,4 @@
+internal import MapReduce
 package import TableIO
 
 /// The rows without any value, which spreadsheets leave below a table and between its blocks.

@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// Facts about the columns of the splits. The reference has no say in roles, and is left out.

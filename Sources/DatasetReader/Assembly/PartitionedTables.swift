@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// The tables of a dataset that is being assembled: its splits, followed by the reference if there is one.

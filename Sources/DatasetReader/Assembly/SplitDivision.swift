@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// Divides the rows of one table into splits.

@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// Facts about whole columns that a single part cannot work out. One machine computes them on demand instead.

@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// Judges by its values whether a column can be the label.

@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// Detects the column that names or holds the rows' recordings.

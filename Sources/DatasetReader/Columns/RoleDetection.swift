@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// Fills in the unspecified roles from column names and values.

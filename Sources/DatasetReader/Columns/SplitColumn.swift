@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// The column that says which split each row is in.

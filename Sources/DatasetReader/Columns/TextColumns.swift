@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// Detects natural-language columns, as opposed to names, codes and categories.

@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// The range and order of the integers in one table's column.

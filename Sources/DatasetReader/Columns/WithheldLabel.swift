@@ -1,4 +1,5 @@
 internal import Glibc
+internal import MapReduce
 internal import TableIO
 
 /// Finds the label in datasets with an unlabeled split: a column that the first split has and another lacks.

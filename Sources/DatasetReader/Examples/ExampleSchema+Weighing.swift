@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 extension ExampleSchema {

@@ -1,3 +1,4 @@
+internal import MapReduce
 package import TableIO
 
 /// The items of a reference, such as a benchmark: the text of each of its cells, whatever the columns are called.

@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 package import TableIO
 
 /// The columns of rows that are sliding windows over one time series.

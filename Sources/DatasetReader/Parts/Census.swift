@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// What the first round of a job finds out about the parts. It has a few words for each part and source file.

@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// The table that the parts of one split would form together: its columns, its files, and the place of each part's

@@ -1,3 +1,5 @@
+internal import MapReduce
+
 /// A summary that is computed when it is first read, merged or encoded.
 ///
 /// One machine then computes only what its decisions need. A task cannot know that yet, and sends everything in one

@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// The types that a column has in the parts of a table. They are reconciled as `Table.joined` does.

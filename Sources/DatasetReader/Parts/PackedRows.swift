@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import TableIO
 
 /// Rows of one part, with their origins, on their way to another task.

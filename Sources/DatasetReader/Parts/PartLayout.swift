@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// The parts of a distributed job, numbered through the splits and then the reference.

@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 package import TableIO
 
 extension Column {

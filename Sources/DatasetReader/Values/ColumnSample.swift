@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// Samples a column across all splits to see whether it may hold numbers or dates.

@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// The cells of a date or time column. Each distinct value is parsed once.

@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// Infers each file's decimal separator from all of its columns.

@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// The distinct values of a column with their counts, unless there are more than a limit. Nulls are not counted.

@@ -1,3 +1,5 @@
+internal import CoreAlgorithms
+internal import MapReduce
 internal import TableIO
 
 /// Normalises localised numbers and dates, such as `1.234,50 €` and `27.10.2025`, and missing-value markers such as

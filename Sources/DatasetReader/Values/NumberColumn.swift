@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// A column of plain numbers, converted from text to integers if possible and otherwise to doubles.

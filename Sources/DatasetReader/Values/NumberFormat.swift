@@ -1,3 +1,5 @@
+internal import MapReduce
+
 /// The decimal and grouping separators of a column, inferred from all of its values.
 struct NumberFormat: Equatable, Codable {
     enum DecimalSeparator: UInt8, Codable {

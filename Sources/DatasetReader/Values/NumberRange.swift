@@ -1,3 +1,5 @@
+internal import MapReduce
+
 /// The smallest and largest of some numbers, ignoring NaN.
 struct NumberRange: Mergeable {
     private(set) var low = Double.infinity

@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// Scans every cell of a column that appears to be numeric, before it is converted.

@@ -1,3 +1,4 @@
+internal import MapReduce
 package import TableIO
 
 /// Converts a column to the same numeric type in every split.

@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// Recognises a column of plain numbers without parsing them. This is the fast path for most numeric columns.

@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import Foundation
+internal import MapReduce
 internal import TableIO
 
 /// Counts the values in some sampled rows of a column.

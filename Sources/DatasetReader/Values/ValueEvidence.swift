@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// What the cells of a text column reveal about its type. Arrays have one element for each table.

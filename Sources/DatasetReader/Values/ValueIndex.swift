@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 package import TableIO
 
 /// An open-addressing hash table that assigns a code to each distinct value.

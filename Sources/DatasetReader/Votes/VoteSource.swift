@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// The columns in which a dataset's only table has votes.

@@ -2,6 +2,7 @@ import Consensus
 import LabelServices
 import LabelStore
 import QuorumCore
+import TextSimilarity
 
 /// Groups similar tasks and applies experts' actions to the groups.
 struct GroupService: Sendable {

@@ -1,6 +1,7 @@
 import Consensus
 import LabelStore
 import QuorumCore
+import Statistics
 
 /// A bounded random sample of how long the answers to tasks took.
 struct AnswerTimes: Sendable {

@@ -1,4 +1,5 @@
 import Consensus
+import Statistics
 
 /// How well predictions match the labels that people gave.
 struct DraftAccuracy: Sendable {

@@ -1,4 +1,5 @@
 import Consensus
+import Statistics
 
 extension QualityJSON.Estimate {
     static let unknown = Self(nil, nil)

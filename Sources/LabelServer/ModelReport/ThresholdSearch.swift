@@ -1,4 +1,5 @@
 import Consensus
+import Statistics
 
 /// Counts predictions by confidence, in steps of 0.0001.
 struct ScoreHistogram: Sendable {

@@ -1,4 +1,5 @@
 import Consensus
+import Statistics
 
 /// How many answers match their task's label.
 struct MatchCounts: Sendable, Equatable {

@@ -1,5 +1,6 @@
 import Consensus
 import LabelStore
+import Statistics
 
 /// Statistics for a set of predictions by one model.
 struct PredictionBatch: Sendable {

@@ -1,6 +1,7 @@
 import Consensus
 import LabelStore
 import QuorumCore
+import Statistics
 
 /// A project's inter-annotator agreement, and the accuracy of each annotator and model.
 struct ProjectQuality: Sendable {

@@ -1,5 +1,6 @@
 import AudioMeasures
 import DataMeasures
+import DatasetReader
 import Foundation
 
 /// The samples of a short recording, mixed down to one channel.

@@ -1,5 +1,6 @@
 import ArgumentParser
 import DataMeasures
+import DatasetReader
 
 /// Options that assign roles to columns and select reference data.
 struct ColumnOptions: ParsableArguments {

@@ -1,4 +1,5 @@
 import DataMeasures
+import DatasetReader
 
 extension DataOptions {
     /// The command that writes a clean copy of these files; nil for a frozen version, which does not change.

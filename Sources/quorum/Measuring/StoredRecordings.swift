@@ -1,5 +1,6 @@
 import AudioMeasures
 import DataMeasures
+import DatasetReader
 import Dispatch
 import Exporter
 import MediaStorage

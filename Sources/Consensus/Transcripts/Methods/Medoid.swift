@@ -1,3 +1,5 @@
+internal import TextSimilarity
+
 /// Picks the answer with the smallest total word edit distance to the others, so the result is always a real answer.
 enum Medoid {
     static func aggregate(_ votes: CodedVotes, _ coded: CodedTranscripts) -> TranscriptAggregate {

@@ -1,5 +1,6 @@
 internal import AudioAnalysis
 internal import DatasetReader
+internal import Statistics
 internal import TableIO
 
 /// `stats.audio`: measures the duration, loudness and signal quality of recordings.

@@ -1,5 +1,6 @@
 internal import AudioAnalysis
 internal import DatasetReader
+internal import Statistics
 internal import TableIO
 
 /// Statistics for the recordings of one split.

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import Statistics
 
 /// The rate of one label in each group of a protected column.
 struct GroupRates {

@@ -1,4 +1,6 @@
 internal import DatasetReader
+internal import MapReduce
+internal import Statistics
 
 /// `bias.label_rate`: finds labels whose rate differs between the groups of a protected column.
 ///

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// The groups of a protected column that have labeled rows.
 struct ProtectedGroups {

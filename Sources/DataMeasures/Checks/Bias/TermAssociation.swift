@@ -1,5 +1,8 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
 internal import QuorumCore
+internal import Statistics
 internal import TableIO
 
 /// `bias.npmi`: finds words that co-occur more with one identity term than with another.

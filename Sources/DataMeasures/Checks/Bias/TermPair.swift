@@ -1,4 +1,5 @@
 internal import Glibc
+internal import Statistics
 
 /// Compares the word associations of two identity terms.
 struct TermPair: Sendable {

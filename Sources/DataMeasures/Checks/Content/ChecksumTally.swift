@@ -1,3 +1,5 @@
+internal import Statistics
+
 /// Counts the numbers that match a format, how many have a valid checksum, and how many would by chance.
 struct ChecksumTally: Codable, BitwiseCopyable, Sendable {
     private(set) var seen = 0

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// The checksum tallies of a column. Each distinct value counts once, however many rows repeat it.
 struct ColumnTallies: Mergeable, Sendable {

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
 
 /// Recognises content moderation datasets, in which unsafe words are expected.

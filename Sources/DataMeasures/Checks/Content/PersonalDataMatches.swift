@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
 
 /// The personal data in one column of one split, within one part.

@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import TextSimilarity
 
 /// An index of categorised words and phrases, for matching them all in one pass over a text.
 struct PhraseMatcher: Sendable {

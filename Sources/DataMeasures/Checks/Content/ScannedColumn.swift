@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
 
 /// A column of one split that may hold personal data: text, long numbers or numbers with a leading plus.

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
 
 /// `content.unsafe`: finds texts that contain words or phrases from a lexicon, by category.

@@ -1,4 +1,6 @@
 internal import DatasetReader
+internal import MapReduce
+internal import Statistics
 
 /// The difference between two histograms. It sums the statistics over all bins, but keeps only those that are shown.
 struct BinShift: Mergeable, Sendable {

@@ -1,4 +1,6 @@
 internal import DatasetReader
+internal import MapReduce
+internal import Statistics
 
 /// `drift.columns`: finds columns whose distribution differs between splits, or from the reference.
 ///

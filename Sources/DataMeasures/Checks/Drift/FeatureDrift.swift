@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import Statistics
 
 /// The difference between a column's distributions in two tables.
 struct FeatureDrift: Sendable {

@@ -1,4 +1,6 @@
 internal import DatasetReader
+internal import MapReduce
+internal import Statistics
 
 /// `drift.labels`: finds label distributions that differ between splits, or from the reference.
 ///

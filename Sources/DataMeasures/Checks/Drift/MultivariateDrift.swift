@@ -1,4 +1,7 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
+internal import Statistics
 internal import TableIO
 
 /// `drift.multivariate`: trains a domain classifier to distinguish a split from the training split or the reference.

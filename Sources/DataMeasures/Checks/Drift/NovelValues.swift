@@ -1,4 +1,6 @@
 internal import DatasetReader
+internal import MapReduce
+internal import Statistics
 internal import TableIO
 
 /// `splits.novel`: finds labels and categories that never occur in training, and compares split sizes and label

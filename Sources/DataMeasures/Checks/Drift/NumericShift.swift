@@ -1,4 +1,7 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
+internal import Statistics
 
 /// The difference between the numbers of two tables, from the second of two passes over them.
 struct NumericShift: Mergeable, Sendable {

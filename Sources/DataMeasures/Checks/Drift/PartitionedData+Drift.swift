@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
 
 /// A column that both tables of a pair have.

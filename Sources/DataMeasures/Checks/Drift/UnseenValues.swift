@@ -1,5 +1,7 @@
 internal import DatasetReader
 internal import Glibc
+internal import MapReduce
+internal import Statistics
 
 /// The values of a column that occur in a split but not in training.
 struct UnseenValues: Mergeable {

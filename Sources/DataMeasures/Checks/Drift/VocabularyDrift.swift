@@ -1,7 +1,10 @@
 internal import Consensus
+internal import CoreAlgorithms
 internal import DatasetReader
 internal import Glibc
+internal import MapReduce
 internal import QuorumCore
+internal import Statistics
 internal import TableIO
 
 /// `drift.vocabulary`: finds word distributions that differ between splits, or from the reference.

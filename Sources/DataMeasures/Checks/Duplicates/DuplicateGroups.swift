@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// The groups of equal rows within one split.
 struct DuplicateGroups: Mergeable {

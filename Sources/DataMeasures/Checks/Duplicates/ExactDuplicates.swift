@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// `duplicates.exact`: finds duplicate rows within a split.
 ///

@@ -1,5 +1,7 @@
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
+internal import TextSimilarity
 
 /// `duplicates.near`: finds texts within a split that are near duplicates or are contained in a longer text.
 ///

@@ -1,4 +1,6 @@
 internal import DatasetReader
+internal import MapReduce
+internal import TextSimilarity
 
 /// The similar texts within one split, apart from their clusters.
 struct SimilarWithinSplit: Mergeable {

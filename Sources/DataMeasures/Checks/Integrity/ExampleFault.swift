@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import TableIO
+internal import TextSimilarity
 
 /// A way in which an example breaks the rules of its shape.
 enum ExampleFault: String, CaseIterable, Codable, Sendable {

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
 
 /// `integrity.examples`: finds examples that break the rules of their shape, such as a chat without a reply.

@@ -1,5 +1,8 @@
+internal import CoreAlgorithms
 internal import DatasetReader
 internal import Glibc
+internal import MapReduce
+internal import Statistics
 internal import TableIO
 
 /// `integrity.outliers`: finds multivariate outliers in the training split.

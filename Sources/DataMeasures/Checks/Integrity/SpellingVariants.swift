@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
 
 /// The values of a column that differ only in case, space or punctuation.
 struct SpellingVariants: Mergeable, Sendable {

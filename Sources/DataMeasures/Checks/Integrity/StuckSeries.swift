@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import Glibc
+internal import MapReduce
 internal import TableIO
 
 /// `integrity.series`: finds stretches in which a time series stands still, as a stuck sensor or a filled gap does.

@@ -1,5 +1,7 @@
 internal import DatasetReader
 internal import Glibc
+internal import MapReduce
+internal import Statistics
 
 /// The range of log lengths outside which a value is an outlier by the median absolute deviation.
 struct UsualLengths: Codable, Sendable {

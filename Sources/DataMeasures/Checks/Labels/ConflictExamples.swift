@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// Lists the largest groups of identical inputs with conflicting labels, with the row count of each label.
 enum ConflictExamples {

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
 
 /// `labels.conflicts`: finds identical or near-duplicate inputs with different labels, within and across splits.

@@ -1,4 +1,6 @@
 internal import DatasetReader
+internal import MapReduce
+internal import Statistics
 internal import TableIO
 
 /// `labels.errors`: finds labels that a model's predicted probabilities contradict.

@@ -1,4 +1,6 @@
 internal import DatasetReader
+internal import MapReduce
+internal import Statistics
 
 /// How often the rows of one class repeat, within and across splits.
 struct ClassRepeats: Mergeable {

@@ -1,5 +1,7 @@
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
+internal import TextSimilarity
 
 /// The distinct texts of a table's column, ordered by their first row, with the number of rows that have each.
 struct DistinctTexts: Codable {

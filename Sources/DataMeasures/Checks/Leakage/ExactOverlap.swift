@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
 
 /// `leakage.exact_overlap`: finds rows that appear in more than one split.
 ///

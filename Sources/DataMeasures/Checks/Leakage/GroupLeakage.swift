@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// `leakage.group`: finds speakers, users, documents or sources that appear in more than one split.
 ///

@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
 
 /// `leakage.index`: finds identifiers that appear in more than one split, or whose order predicts the label.

@@ -1,4 +1,6 @@
 internal import DatasetReader
+internal import MapReduce
+internal import TextSimilarity
 
 /// The texts of one table that share passages with another.
 struct NGramHits: Mergeable {

@@ -1,5 +1,7 @@
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
+internal import TextSimilarity
 
 /// Finds the n-grams that two tables share in a distributed job, where `SharedPassages` cannot see both tables.
 ///

@@ -1,5 +1,7 @@
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
+internal import TextSimilarity
 
 /// `leakage.ngram`: finds texts that share a word n-gram with another split or with the reference.
 ///

@@ -1,5 +1,7 @@
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
+internal import TextSimilarity
 
 /// `leakage.near_overlap`: finds texts that are near duplicates of, or contained in, a text of another split.
 ///

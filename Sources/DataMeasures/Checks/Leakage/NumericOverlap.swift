@@ -1,4 +1,6 @@
 internal import DatasetReader
+internal import MapReduce
+internal import Statistics
 
 /// Finds rows shared between splits when numbers may differ slightly, as they do after rounding or conversion to single
 /// precision.

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// `leakage.order`: tests whether row order predicts the label, as in data that was sorted or collected by class.
 ///

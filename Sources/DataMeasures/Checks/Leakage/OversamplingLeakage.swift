@@ -1,4 +1,6 @@
 internal import DatasetReader
+internal import MapReduce
+internal import Statistics
 
 /// `leakage.oversampling`: detects minority classes that were oversampled before the data was split.
 ///

@@ -1,5 +1,7 @@
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
+internal import TextSimilarity
 
 /// `leakage.parts`: finds examples that differ as a whole, but share a part with another split.
 ///

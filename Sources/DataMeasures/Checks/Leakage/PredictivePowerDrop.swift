@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// The drop in a column's predictive power from training to another split, measured on samples with the same label
 /// distribution.

@@ -1,5 +1,6 @@
 internal import Glibc
 internal import TableIO
+internal import TextSimilarity
 
 /// Finds the words whose presence in a text best predicts its label.
 enum PredictiveWords {

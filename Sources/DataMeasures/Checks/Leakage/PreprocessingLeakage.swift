@@ -1,4 +1,7 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
+internal import Statistics
 internal import TableIO
 
 /// `leakage.preprocessing`: finds columns that were scaled before the data was split.

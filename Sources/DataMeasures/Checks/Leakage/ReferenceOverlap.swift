@@ -1,4 +1,6 @@
 internal import DatasetReader
+internal import MapReduce
+internal import TextSimilarity
 
 /// `leakage.reference`: finds the items of benchmarks inside the inputs and targets of examples.
 ///

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import Statistics
 internal import TableIO
 
 /// A feature derived from one column, scored by how well it alone predicts a continuous label.

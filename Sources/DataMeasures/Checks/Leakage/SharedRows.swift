@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// The rows of one split that are equal to a row of another.
 struct SharedRows: Mergeable {

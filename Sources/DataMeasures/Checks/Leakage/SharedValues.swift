@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// The values of a column that one split shares with another.
 struct SharedValues: Mergeable {

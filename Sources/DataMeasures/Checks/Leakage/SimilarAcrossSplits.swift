@@ -1,4 +1,6 @@
 internal import DatasetReader
+internal import MapReduce
+internal import TextSimilarity
 
 /// Counts the rows of the split `from` that have a near duplicate in the split `other`.
 struct SimilarAcrossSplits: Mergeable {

@@ -1,5 +1,6 @@
 internal import Consensus
 internal import DatasetReader
+internal import Statistics
 internal import TableIO
 
 /// A feature derived from one column, scored by how well it alone predicts a class label.

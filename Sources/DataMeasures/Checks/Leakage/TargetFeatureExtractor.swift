@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import Statistics
 internal import TableIO
 
 /// Derives features from columns and scores how well each alone predicts the class label, to detect label leakage.

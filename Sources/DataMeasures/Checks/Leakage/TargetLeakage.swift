@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// `leakage.target`: finds single columns whose values or missingness predict the label.
 ///

@@ -1,4 +1,7 @@
 internal import DatasetReader
+internal import MapReduce
+internal import Statistics
+internal import TextSimilarity
 
 /// The number of texts of each length in words.
 struct TextLengths: Mergeable {

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
 
 /// `leakage.time`: finds training rows that are later than the earliest row of another split.

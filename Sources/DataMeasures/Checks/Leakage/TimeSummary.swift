@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
 
 /// How a column writes times. A column whose cells fit both formats holds numbers.

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
 
 /// `leakage.windows`: finds sliding windows whose neighbour in the series is in another split.

@@ -1,3 +1,5 @@
+internal import Statistics
+
 /// One measure of association between two columns.
 struct Association: Sendable {
     let a: String

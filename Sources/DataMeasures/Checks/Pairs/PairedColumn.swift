@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import Statistics
 internal import TableIO
 
 /// A column prepared for pairwise comparison, holding the sampled rows in canonical order.

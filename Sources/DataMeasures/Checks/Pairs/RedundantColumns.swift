@@ -1,4 +1,6 @@
+internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
 
 /// The columns of a split that carry the same information, judged by all rows.

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import Glibc
+internal import MapReduce
 
 /// The sizes of the classes that occur in one split.
 struct ClassSizes: Mergeable {

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import Statistics
 internal import TableIO
 
 /// `stats.columns`: reports exact summary statistics for each column.

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// `stats.labels`: reports the label distribution and class imbalance.
 struct LabelStatistics: Check {

@@ -1,5 +1,8 @@
+internal import CoreAlgorithms
 internal import DatasetReader
 internal import Glibc
+internal import MapReduce
+internal import Statistics
 internal import TableIO
 
 /// `stats.perplexity`: finds texts with unusually high perplexity, such as gibberish, tables, markup or another

@@ -1,4 +1,6 @@
 internal import DatasetReader
+internal import MapReduce
+internal import Statistics
 internal import TableIO
 
 /// `stats.text`: reports text lengths, vocabulary, frequent n-grams and languages. Only the language shares are

@@ -1,5 +1,7 @@
 internal import DatasetReader
 internal import Glibc
+internal import MapReduce
+internal import Statistics
 internal import TableIO
 
 /// `stats.zipf`: tests whether word frequencies follow Zipf's law, as they do in natural language.

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// The kept rows that a component has in one split, or in one stratum if a single split is divided.
 struct ComponentTally: BitwiseCopyable {

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
 
 /// `RowRelations` in parts. The result for a group of equal rows is in the bucket of its key.

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// A value under a key.
 struct Keyed<Value: BitwiseCopyable>: BitwiseCopyable {

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 extension PartitionedData {
     /// Writes the changes of `CleanPlan` to the channel `changes`, as CSV with part, row, split, to and reason.

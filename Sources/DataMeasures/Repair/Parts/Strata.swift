@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import MapReduce
 
 /// The labels that may have a stratum of their own when a single split is divided in parts.
 struct Strata {

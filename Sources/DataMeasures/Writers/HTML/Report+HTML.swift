@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import TableIO
 
 extension Report {
     /// Renders the report as a self-contained HTML page without scripts or external resources.

@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import TableIO
 
 /// Reads the parts that come from one column. Each cell is parsed once, however many parts it has.

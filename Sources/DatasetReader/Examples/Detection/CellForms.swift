@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// What the cells of a column are, judging by a sample from every split.

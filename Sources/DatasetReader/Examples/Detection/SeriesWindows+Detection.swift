@@ -1,3 +1,4 @@
+internal import MapReduce
 internal import TableIO
 
 /// Recognises windows by their values: the first steps of one row are later steps of another.

@@ -1,3 +1,5 @@
+internal import MapReduce
+
 extension ShapeDetection {
     /// Examines some columns of the tables, and follows the lists that the user gave.
     static func outcome(_ names: [String], of tables: PartitionedTables, roles: ColumnRoles) throws -> Outcome? {

@@ -1,4 +1,5 @@
 import AudioChunker
+import DurableFiles
 import Foundation
 
 /// Reads the chunks or passages in a folder that the chunker wrote, a page at a time.

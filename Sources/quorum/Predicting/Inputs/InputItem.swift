@@ -1,4 +1,5 @@
 import AudioChunker
+import DurableFiles
 import Foundation
 import Importer
 import LabelStore

@@ -1,3 +1,4 @@
+import CoreAlgorithms
 import DatasetReader
 import ModelClient
 import QuorumCore
