@@ -28,6 +28,12 @@ public struct QuorumDecision: Sendable, Equatable {
 
     /// Decides a task from its answers and their keys (see `AnswerKey`), in submission order.
     public init(_ answers: [(answer: String, key: String)], policy: QuorumPolicy) {
+        var words: WordQuorum?
+        self.init(answers, policy: policy, resuming: &words)
+    }
+
+    /// - Parameter words: The word vote on a prefix of these answers, if an earlier call needed one.
+    init(_ answers: [(answer: String, key: String)], policy: QuorumPolicy, resuming words: inout WordQuorum?) {
         switch policy.match {
         case .answer: self.init(whole: answers, policy: policy)
         case .word:
@@ -36,8 +42,11 @@ public struct QuorumDecision: Sendable, Equatable {
             if whole.label != nil {
                 self = whole
             } else {
-                let standing = WordQuorum.decide(answers.map(\.answer), policy: policy)
-                self.init(outcome: standing.outcome, label: standing.text, method: .wordQuorum)
+                var quorum = words.take() ?? WordQuorum(policy)
+                quorum.catchUp(with: answers)
+                words = quorum
+                let label = quorum.outcome.key == nil ? nil : quorum.standing.text
+                self.init(outcome: quorum.outcome, label: label, method: .wordQuorum)
             }
         case .label:
             let quorum = LabelQuorum.decide(answers.map(\.answer), policy: policy)

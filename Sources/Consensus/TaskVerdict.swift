@@ -101,8 +101,9 @@ package struct TaskVerdict: Sendable {
         _ history: TaskHistory, _ policy: QuorumPolicy
     ) -> (decision: QuorumDecision, votes: Int) {
         var votes = min(history.openPrefixLength + 1, history.answers.count)
+        var words: WordQuorum?
         while true {
-            let decision = QuorumDecision(Array(history.answers.prefix(votes)), policy: policy)
+            let decision = QuorumDecision(Array(history.answers.prefix(votes)), policy: policy, resuming: &words)
             if case .open = decision.outcome, votes < history.answers.count {
                 votes += 1
             } else {

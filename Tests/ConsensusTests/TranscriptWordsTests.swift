@@ -76,6 +76,25 @@ import Testing
         }
     }
 
+    /// Words that cannot be hashed go through the whole table.
+    @Test func errorsOfHashableWordsMatchTheWholeTable() {
+        struct Word: Equatable { let number: Int }
+        var generator = SplitMix64(seed: 2)
+        for length in [0, 1, 2, 5, 9, 63, 64, 65, 150] {
+            for rate in [0, 0.1, 0.5, 1] {
+                func random() -> Int { .random(in: 0..<4, using: &generator) }
+                let reference = (0..<length).map { _ in random() }
+                let hypothesis = (reference + [0]).flatMap { word in
+                    Double.random(in: 0..<1, using: &generator) < rate ? (0..<random()).map { _ in random() } : [word]
+                }
+                for (a, b) in [(reference, hypothesis), (hypothesis, reference)] {
+                    let expected = WordErrors(reference: a.map(Word.init), hypothesis: b.map(Word.init))
+                    #expect(WordErrors(reference: a, hypothesis: b) == expected)
+                }
+            }
+        }
+    }
+
     @Test func countsEachKindOfError() {
         let errors = WordErrors(reference: ["a", "b", "c", "d"], hypothesis: ["a", "x", "d", "e"])
         #expect(errors.hits == 2 && errors.substitutions == 1 && errors.deletions == 1 && errors.insertions == 1)

@@ -147,6 +147,33 @@ import Testing
         #expect((errors.rate ?? 1) < 0.03, "\(errors)")
     }
 
+    /// Each annotator mishears other words, and one leaves out a passage and another adds one.
+    @Test func longTranscriptsSettleOnWhatWasSaid() throws {
+        var generator = SplitMix64(seed: 5)
+        let spoken = Self.words(1500, using: &generator)
+        var answers = (0..<7).map { person in
+            spoken.enumerated().map { $0.offset % 40 == 5 * person ? "misheard" : $0.element }
+        }
+        answers[0].removeSubrange(300..<700)
+        answers[4].insert(contentsOf: Self.words(300, using: &generator), at: 1000)
+        let standing = WordQuorum.decide(answers.map { $0.joined(separator: " ") }, policy: try policy("4/7"))
+        #expect(standing.text == spoken.joined(separator: " "))
+    }
+
+    @Test func beyondTheLimitOfWorkOnlyWholeAnswersCount() throws {
+        var generator = SplitMix64(seed: 6)
+        let answers = (0..<40).map { _ in Self.words(1500, using: &generator).joined(separator: " ") }
+        let standing = WordQuorum.decide(answers, policy: try policy("40/101"))
+        #expect(standing.outcome == .open(wanted: 39) && standing.slots.isEmpty)
+        #expect(standing.reason.contains("too long or too different to compare word by word"))
+        let repeated = answers + Array(repeating: answers[3], count: 39)
+        #expect(WordQuorum.decide(repeated, policy: try policy("40/101")).text == answers[3])
+    }
+
+    private static func words(_ count: Int, using generator: inout SplitMix64) -> [String] {
+        (0..<count).map { _ in String((0..<4).map { _ in "bcdfgklprst".randomElement(using: &generator) ?? "b" }) }
+    }
+
     private func simulated(seed: UInt64, rates: [Double]) throws -> [[String]] {
         let sentences = try Fixture.sentences()
         var people = SimulatedTranscribers(sentences: sentences, errorRates: rates, seed: seed)

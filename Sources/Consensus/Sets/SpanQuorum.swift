@@ -25,7 +25,6 @@ public struct SpanParts: AnswerParts {
         overlap = policy.overlap
     }
 
-    /// - Complexity: O(*n m*) for *n* spans and *m* elements, plus sorting the overlapping pairs.
     public mutating func elements(of answer: String) -> Set<Int> {
         let spans = CanonicalAnswer.spans(answer) ?? []
         let matches = SpanPairs.closest(spans, elements.map(\.anchor), overlap: overlap)

@@ -1,7 +1,7 @@
 /// Describes and validates the answers that a project accepts.
 public struct AnswerSchema: Sendable, Hashable {
     public static let maxSpans = 1000
-    /// In Unicode scalars. The limit exists because word alignment takes quadratic time.
+    /// In Unicode scalars.
     public static let maxTranscriptLength = 10_000
 
     public let kind: TaskKind

@@ -60,7 +60,7 @@ extension EditDistance {
 
         /// Advances by one byte of the text and returns the change in the table's last row.
         @inline(__always)
-        private static func advance(
+        static func advance(
             _ rises: UnsafeMutableBufferPointer<UInt64>, _ falls: UnsafeMutableBufferPointer<UInt64>,
             _ matchMasks: UnsafeBufferPointer<UInt64>, at start: Int, _ blocks: Int, lastRowMask: UInt64
         ) -> Int {

@@ -7,15 +7,50 @@ package struct EditDistance: Sendable {
 
     package init() {}
 
-    /// - Complexity: O(*nm*) time and O(*m*) memory.
+    /// Sequences that are both longer than this are compared 64 cells at a time.
+    @usableFromInline static let maxTableLength = 64
+
+    /// About how many nanoseconds `between` takes for sequences of these lengths, for callers that limit their work.
+    package static func steps(_ a: Int, _ b: Int) -> Int {
+        min(a, b) > maxTableLength ? 50 * (a + b) + a * b / 16 : 40 + 2 * a * b
+    }
+
+    /// - Complexity: O(*nm*) for short sequences, and O(*nm* / 64) for long ones.
     @inlinable
-    package mutating func between<Element: Equatable>(_ a: ArraySlice<Element>, _ b: ArraySlice<Element>) -> Int {
+    package mutating func between<Element: Hashable>(_ a: ArraySlice<Element>, _ b: ArraySlice<Element>) -> Int {
         if a.isEmpty || b.isEmpty { return max(a.count, b.count) }
+        if min(a.count, b.count) > Self.maxTableLength {
+            let (first, second) = Self.numbered(a, b)
+            return Self.bitParallel(first, second)
+        }
         row.removeAll(keepingCapacity: true)
         for column in 0...b.count { row.append(Int32(column)) }
         return a.withUnsafeBufferPointer { a in
             b.withUnsafeBufferPointer { b in row.withUnsafeMutableBufferPointer { Self.fill($0, a, b) } }
         }
+    }
+
+    /// Numbers the distinct elements of `a` from 0. An element that only `b` has becomes -1.
+    @inlinable
+    package static func numbered<Element: Hashable>(
+        _ a: ArraySlice<Element>, _ b: ArraySlice<Element>
+    ) -> ([Int32], [Int32]) {
+        var numbers: [Element: Int32] = [:]
+        let first = a.map { element in
+            if let number = numbers[element] { return number }
+            let number = Int32(numbers.count)
+            numbers[element] = number
+            return number
+        }
+        return (first, b.map { numbers[$0] ?? -1 })
+    }
+
+    /// The distance between two `numbered` sequences.
+    @usableFromInline
+    package static func bitParallel(_ a: [Int32], _ b: [Int32]) -> Int {
+        var pattern = SymbolPattern(length: a.count, symbolCount: a.count)
+        for (position, symbol) in a.enumerated() { pattern.accept(symbol, at: position) }
+        return pattern.distance(to: b)
     }
 
     /// The Wagner-Fischer algorithm on a single row of the table, which must start as `0...b.count`.

@@ -1,52 +1,61 @@
-/// The cost of aligning a word with another word or with a gap.
+internal import TextSimilarity
+
+/// The cost of aligning a word with another word or with a gap, and a count of the work spent on aligning.
 ///
 /// As in NIST's sclite, a gap costs 3 and substituting an unrelated word costs 4. Similar words cost less: 1 + 3 ·
 /// (Levenshtein distance / length of the longer). Costs are stored as integer thousandths, so sums do not depend on
 /// their order.
 struct AlignmentCosts {
-    static let gap: Int32 = 3000
-    private static let substitutionBase: Int32 = 1000
-    private static let spellingWeight: Int32 = 3000
+    static let gap = 3000
+    static let minSubstitution = 1000
+    private static let spellingWeight = 3000
+    private static let maxCachedPairs = 1 << 16
 
-    let wordCount: Int
-    private let substitution: [Int32]
+    /// The work that may still be done, in steps of about a nanosecond. It depends only on the words, not on a clock.
+    private(set) var remainingSteps: Int
+    private let scalars: [UInt32]
+    private let ranges: [Range<Int>]
+    /// Substitution costs, computed on first use. A pair evicts another with the same index.
+    private var cache: [(pair: Int, cost: Int)]
+    private var distance = EditDistance()
 
     /// - Parameter words: Codes in `table`. The other methods identify a word by its index in this array.
-    /// - Complexity: O(*d*²*l*²) for *d* words of *l* letters.
-    init(words: [Int32], table: borrowing WordTable, distance: inout EditDistance) {
-        wordCount = words.count
-        var costs = [Int32](repeating: 0, count: words.count * words.count)
-        for a in words.indices {
-            let first = table.scalars(of: words[a])
-            for b in 0..<a {
-                let second = table.scalars(of: words[b])
-                let cost = Self.substitution(table.scalars[first], table.scalars[second], &distance)
-                costs[a * words.count + b] = cost
-                costs[b * words.count + a] = cost
-            }
-        }
-        substitution = costs
+    init(words: [Int32], table: WordTable, maxSteps: Int = .max) {
+        remainingSteps = maxSteps
+        scalars = table.scalars
+        ranges = words.map(table.scalars(of:))
+        var size = 1
+        while size < min(words.count * words.count, Self.maxCachedPairs) { size *= 2 }
+        cache = Array(repeating: (-1, 0), count: size)
     }
 
-    /// The cost of aligning two words passed as scalars. An empty word is a gap.
-    static func pair(_ a: [UInt32], _ b: [UInt32], _ distance: inout EditDistance) -> Int32 {
-        if a == b { return 0 }
-        return a.isEmpty || b.isEmpty ? gap : substitution(a[...], b[...], &distance)
-    }
+    var wordCount: Int { ranges.count }
 
-    private static func substitution(
-        _ a: ArraySlice<UInt32>, _ b: ArraySlice<UInt32>, _ distance: inout EditDistance
-    ) -> Int32 {
-        substitutionBase + spellingWeight * Int32(distance.between(a, b)) / Int32(max(a.count, b.count))
-    }
+    /// Once this is true, costs are no longer computed, and alignments must be discarded.
+    var isExhausted: Bool { remainingSteps < 0 }
 
+    mutating func spend(_ steps: Int) { remainingSteps -= steps }
+
+    func letters(of word: Int32) -> ArraySlice<UInt32> { scalars[ranges[Int(word)]] }
+
+    func length(of word: Int32) -> Int { ranges[Int(word)].count }
+
+    /// The cost of aligning two words. An index of -1 is a gap.
     @inline(__always)
-    func substituting(_ a: Int32, _ b: Int32) -> Int32 { substitution[Int(a) * wordCount + Int(b)] }
-
-    /// The cost of aligning two words passed as indices. An index of -1 is a gap.
-    @inline(__always)
-    func pair(_ a: Int32, _ b: Int32) -> Int32 {
+    mutating func pair(_ a: Int32, _ b: Int32) -> Int {
         if a == b { return 0 }
-        return a < 0 || b < 0 ? Self.gap : substituting(a, b)
+        if a < 0 || b < 0 { return Self.gap }
+        let pair = Int(min(a, b)) * wordCount + Int(max(a, b))
+        let index = pair & (cache.count - 1)
+        if cache[index].pair != pair { cache[index] = (pair, substitution(a, b)) }
+        return cache[index].cost
+    }
+
+    private mutating func substitution(_ a: Int32, _ b: Int32) -> Int {
+        spend(EditDistance.steps(length(of: a), length(of: b)))
+        guard !isExhausted else { return Self.gap }
+        let (first, second) = (letters(of: a), letters(of: b))
+        let edits = distance.between(first, second)
+        return Self.minSubstitution + Self.spellingWeight * edits / max(first.count, second.count)
     }
 }

@@ -1,7 +1,7 @@
 /// Aligns an answer to an existing multiple alignment by dynamic programming, with sum-of-pairs costs.
 ///
-/// This is Needleman-Wunsch against a profile. A slot is one position of the alignment, where each answer has a word or
-/// a gap.
+/// This is Needleman-Wunsch against a profile, within a `Corridor`. A slot is one position of the alignment, where each
+/// answer has a word or a gap.
 struct SlotAligner {
     struct Step {
         /// An existing slot, or nil for a new one.
@@ -12,24 +12,18 @@ struct SlotAligner {
 
     private enum Move: UInt8 { case match, deletion, insertion }
 
-    private var costs: [Int] = []
+    /// Larger tables are searched only near an edit script.
+    var maxWholeCells = Corridor.maxWholeCells
+    private var totals: [Int] = []
     private var moves: [Move] = []
 
     /// Returns the cheapest alignment.
-    ///
-    /// - Parameters:
-    ///   - cells: The existing alignment in row-major order, with one row per slot and one column per answer.
-    ///   - counts: The weight of each column. A weight of 0 excludes it.
-    /// - Complexity: O(*nmk*) for *n* words, *m* slots and *k* columns.
-    mutating func path(
-        of words: [Int32], along cells: [Int32], slotCount: Int, counts: [Int32], costs table: AlignmentCosts
-    ) -> [Step] {
-        let width = slotCount + 1
-        fill(words, cells, slotCount, counts, table)
+    mutating func path(of words: [Int32], along profile: SlotProfile, _ costs: inout AlignmentCosts) -> [Step] {
+        let corridor = fill(words, profile, &costs)
         var path: [Step] = []
-        var (row, slot) = (words.count, slotCount)
+        var (row, slot) = (words.count, profile.slotCount)
         while row > 0 || slot > 0 {
-            switch moves[row * width + slot] {
+            switch moves[corridor.index(row, slot)] {
             case .match:
                 row -= 1
                 slot -= 1
@@ -45,55 +39,46 @@ struct SlotAligner {
         return path.reversed()
     }
 
-    /// The cost of the cheapest alignment of two answers.
-    mutating func cost(_ a: [Int32], _ b: [Int32], _ table: AlignmentCosts) -> Int {
-        fill(a, b, b.count, [1], table)
-        return costs[a.count * (b.count + 1) + b.count]
+    /// The cost of the cheapest alignment.
+    mutating func cost(of words: [Int32], along profile: SlotProfile, _ costs: inout AlignmentCosts) -> Int {
+        let corridor = fill(words, profile, &costs)
+        return totals[corridor.index(words.count, profile.slotCount)]
     }
 
-    /// Fills `costs` and `moves` with the cheapest alignment of each prefix of the words to each prefix of the slots.
-    private mutating func fill(
-        _ words: [Int32], _ cells: [Int32], _ slotCount: Int, _ counts: [Int32], _ table: AlignmentCosts
-    ) {
-        let width = slotCount + 1
-        let size = width * (words.count + 1)
-        if costs.count < size {
-            costs = [Int](repeating: 0, count: size)
-            moves = [Move](repeating: .match, count: size)
+    /// Fills `totals` and `moves` with the cheapest alignment of each prefix of the words to each prefix of the slots.
+    private mutating func fill(_ words: [Int32], _ profile: SlotProfile, _ costs: inout AlignmentCosts) -> Corridor {
+        let corridor = Corridor(words, along: profile, wholeUpTo: maxWholeCells, &costs)
+        if totals.count < corridor.cellCount {
+            totals = [Int](repeating: 0, count: corridor.cellCount)
+            moves = [Move](repeating: .match, count: corridor.cellCount)
         }
-        let total = counts.reduce(0, +)
-        let insertionCost = Int(total * AlignmentCosts.gap)
-        costs[0] = 0
-        for row in 0..<words.count {
-            costs[(row + 1) * width] = costs[row * width] + insertionCost
-            moves[(row + 1) * width] = .insertion
-        }
-        for slot in 0..<slotCount {
-            var deletionCost = 0
-            for (column, count) in counts.enumerated() where cells[slot * counts.count + column] >= 0 {
-                deletionCost += Int(count * AlignmentCosts.gap)
-            }
-            costs[slot + 1] = costs[slot] + deletionCost
-            moves[slot + 1] = .deletion
-            for row in 0..<words.count {
-                var matchCost = 0
-                for (column, count) in counts.enumerated() {
-                    matchCost += Int(count * table.pair(words[row], cells[slot * counts.count + column]))
+        let insertionCost = profile.insertionCost
+        totals.withUnsafeMutableBufferPointer { totals in
+            moves.withUnsafeMutableBufferPointer { moves in
+                for (row, slots) in corridor.rows.enumerated() {
+                    let (start, startAbove) = (corridor.index(row, 0), corridor.index(max(row - 1, 0), 0))
+                    let above = row > 0 ? corridor.rows[row - 1] : 0..<0
+                    for slot in slots {
+                        // In a tie, a match comes first and an insertion last.
+                        var (best, move) = (row + slot == 0 ? 0 : Corridor.unreachable, Move.insertion)
+                        if above.contains(slot) { best = totals[startAbove + slot] + insertionCost }
+                        if slot > slots.lowerBound {
+                            let total = totals[start + slot - 1] + profile.gapCost(in: slot - 1)
+                            if total <= best { (best, move) = (total, .deletion) }
+                        }
+                        if above.contains(slot - 1) {
+                            let before = totals[startAbove + slot - 1]
+                            if let cost = profile.cost(of: words[row - 1], in: slot - 1, atMost: best - before, &costs)
+                            {
+                                (best, move) = (before + cost, .match)
+                            }
+                        }
+                        totals[start + slot] = best
+                        moves[start + slot] = move
+                    }
                 }
-                let index = (row + 1) * width + slot + 1
-                var best = costs[index - width - 1] + matchCost
-                var move = Move.match
-                if costs[index - 1] + deletionCost < best {
-                    best = costs[index - 1] + deletionCost
-                    move = .deletion
-                }
-                if costs[index - width] + insertionCost < best {
-                    best = costs[index - width] + insertionCost
-                    move = .insertion
-                }
-                costs[index] = best
-                moves[index] = move
             }
         }
+        return corridor
     }
 }

@@ -1,3 +1,5 @@
+internal import TextSimilarity
+
 /// The edit operations between a reference and a hypothesis, from which WER and CER are computed.
 ///
 ///     let errors = WordErrors(reference: ["the", "cat", "sat", "down"], hypothesis: ["a", "cat", "sat"])
@@ -19,21 +21,40 @@ public struct WordErrors: Equatable, Sendable {
     ///
     /// - Complexity: O(*nm*), where *n* and *m* are the two lengths.
     public init<Word: Equatable>(reference: [Word], hypothesis: [Word]) {
+        self.init(reference, hypothesis, maxErrors: reference.count + hypothesis.count)
+    }
+
+    /// The same for words that can be hashed, which is much faster for long sequences.
+    ///
+    /// - Complexity: O(*nm* / 64 + *ne*) for *e* errors.
+    public init<Word: Hashable>(reference: [Word], hypothesis: [Word]) {
+        let (a, b) = EditDistance.numbered(reference[...], hypothesis[...])
+        self.init(a, b, maxErrors: EditDistance.bitParallel(a, b))
+    }
+
+    /// Fills only the diagonals of the table that an alignment with `maxErrors` can reach (Ukkonen 1985).
+    private init<Word: Equatable>(_ reference: [Word], _ hypothesis: [Word], maxErrors: Int) {
+        let surplus = hypothesis.count - reference.count
+        let (left, right) = ((maxErrors - surplus) / 2, (maxErrors + surplus) / 2)
         // For each prefix of the hypothesis: the fewest errors, and the most hits with that many errors.
         var errors = Array(0...hypothesis.count)
         var matched = [Int](repeating: 0, count: hypothesis.count + 1)
         for (row, word) in reference.enumerated() {
-            var diagonal = (errors[0], matched[0])
-            errors[0] = row + 1
-            for column in hypothesis.indices {
+            let columns = (row - left..<row + right + 1).clamped(to: hypothesis.indices)
+            var diagonal = (errors[columns.lowerBound], matched[columns.lowerBound])
+            // The cell before the first is reached by a deletion.
+            errors[columns.lowerBound] += 1
+            for column in columns {
                 let above = (errors[column + 1], matched[column + 1])
                 let isHit = word == hypothesis[column]
                 // Each tuple is (errors, hits). Start with a hit or substitution, then try a deletion and an insertion.
                 var best = (diagonal.0 + (isHit ? 0 : 1), diagonal.1 + (isHit ? 1 : 0))
-                for other in [(above.0 + 1, above.1), (errors[column] + 1, matched[column])]
-                where other.0 < best.0 || other.0 == best.0 && other.1 > best.1 {
-                    best = other
+                func consider(_ other: (Int, Int)) {
+                    if other.0 < best.0 || other.0 == best.0 && other.1 > best.1 { best = other }
                 }
+                // The last cell has none above it within the diagonals.
+                if column < row + right { consider((above.0 + 1, above.1)) }
+                consider((errors[column] + 1, matched[column]))
                 diagonal = above
                 (errors[column + 1], matched[column + 1]) = best
             }

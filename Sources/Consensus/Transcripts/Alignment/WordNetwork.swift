@@ -9,26 +9,33 @@ struct WordNetwork {
     /// A row-major matrix of slots × distinct answers. Each cell is a word, or -1 for a gap.
     private(set) var cells: [Int32] = []
 
+    /// If they are exhausted, the network is incomplete.
+    private(set) var costs: AlignmentCosts
+
     private let answers: TaskAnswers
-    private let costs: AlignmentCosts
     private var isAligned: [Bool]
     private var aligner = SlotAligner()
 
     private static let refinementRounds = 3
+    /// Allows for unrelated words, whose letters have to be compared.
+    private static let stepsPerWholeCell = 100
 
-    /// - Complexity: O(*k*² *n*²) for *k* distinct answers of *n* words.
+    /// - Complexity: O(*k*²) alignments for *k* distinct answers.
     init(_ answers: TaskAnswers, costs: AlignmentCosts) {
         self.answers = answers
         self.costs = costs
         answerCount = answers.distinct.count
         isAligned = [Bool](repeating: false, count: answerCount)
         guard answerCount > 0 else { return }
+        // Many answers would spend all their steps on whole tables.
+        let alignments = answerCount * (answerCount + 7) / 2
+        aligner.maxWholeCells = min(Corridor.maxWholeCells, costs.remainingSteps / alignments / Self.stepsPerWholeCell)
         let order = orderFromMedoid()
-        for answer in order { insert(answer) }
+        for answer in order where !self.costs.isExhausted { insert(answer) }
         guard answerCount > 2 else { return }
         for _ in 0..<Self.refinementRounds {
             var hasImproved = false
-            for answer in order where realign(answer) { hasImproved = true }
+            for answer in order where !self.costs.isExhausted && realign(answer) { hasImproved = true }
             if !hasImproved { break }
         }
     }
@@ -38,9 +45,11 @@ struct WordNetwork {
     /// Returns the medoid (the answer with the least total distance to the rest), then the others by distance from it.
     private mutating func orderFromMedoid() -> [Int] {
         var distances = [Int](repeating: 0, count: answerCount * answerCount)
-        for a in 0..<answerCount {
-            for b in 0..<a {
-                let cost = aligner.cost(answers.distinct[a], answers.distinct[b], costs)
+        for b in 0..<answerCount - 1 {
+            var profile = SlotProfile(answerCount: 1)
+            for word in answers.distinct[b] { profile.append(CollectionOfOne((word, 1))) }
+            for a in b + 1..<answerCount where !costs.isExhausted {
+                let cost = aligner.cost(of: answers.distinct[a], along: profile, &costs)
                 distances[a * answerCount + b] = cost
                 distances[b * answerCount + a] = cost
             }
@@ -56,13 +65,14 @@ struct WordNetwork {
     }
 
     private mutating func insert(_ answer: Int) {
-        let path = aligner.path(
-            of: answers.distinct[answer], along: cells, slotCount: slotCount, counts: alignedCounts, costs: costs)
-        apply(answer, path)
+        let counts = (0..<answerCount).map { isAligned[$0] ? Int(answers.counts[$0]) : 0 }
+        var profile = SlotProfile(answerCount: counts.reduce(0, +))
+        for slot in 0..<slotCount {
+            profile.append(zip(cells[(slot * answerCount)...], counts).lazy.map { (word: $0, count: $1) })
+        }
+        costs.spend(20 * cells.count)
+        apply(answer, aligner.path(of: answers.distinct[answer], along: profile, &costs))
     }
-
-    /// Each answer's count if it is in the network, else 0.
-    private var alignedCounts: [Int32] { (0..<answerCount).map { isAligned[$0] ? answers.counts[$0] : 0 } }
 
     /// Rebuilds `cells` with the answer's words placed along `path`. In a new slot, all other answers have a gap.
     private mutating func apply(_ answer: Int, _ path: [SlotAligner.Step]) {
@@ -100,12 +110,12 @@ struct WordNetwork {
         return false
     }
 
-    private func costWithOthers(of answer: Int) -> Int {
+    private mutating func costWithOthers(of answer: Int) -> Int {
         var total = 0
         for slot in 0..<slotCount {
             let word = cell(slot, answer)
             for other in 0..<answerCount where other != answer {
-                total += Int(costs.pair(word, cell(slot, other)) * answers.counts[other])
+                total += costs.pair(word, cell(slot, other)) * Int(answers.counts[other])
             }
         }
         return total

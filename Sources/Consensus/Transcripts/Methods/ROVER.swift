@@ -10,13 +10,12 @@ enum ROVER {
     static func aggregate(
         _ votes: CodedVotes, _ coded: CodedTranscripts, weights: [Double] = []
     ) -> TranscriptAggregate {
-        var distance = EditDistance()
         var accuracies = WorkerAccuracies(count: votes.workerCount)
         var consensus: [TranscriptConsensus] = []
         consensus.reserveCapacity(votes.itemCount)
         for item in 0..<votes.itemCount {
             let range = votes.itemOffsets[item]..<votes.itemOffsets[item + 1]
-            let task = TaskSlots(votes.labels[range], of: coded, distance: &distance)
+            let task = TaskSlots(votes.labels[range], of: coded)
             let baseWeights = votes.workers[range].map { weights.isEmpty ? 1 : weights[Int($0)] }
             // The first pass counts the slots (aligned word positions) in which each answer sides with the winner. The
             // second votes again with those counts as the tie-break.

@@ -5,12 +5,10 @@ struct TaskSlots {
     /// The transcript code of each vote.
     let transcripts: [Int32]
 
-    init(
-        _ transcripts: ArraySlice<Int32>, of coded: borrowing CodedTranscripts, distance: inout EditDistance
-    ) {
+    init(_ transcripts: ArraySlice<Int32>, of coded: borrowing CodedTranscripts) {
         self.transcripts = Array(transcripts)
         answers = TaskAnswers(self.transcripts.map { coded.words(Int($0)) }, table: coded.table)
-        let costs = AlignmentCosts(words: answers.words, table: coded.table, distance: &distance)
+        let costs = AlignmentCosts(words: answers.words, table: coded.table)
         slots = WordSlots(WordNetwork(answers, costs: costs), answers, table: coded.table)
     }
 

@@ -24,10 +24,8 @@ struct WeightedROVER {
 
     /// - Complexity: O(*r v k*) for *r* rounds, *v* words in total and *k* candidates per slot, plus the alignment.
     func aggregate(_ votes: CodedVotes, _ coded: CodedTranscripts) -> TranscriptAggregate {
-        var distance = EditDistance()
         let tasks = (0..<votes.itemCount).map { item in
-            TaskSlots(
-                votes.labels[votes.itemOffsets[item]..<votes.itemOffsets[item + 1]], of: coded, distance: &distance)
+            TaskSlots(votes.labels[votes.itemOffsets[item]..<votes.itemOffsets[item + 1]], of: coded)
         }
         var cells = tasks.map { ReliabilityCells(slots: $0.slots.count, votes: $0.voteCount) }
         var workerAccuracies = [Double](repeating: Self.initialAccuracy, count: votes.workerCount)

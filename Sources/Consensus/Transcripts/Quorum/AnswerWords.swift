@@ -2,20 +2,24 @@ internal import QuorumCore
 
 /// One answer, tokenised for `WordQuorum`.
 struct AnswerWords: Equatable, Sendable {
-    /// Each word's key (its normalised form) as Unicode scalars.
-    let letters: [[UInt32]]
+    /// Each word's normalised form.
     let keys: [String]
     let written: [String]
+    /// The whole answer's normalised form.
+    let key: String
 
     init(_ answer: String, normalisation: TextNormalisation) {
         let words = TranscriptWords(answer, normalisation: normalisation)
         keys = words.keys
         written = words.written
-        letters = words.keys.map { $0.unicodeScalars.map(\.value) }
+        key = keys.joined(separator: " ")
     }
 
     /// Returns the concatenated scalars of a range of words.
-    func letters(_ words: Range<Int>) -> [UInt32] { Array(letters[words].joined()) }
+    func letters(_ words: Range<Int>) -> [UInt32] { keys[words].flatMap { $0.unicodeScalars.lazy.map(\.value) } }
+
+    /// Returns the same in UTF-8.
+    func bytes(_ words: Range<Int>) -> ArraySlice<UInt8> { keys[words].flatMap(\.utf8)[...] }
 
     /// Joins a range of words, both as the annotator wrote them and normalised.
     func form(_ words: Range<Int>) -> (written: String, key: String) {

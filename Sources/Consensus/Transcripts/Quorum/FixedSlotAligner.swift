@@ -4,7 +4,7 @@
 /// fill two slots.
 ///
 /// The slots are the word positions at which a task's initial answers were aligned. The alignment is a weighted edit
-/// distance that never adds a slot.
+/// distance within a `Corridor`, and never adds a slot.
 struct FixedSlotAligner {
     enum Filling: Equatable {
         /// A range of the answer's words; empty for a gap.
@@ -15,102 +15,116 @@ struct FixedSlotAligner {
 
     private enum Move {
         /// Puts this many words in a slot.
-        case fill(Int)
-        /// Splits a word over two slots, with these letters in the first.
-        case divide([UInt32])
+        case fill(Int32)
+        /// Splits a word over two slots, with this many letters in the first.
+        case divide(Int32)
         /// Drops a word that has no slot, because none of the initial answers has a word there.
         case skip
     }
 
-    private static let maxJoinedWords = 3
+    private static let joinedWords = 2...3
+    /// Whole tables are given up early, to leave steps for the answers that follow.
+    private static let stepsPerWholeCell = 2000
 
-    private let answer: AnswerWords
-    /// For each slot, the initial answers' words and their counts.
-    private let slots: [[(letters: [UInt32], count: Int32)]]
-    private let initialAnswerCount: Int
-    private var distance = EditDistance()
-    private var costs: [Int] = []
-    private var moves: [Move] = []
+    private(set) var costs: AlignmentCosts
+    private let profile: SlotProfile
+    private let words: [Int32]
+    /// For each number of words, the known words that the last two or three of them spell together.
+    private let compounds: [[(count: Int, word: Int32)]]
+    private let corridor: Corridor
+    private var totals: [Int]
+    private var moves: [Move]
 
-    init(_ answer: AnswerWords, slots: [[(letters: [UInt32], count: Int32)]]) {
-        self.answer = answer
-        self.slots = slots
-        initialAnswerCount = slots.first.map { $0.reduce(0) { $0 + Int($1.count) } } ?? 0
+    /// - Parameter profile: The initial answers' words in each slot, as codes in `table`.
+    init(_ answer: AnswerWords, along profile: SlotProfile, table: WordTable, maxSteps: Int) {
+        var table = table
+        compounds = (0...answer.keys.count).map { end in
+            Self.joinedWords.compactMap { count in
+                count > end ? nil : table.knownCode(of: answer.bytes((end - count)..<end)).map { (count, $0) }
+            }
+        }
+        words = answer.keys.indices.map { table.code(of: answer.bytes($0..<$0 + 1)) }
+        self.profile = profile
+        var costs = AlignmentCosts(words: Array(0..<Int32(table.count)), table: table, maxSteps: maxSteps)
+        corridor = Corridor(
+            words, along: profile, wholeUpTo: min(Corridor.maxWholeCells, maxSteps / Self.stepsPerWholeCell), &costs)
+        self.costs = costs
+        totals = [Int](repeating: 0, count: corridor.cellCount)
+        moves = [Move](repeating: .skip, count: corridor.cellCount)
     }
 
     /// Returns what the answer has in each slot, under the cheapest alignment.
-    ///
-    /// - Complexity: O(*nm*) comparisons of words for *n* words and *m* slots.
     mutating func fillings() -> [Filling] {
-        let (words, width) = (answer.letters.count, slots.count + 1)
-        costs = [Int](repeating: .max, count: (words + 1) * width)
-        moves = [Move](repeating: .skip, count: costs.count)
-        costs[0] = 0
-        for row in 0...words {
-            for slot in 0...slots.count where row + slot > 0 { fillCell(row, slot, width) }
+        for (row, slots) in corridor.rows.enumerated() {
+            for slot in slots where row + slot > 0 { fillCell(row, slot) }
         }
-        return backtrack(words, width)
+        return backtrack()
     }
 
     /// Finds the cheapest alignment of the first `row` words to the first `slot` slots.
-    private mutating func fillCell(_ row: Int, _ slot: Int, _ width: Int) {
-        var best = (cost: Int.max, move: Move.skip)
-        func consider(_ cost: Int, _ move: Move) { if cost < best.cost { best = (cost, move) } }
+    ///
+    /// Ties go to one word, then a gap, a compound, a skipped word and a divided one.
+    private mutating func fillCell(_ row: Int, _ slot: Int) {
+        var best = (total: Corridor.unreachable, move: Move.skip)
+        func consider(_ total: Int, _ move: Move) { if total < best.total { best = (total, move) } }
         if slot > 0 {
-            // The order breaks ties: one word, then a gap, then a compound.
-            for count in [1, 0, 2, 3] where count <= row && count <= Self.maxJoinedWords {
-                guard let cost = cost(of: (row - count)..<row, in: slot - 1) else { continue }
-                consider(costs[(row - count) * width + slot - 1] + cost, .fill(count))
+            consider(total(row, slot - 1) + profile.gapCost(in: slot - 1), .fill(0))
+            for (count, word) in compounds[row] where profile.count(of: word, in: slot - 1) > 0 {
+                consider(total(row - count, slot - 1) + cost(of: word, in: slot - 1), .fill(Int32(count)))
             }
         }
-        if row > 0 {
-            consider(costs[(row - 1) * width + slot] + initialAnswerCount * Int(AlignmentCosts.gap), .skip)
-            if slot > 1, let (first, cost) = division(of: row - 1, at: slot - 2) {
-                consider(costs[(row - 1) * width + slot - 2] + cost, .divide(first))
+        consider(total(row - 1, slot) + profile.insertionCost, .skip)
+        if row > 0, slot > 1, let (length, cost) = division(of: words[row - 1], at: slot - 2) {
+            consider(total(row - 1, slot - 2) + cost, .divide(Int32(length)))
+        }
+        let before = total(row - 1, slot - 1)
+        if before < Corridor.unreachable,
+            let cost = profile.cost(of: words[row - 1], in: slot - 1, atMost: best.total - before, &costs)
+        {
+            best = (before + cost, .fill(1))
+        }
+        totals[corridor.index(row, slot)] = best.total
+        moves[corridor.index(row, slot)] = best.move
+    }
+
+    private func total(_ row: Int, _ slot: Int) -> Int { corridor.cost(row, slot, in: totals) }
+
+    private mutating func cost(of word: Int32, in slot: Int) -> Int { profile.cost(of: word, in: slot, &costs) ?? 0 }
+
+    /// If a word is the concatenation of words in two adjacent slots, returns the first one's length and the cost.
+    private mutating func division(of word: Int32, at slot: Int) -> (Int, Int)? {
+        costs.spend(10 + profile.indices(of: slot).count * profile.indices(of: slot + 1).count)
+        guard !costs.isExhausted else { return nil }
+        for index in profile.indices(of: slot) {
+            let first = profile.entries[index].word
+            let length = costs.length(of: first)
+            for index in profile.indices(of: slot + 1) {
+                let second = profile.entries[index].word
+                guard length + costs.length(of: second) == costs.length(of: word) else { continue }
+                costs.spend(10 + costs.length(of: word))
+                if costs.letters(of: word).starts(with: costs.letters(of: first)),
+                    costs.letters(of: word).dropFirst(length) == costs.letters(of: second)
+                {
+                    return (length, cost(of: first, in: slot) + cost(of: second, in: slot + 1))
+                }
             }
-        }
-        costs[row * width + slot] = best.cost
-        moves[row * width + slot] = best.move
-    }
-
-    /// Returns the cost of putting words in a slot. Several words fit only if their concatenation is already one of its
-    /// candidates; otherwise the result is nil.
-    private mutating func cost(of words: Range<Int>, in slot: Int) -> Int? {
-        let letters = answer.letters(words)
-        if words.count > 1, !slots[slot].contains(where: { $0.letters == letters }) { return nil }
-        return cost(of: letters, in: slot)
-    }
-
-    private mutating func cost(of letters: [UInt32], in slot: Int) -> Int {
-        slots[slot].reduce(0) { sum, existing in
-            sum + Int(existing.count * AlignmentCosts.pair(letters, existing.letters, &distance))
-        }
-    }
-
-    /// If a word is the concatenation of words in two adjacent slots, returns its first part and the total cost.
-    private mutating func division(of word: Int, at slot: Int) -> ([UInt32], Int)? {
-        let letters = answer.letters[word]
-        for first in slots[slot] where !first.letters.isEmpty && letters.starts(with: first.letters) {
-            let rest = Array(letters.dropFirst(first.letters.count))
-            guard !rest.isEmpty, slots[slot + 1].contains(where: { $0.letters == rest }) else { continue }
-            return (first.letters, cost(of: first.letters, in: slot) + cost(of: rest, in: slot + 1))
         }
         return nil
     }
 
-    private func backtrack(_ words: Int, _ width: Int) -> [Filling] {
+    private func backtrack() -> [Filling] {
         var fillings: [Filling] = []
-        var (row, slot) = (words, slots.count)
+        var (row, slot) = (words.count, profile.slotCount)
         while row > 0 || slot > 0 {
-            switch moves[row * width + slot] {
+            switch moves[corridor.index(row, slot)] {
             case .fill(let count):
-                fillings.append(.words((row - count)..<row))
-                row -= count
+                fillings.append(.words((row - Int(count))..<row))
+                row -= Int(count)
                 slot -= 1
-            case .divide(let first):
-                let rest = Array(answer.letters[row - 1].dropFirst(first.count))
-                fillings.append(.part(rest))
-                fillings.append(.part(first))
+            case .divide(let length):
+                let letters = costs.letters(of: words[row - 1])
+                fillings.append(.part(Array(letters.dropFirst(Int(length)))))
+                fillings.append(.part(Array(letters.prefix(Int(length)))))
                 row -= 1
                 slot -= 2
             case .skip:

@@ -14,18 +14,29 @@ public import QuorumCore
 ///
 /// Votes are final, so a slot can still settle if and only if its leader's votes plus the remaining answers reach
 /// `agree`. The rule therefore knows exactly when to stop requesting answers.
+///
+/// The work on one task is limited. If its answers are so many, long and different that aligning them exceeds the
+/// limit, only whole answers count.
 public struct WordQuorum: Sendable {
+    /// In the steps of `AlignmentCosts`.
+    private static let maxSteps = 150_000_000
+    /// The steps of counting one answer's vote in one slot.
+    private static let stepsPerVote = 1000
+
     public let policy: QuorumPolicy
     private var answers: [AnswerWords] = []
     private var slots: [QuorumSlot] = []
-    /// For each slot, the words of the first `agree` answers and their counts.
-    private var initialWords: [[(letters: [UInt32], count: Int32)]] = []
+    /// For each slot, the words of the first `agree` answers, as codes in `table`.
+    private var initialWords: SlotProfile
+    private var table = WordTable()
     /// For each of those answers, the range of its words in each slot.
     private var runs: [[Range<Int>]] = []
-    private var outcome: QuorumOutcome
+    private var remainingSteps = maxSteps
+    private(set) var outcome: QuorumOutcome
 
     public init(_ policy: QuorumPolicy) {
         self.policy = policy
+        initialWords = SlotProfile(answerCount: policy.agree)
         outcome = .open(wanted: policy.agree)
     }
 
@@ -36,57 +47,71 @@ public struct WordQuorum: Sendable {
         return quorum.standing
     }
 
+    /// Counts those of a task's answers that it has not counted yet.
+    mutating func catchUp(with all: [(answer: String, key: String)]) {
+        for entry in all.prefix(policy.max).dropFirst(answers.count) { add(entry.answer) }
+    }
+
     /// Counts one more answer. Does nothing if the task is already settled or contested.
     ///
-    /// - Complexity: O(*n*²) word comparisons for *n* words. The answer that completes the first *k* = `agree` takes
-    ///   O(*k*²*n*²).
+    /// - Complexity: About linear in the number of words. The answer that completes the first *k* = `agree` takes
+    ///   O(*k*²) alignments, and each later one takes one.
     public mutating func add(_ answer: String) {
         guard case .open = outcome else { return }
         let words = AnswerWords(answer, normalisation: policy.normalisation)
         answers.append(words)
         if answers.count == policy.agree {
             makeSlots()
-        } else if answers.count > policy.agree {
+        } else if answers.count > policy.agree, isAligned {
             vote(words)
         }
+        if !isAligned { slots = [] }
         outcome = decided()
     }
 
     /// The current outcome and the votes in each slot.
     public var standing: WordStanding {
-        WordStanding(outcome: outcome, slots: slots, answers: answers, policy: policy)
+        WordStanding(outcome: outcome, slots: slots, answers: answers, isAligned: isAligned, policy: policy)
     }
+
+    /// Whether the work so far has stayed within the limit.
+    private var isAligned: Bool { remainingSteps >= 0 }
 
     /// Aligns the first `agree` answers into slots (word positions) and counts their votes.
     private mutating func makeSlots() {
-        let network = InitialAlignment(answers)
-        runs = network.runs
-        for slot in 0..<network.slotCount {
+        remainingSteps -= Self.stepsPerVote * answers.reduce(0) { $0 + $1.keys.count }
+        guard isAligned else { return }
+        let coded = answers.map { $0.keys.map { table.code(of: Array($0.utf8)[...]) }[...] }
+        let words = TaskAnswers(coded, table: table)
+        let network = WordNetwork(
+            words, costs: AlignmentCosts(words: words.words, table: table, maxSteps: remainingSteps))
+        remainingSteps = network.costs.remainingSteps
+        guard isAligned else { return }
+        let aligned = WordSlots(network, words, table: table)
+        runs = words.indexOf.map { answer in (0..<aligned.count).map { aligned.run($0, answer) } }
+        for slot in 0..<aligned.count {
             var votes = QuorumSlot()
-            var initialWords: [(letters: [UInt32], count: Int32)] = []
+            var entries: [SlotProfile.Entry] = []
             for (answer, words) in answers.enumerated() {
                 let run = runs[answer][slot]
                 votes.vote(for: fold(words.letters(run)), by: answer, form: words.form(run))
-                let letters = words.letters(run)
-                if let known = initialWords.firstIndex(where: { $0.letters == letters }) {
-                    initialWords[known].count += 1
-                } else {
-                    initialWords.append((letters, 1))
-                }
+                if !run.isEmpty { entries.append((table.code(of: words.bytes(run)), 1)) }
             }
             slots.append(votes)
-            self.initialWords.append(initialWords)
+            initialWords.append(entries)
         }
     }
 
     private mutating func vote(_ words: AnswerWords) {
+        remainingSteps -= Self.stepsPerVote * max(slots.count, words.keys.count)
         // A copy of one of the initial answers reuses that answer's alignment.
         if let same = answers.prefix(policy.agree).firstIndex(where: { $0.keys == words.keys }) {
             for (slot, run) in runs[same].enumerated() { vote(words, .words(run), in: slot) }
             return
         }
-        var aligner = FixedSlotAligner(words, slots: initialWords)
+        var aligner = FixedSlotAligner(words, along: initialWords, table: table, maxSteps: remainingSteps)
         for (slot, filling) in aligner.fillings().enumerated() { vote(words, filling, in: slot) }
+        remainingSteps = aligner.costs.remainingSteps
     }
 
     private mutating func vote(_ words: AnswerWords, _ filling: FixedSlotAligner.Filling, in slot: Int) {
@@ -104,9 +129,9 @@ public struct WordQuorum: Sendable {
 
     /// Combines the votes on whole answers and on words. The task is contested only if neither can still settle it.
     private func decided() -> QuorumOutcome {
-        let keys = answers.map { $0.keys.joined(separator: " ") }
-        let whole = QuorumTally.decide(keys: keys, policy: policy)
+        let whole = QuorumTally.decide(keys: answers.map(\.key), policy: policy)
         if case .settled = whole { return whole }
+        guard isAligned else { return whole }
         guard answers.count >= policy.agree else { return .open(wanted: policy.agree - answers.count) }
         let minSupport = slots.map(\.topVotes).min() ?? policy.agree
         if minSupport >= policy.agree {
@@ -119,26 +144,6 @@ public struct WordQuorum: Sendable {
         switch whole {
         case .open(let byAnswer): return .open(wanted: min(wanted, byAnswer))
         case .settled, .contested: return wanted <= remaining ? .open(wanted: wanted) : .contested
-        }
-    }
-}
-
-/// The alignment of the first `agree` answers.
-private struct InitialAlignment {
-    let slotCount: Int
-    /// For each answer, the range of its words in each slot.
-    let runs: [[Range<Int>]]
-
-    init(_ answers: [AnswerWords]) {
-        var table = WordTable()
-        let coded = answers.map { $0.keys.map { table.code(of: Array($0.utf8)[...]) }[...] }
-        let words = TaskAnswers(coded, table: table)
-        var distance = EditDistance()
-        let costs = AlignmentCosts(words: words.words, table: table, distance: &distance)
-        let slots = WordSlots(WordNetwork(words, costs: costs), words, table: table)
-        slotCount = slots.count
-        runs = answers.indices.map { answer in
-            (0..<slots.count).map { slots.run($0, words.indexOf[answer]) }
         }
     }
 }

@@ -17,14 +17,15 @@ public struct WordStanding: Sendable, Equatable {
     }
 
     public let outcome: QuorumOutcome
-    /// The slots in transcript order. This is empty until there are `QuorumPolicy.agree` answers.
+    /// The slots in transcript order. This is empty until there are `QuorumPolicy.agree` answers, and if
+    /// aligning them takes too much work.
     public let slots: [Slot]
     /// The transcript with each word in its most common spelling, or nil unless the task is settled.
     public let text: String?
     /// Why the task is settled, contested or open.
     public let reason: String
 
-    init(outcome: QuorumOutcome, slots: [QuorumSlot], answers: [AnswerWords], policy: QuorumPolicy) {
+    init(outcome: QuorumOutcome, slots: [QuorumSlot], answers: [AnswerWords], isAligned: Bool, policy: QuorumPolicy) {
         self.outcome = outcome
         let trust = slots.trust(answers: answers.count)
         let described = slots.map { slot in
@@ -35,7 +36,11 @@ public struct WordStanding: Sendable, Equatable {
         }
         self.slots = described
         text = Self.text(outcome, slots, answers, trust)
-        reason = QuorumReason.words(outcome, described, answers: answers.count, policy: policy)
+        reason =
+            isAligned
+            ? QuorumReason.words(outcome, described, answers: answers.count, policy: policy)
+            : "The answers are too long or too different to compare word by word. "
+                + QuorumReason.answers(keys: answers.map(\.key), policy: policy)
     }
 
     /// Returns a settled task's transcript: a whole answer if enough of them match, or else each slot's leading word.
@@ -44,7 +49,7 @@ public struct WordStanding: Sendable, Equatable {
         _ outcome: QuorumOutcome, _ slots: [QuorumSlot], _ answers: [AnswerWords], _ trust: [Int]
     ) -> String? {
         guard case .settled(let key, let support) = outcome else { return nil }
-        let whole = answers.filter { $0.keys.joined(separator: " ") == key }
+        let whole = answers.filter { $0.key == key }
         if whole.count >= support {
             let forms = whole.map { (answer: $0.form($0.keys.indices).written, key: key) }
             return Representative.answer(for: key, among: forms)

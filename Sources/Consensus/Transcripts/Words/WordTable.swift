@@ -18,12 +18,8 @@ struct WordTable {
     ///
     /// - Complexity: O(*n*) expected for *n* bytes.
     mutating func code(of word: ArraySlice<UInt8>) -> Int32 {
-        var slot = Int(truncatingIfNeeded: Self.hash(word)) & (slots.count - 1)
-        while slots[slot] != 0 {
-            let code = slots[slot] - 1
-            if key(code).elementsEqual(word) { return code }
-            slot = (slot + 1) & (slots.count - 1)
-        }
+        let slot = slot(of: word)
+        if slots[slot] != 0 { return slots[slot] - 1 }
         let code = Int32(count)
         slots[slot] = code + 1
         bytes.append(contentsOf: word)
@@ -32,6 +28,19 @@ struct WordTable {
         starts.append(scalars.count)
         if count * 2 > slots.count { grow() }
         return code
+    }
+
+    /// Returns the code of a UTF-8 word, or nil if the word is new.
+    func knownCode(of word: ArraySlice<UInt8>) -> Int32? {
+        let entry = slots[slot(of: word)]
+        return entry == 0 ? nil : entry - 1
+    }
+
+    /// The slot that holds a word, or the empty one that would.
+    private func slot(of word: ArraySlice<UInt8>) -> Int {
+        var slot = Int(truncatingIfNeeded: Self.hash(word)) & (slots.count - 1)
+        while slots[slot] != 0, !key(slots[slot] - 1).elementsEqual(word) { slot = (slot + 1) & (slots.count - 1) }
+        return slot
     }
 
     private mutating func grow() {
