@@ -9,8 +9,9 @@ internal import TableIO
 /// keeps about 30 bytes per new item. The second pass inserts the rows in batches. Existing rows are left unchanged, so
 /// an import can be repeated, for example after a crash.
 package struct Importer: Sendable {
-    /// Rows per transaction. Other writers wait for at most one batch.
+    /// The most rows and the most `ImportedItem.work` in a transaction. Other writers wait for at most one.
     private static let batchSize = 4000
+    private static let maxWork = 80_000
 
     private let store: LabelStore
     private let project: Project
@@ -71,14 +72,28 @@ package struct Importer: Sendable {
         var importedRows = 0
         do {
             _ = try await forEachBatch(of: path, named: name ?? path, format) { items in
-                counts += try await store.sources.add(items, from: file, to: project.id, by: actor, at: now())
-                importedRows += items.count
+                for part in Self.transactions(of: items) {
+                    // SQLite has no queue for its write lock, so other processes need a moment to take it.
+                    if importedRows > 0 { try await Task.sleep(for: .milliseconds(1)) }
+                    counts += try await store.sources.add(part, from: file, to: project.id, by: actor, at: now())
+                    importedRows += part.count
+                }
                 progress(Double(importedRows) / Double(check.rows))
             }
         } catch let error as ImportError {
             throw error.after(importedRows)
         }
         return ImportOutcome(counts: counts, leftOut: check.leftOut)
+    }
+
+    private static func transactions(of items: [ImportedItem]) -> [[ImportedItem]] {
+        var (starts, work) = ([0], 0)
+        for index in items.indices {
+            if work >= maxWork { (starts, work) = (starts + [index], 0) }
+            work += items[index].work
+        }
+        return starts.count == 1
+            ? [items] : zip(starts, starts.dropFirst() + [items.count]).map { Array(items[$0..<$1]) }
     }
 
     static func digest(of path: String) throws(ImportError) -> FileSHA256 {

@@ -1,6 +1,8 @@
 internal import CSQLiteSettings
 internal import Dispatch
 internal import GRDB
+internal import GRDBSQLite
+internal import Glibc
 
 /// An SQLite file with one durable writer and a pool of readers that never wait for it.
 final class SQLiteEngine: Engine {
@@ -41,10 +43,23 @@ final class SQLiteEngine: Engine {
             // Sync every commit. This must follow the pool's creation because GRDB sets NORMAL, which only syncs at
             // checkpoints.
             try pool.writeWithoutTransaction { try $0.execute(sql: "PRAGMA synchronous = FULL") }
+            pool.writeWithoutTransaction(Self.pollForLocks)
         } catch {
             throw StoreError(sqlite: error)
         }
         writer = SQLiteWriter(pool: pool)
+    }
+
+    /// Makes a connection try a busy lock every half millisecond. SQLite's own handler backs off to 100 ms, and would
+    /// keep missing the gaps between the transactions of an import.
+    private static func pollForLocks(_ database: GRDB.Database) {
+        sqlite3_busy_handler(
+            database.sqliteConnection,
+            { _, attempts in
+                guard attempts < SQLiteEngine.busyTimeoutSeconds * 2000 else { return 0 }
+                usleep(500)
+                return 1
+            }, nil)
     }
 
     private static func openPool(at path: String, configuration: Configuration, allowsReadOnly: Bool) throws
@@ -153,7 +168,7 @@ final class SQLiteEngine: Engine {
                 try? pool.writeWithoutTransaction { database in
                     // Do not wait for readers, because that would block writers too.
                     try database.execute(sql: "PRAGMA busy_timeout = 0")
-                    defer { try? database.execute(sql: "PRAGMA busy_timeout = \(Self.busyTimeoutSeconds * 1000)") }
+                    defer { Self.pollForLocks(database) }
                     _ = try database.checkpoint(.truncate)
                 }
                 continuation.resume()
