@@ -7,9 +7,20 @@
 #include <exception>
 #include <string>
 
+#include "CArrow.h"
+
 namespace quorum {
 
+/// Parquet and the codecs report some failed allocations under other codes.
+inline bool is_out_of_memory(const arrow::Status &status) {
+    for (const char *text : {"Out of memory", "alloc of size", "bad_alloc", "not enough memory"}) {
+        if (status.message().find(text) != std::string::npos) return true;
+    }
+    return status.IsOutOfMemory();
+}
+
 inline char *message(const arrow::Status &status) {
+    if (is_out_of_memory(status)) return strdup(QUORUM_OUT_OF_MEMORY);
     std::string text = status.message();
     if (status.detail()) text += " " + status.detail()->ToString();  // such as "[errno 28] No space left on device"
     return strdup(text.c_str());

@@ -26,6 +26,7 @@ FORWARD(int, archive_read_open_filename,
 FORWARD(int, archive_read_next_header,
     (struct archive *archive, struct archive_entry **entry), (archive, entry))
 FORWARD(la_ssize_t, archive_read_data, (struct archive *archive, void *buffer, size_t room), (archive, buffer, room))
+FORWARD(int, archive_errno, (struct archive *archive), (archive))
 FORWARD(const char *, archive_error_string, (struct archive *archive), (archive))
 FORWARD(const char *, archive_entry_pathname, (struct archive_entry *entry), (entry))
 FORWARD(const char *, archive_entry_pathname_utf8, (struct archive_entry *entry), (entry))

@@ -127,9 +127,9 @@ package struct Publisher: Sendable {
 
     private func makeScratchFolder() throws -> ScratchFolder {
         switch plan.output {
-        case .folder(let path), .archive(let path, _): try ScratchFolder(nextTo: path, purpose: "export")
-        case .s3(let settings): try ScratchFolder(for: "\(settings.name) at \(settings.endpoint.origin)")
-        case nil: try ScratchFolder(for: plan.repositoryURL ?? "")
+        case .folder(let path), .archive(let path, _): try ScratchFolder.next(to: path, purpose: "export")
+        case .s3(let settings): try ScratchFolder.temporary(for: "\(settings.name) at \(settings.endpoint.origin)")
+        case nil: try ScratchFolder.temporary(for: plan.repositoryURL ?? "")
         }
     }
 }

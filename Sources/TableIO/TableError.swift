@@ -1,3 +1,5 @@
+internal import Glibc
+
 /// Why a table could not be read or written.
 public struct TableError: Error, Equatable, Sendable, CustomStringConvertible {
     public enum Code: String, Sendable {
@@ -26,6 +28,14 @@ public struct TableError: Error, Equatable, Sendable, CustomStringConvertible {
         self.path = path
         self.message = message
         self.row = row
+    }
+
+    /// The error for a file whose content does not fit in the memory that this process may use.
+    static func outOfMemory(_ path: String) -> TableError {
+        var limit = rlimit()
+        let isLimited = getrlimit(__rlimit_resource_t(RLIMIT_DATA.rawValue), &limit) == 0 && limit.rlim_cur != .max
+        let memory = isLimited ? "the memory limit of \(limit.rlim_cur / 1_000_000) MB" : "the available memory"
+        return TableError(.unreadable, path, "it expands beyond \(memory); split it into smaller files")
     }
 
     public var description: String { "\(path): \(message)" }

@@ -7,7 +7,7 @@ import Testing
 @Suite struct TarFileTests {
     @Test func aMemberIsAHeaderItsContentAndPadding() throws {
         let folder = try TemporaryFolder()
-        let tar = try TarFile(OutputFile(creating: folder("a.tar")))
+        let tar = try TarFile(HashingWriter(creating: folder("a.tar")))
         try tar.append(name: "k.txt", Array("hello".utf8))
         let digest = try tar.finish()
 
@@ -58,7 +58,7 @@ import Testing
 
     @Test func systemTarReadsTheArchive() throws {
         let folder = try TemporaryFolder()
-        let tar = try TarFile(OutputFile(creating: folder("a.tar")))
+        let tar = try TarFile(HashingWriter(creating: folder("a.tar")))
         let large = (0..<700_001).map { UInt8(truncatingIfNeeded: $0 &* 31) }
         try tar.append(name: "one.flac", large)
         try tar.append(name: "one.txt", [])

@@ -21,9 +21,9 @@ import Testing
         try FileManager.default.createDirectory(atPath: abandoned, withIntermediateDirectories: false)
         try Data("Words of Ada.".utf8).write(to: URL(filePath: abandoned + "/source"))
         try backdate(abandoned)
-        try await WorkFolder.use(for: "job-8", in: data) { folder in
+        try await data.withScratchFolder(for: "job-8") { folder in
             try backdate(folder)
-            try await WorkFolder.removeAbandoned(in: data) { _ in false }
+            try await data.removeAbandonedFolders { _ in false }
             #expect(try names() == [URL(filePath: folder).lastPathComponent])
         }
         #expect(try names().isEmpty)

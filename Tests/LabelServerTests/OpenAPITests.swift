@@ -41,7 +41,7 @@ import Testing
         let data = try await OpenAPIDocument.json(for: DeclaredAPI().controllers)
         let text = String(decoding: data, as: UTF8.self)
         let names = Set(text.matches(of: /#\/components\/schemas\/([A-Za-z]+)/).map { String($0.output.1) })
-        let components = try JSONDecoder().decode(JSONValue.self, from: data).members?["components"]
+        let components = try JSONValue(parsing: data).members?["components"]
         #expect(names == Set(try #require(components?.members?["schemas"]?.members).keys))
     }
 

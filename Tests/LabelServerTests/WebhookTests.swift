@@ -71,7 +71,7 @@ import Testing
         ] as [(String, Int?)])
     func retryAfterParsesSecondsAndDates(text: String, seconds: Int?) {
         let now = Timestamp(milliseconds: 784_111_740_000)
-        #expect(RetryAfter.delay(text, now: now) == seconds.map { .seconds($0) })
+        #expect(HTTPRetry.requestedDelay(text, now: now) == seconds.map { .seconds($0) })
     }
 
     @Test func signatureMatchesTheSpecification() {

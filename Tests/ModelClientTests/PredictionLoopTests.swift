@@ -1,3 +1,4 @@
+import OutboundHTTP
 import QuorumCore
 import Synchronization
 import Testing
@@ -66,7 +67,7 @@ import Testing
         var settings = ModelSettings(api: .chat, url: "", name: "tiny")
         settings.limits.concurrency = concurrency
         var policy = RetryPolicy(patience: patience)
-        policy.initialBackoff = .microseconds(1)
+        policy.backoff = HTTPRetry(delays: (0...16).map { .microseconds(1 << $0) }, jitter: 0.75...1)
         let queue = Queue()
         let stop = try await PredictionLoop(gateway, settings: settings, policy: policy, queue: queue).run()
         return (stop, await queue.failures)

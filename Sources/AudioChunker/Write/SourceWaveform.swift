@@ -1,3 +1,5 @@
+import DurableFiles
+
 /// Writes a whole recording's waveform during decoding, in BBC audiowaveform format (version 2, 8 bits).
 final class SourceWaveform {
     /// The number of pixels to buffer between writes.
@@ -5,7 +7,7 @@ final class SourceWaveform {
 
     private let stem: String
     private let rate: Int
-    private var file: OutputFile
+    private let file: OutputFile
     private var channels: [WaveformPeaks]
     private var length = 0
 
@@ -15,8 +17,8 @@ final class SourceWaveform {
         self.channels = (0..<channels).map { _ in
             WaveformPeaks(sampleRate: rate, resolution: WaveformPeaks.sourceResolution)
         }
-        file = try OutputFile(creating: stem + ".dat")
-        file.append(header)
+        file = try writing { [stem] () throws(FileError) in try OutputFile(creating: stem + ".dat", replacing: true) }
+        try writing { () throws(FileError) in try file.write(header) }
     }
 
     func add(_ bytes: UnsafeRawBufferPointer, _ layout: SampleLayout) throws(ChunkingError) {
@@ -30,7 +32,7 @@ final class SourceWaveform {
     func finish() throws(ChunkingError) {
         for channel in channels.indices { channels[channel].finish() }
         try write()
-        try file.overwriteStart(with: header)
+        try writing { () throws(FileError) in try file.overwriteStart(with: header) }
         try writeJSON()
     }
 
@@ -43,26 +45,24 @@ final class SourceWaveform {
 
     private func write() throws(ChunkingError) {
         length += channels[0].data.count / 2
-        file.append(channels.interleaved().map(UInt8.init(bitPattern:)))
+        try writing { () throws(FileError) in try file.write(channels.interleaved().map(UInt8.init(bitPattern:))) }
         for channel in channels.indices { channels[channel].data.removeAll(keepingCapacity: true) }
-        try file.flush()
     }
 
     /// Converts the finished binary file to JSON.
     private func writeJSON() throws(ChunkingError) {
-        var json = try OutputFile(creating: stem + ".json")
-        json.append(channels.jsonHead(length: length))
+        let json = try writing { () throws(FileError) in try OutputFile(creating: stem + ".json", replacing: true) }
+        var (text, isFirst) = ([UInt8](channels.jsonHead(length: length)), true)
         let dat = try InputFile(path: stem + ".dat")
         _ = try dat.first(header.count)
         try dat.forEachBlock { (block) throws(ChunkingError) in
-            // Flush before appending, so that the trailing comma is still in the buffer and can be removed.
             for byte in block {
-                if json.needsFlush { try json.flush() }
-                json.append(decimal: Int8(bitPattern: byte))
+                text.append(peak: Int8(bitPattern: byte), isFirst: isFirst)
+                isFirst = false
             }
+            try writing { () throws(FileError) in try json.write(text) }
+            text.removeAll(keepingCapacity: true)
         }
-        if length > 0 { json.removeLast() }
-        json.append("]}\n".utf8)
-        try json.flush()
+        try writing { () throws(FileError) in try json.write(text + "]}\n".utf8) }
     }
 }

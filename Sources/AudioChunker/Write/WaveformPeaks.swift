@@ -49,16 +49,9 @@ extension [WaveformPeaks] {
     /// Writes the finished peaks of all channels as JSON.
     func writeJSON(to path: String) throws(ChunkingError) {
         guard let first else { return }
-        var file = try OutputFile(creating: path)
-        file.append(jsonHead(length: first.data.count / 2))
-        for value in interleaved() {
-            // Flush before appending, so that the trailing comma is still in the buffer and can be removed.
-            if file.needsFlush { try file.flush() }
-            file.append(decimal: value)
-        }
-        if !first.data.isEmpty { file.removeLast() }
-        file.append("]}\n".utf8)
-        try file.flush()
+        var json = [UInt8](jsonHead(length: first.data.count / 2))
+        for (index, value) in interleaved().enumerated() { json.append(peak: value, isFirst: index == 0) }
+        try writeFile(path, json + "]}\n".utf8)
     }
 
     /// Returns the JSON up to the opening bracket of the data array.
@@ -75,5 +68,17 @@ extension [WaveformPeaks] {
         guard let first else { return [] }
         if count == 1 { return first.data }
         return (0..<first.data.count / 2).flatMap { pixel in flatMap { $0.data[2 * pixel..<2 * pixel + 2] } }
+    }
+}
+
+extension [UInt8] {
+    /// Appends an element of a JSON array.
+    mutating func append(peak value: Int8, isFirst: Bool) {
+        if !isFirst { append(UInt8(ascii: ",")) }
+        if value < 0 { append(UInt8(ascii: "-")) }
+        let size = value.magnitude
+        if size >= 100 { append(UInt8(ascii: "0") + size / 100) }
+        if size >= 10 { append(UInt8(ascii: "0") + size / 10 % 10) }
+        append(UInt8(ascii: "0") + size % 10)
     }
 }

@@ -12,6 +12,9 @@
 extern "C" {
 #endif
 
+/// The whole message if an allocation failed.
+#define QUORUM_OUT_OF_MEMORY "out of memory"
+
 void quorum_message_free(char *message);
 
 typedef enum {

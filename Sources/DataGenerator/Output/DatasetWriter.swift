@@ -61,8 +61,7 @@ package struct DatasetWriter {
         }
         var paths = files.map(\.path)
         if part ?? 0 == 0, writes(Schema.truthName) {
-            let file = try OutputFile("\(staged.path)/\(Self.schemaFile)")
-            try Array(try document.yaml().utf8).withUnsafeBytes { try file.write($0) }
+            try OutputFile(creating: "\(staged.path)/\(Self.schemaFile)").write(Array(try document.yaml().utf8))
             paths.append(Self.schemaFile)
         }
         guard part != nil else {

@@ -1,7 +1,6 @@
-internal import CSystemCalls
 internal import Crypto
 internal import Dispatch
-internal import Glibc
+internal import DurableFiles
 internal import QuorumCore
 internal import Synchronization
 
@@ -9,36 +8,22 @@ internal import Synchronization
 ///
 /// A block is a list of buffers, which are never copied.
 final class BackgroundWriter: Sendable {
-    private struct Output {
-        /// Nil once the file is closed.
-        var descriptor: CInt?
-        var count: Int64 = 0
-        var writebackCount: Int64 = 0
-    }
-
     private static let maxQueuedBlocks = 4
     /// The disk starts on the file at this interval, which leaves little for the final sync.
-    private static let writebackInterval: Int64 = 16 << 20
+    private static let writebackInterval = 16 << 20
 
-    private let path: String
+    private let file: OutputFile
     private let writeQueue = DispatchQueue(label: "quorum.export.write")
     private let hashQueue = DispatchQueue(label: "quorum.export.hash")
     private let freeSlots = DispatchSemaphore(value: maxQueuedBlocks)
-    private let output: Mutex<Output>
+    private let writtenCount = Atomic(0)
     private let hash = Mutex(SHA256())
     /// The first error, after which nothing more is written.
     private let failure = Mutex<ExportError?>(nil)
 
     /// - Throws: `ExportError` if the file already exists or cannot be created.
     init(creating path: String) throws(ExportError) {
-        let descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o644)
-        guard descriptor >= 0 else { throw .unwritable(path, "create the file") }
-        self.path = path
-        output = Mutex(Output(descriptor: descriptor))
-    }
-
-    deinit {
-        if let descriptor = output.withLock({ $0.descriptor }) { close(descriptor) }
+        file = try writing { () throws(FileError) in try OutputFile(creating: path) }
     }
 
     /// Queues a block, and waits while the queue is full.
@@ -63,9 +48,7 @@ final class BackgroundWriter: Sendable {
         writeQueue.sync { write(block) }
         hashQueue.sync { addToHash(block) }
         try checkFailure()
-        if let descriptor = output.withLock({ $0.descriptor.take() }), close(descriptor) != 0 {
-            throw .unwritable(path, "write")
-        }
+        try writing { () throws(FileError) in try file.close() }
         return hash.withLock { $0.finalize().hexadecimal }
     }
 
@@ -80,46 +63,14 @@ final class BackgroundWriter: Sendable {
     }
 
     private func write(_ block: [[UInt8]]) {
-        output.withLock { output in
-            guard let descriptor = output.descriptor, failure.withLock({ $0 == nil }) else { return }
-            guard let length = Self.write(block, to: descriptor) else {
-                let error = ExportError.unwritable(path, "write")
-                return failure.withLock { $0 = error }
-            }
-            output.count += Int64(length)
-            let writebackEnd = output.count - output.count % Self.writebackInterval
-            guard writebackEnd > output.writebackCount else { return }
-            start_writeback(descriptor, Int(output.writebackCount), Int(writebackEnd - output.writebackCount))
-            output.writebackCount = writebackEnd
+        guard failure.withLock({ $0 == nil }) else { return }
+        do {
+            try file.write(gathering: block)
+        } catch {
+            return failure.withLock { $0 = ExportError(error) }
         }
-    }
-
-    /// Writes a whole block and returns its length. Returns nil and sets `errno` on failure.
-    private static func write(_ block: [[UInt8]], to descriptor: CInt) -> Int? {
-        let length = block.reduce(0) { $0 + $1.count }
-        var written = 0
-        var vectors: [iovec] = []
-        while written < length {
-            vectors.removeAll(keepingCapacity: true)
-            let result = gatherWrite(block[...], skipping: written, after: &vectors, to: descriptor)
-            guard result >= 0 || errno == EINTR else { return nil }
-            written += max(result, 0)
-        }
-        return length
-    }
-
-    /// Makes one `writev` call, which costs the kernel less than a `write` for each buffer.
-    ///
-    /// It is recursive because an array's address is valid only inside `withUnsafeBytes`. A block has about 64 buffers
-    /// at most.
-    private static func gatherWrite(
-        _ rest: ArraySlice<[UInt8]>, skipping offset: Int, after vectors: inout [iovec], to descriptor: CInt
-    ) -> Int {
-        guard let buffer = rest.first else { return writev(descriptor, vectors, CInt(vectors.count)) }
-        return buffer.dropFirst(offset).withUnsafeBytes { bytes in
-            vectors.append(iovec(iov_base: UnsafeMutableRawPointer(mutating: bytes.baseAddress), iov_len: bytes.count))
-            return gatherWrite(
-                rest.dropFirst(), skipping: max(offset - buffer.count, 0), after: &vectors, to: descriptor)
-        }
+        let (before, after) = writtenCount.add(block.reduce(0) { $0 + $1.count }, ordering: .relaxed)
+        let range = before - before % Self.writebackInterval..<after - after % Self.writebackInterval
+        if !range.isEmpty { file.startWriteback(of: range) }
     }
 }

@@ -4,8 +4,8 @@
 final class OutputFolder {
     private let root: String
     private let checksumListPath: String?
-    private var checksumList: OutputFile?
-    private var files: [(path: String, file: OutputFile)] = []
+    private var checksumList: HashingWriter?
+    private var files: [(path: String, file: HashingWriter)] = []
 
     /// - Parameter checksumListPath: The file that lists per-example files; nil to treat them like all others.
     init(root: String, checksumListPath: String? = nil) {
@@ -14,8 +14,8 @@ final class OutputFolder {
     }
 
     /// Creates a file that the manifest will list.
-    func create(_ path: String) throws(ExportError) -> OutputFile {
-        let file = try OutputFile(creating: root + "/" + path)
+    func create(_ path: String) throws(ExportError) -> HashingWriter {
+        let file = try HashingWriter(creating: root + "/" + path)
         files.append((path, file))
         return file
     }
@@ -32,7 +32,7 @@ final class OutputFolder {
     @discardableResult
     func writeExampleFile(_ bytes: [UInt8], to path: String) throws(ExportError) -> FileDigest {
         guard let checksumListPath else { return try write(bytes, to: path) }
-        let file = try OutputFile(creating: root + "/" + path)
+        let file = try HashingWriter(creating: root + "/" + path)
         try file.write(bytes)
         let digest = try file.finish()
         if checksumList == nil { checksumList = try create(checksumListPath) }
@@ -41,7 +41,7 @@ final class OutputFolder {
     }
 
     /// Appends a finished file of the export to `file`.
-    func copy(_ path: String, to file: OutputFile) throws(ExportError) {
+    func copy(_ path: String, to file: HashingWriter) throws(ExportError) {
         try readBlocks(of: root + "/" + path) { (block) throws(ExportError) in try file.write(block) }
     }
 

@@ -5,7 +5,7 @@ internal import QuorumCore
 struct LineageFile {
     static let fileName = "lineage.jsonl"
 
-    private let file: OutputFile
+    private let file: HashingWriter
     /// Encoded once, because it is the same on every line.
     private let version: String
     private let policy: String

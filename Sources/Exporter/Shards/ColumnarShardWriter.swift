@@ -3,11 +3,11 @@ internal import TableIO
 /// Writes a shard as Parquet or as an Arrow stream, with exactly the Arrow types that `datasets` uses for its features.
 /// Any other types would make `load_from_disk` convert the whole shard in memory.
 final class ColumnarShardWriter: ShardWriter {
-    private let file: OutputFile
+    private let file: HashingWriter
     private let columns: [ExportColumn]
     private let writer: RowWriter
 
-    init(_ encoding: RowWriter.Encoding, columns: [ExportColumn], to file: OutputFile) throws(ExportError) {
+    init(_ encoding: RowWriter.Encoding, columns: [ExportColumn], to file: HashingWriter) throws(ExportError) {
         self.file = file
         self.columns = columns
         writer = try Self.convertingErrors {

@@ -6,12 +6,12 @@ final class GzipFile {
     private static let windowBits = MAX_WBITS + 16
     private static let memoryLevel: Int32 = 8
 
-    private let file: OutputFile
+    private let file: HashingWriter
     /// On the heap, because zlib keeps a pointer to it.
     private let stream = UnsafeMutablePointer<z_stream>.allocate(capacity: 1)
     private let output = UnsafeMutableBufferPointer<UInt8>.allocate(capacity: 1 << 12)
 
-    init(_ file: OutputFile) throws(ExportError) {
+    init(_ file: HashingWriter) throws(ExportError) {
         self.file = file
         stream.initialize(to: z_stream())
         let status = deflateInit2_(

@@ -1,10 +1,10 @@
 /// Writes each example's columns as one line of JSON.
 final class JSONLinesWriter: ShardWriter {
     private let columns: [ExportColumn]
-    private let file: OutputFile
+    private let file: HashingWriter
     private var line = JSONBuilder()
 
-    init(columns: [ExportColumn], file: OutputFile) {
+    init(columns: [ExportColumn], file: HashingWriter) {
         self.columns = columns
         self.file = file
     }

@@ -5,9 +5,9 @@ struct TarFile {
     /// The length of the end-of-archive marker.
     static let endLength = Int64(TarEncoder.endOfArchive.count)
 
-    private let file: OutputFile
+    private let file: HashingWriter
 
-    init(_ file: OutputFile) {
+    init(_ file: HashingWriter) {
         self.file = file
     }
 

@@ -94,10 +94,7 @@ struct Idempotency: Sendable {
 }
 
 /// Sorts the keys of a JSON body, because a client may order them differently on a retry.
-private func canonical(_ body: Data) -> Data {
-    guard let value = try? JSONDecoder().decode(JSONValue.self, from: body) else { return body }
-    return (try? JSONEncoder.api.encode(value)) ?? body
-}
+private func canonical(_ body: Data) -> Data { (try? JSONValue(parsing: body))?.json ?? body }
 
 extension HTTPField.Name {
     static let idempotencyKey = Self("Idempotency-Key")!

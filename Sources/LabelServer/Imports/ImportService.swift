@@ -104,7 +104,7 @@ struct ImportService: Sendable {
                     + ".parquet, .arrow or .xlsx.")
         }
         let arguments = try arguments(for: table)
-        return try await WorkFolder.use(for: "import", in: data) { folder in
+        return try await data.withScratchFolder(for: "import") { folder in
             try await body(
                 TableFile(name: filename, folder: folder, path: "\(folder)/rows.\(fileExtension)", arguments: arguments)
             )
@@ -151,6 +151,11 @@ struct ImportService: Sendable {
         decoder.keyDecodingStrategy = .convertFromSnakeCase
         if result.isSuccess, let value = try? decoder.decode(Output.self, from: output) { return value }
         let reported = try? decoder.decode(ErrorOutput.self, from: output).error
+        if result.ranOutOfMemory {
+            let limit = "the memory limit of \(maxMemoryBytes / 1_000_000) MB"
+            let kept = Output.self == ImportResult.self ? " Any rows that were imported so far are kept." : ""
+            throw DomainError(.invalid, "\(file.name): it expands beyond \(limit); split it into smaller files.\(kept)")
+        }
         // A crash or a database error is the server's failure. Any other error is a problem with the file.
         guard let reported, reported.code != "store" else {
             logger.error("An import failed", metadata: result.metadata(hiding: file.name))

@@ -124,7 +124,7 @@ extension TaskJSON.Chunk {
             text = span.text
             a = span.pair?.a
             b = span.pair?.b
-            metadata = span.metadata.flatMap { try? JSONDecoder().decode(JSONValue.self, from: Data($0.utf8)) }
+            metadata = span.metadata.flatMap { try? JSONValue(parsing: Data($0.utf8)) }
         }
     }
 }

@@ -80,6 +80,7 @@ struct IDTokenVerifier: Sendable {
     private static func header(of token: String) throws -> Header {
         let parts = token.split(separator: ".", omittingEmptySubsequences: false)
         guard parts.count == 3, let data = Data(base64URL: parts[0]),
+            !parts.prefix(2).contains(where: { Data(base64URL: $0)?.withUnsafeBytes(JSONNesting.isTooDeep) ?? true }),
             let header = try? JSONDecoder().decode(Header.self, from: data)
         else { throw IDTokenFailure.malformed }
         return header

@@ -1,6 +1,7 @@
 import Crypto
 import Foundation
 import LabelServices
+import QuorumCore
 
 /// The state of one authorisation code flow.
 ///
@@ -38,7 +39,7 @@ struct LoginAttempt: Codable, Sendable {
 
     /// Returns nil if the cookie is malformed.
     init?(cookie: String) {
-        guard let data = Data(base64URL: cookie),
+        guard let data = Data(base64URL: cookie), !data.withUnsafeBytes(JSONNesting.isTooDeep),
             let attempt = try? JSONDecoder().decode(LoginAttempt.self, from: data)
         else { return nil }
         self = attempt

@@ -53,6 +53,7 @@ struct ProviderClient: Sendable {
                     let response = try await client.execute(
                         finalRequest, timeout: .seconds(Self.timeout.components.seconds))
                     let body = try await response.body.collect(upTo: Self.maxResponseBytes)
+                    try APIDecoder.checkDepth(of: Data(body.readableBytesView))
                     return (Int(response.status.code), Data(body.readableBytesView))
                 }
             }

@@ -1,3 +1,4 @@
+import Foundation
 import HTTPTypes
 import Hummingbird
 import LabelServices
@@ -16,17 +17,18 @@ struct PreferenceController: Controller {
             access: .session,
             response: .json(PreferencesJSON.self)
         ) { _, context in
-            try PreferencesJSON(stored: await store.accounts.preferences(of: context.user.id))
+            PreferencesJSON(stored: try await store.accounts.preferences(of: context.user.id))
         }
 
         Endpoint(
             .post, "preferences", name: "change_preferences",
             summary: "Set some of your preferences, or remove them with null",
             access: .session,
-            body: .json(PreferencesJSON.self),
+            body: .freeForm(PreferencesJSON.self),
             response: .json(PreferencesJSON.self)
         ) { _, context, input in
-            try PreferencesJSON(stored: await store.accounts.changePreferences(input.changes(), of: context.user.id))
+            let changes = try PreferencesJSON.changes(in: input)
+            return PreferencesJSON(stored: try await store.accounts.changePreferences(changes, of: context.user.id))
         }
     }
 }
@@ -37,18 +39,24 @@ private struct PreferencesJSON: Codable, Sendable, NamedSchema {
 
     let preferences: [String: JSONValue]
 
-    init(stored: [String: String]) throws {
-        preferences = try stored.mapValues(JSONValue.init(storedJSON:))
+    /// A value that an earlier version stored beyond the depth limit is returned as its JSON text.
+    init(stored: [String: String]) {
+        preferences = stored.mapValues { (try? JSONValue(parsing: Data($0.utf8))) ?? .string($0) }
     }
 
-    /// The values in their stored form, with nil for those to remove.
-    func changes() throws -> [String: String?] {
+    /// The values of a request in their stored form, with nil for those to remove.
+    static func changes(in body: JSONValue) throws -> [String: String?] {
+        guard let fields = body.members else { throw DomainError.bodyIsNotAnObject }
+        if let unknown = fields.keys.filter({ $0 != "preferences" }).min() { throw DomainError.unknownField(unknown) }
+        guard let preferences = fields["preferences"]?.members else {
+            throw DomainError.invalid("preferences", "The field \"preferences\" must be an object.")
+        }
         guard preferences.keys.allSatisfy(Self.isName) else {
             throw DomainError.invalid(
                 "preferences",
                 "The name of a preference has 1 to \(Self.maxNameLength) lower-case letters, digits and hyphens.")
         }
-        return try preferences.mapValues { $0 == .null ? nil : try $0.storedJSON() }
+        return preferences.mapValues { $0 == .null ? nil : String(decoding: $0.json, as: UTF8.self) }
     }
 
     private static func isName(_ name: String) -> Bool {

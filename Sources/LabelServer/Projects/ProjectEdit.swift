@@ -17,7 +17,7 @@ struct ProjectEdit {
         let document = try Self.document(of: before)
         try Self.check(patch, of: document)
         let merged = document.merged(with: patch)
-        let draft = try APIDecoder.decode(ProjectDraft.self, from: JSONEncoder().encode(Self.settings(merged, before)))
+        let draft = try APIDecoder.decode(ProjectDraft.self, from: Self.settings(merged, before).json)
         after = try Project(draft.validated(), in: before)
         auditDetail = try Self.difference(from: document, to: Self.document(of: after))
     }
@@ -25,8 +25,7 @@ struct ProjectEdit {
     /// The project's JSON without its read-only fields.
     private static func document(of project: Project) throws -> JSONValue {
         let settings = try JSONSchema(of: ProjectDraft.self).fields ?? [:]
-        let json = try JSONDecoder().decode(
-            JSONValue.self, from: JSONEncoder.api.encode(ProjectJSON(project, for: .owner)))
+        let json = try JSONValue(parsing: JSONEncoder.api.encode(ProjectJSON(project, for: .owner)))
         return .object((json.members ?? [:]).filter { settings[$0.key] != nil })
     }
 

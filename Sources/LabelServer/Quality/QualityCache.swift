@@ -1,3 +1,4 @@
+import LabelServices
 import LabelStore
 import QuorumCore
 
@@ -39,7 +40,7 @@ actor QualityCache<Quality: Sendable> {
             return entry.quality
         }
         if let task = inFlight[project] { return try await task.value }
-        let task = Task { try await measure() }
+        let task = Task(executorPreference: WorkThreads.shared) { try await measure() }
         inFlight[project] = task
         defer { inFlight[project] = nil }
         let quality = try await task.value

@@ -30,6 +30,13 @@ extension BodyFormat where Input: Decodable & Sendable {
 }
 
 extension BodyFormat<JSONValue> {
+    /// A JSON object of a type that holds arbitrary values. The handler validates it.
+    static func freeForm(_ type: (some Decodable & Sendable).Type) -> Self {
+        Self(description: BodyDescription(mediaType: jsonMediaType) { try JSONSchema(of: type) }) { request in
+            try JSONValue(parsing: await request.collectBody(as: jsonMediaType))
+        }
+    }
+
     /// A JSON Merge Patch (RFC 7396) for the fields of `type`. The handler validates it against the current state.
     static func mergePatch(of type: (some Decodable & Sendable).Type, except immutable: Set<String> = []) -> Self {
         let description = BodyDescription(mediaType: mergePatchMediaType) {
@@ -37,7 +44,7 @@ extension BodyFormat<JSONValue> {
             return .object(fields.filter { !immutable.contains($0.key) }, required: [])
         }
         return Self(description: description) { request in
-            try APIDecoder.decode(JSONValue.self, from: await request.collectBody(as: mergePatchMediaType))
+            try JSONValue(parsing: await request.collectBody(as: mergePatchMediaType))
         }
     }
 }

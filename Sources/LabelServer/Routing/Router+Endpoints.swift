@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
 
 extension Router<BaseRequestContext> {
     /// Registers each endpoint behind its access rule.
@@ -11,8 +12,24 @@ extension Router<BaseRequestContext> {
                 if endpoint.access != .anybody {
                     context.principal = try await authorizer.authorize(request, context, for: endpoint)
                 }
-                return try await idempotency.respond(to: request, context, with: endpoint)
+                if endpoint.isLight(request) {
+                    return try await idempotency.respond(to: request, context, with: endpoint)
+                }
+                return try await withTaskExecutorPreference(WorkThreads.shared) {
+                    try await idempotency.respond(to: request, context, with: endpoint)
+                }
             }
         }
+    }
+}
+
+extension Endpoint {
+    /// The health checks and the label cycle, which must not wait for a free one of the `WorkThreads`.
+    private static let lightCalls: Set = ["check_health", "check_readiness", "take_task", "submit_answer"]
+    private static let maxLightBodyBytes = 4096
+
+    fileprivate func isLight(_ request: Request) -> Bool {
+        guard Self.lightCalls.contains(name), !request.headers.contains(.transferEncoding) else { return false }
+        return request.headers[.contentLength].flatMap { Int($0) } ?? 0 <= Self.maxLightBodyBytes
     }
 }

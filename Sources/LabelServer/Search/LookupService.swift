@@ -39,7 +39,7 @@ struct LookupService: Sendable {
         _ = try filter.validated()
         let text = try FieldRules.trimmed(FieldRules.text(text, field: "text", maxLength: Self.maxTextLength))
         guard !text.isEmpty else { throw DomainError.invalid("text", "The text is empty; enter one.") }
-        return try await WorkFolder.use(for: "lookup", in: data) { folder in
+        return try await data.withScratchFolder(for: "lookup") { folder in
             let request = LookupRequest(project: reader.project, conditions: filter, text: text, recording: nil)
             return try await compare(request, in: folder, for: reader)
         }
@@ -58,7 +58,7 @@ struct LookupService: Sendable {
                 "A recording can be compared with at most \(Self.maxHours) hours of audio; filter the tasks first, for "
                     + "example by source or speaker.")
         }
-        return try await WorkFolder.use(for: "lookup", in: data) { folder in
+        return try await data.withScratchFolder(for: "lookup") { folder in
             let (received, decoded) = ("\(folder)/recording", "\(folder)/decoded.wav")
             _ = try await ReceivedFile(recording, at: received, limit: UploadLimit(bytes: maxBytes), durably: false)
             // The process that parses the untrusted file gets no credentials.

@@ -32,7 +32,7 @@ struct UploadService: Sendable {
         try await store.sources.validateUpload(
             filename: metadata.filename, details: metadata.details, bytes: declaredLength, to: project)
 
-        return try await WorkFolder.use(for: "upload", in: data) { folder in
+        return try await data.withScratchFolder(for: "upload") { folder in
             let upload = try await ReceivedFile(bytes, at: folder + "/file", limit: limit, durably: true)
             let new = NewSource(
                 project: project, filename: metadata.filename, sha256: upload.sha256, bytes: upload.bytes,

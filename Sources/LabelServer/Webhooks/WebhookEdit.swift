@@ -13,7 +13,7 @@ struct WebhookEdit: Codable, ConstrainedSchema {
     /// - Throws: `DomainError` if the patch has an unknown field or removes one.
     init(of webhook: Webhook, by patch: JSONValue) throws {
         guard let changes = patch.members else { throw DomainError.bodyIsNotAnObject }
-        let document = try JSONDecoder().decode(JSONValue.self, from: JSONEncoder.api.encode(WebhookEdit(webhook)))
+        let document = try JSONValue(parsing: JSONEncoder.api.encode(WebhookEdit(webhook)))
         if let unknown = document.unknownMember(of: patch) {
             throw DomainError.invalid(
                 unknown, "A webhook has no editable field \"\(unknown.prefix(100))\"; use url, events or paused.")
@@ -21,7 +21,7 @@ struct WebhookEdit: Codable, ConstrainedSchema {
         if let removed = changes.first(where: { $0.value == .null })?.key {
             throw DomainError.invalid(removed, "The field \"\(removed)\" cannot be removed; set a new value instead.")
         }
-        self = try APIDecoder.decode(WebhookEdit.self, from: JSONEncoder().encode(document.merged(with: patch)))
+        self = try APIDecoder.decode(WebhookEdit.self, from: document.merged(with: patch).json)
     }
 
     private init(_ webhook: Webhook) {

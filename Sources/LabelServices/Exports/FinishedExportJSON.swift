@@ -21,7 +21,7 @@ package struct FinishedExportJSON: Codable, Sendable, NamedSchema {
     package init(_ export: FinishedExport) throws {
         id = export.id
         format = export.format
-        options = try export.options.map { try JSONDecoder().decode([String: JSONValue].self, from: Data($0.utf8)) }
+        options = try export.options.flatMap { try JSONValue(parsing: Data($0.utf8)).members }
         destination = export.destination
         manifestSha256 = export.manifestSHA256
         verdict = export.verdict

@@ -1,4 +1,5 @@
 package import Foundation
+import QuorumCore
 
 /// Decodes request bodies: JSON with `snake_case` keys. Errors are `DomainError`s that name the invalid field.
 package enum APIDecoder {
@@ -6,17 +7,17 @@ package enum APIDecoder {
 
     /// Decodes a value and rejects unknown fields, so that a misspelled field is not mistaken for an absent one.
     package static func decodeStrictly<Value: Decodable>(_ type: Value.Type, from body: Data) throws -> Value {
+        try checkDepth(of: body)
         let fields = try JSONSchema(of: type).fields ?? [:]
         // If the body is malformed, `decode` reports it.
         if let path = try? JSONDecoder().decode(UnknownField.self, from: body, configuration: fields).path {
-            throw DomainError.invalid(
-                path, "There is no field \"\(path.prefix(100))\" in this request; see docs/api.md for the valid fields."
-            )
+            throw DomainError.unknownField(path)
         }
         return try decode(type, from: body)
     }
 
     package static func decode<Value: Decodable>(_ type: Value.Type, from body: Data) throws -> Value {
+        try checkDepth(of: body)
         let decoder = JSONDecoder()
         decoder.keyDecodingStrategy = .convertFromSnakeCase
         do {
@@ -25,10 +26,22 @@ package enum APIDecoder {
             throw DomainError(error)
         }
     }
+
+    package static func checkDepth(of body: Data) throws {
+        guard body.withUnsafeBytes(JSONNesting.isTooDeep) else { return }
+        throw DomainError(
+            .malformed, "The JSON is nested more than \(JSONNesting.maxDepth) levels deep; send a flatter value.")
+    }
 }
 
 extension DomainError {
     package static let bodyIsNotAnObject = DomainError(.malformed, "The body must be a JSON object, {…}.")
+    static let bodyIsNotJSON = DomainError(.malformed, "The body is not valid JSON; send one JSON object.")
+
+    package static func unknownField(_ path: String) -> DomainError {
+        .invalid(
+            path, "There is no field \"\(path.prefix(100))\" in this request; see docs/api.md for the valid fields.")
+    }
 
     fileprivate init(_ error: DecodingError) {
         switch error {
@@ -49,7 +62,7 @@ extension DomainError {
             self = .invalid(
                 field, "The field \"\(field)\" has an invalid value; see docs/api.md for the allowed values.")
         default:
-            self.init(.malformed, "The body is not valid JSON; send one JSON object.")
+            self = .bodyIsNotJSON
         }
     }
 

@@ -73,7 +73,7 @@ package struct DataDirectory: Sendable {
     func removeTemporaryFiles(olderThan age: Duration) {
         let cutoff = Date(timeIntervalSinceNow: -Double(age.components.seconds))
         for name in (try? FileManager.default.contentsOfDirectory(atPath: temporary)) ?? [] {
-            guard WorkFolder.resumingJob(of: name) == nil else { continue }
+            guard Self.resumingJob(of: name) == nil else { continue }
             let path = "\(temporary)/\(name)"
             let attributes = try? FileManager.default.attributesOfItem(atPath: path)
             let modified = attributes?[.modificationDate] as? Date ?? .distantPast

@@ -12,7 +12,7 @@ struct WorkFolderSweep: MaintenanceTask {
     func run() async throws {
         try await blocking { try StagedFiles(data: data).removeExpired() }
         // A job whose worker died counts as running until it is taken over, or an erasure ends it.
-        try await WorkFolder.removeAbandoned(in: data) { job in
+        try await data.removeAbandonedFolders { job in
             try await store.jobs.unfinishedJobs().contains { $0.id == job && $0.state == .running }
         }
     }

@@ -25,7 +25,7 @@ struct ChunkJobHandler: Sendable {
         // An earlier attempt finished the work but was stopped before it could complete the job.
         if source.state == .ready { return }
         let project = try await store.projects.project(source.project)
-        try await WorkFolder.use(for: "job-\(job.id)", in: data) { folder in
+        try await data.withScratchFolder(for: "job-\(job.id)") { folder in
             let outputFolder = folder + "/out"
             let input = try await blobs.fetch(source.sha256, to: folder + "/source")
             let result = try await runner.run(

@@ -22,6 +22,8 @@ extension JobFailure {
             self.init(
                 "\(subject): processing took more processor time or memory than allowed; split it into smaller files."
             )
+        case .signaled where result.ranOutOfMemory:
+            self.init("\(subject): it expands beyond the memory limit; split it into smaller files.")
         case .signaled(let signal):
             self.init(
                 "\(subject): processing crashed (signal \(signal)); the file may be damaged. "
@@ -46,6 +48,12 @@ extension JobFailure {
 }
 
 extension ChildProcessRunner.Result {
+    /// Whether the process ended because an allocation failed. Swift and C++ cannot recover from that, but say so.
+    package var ranOutOfMemory: Bool {
+        let lastWords = ["failed to allocate", "Could not allocate memory", "out of memory", "bad_alloc"]
+        return endedBySignal && lastWords.contains { errorOutput.contains($0) }
+    }
+
     /// Log metadata for operators.
     ///
     /// - Parameter filename: The upload's file name, which is redacted because it may identify a person.

@@ -71,7 +71,7 @@ package struct Recutter: Sendable {
 
     private func write(_ spans: [AudioSpan], firstLength: Int64, to prefix: String) async throws -> [RecutOutput.Levels]
     {
-        try await WorkFolder.use(for: "cut", in: data) { folder in
+        try await data.withScratchFolder(for: "cut") { folder in
             var inputs: [String] = []
             for (span, stem) in zip(spans, RecutOutput.stems) {
                 inputs.append(try await media.localPath(of: span, downloadingTo: "\(folder)/\(stem).flac"))

@@ -44,14 +44,14 @@ extension VersionJobHandler {
         onProgress: @escaping JobProgressHandler, logger: Logger
     ) async throws -> Manifest {
         let job = claim.job
-        return try await WorkFolder.resume(job.id, in: data) { folder in
+        return try await data.withScratchFolder(resuming: job.id) { folder in
             let output = folder + "/export"
             // A killed attempt may have finished writing, and the command does not overwrite a folder.
             try? await blocking { try FileManager.default.removeItem(atPath: output) }
             let arguments =
                 ["export", "--out=\(output)", "--record-as=\(prefix)", "--json", "--progress"]
                 + versionArguments(project, version) + request.arguments
-            let result = try await WorkFolder.use(for: "job-\(job.id)", in: data) { logs in
+            let result = try await data.withScratchFolder(for: "job-\(job.id)") { logs in
                 try await runner.run(arguments, in: logs, secrets: secrets) { onProgress(.writing, $0) }
             }
             if result.exitCode == 1, let gate = try? Refusal(storedJSON: result.output).error.gate {

@@ -21,7 +21,7 @@ struct VersionJobHandler: Sendable {
         let job = claim.job
         onProgress(.measuring, 0)
         let (version, project) = try await versionAndProject(of: job)
-        try await WorkFolder.use(for: "job-\(job.id)", in: data) { folder in
+        try await data.withScratchFolder(for: "job-\(job.id)") { folder in
             let outputFolder = folder + "/report"
             try await blocking {
                 try FileManager.default.createDirectory(atPath: outputFolder, withIntermediateDirectories: false)

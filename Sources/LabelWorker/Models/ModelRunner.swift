@@ -40,7 +40,7 @@ final class ModelRunner: Service {
             return claim.map { ($0, token) }
         } perform: { claim, token in
             await withSpan("model run", context: .topLevel, ofKind: .consumer) { _ in
-                await self.hold(claim, token: token)
+                await withTaskExecutorPreference(WorkThreads.shared) { await self.hold(claim, token: token) }
             }
         }
     }

@@ -25,7 +25,7 @@ struct StoredAudio: ModelAudio {
     }
 
     func wav(of chunks: [AudioSpan]) async throws -> [UInt8] {
-        try await WorkFolder.use(for: "window", in: data) { folder in
+        try await data.withScratchFolder(for: "window") { folder in
             var inputs: [String] = []
             for (index, chunk) in chunks.enumerated() {
                 do {

@@ -27,7 +27,9 @@ struct WebhookClient: Sendable {
                 let hint = (300..<400).contains(status) ? ", and redirects are not followed" : ""
                 return WebhookOutcome(
                     status: status, failure: "The receiver responded with \(status)\(hint).",
-                    retryAfter: response.headers.first(name: "Retry-After").flatMap { RetryAfter.delay($0, now: now) })
+                    retryAfter: response.headers.first(name: "Retry-After").flatMap {
+                        HTTPRetry.requestedDelay($0, now: now)
+                    })
             }
             return WebhookOutcome(status: status, failure: nil)
         } catch let failure as OutboundURL.Failure {

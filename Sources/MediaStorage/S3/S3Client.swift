@@ -3,6 +3,7 @@ internal import Crypto
 internal import Foundation
 internal import NIOCore
 internal import NIOHTTP1
+internal import OutboundHTTP
 internal import QuorumCore
 
 /// A request to the S3 REST API.
@@ -24,8 +25,7 @@ struct S3Request: Sendable {
 
 /// Sends signed requests to one bucket and retries temporary failures.
 final class S3Client: Sendable {
-    /// The delay before each retry. Jitter stretches it by up to a factor of two.
-    private static let retryDelays: [Duration] = [.milliseconds(100), .milliseconds(400), .milliseconds(1500)]
+    private static let retry = HTTPRetry(delays: [100, 400, 1500].map { .milliseconds($0) }, jitter: 1...2)
     private static let connectTimeout: TimeAmount = .seconds(5)
     /// The longest gap between received bytes.
     private static let readTimeout: TimeAmount = .seconds(30)
@@ -85,14 +85,8 @@ final class S3Client: Sendable {
 
     /// Retries `body` with backoff while it fails with the code `unreachable`.
     private func withRetries<Value>(_ body: () async throws -> Value) async throws -> Value {
-        var retryDelays = Self.retryDelays[...]
-        while true {
-            do {
-                return try await body()
-            } catch let error as MediaError where error.code == .unreachable {
-                guard let delay = retryDelays.popFirst() else { throw error }
-                try await Task.sleep(for: delay * Double.random(in: 1...2))
-            }
+        try await Self.retry.run(body) { result in
+            if case .failure(let error as MediaError) = result, error.code == .unreachable { .retry() } else { .finish }
         }
     }
 

@@ -55,7 +55,6 @@ struct ErrorResponse {
         if let milliseconds = headers.first(name: "retry-after-ms").flatMap({ UInt32($0) }) {
             return .milliseconds(milliseconds)
         }
-        let now = Timestamp(milliseconds: Int64(Date.now.timeIntervalSince1970 * 1000))
-        return headers.first(name: "Retry-After").flatMap { RetryAfter.delay($0, now: now) }
+        return headers.first(name: "Retry-After").flatMap { HTTPRetry.requestedDelay($0) }
     }
 }

@@ -63,7 +63,11 @@ struct ModelServer: Sendable {
                 throw ErrorResponse(status: Int(response.status.code), headers: response.headers, body: text)
                     .error(hiding: key)
             }
-            return Data(try await response.body.collect(upTo: Self.maxResponseBytes).readableBytesView)
+            let body = try await response.body.collect(upTo: Self.maxResponseBytes)
+            guard !body.withUnsafeReadableBytes(JSONNesting.isTooDeep) else {
+                throw ModelError(.invalidResponse, detail: "it is nested more than \(JSONNesting.maxDepth) levels deep")
+            }
+            return Data(body.readableBytesView)
         }
     }
 

@@ -1,3 +1,4 @@
+import OutboundHTTP
 import QuorumCore
 
 /// Decides what follows a failed request. A request that may have been billed is never repeated for a paid model.
@@ -46,8 +47,7 @@ package struct RetryPolicy: Sendable {
 
     /// How long one request is retried while the server is unreachable or busy.
     package var patience: Duration
-    /// The delay before the first retry. It doubles with each further one.
-    package var initialBackoff: Duration = .seconds(1)
+    var backoff = HTTPRetry(delays: [1, 2, 4, 8, 16, 32].map { .seconds($0) } + [maxBackoff], jitter: 0.75...1)
 
     package init(patience: Duration) {
         self.patience = patience
@@ -55,7 +55,7 @@ package struct RetryPolicy: Sendable {
 
     /// Adds a failed attempt to `history`, and returns what to do next.
     func decision(after error: ModelError, of attempt: Attempt, _ history: inout History) -> Decision {
-        let delay = delay(after: error, retries: history.retries)
+        let delay = max(backoff.delay(after: history.retries), error.retryAfter ?? .zero)
         history.retries += 1
         history.waited += delay
         if error.problem.cause != .busy { history.failures += 1 }
@@ -76,12 +76,6 @@ package struct RetryPolicy: Sendable {
         case .server, .lostResponse: retryOrGiveUp
         case .unusableResponse: attempt.itemCount > 1 ? .split : retryOrGiveUp
         }
-    }
-
-    /// Exponential backoff with jitter, or what the server asked for if that is longer.
-    private func delay(after error: ModelError, retries: Int) -> Duration {
-        let backoff = min(initialBackoff * (1 << min(retries, 16)), Self.maxBackoff) * Double.random(in: 0.75...1)
-        return max(backoff, error.retryAfter ?? .zero)
     }
 }
 

@@ -2,13 +2,13 @@ internal import AsyncHTTPClient
 internal import Foundation
 internal import NIOCore
 internal import NIOHTTP1
+internal import OutboundHTTP
 internal import QuorumCore
 
 /// Sends requests with retries. It gives the token only to the Hub's own origin, and keeps it out of error messages.
 struct HubClient: Sendable {
-    /// The seconds before each retry, unless the server names them.
-    private static let retryDelays = [0.25, 1, 2, 4, 8]
-    private static let maxRetryAfter = 600
+    private static let retry = HTTPRetry(delays: [0.25, 1, 2, 4, 8].map { .seconds($0) }, jitter: 1...1.5)
+    private static let maxRetryAfter: Duration = .seconds(600)
     private static let maxRedirects = 5
     private static let maxResponseBytes = 64 << 20
 
@@ -31,7 +31,7 @@ struct HubClient: Sendable {
     }
 
     func decode<Value: Decodable>(_ type: Value.Type, from response: HubResponse) throws -> Value {
-        guard let value = try? JSONDecoder().decode(type, from: Data(response.body)) else { throw malformedResponse }
+        guard let value = response.decoded(type) else { throw malformedResponse }
         return value
     }
 
@@ -47,22 +47,17 @@ struct HubClient: Sendable {
     }
 
     private func sendWithRetries(_ request: HubRequest) async throws -> HubResponse {
-        for delay in Self.retryDelays {
-            var seconds = delay * Double.random(in: 1...1.5)
-            do {
-                let response = try await sendOnce(request)
-                guard response.isTemporaryFailure else { return response }
-                if let wait = response.retryAfter, wait >= 0 {
-                    guard wait <= Self.maxRetryAfter else { return response }
-                    if wait > 1 { warn("the Hub answered \(response.status); trying again in \(wait) s") }
-                    seconds = Double(wait)
-                }
-            } catch let error as PublishError {
-                guard error.code == .unreachable else { throw error }
-            }
-            try await Task.sleep(for: .seconds(seconds))
+        try await Self.retry.run {
+            try await sendOnce(request)
+        } decide: { result in
+            if case .failure(let error as PublishError) = result, error.code == .unreachable { return .retry() }
+            guard case .success(let response) = result, response.isTemporaryFailure else { return .finish }
+            guard let wait = response.retryAfter else { return .retry() }
+            guard wait <= Self.maxRetryAfter else { return .finish }
+            let seconds = wait.components.seconds
+            if seconds > 1 { warn("the Hub answered \(response.status); trying again in \(seconds) s") }
+            return .retry(after: wait)
         }
-        return try await sendOnce(request)
     }
 
     private func sendOnce(_ request: HubRequest) async throws -> HubResponse {

@@ -2,6 +2,8 @@ internal import AsyncHTTPClient
 internal import Foundation
 internal import NIOCore
 internal import NIOHTTP1
+internal import OutboundHTTP
+internal import QuorumCore
 
 /// A request to the Hub or to its file storage.
 struct HubRequest: Sendable {
@@ -39,6 +41,10 @@ struct HubResponse: Sendable {
     var isSuccess: Bool { (200..<300).contains(status) }
     var isTemporaryFailure: Bool { [408, 429, 500, 502, 503, 504].contains(status) }
 
+    func decoded<Value: Decodable>(_ type: Value.Type) -> Value? {
+        body.withUnsafeBytes(JSONNesting.isTooDeep) ? nil : try? JSONDecoder().decode(type, from: Data(body))
+    }
+
     /// The server's explanation of a failure.
     var errorMessage: String? {
         struct Failure: Decodable {
@@ -48,16 +54,15 @@ struct HubResponse: Sendable {
 
             var text: String? { error ?? message ?? errors?.compactMap(\.text).joined(separator: ", ") }
         }
-        return (try? JSONDecoder().decode(Failure.self, from: Data(body)))?.text
-            ?? headers.first(name: "X-Error-Message")
+        return decoded(Failure.self)?.text ?? headers.first(name: "X-Error-Message")
     }
 
-    /// The seconds to wait, from `Retry-After` or from a header such as `RateLimit: "api";r=0;t=55`.
-    var retryAfter: Int? {
-        if let seconds = headers.first(name: "Retry-After").flatMap({ Int($0) }) { return seconds }
+    /// The time to wait, from `Retry-After` or from a header such as `RateLimit: "api";r=0;t=55`.
+    var retryAfter: Duration? {
+        if let wait = headers.first(name: "Retry-After").flatMap({ HTTPRetry.requestedDelay($0) }) { return wait }
         guard status == 429, let limit = headers.first(name: "RateLimit") else { return nil }
         let reset = limit.filter { $0 != " " }.split(separator: ";").first { $0.hasPrefix("t=") }
-        return reset.flatMap { Int($0.dropFirst(2)) }
+        return reset.flatMap { HTTPRetry.requestedDelay(String($0.dropFirst(2))) }
     }
 
     /// The URL of a list's next page (RFC 8288).

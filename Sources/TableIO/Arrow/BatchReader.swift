@@ -20,7 +20,13 @@ struct BatchReader: ~Copyable {
         var handle: OpaquePointer?
         let message = isParquet ? quorum_parquet_open(path, &handle) : quorum_ipc_open(path, &handle)
         if message == nil, let handle { return handle }
-        throw TableError(.malformed, path, takeMessage(message))
+        throw failure(takeMessage(message), path)
+    }
+
+    private static func failure(_ message: String, _ path: String, row: Int? = nil) -> TableError {
+        guard message != QUORUM_OUT_OF_MEMORY else { return .outOfMemory(path) }
+        let position = row.flatMap { $0 > 1 ? "after row \($0 - 1): " : nil } ?? ""
+        return TableError(.malformed, path, position + message, row: row)
     }
 
     deinit { quorum_batch_reader_free(handle) }
@@ -58,8 +64,7 @@ struct BatchReader: ~Copyable {
         var count = 0
         var rows: Int64 = 0
         if let message = quorum_batch_next(handle, &views, &count, &rows) {
-            let position = rowsRead > 0 ? "after row \(rowsRead): " : ""
-            throw TableError(.malformed, path, position + takeMessage(message), row: rowsRead + 1)
+            throw Self.failure(takeMessage(message), path, row: rowsRead + 1)
         }
         guard let views else { return false }
         let batch = UnsafeBufferPointer(start: views, count: count)

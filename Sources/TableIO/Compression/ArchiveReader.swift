@@ -1,4 +1,5 @@
 internal import CArchive
+internal import Glibc
 
 /// Owns a libarchive handle for reading one archive or compressed file.
 struct ArchiveReader: ~Copyable {
@@ -39,6 +40,7 @@ struct ArchiveReader: ~Copyable {
     }
 
     func failure() -> TableError {
+        if archive_errno(handle) == ENOMEM { return .outOfMemory(path) }
         let reason = archive_error_string(handle).map { String(cString: $0) } ?? "unknown failure"
         return TableError(.malformed, path, "cannot be unpacked: \(reason); get a fresh copy")
     }

@@ -105,6 +105,7 @@ final class XMLReader {
             parser, buffer.baseAddress!.assumingMemoryBound(to: CChar.self), Int32(count), isAtEnd ? 1 : 0)
         if let problem = events.handler.problem { throw TableError(.malformed, path, "\(part): \(problem)") }
         guard status == XML_STATUS_OK else {
+            if XML_GetErrorCode(parser) == XML_ERROR_NO_MEMORY { throw .outOfMemory(path) }
             let reason = XML_ErrorString(XML_GetErrorCode(parser)).map { String(cString: $0) } ?? "unknown failure"
             throw TableError(
                 .malformed, path,

@@ -1,3 +1,4 @@
+import DurableFiles
 import Foundation
 import LabelWorker
 import LoopbackAudio
@@ -27,7 +28,7 @@ struct ChunkAudio: ModelAudio {
 
     private func withFiles(of chunks: [AudioSpan], _ read: ([String]) throws -> [UInt8]) async throws -> [UInt8] {
         guard let store else { return try read(chunks.map(\.mediaKey)) }
-        let downloads = try ScratchFolder(in: scratch)
+        let downloads = try ScratchFolder(in: scratch, purpose: "audio")
         defer { withExtendedLifetime(downloads) {} }
         var paths: [String] = []
         for (index, chunk) in chunks.enumerated() {

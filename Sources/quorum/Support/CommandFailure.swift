@@ -2,6 +2,8 @@ import ArgumentParser
 import AudioChunker
 import BoundedMemory
 import DataMeasures
+import DatasetReader
+import DurableFiles
 import Exporter
 import Foundation
 import Importer
@@ -46,6 +48,7 @@ struct CommandFailure: Error, CustomStringConvertible {
         case let error as ImportError:
             self.init(error.code, error.description, path: error.path)
             (row, field) = (error.row, error.field)
+        case let error as FileError: self.init("unwritable", error.description, path: error.path)
         case let error as MediaError: self.init("media_" + error.code.rawValue, error.description)
         case let error as MemoryBoundError: self.init(error.code, error.description, path: error.path)
         case let error as StoreError where error.code == .unlisted: self.init("unlisted", error.message)

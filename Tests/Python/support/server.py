@@ -35,7 +35,7 @@ class Client:
 
     def call(
         self, method: str, path: str, body=None, content_type: str = "application/json",
-        headers: dict[str, str] | None = None,
+        headers: dict[str, str] | None = None, timeout: float = 60,
     ):
         data = body if isinstance(body, bytes) or body is None else json.dumps(body).encode()
         request = urllib.request.Request(self.base + path, data=data, method=method, headers=headers or {})
@@ -44,7 +44,7 @@ class Client:
         if self.token:
             request.add_header("Authorization", "Bearer " + self.token)
         try:
-            with urllib.request.urlopen(request, timeout=60) as response:
+            with urllib.request.urlopen(request, timeout=timeout) as response:
                 content = response.read()
         except urllib.error.HTTPError as error:
             raise AssertionError(f"{method} {path}: {error.code} {error.read().decode()}") from error

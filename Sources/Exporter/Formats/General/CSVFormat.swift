@@ -68,12 +68,12 @@ struct CSVFormat: DatasetFormat {
 private final class CSVWriter: ShardWriter {
     private let columns: [ExportColumn]
     private let folder: OutputFolder
-    private let exact: OutputFile
-    private let spreadsheet: OutputFile
+    private let exact: HashingWriter
+    private let spreadsheet: HashingWriter
     private var line: [UInt8] = []
 
     init(
-        columns: [ExportColumn], in folder: OutputFolder, exact: OutputFile, spreadsheet: OutputFile
+        columns: [ExportColumn], in folder: OutputFolder, exact: HashingWriter, spreadsheet: HashingWriter
     ) throws(ExportError) {
         self.columns = columns
         self.folder = folder

@@ -128,8 +128,8 @@ private struct MDSColumn {
 /// The offsets are known only at the end, so the samples wait in a temporary file instead of in memory.
 private final class MDSWriter: ShardWriter {
     private let path: String
-    private let file: OutputFile
-    private let samples: OutputFile
+    private let file: HashingWriter
+    private let samples: HashingWriter
     private let columns: [MDSColumn]
     private let configuration: String
     /// Where each sample starts in the shard, and where the last one ends.
@@ -143,7 +143,7 @@ private final class MDSWriter: ShardWriter {
         self.configuration = configuration
         offsets = [UInt32(clamping: MemoryLayout<UInt32>.size * (rows + 2) + configuration.utf8.count)]
         file = try folder.create(path)
-        samples = try OutputFile(creating: file.path + ".samples")
+        samples = try HashingWriter(creating: file.path + ".samples")
     }
 
     func write(_ record: ExportRecord) throws(ExportError) {

@@ -180,7 +180,7 @@ private final class KaldiWriter: ShardWriter {
         try file.finish()
     }
 
-    private func createTable(_ name: String) throws(ExportError) -> OutputFile {
+    private func createTable(_ name: String) throws(ExportError) -> HashingWriter {
         try folder.create("data/\(split.rawValue)/\(name)")
     }
 }

@@ -2,9 +2,9 @@
 final class UnquotedTableWriter: ShardWriter {
     private let columns: [ExportColumn]
     private let delimiter: Unicode.Scalar
-    private let file: OutputFile
+    private let file: HashingWriter
 
-    init(columns: [ExportColumn], delimiter: Unicode.Scalar, file: OutputFile) {
+    init(columns: [ExportColumn], delimiter: Unicode.Scalar, file: HashingWriter) {
         self.columns = columns
         self.delimiter = delimiter
         self.file = file

@@ -84,9 +84,9 @@ private struct TokenColumn: Sendable {
 }
 
 private final class CoNLLWriter: ShardWriter {
-    private let conll: OutputFile
-    private let conllUPlus: OutputFile
-    private let jsonLines: OutputFile
+    private let conll: HashingWriter
+    private let conllUPlus: HashingWriter
+    private let jsonLines: HashingWriter
     private let otherColumns: [ExportColumn]
     private let tagger = SpanTagger()
 

@@ -97,7 +97,7 @@ extension LabelingStore.Transaction {
     fileprivate func check(_ terms: Allocation.Terms, _ people: Set<UserID>, in project: ProjectID) throws(StoreError) {
         let roles: [UserID: ProjectRole] = try all("SELECT account, role FROM membership WHERE project = $1", project)
             .decodeDictionary()
-        if let outsider = people.sorted().first(where: { roles[$0]?.may(.label) != true }) {
+        if let outsider = people.subtracting(roles.filter { $0.value.may(.label) }.keys).min() {
             throw StoreError(
                 .invalid, "User \(outsider) is not a member who answers tasks; choose somebody else.", field: "people")
         }

@@ -1,4 +1,5 @@
 import AudioChunker
+import DurableFiles
 import Importer
 import LabelStore
 import ModelClient
@@ -67,20 +68,20 @@ actor InputReader {
             current = (.chunks(chunks), path, chunks.count)
         case .file(let path, let medium):
             let folder = try await cut(path, medium)
-            let chunks = try ChunkFolder(folder.path, scratch: folder)
+            let chunks = try ChunkFolder(folder.path + "/chunks", scratch: folder)
             current = (.chunks(chunks), path, chunks.count)
         case .version(let version, let store):
             current = (.version(version, store, next: 0), "version \(version.name)", version.exampleCount)
         }
     }
 
-    /// Cuts a file as the server cuts an upload.
+    /// Cuts a file as the server cuts an upload, into `chunks` in the returned folder.
     private func cut(_ path: String, _ medium: MediaKind) async throws -> ScratchFolder {
         var chunker = Chunker(settings: run.chunking, language: run.reading.language)
         if medium == .audio { chunker.detector = try loadDetector() }
         chunker.encoding = run.reading.files.encoding
-        let folder = try ScratchFolder(in: scratch)
-        for report in try await chunker.chunk([ChunkInput(path: path, kind: medium)], into: folder.path) {
+        let folder = try ScratchFolder(in: scratch, purpose: "cut")
+        for report in try await chunker.chunk([ChunkInput(path: path, kind: medium)], into: folder.path + "/chunks") {
             for warning in report.warnings + report.decoderErrors.map({ "damaged " + $0 }) {
                 run.status.print("warning: \(path): \(warning)")
             }

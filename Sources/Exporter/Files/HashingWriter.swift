@@ -1,7 +1,7 @@
 internal import DurableFiles
 
-/// A buffered writer that creates a file, and writes and hashes its content in the background.
-final class OutputFile {
+/// Gathers a new file's content into blocks, which are written and hashed in the background.
+final class HashingWriter {
     /// Bytes are written and hashed in blocks of about this size.
     private static let blockSize = 1 << 20
     /// Arrays of at least this size are retained instead of copied.
