@@ -1,6 +1,7 @@
 # Each target first installs what it needs (scripts/setup.sh).
 .PHONY: help demo test check test-all test-races test-readers test-spark test-install screenshots serve build package
-.PHONY: image generate format lint bench bench-audio bench-export bench-measures bench-pages bench-server bench-spark chaos
+.PHONY: image generate format lint bench bench-audio bench-export bench-limits bench-measures bench-pages bench-server
+.PHONY: bench-spark chaos
 
 SWIFT_PATHS = Package.swift Sources Tests examples/swift/Package.swift examples/swift/Sources
 
@@ -59,6 +60,11 @@ bench-export: ## Features, tar and Parquet, compared with transformers, webdatas
 	@scripts/setup.sh
 	@scripts/build.sh release
 	@.venv/bin/python Benchmarks/export.py --memory-gb $(or $(EXPORT_GB),20)
+
+bench-limits: ## How long /healthz and another project's answer take while each call gets its largest input
+	@scripts/setup.sh
+	@scripts/build.sh release
+	@.venv/bin/python Benchmarks/limits.py
 
 bench-measures: ## Duplicates, words and a profile, compared with rensa, datasketch, text-dedup, polars, duckdb and ydata-profiling
 	@scripts/setup.sh
