@@ -634,6 +634,10 @@ CREATE INDEX model_task_failed ON model_task (project, model, task) WHERE outcom
 CREATE INDEX model_task_run ON model_task (run);
 CREATE INDEX model_task_sent ON model_task (project) WHERE outcome = 'sent';
 
+-- How far the overwriting of SQLite's unused space has come after an erasure.
+CREATE TABLE page_scrub (
+);
+
 -- A time in which a person is served no tasks, and their answers to unsettled ones do not count.
 CREATE TABLE pause (
     id INTEGER PRIMARY KEY AUTOINCREMENT,

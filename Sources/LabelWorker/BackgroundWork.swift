@@ -52,6 +52,7 @@ package struct BackgroundWork: Sendable {
                 MultipartUploadSweep(media: media),
             ]
         }
+        tasks.append(DatabaseScrub(store: store))
         tasks.append(
             OrphanedFileSweep(
                 store: store, media: media, blobs: blobs,

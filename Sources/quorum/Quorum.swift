@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import LabelWorker
 import QuorumCore
 
 @main
@@ -14,7 +15,8 @@ struct Quorum: AsyncParsableCommand {
             MapReduceCommand.self, SearchCommand.self, LookupCommand.self,
             ConsensusCommand.self, ExportCommand.self, LineageCommand.self, ImportCommand.self, AuditCommand.self,
             GenerateCommand.self, BackupCommand.self,
-            RestoreCommand.self, EraseCommand.self, PersonCommand.self, MediaCommand.self, RecutCommand.self,
+            RestoreCommand.self, EraseCommand.self, PersonCommand.self, InventoryCommand.self, MediaCommand.self,
+            RecutCommand.self,
             PredictCommand.self, JoinChunksCommand.self,
         ]
     )
@@ -32,7 +34,13 @@ struct Quorum: AsyncParsableCommand {
         // If a worker started this process as a job, stop when that worker exits.
         let parent = ParentWatch()
         defer { withExtendedLifetime(parent) {} }
-        let arguments = Array(CommandLine.arguments.dropFirst())
+        let arguments: [String]
+        do {
+            arguments = try ChildArguments.expand(Array(CommandLine.arguments.dropFirst()))
+        } catch {
+            FileHandle.standardError.write(Data("error: the file of arguments cannot be read (\(error)).\n".utf8))
+            exit(withError: ExitCode(2))
+        }
         if ExportSubcommands.isNamed(by: arguments) {
             await run(ExportSubcommands.self, arguments: Array(arguments.dropFirst()))
         } else {

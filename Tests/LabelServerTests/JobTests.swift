@@ -8,7 +8,9 @@ import Testing
     @Test(arguments: [
         ("kill -SEGV $$", "crashed"), ("kill -KILL $$", "more processor time or memory"),
         ("exit 0", "see its log for job"),
-        ("echo 'error: broken' >&2; exit 2", "broken"), ("echo \"error: $2 is bad\" >&2; exit 2", "song.wav is bad"),
+        ("echo 'error: broken' >&2; exit 2", "broken"),
+        // The input file is the first string in the file of arguments.
+        (#"echo "error: $(cut -d '"' -f 2 "${2#*=}") is bad" >&2; exit 2"#, "song.wav is bad"),
         ("echo '{\"error\":{\"message\":\"as told\"}}'; exit 2", "as told"),
     ])
     func failureIsReportedAndAffectsOnlyThatJob(script: String, reason: String) async throws {

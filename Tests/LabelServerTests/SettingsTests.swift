@@ -142,7 +142,7 @@ import Testing
         })
     }
 
-    @Test func auditLogHasOldAndNewValues() async throws {
+    @Test func auditLogHasOldAndNewValuesButNoFreeText() async throws {
         try await TestServer.run(asAdmin: { admin in
             let project = try await admin.project()
             _ = try await edit(admin, project, ["policy": "2/3", "guidelines": "Listen."], of: "*")
@@ -152,8 +152,8 @@ import Testing
             #expect(events.count == 1)
             #expect(
                 events.first?["detail"].text
-                    == #"{"after":{"guidelines":"Listen.","policy":"2/3"},"#
-                    + #""before":{"guidelines":"Write what you hear.","policy":"4/7"}}"#)
+                    == #"{"after":{"guidelines":"(text)","policy":"2/3"},"#
+                    + #""before":{"guidelines":"(text)","policy":"4/7"}}"#)
         })
     }
 

@@ -128,7 +128,7 @@ struct ErasureStoreTests {
         }
     }
 
-    @Test("Erasing a file redacts its failure message in the audit log", arguments: Database.available)
+    @Test("A file's failure message stays out of the audit log", arguments: Database.available)
     func record(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, sources: 0)
@@ -136,11 +136,9 @@ struct ErasureStoreTests {
                 World.newSource(3, in: world.project), by: world.admin.id, at: now)
             let claim = try #require(try await store.jobs.claimJob(by: "worker", for: World.lease, at: now))
             try await store.jobs.finish(claim, failure: "Ada Lovelace.wav is no recording.", at: now)
-            _ = try await store.erasure.erase(.source(source.id), in: world.project.id, by: world.admin.id, at: now)
             let events = try await store.audit.auditEvents(after: 0, limit: 100)
             #expect(!events.contains { $0.detail.contains("Lovelace") })
-            #expect(events.contains { $0.detail == "(erased)" })
-            #expect(try await store.audit.verifyAudit().faults.isEmpty)
+            #expect(events.contains { $0.action == "source.failed" && $0.subject == "source \(source.id)" })
         }
     }
 

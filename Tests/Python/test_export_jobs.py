@@ -37,7 +37,7 @@ def test_a_stored_export_never_bypasses_the_gate(site, leaky):
     assert (accepted["state"], accepted["verdict"], accepted["export_name"]) == ("done", "fail", "jsonl")
     assert site.lead.call("GET", accepted["result"])["gate"]["reason"] == REASON
     events = site.lead.call("GET", "/api/v1/audit")["events"]
-    assert ("export.accepted", REASON) in [(event["action"], event["detail"]) for event in events]
+    assert ("export.accepted", "") in [(event["action"], event["detail"]) for event in events]
     assert leaky.export(fail_on="none")["verdict"] == "not checked"
 
     refused = leaky.export()

@@ -36,6 +36,7 @@ struct Idempotency: Sendable {
         case .completed(let sealed): return try key.open(sealed).replay()
         case .inProgress: throw Problem.inProgress
         case .responseLost: throw Problem.responseLost
+        case .responseErased: throw Problem.responseErased
         case .keyReused: throw Problem.keyReused
         }
     }
@@ -111,6 +112,10 @@ extension Problem {
         .conflict,
         "This request was processed, but the server stopped before it could respond. Check the result; do not "
             + "resend the request with a new key.")
+    fileprivate static let responseErased = Problem(
+        .conflict,
+        "This request was processed, but its response was dropped because data has been erased since. Check the "
+            + "result before you send the request with a new key.")
     fileprivate static let keyReused = Problem(
         .unprocessableContent, "This Idempotency-Key was used for another request; use a new key for each request.")
 }

@@ -6,6 +6,8 @@ import QuorumCore
 /// The result of applying a JSON Merge Patch to a project's settings.
 struct ProjectEdit {
     private static let requiredFields = ["name", "policy"]
+    /// The audit log holds no free text, so it only says that these changed.
+    private static let freeTextFields = ["name", "guidelines"]
 
     /// The project with the patch applied.
     let after: Project
@@ -61,10 +63,11 @@ struct ProjectEdit {
     private static func difference(from old: JSONValue, to new: JSONValue) throws -> String {
         let (before, after) = (old.members ?? [:], new.members ?? [:])
         let changed = Set(before.keys).union(after.keys).filter { before[$0] != after[$0] }
-        let parts = [
-            "before": JSONValue.object(before.filter { changed.contains($0.key) }),
-            "after": .object(after.filter { changed.contains($0.key) }),
-        ]
+        let parts = ["before": before, "after": after].mapValues { members in
+            var members = members.filter { changed.contains($0.key) }
+            for field in freeTextFields where members[field] != nil { members[field] = .string("(text)") }
+            return JSONValue.object(members)
+        }
         return String(decoding: try JSONEncoder.api.encode(parts), as: UTF8.self)
     }
 }

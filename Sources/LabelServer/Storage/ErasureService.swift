@@ -18,6 +18,8 @@ struct ErasureService: Sendable {
         guard draft.confirm ?? false else { return try await store.erasure.previewErasure(of: subject, in: project) }
         let erasure = try await store.erasure.erase(subject, in: project, by: manager.id, at: .now)
         try await fileSweep.run()
+        // The first step empties the write-ahead log. Maintenance takes the others, and reports any failure.
+        try? await store.erasure.scrub(maxSteps: 1)
         return erasure
     }
 

@@ -1,23 +1,22 @@
 internal import QuorumCore
 
-/// Redacts the names of erased users and files without breaking the audit log's hash chain.
+/// Redacts what people wrote without breaking the audit log's hash chain.
 ///
-/// Redaction replaces an event's detail with `(erased)`, so its hash no longer matches. The erasure is itself an event,
-/// which lists the sequence number of each redacted event and a digest of its other fields. Verification accepts a
-/// mismatch only if the event's action can contain a name, its subject is the erased one, and that digest matches.
+/// Redaction replaces an event's detail with `(erased)`, so its hash no longer matches. The redaction is itself an
+/// event, which lists the sequence number of each redacted event and a digest of its other fields. Verification accepts
+/// a mismatch only if erasure redacts events with that action, the two subjects are the same, and that digest matches.
 extension AuditEvent {
-    static let userErased = "user.erased"
-    static let sourceErasure = "source.erased"
-    /// The action whose detail held the user's name in older releases.
-    static let userCreated = "user.created"
-    /// The action whose detail explains a chunking failure and names the file.
-    static let sourceFailed = "source.failed"
     static let erasedDetail = "(erased)"
+    fileprivate static let redaction = "audit.redacted"
+    private static let redactableActions = Set(
+        DeclaredTable.all.flatMap(\.rules).flatMap { rule -> [String] in
+            if case .redactEvents(let actions) = rule.effect { actions } else { [] }
+        })
 
-    /// Whether this event records an erasure.
-    var isErasure: Bool { action == Self.userErased || action == Self.sourceErasure }
+    /// Whether this event may list redacted ones. Older releases listed them in the erasure's own event.
+    var isErasure: Bool { [Self.redaction, "user.erased", "source.erased"].contains(action) }
     /// Whether an erasure has redacted this event's detail.
-    var isErased: Bool { (action == Self.userCreated || action == Self.sourceFailed) && detail == Self.erasedDetail }
+    var isErased: Bool { detail == Self.erasedDetail && Self.redactableActions.contains(action) }
 
     /// A digest of every field except the detail, as 64 hexadecimal digits.
     var redactedDigest: String {
@@ -40,5 +39,32 @@ extension AuditEvent {
             guard parts.count == 2, let sequence = Int64(parts[0]) else { return nil }
             return (sequence, subject, String(parts[1]))
         }
+    }
+}
+
+extension AuditLogging {
+    /// Returns a subject's events with any of these actions, unless their detail is empty, redacted or a user's role.
+    func redactableEvents(_ actions: [String], of subject: String) throws(StoreError) -> [AuditEvent] {
+        var events: [AuditEvent] = []
+        // The action must be a literal for the partial index to apply.
+        for action in actions {
+            events += try auditEvents(
+                "action = '\(action)' AND subject = $1 AND detail NOT IN ('', 'admin', 'member', $2)",
+                [subject, AuditEvent.erasedDetail])
+        }
+        return events.sorted { $0.sequence < $1.sequence }
+    }
+
+    /// - Returns: The number of redacted events.
+    @discardableResult
+    func redactEvents(_ actions: [String], of subject: String, at: Timestamp) throws(StoreError) -> Int {
+        let events = try redactableEvents(actions, of: subject)
+        guard !events.isEmpty else { return 0 }
+        for event in events {
+            try run("UPDATE audit_event SET detail = $2 WHERE sequence = $1", event.sequence, AuditEvent.erasedDetail)
+        }
+        let entries = events.map(\.erasureEntry).joined(separator: " ")
+        audit(AuditEvent.redaction, subject, detail: entries, by: nil, at: at)
+        return events.count
     }
 }

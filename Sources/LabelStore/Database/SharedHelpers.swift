@@ -24,6 +24,18 @@ protocol TaskDeciding: AuditLogging, ProjectReading, WebhookEnqueuing {}
 /// Locking annotators and assignments, asking who may answer a task, and ending leases.
 protocol Leasing: TaskDeciding {}
 
+/// Beginning and ending an annotator's pause.
+protocol Pausing: Leasing {}
+
+/// Adding the tasks that a copied project is waiting for.
+protocol TaskCopying: ProjectReading {}
+
+/// Removing a project's model.
+protocol ModelDisconnecting: StoreTransaction {}
+
+/// Running the erasure rules that are declared for a scope.
+protocol RuleApplying: AuditLogging {}
+
 /// Applying allocations to tasks.
 protocol TaskReserving: StoreTransaction {}
 

@@ -1,13 +1,14 @@
 package import QuorumCore
 
 extension ErasureStore {
-    /// Counts what an erasure would delete, without changing anything.
+    /// Counts what an erasure would delete, without deleting anything.
     ///
     /// - Throws: `.notFound` if the project has no data for the subject.
     package func previewErasure(of subject: ErasureSubject, in project: ProjectID) async throws(StoreError)
         -> DataErasure
     {
-        try await read { (db) throws(StoreError) in
+        try await finishCopy(into: project)
+        return try await read { (db) throws(StoreError) in
             _ = try db.project(project)
             let counts = try db.erasureCounts(of: subject, in: project)
             guard !counts.isEmpty else { throw subject.notFoundError }
@@ -19,28 +20,33 @@ extension ErasureStore {
     /// transaction.
     ///
     /// A `Tombstone` records the counts and the time, and each version records how many examples it lost. Files are
-    /// only scheduled for deletion; see `erasedFiles(limit:)`.
+    /// only scheduled for deletion; see `erasedFiles(limit:)` and `scrub(maxSteps:)`.
     ///
     /// - Throws: `.notFound` if the project has no data for the subject.
     /// - Complexity: O(*n*) index lookups for *n* deleted rows.
     package func erase(
         _ subject: ErasureSubject, in project: ProjectID, by actor: UserID?, at: Timestamp
     ) async throws(StoreError) -> DataErasure {
-        let erasure = try await revoke { (db) throws(StoreError) in
+        try await finishCopy(into: project)
+        return try await revoke { [request = IdempotentRequest.current] (db) throws(StoreError) in
             let (erasure, revocations) = try db.erase(subject, in: project, by: actor, at: at)
             try db.recordRevocations(revocations, at: at)
+            if let request { try db.keepResponse(to: request) }
             return erasure
         }
-        // Erased data would otherwise linger in SQLite's write-ahead log.
-        await database.engine.truncateLog()
-        return erasure
+    }
+
+    /// Adds the tasks that a copied project is still waiting for, so that none arrives after an erasure.
+    private func finishCopy(into project: ProjectID) async throws(StoreError) {
+        guard try await read({ (db) throws(StoreError) in try db.nextCopy(into: project) != nil }) else { return }
+        while try await write({ (db) throws(StoreError) in try db.copyNextTasks(into: project) }) {}
     }
 
     /// Returns the files of all projects that are still scheduled for deletion.
     package func erasedFiles(limit: Int = 1000) async throws(StoreError) -> [ErasedFile] {
         try await read { (db) throws(StoreError) in
             var files: [ErasedFile] = []
-            for row in try db.all("SELECT DISTINCT kind, name FROM erasure_file ORDER BY kind, name LIMIT $1", limit) {
+            for row in try db.all("SELECT kind, name FROM erasure_file ORDER BY kind, name LIMIT $1", limit) {
                 let (kind, name) = try row.decode(String.self, String.self)
                 switch kind {
                 case "blob": files.append(.blob(name))
@@ -94,11 +100,14 @@ extension ErasureSubject {
         case .source: "s.id = $2"
         case .speaker:
             """
-            s.group_name = $2 AND NOT EXISTS (
-                SELECT 1 FROM chunk o WHERE o.source = s.id AND o.group_name IS NOT NULL AND o.group_name <> $2)
+            (s.group_name = $2 OR EXISTS (SELECT 1 FROM chunk o WHERE o.source = s.id AND o.group_name = $2))
+            AND NOT EXISTS (
+                SELECT 1 FROM chunk o WHERE o.source = s.id AND COALESCE(o.group_name, s.group_name, '') <> $2)
             """
         }
     }
+
+    fileprivate var kind: Tombstone.Kind { if case .source = self { .source } else { .speaker } }
 
     fileprivate var notFoundError: StoreError {
         switch self {
@@ -112,16 +121,17 @@ extension ErasureSubject {
 extension ErasureStore.Transaction {
     /// Erases by mark and sweep: sets `chunk.erasure` on the subject's chunks, then deletes them and their dependents.
     ///
+    /// - Parameter kind: What to record, if not the kind of the subject.
     /// - Returns: The counts, and the revocations that repeat this erasure on a restored database.
     func erase(
-        _ subject: ErasureSubject, in project: ProjectID, by actor: UserID?, at: Timestamp
+        _ subject: ErasureSubject, as kind: Tombstone.Kind? = nil, in project: ProjectID, by actor: UserID?,
+        at: Timestamp
     ) throws(StoreError) -> (DataErasure, [Revocation]) {
         _ = try first("SELECT id FROM project WHERE id = $1 \(dialect.forUpdate)", project)
-        if let enableSecureDelete = dialect.secureDelete { _ = try all(enableSecureDelete) }
         _ = try self.project(project)
         let counts = try erasureCounts(of: subject, in: project)
         guard !counts.isEmpty else { throw subject.notFoundError }
-        let kind = if case .source = subject { "source" } else { "speaker" }
+        let kind = (kind ?? subject.kind).rawValue
         let id = try one(
             """
             INSERT INTO erasure (project, kind, sources, chunks, answers, predictions, examples, actor, created_at)
@@ -135,9 +145,19 @@ extension ErasureStore.Transaction {
                 SELECT c.id FROM chunk c JOIN source s ON s.id = c.source
                 WHERE s.project = $1 AND \(subject.chunkCondition))
             """, [project, subject.value, id])
-        let revocations = try revocations(of: subject, in: project, erasure: id)
+        let sources = try query(
+            "SELECT s.id, s.created_at FROM source s WHERE s.project = $1 AND \(subject.sourceCondition) ORDER BY s.id",
+            [project, subject.value]
+        ).decodeAll { (row) throws(StoreError) in try (id: row.next(SourceID.self), createdAt: row.next(Timestamp.self))
+        }
+        var revocations = sources.map { Revocation(.source, $0.id, createdAt: $0.createdAt, details: [kind]) }
+        if case .speaker(let name) = subject {
+            revocations += try self.revocations(ofSpeaker: name, in: project, erasure: id, besides: sources.map(\.id))
+            revocations += try redactMentions(of: PersonName(name), .speaker, id, at: at)
+        }
         try removeMarkedTasks(of: id, at: at)
-        try removeSources(of: subject, in: project, erasure: id, at: at)
+        for source in sources { try removeSource(source.id, at: at) }
+        if case .speaker(let name) = subject { try removeUploads(ofSpeaker: name, in: project, at: at) }
         audit(
             "data.erased", "project \(project)",
             detail:
@@ -152,39 +172,34 @@ extension ErasureStore.Transaction {
     /// Deletes the chunks marked by an erasure and all rows that depend on them.
     func removeMarkedTasks(of erasure: Int64, at: Timestamp) throws(StoreError) {
         // Lock the tasks to keep new answers out.
-        _ = try all(
-            "SELECT t.id FROM task t WHERE t.id IN (\(ErasureStatements.tasks)) \(dialect.forUpdate)", erasure)
-        try recordVersionLosses(erasure, at: at)
+        let tasks = DeclaredTable.markedTasks
+        _ = try all("SELECT t.id FROM task t WHERE t.id IN (\(tasks)) \(dialect.forUpdate)", erasure)
+        try recordVersionLosses(erasure)
         try recordExportLosses(where: "c.erasure = $1", erasure)
-        try redactExports(where: "version IN (\(ErasureStatements.versions))", erasure)
-        try removeTasks(of: erasure)
+        for row in try all("SELECT DISTINCT e.version FROM version_example e WHERE e.task IN (\(tasks))", erasure) {
+            try clearVersion(row.decode(), at: at)
+        }
+        try applyRules(of: .tasks, to: erasure, at: at)
     }
 
-    /// Returns revocations for the sources that are erased entirely, and for the marked chunks of other sources.
+    /// Returns revocations for a speaker's unfinished uploads, and for their chunks in sources that stay.
     private func revocations(
-        of subject: ErasureSubject, in project: ProjectID, erasure: Int64
+        ofSpeaker name: String, in project: ProjectID, erasure: Int64, besides erased: [SourceID]
     ) throws(StoreError) -> [Revocation] {
         var revocations: [Revocation] = []
-        var wholeSources: Set<SourceID> = []
-        for row in try query(
-            "SELECT s.id, s.created_at FROM source s WHERE s.project = $1 AND \(subject.sourceCondition) ORDER BY s.id",
-            [project, subject.value])
-        {
-            let (source, createdAt) = try row.decode(SourceID.self, Timestamp.self)
-            wholeSources.insert(source)
-            revocations.append(Revocation(.source, source, createdAt: createdAt))
-        }
-        guard case .speaker(let name) = subject else { return revocations }
+        let wholeSources = Set(erased)
         for row in try all(
             "SELECT id, created_at FROM upload WHERE project = $1 AND group_name = $2 AND source IS NULL", project, name
         ) {
             let (upload, createdAt) = try row.decode(UploadID.self, Timestamp.self)
             revocations.append(Revocation(.upload, upload, createdAt: createdAt))
         }
-        var ranges: [SourceID: [ClosedRange<Int64>]] = [:]
-        for row in try all("SELECT source, id FROM chunk WHERE erasure = $1 ORDER BY id", erasure) {
-            let (source, chunk) = try row.decode(SourceID.self, Int64.self)
-            ranges[source, default: []].extend(by: chunk)
+        var ids: [SourceID: [ClosedRange<Int64>]] = [:]
+        var ordinals: [SourceID: [ClosedRange<Int64>]] = [:]
+        for row in try all("SELECT source, id, ordinal FROM chunk WHERE erasure = $1 ORDER BY id", erasure) {
+            let (source, chunk, ordinal) = try row.decode(SourceID.self, Int64.self, Int64.self)
+            ids[source, default: []].extend(by: chunk)
+            ordinals[source, default: []].extend(by: ordinal)
         }
         // A source can carry the speaker's name even if none of its chunks are theirs.
         for row in try all(
@@ -196,7 +211,9 @@ extension ErasureStore.Transaction {
         {
             let (source, createdAt, namesSpeaker) = try row.decode(SourceID.self, Timestamp.self, Bool.self)
             guard !wholeSources.contains(source) else { continue }
-            let spans = ranges[source, default: []].map { "\($0.lowerBound)-\($0.upperBound)" }
+            let spans =
+                ids[source, default: []].map { "\($0.lowerBound)-\($0.upperBound)" }
+                + ordinals[source, default: []].map { "\(Revocation.ordinalPrefix)\($0.lowerBound)-\($0.upperBound)" }
             revocations.append(
                 Revocation(
                     .chunks, source, createdAt: createdAt,
@@ -231,8 +248,8 @@ extension ErasureStore.Transaction {
             examples: try count("JOIN task t ON t.chunk = c.id JOIN version_example e ON e.task = t.id"))
     }
 
-    /// Records how many examples each version loses, and schedules its reports and exports for deletion.
-    fileprivate func recordVersionLosses(_ erasure: Int64, at: Timestamp) throws(StoreError) {
+    /// Records how many examples each version loses.
+    private func recordVersionLosses(_ erasure: Int64) throws(StoreError) {
         try run(
             """
             INSERT INTO version_erasure (version, erasure, examples)
@@ -240,111 +257,37 @@ extension ErasureStore.Transaction {
             JOIN source s ON s.id = c.source JOIN version_example e ON e.task = t.id
             WHERE c.erasure = $1 AND \(VersionExample.hasContent) GROUP BY e.version, c.erasure
             """, erasure)
-        try removeResults(of: erasure, at: at)
     }
 
-    /// Schedules the reports and exports of the affected versions for deletion, and fails the jobs that are producing
-    /// them.
-    func removeResults(of erasure: Int64, at: Timestamp) throws(StoreError) {
-        // Queued jobs with options fail too, because their options are cleared below.
+    /// Deletes a source that has no chunks left, and schedules its files for deletion.
+    func removeSource(_ source: SourceID, at: Timestamp) throws(StoreError) {
+        for row in try all("SELECT sha256 FROM source WHERE id = $1 AND origin = 'upload'", source) {
+            try scheduleDeletion(of: .blob(row.decode()))
+        }
+        try scheduleDeletion(of: .media("\(source)"))
+        try applyRules(of: .source, to: source, at: at)
+    }
+
+    private func removeUploads(ofSpeaker name: String, in project: ProjectID, at: Timestamp) throws(StoreError) {
         for row in try all(
             """
-            SELECT id FROM job
-            WHERE (state = 'running' OR (state = 'queued' AND options IS NOT NULL))
-              AND version IN (SELECT o.version FROM version_erasure o WHERE o.erasure = $1)
-            """, erasure)
+            SELECT DISTINCT sha256 FROM upload
+            WHERE project = $1 AND group_name = $2 AND source IS NULL AND sha256 IS NOT NULL
+            """, project, name)
         {
-            try endJob(row.decode(), as: .failed, because: nil, at: at)
+            try scheduleDeletion(of: .blob(row.decode()))
         }
-        // Filters and findings may name the erased data, and the verdicts no longer apply.
-        try run(
-            """
-            UPDATE job SET options = NULL, verdict = NULL, gate = NULL
-            WHERE version IN (SELECT o.version FROM version_erasure o WHERE o.erasure = $1)
-            """, erasure)
-        // Failure messages may quote the erased data.
-        try run(
-            """
-            UPDATE job SET failure = 'Data in this version has been erased; run the job again.'
-            WHERE state = 'failed' AND version IN (SELECT o.version FROM version_erasure o WHERE o.erasure = $1)
-            """, erasure)
-        try run(
-            """
-            INSERT INTO erasure_file (erasure, kind, name)
-            SELECT DISTINCT o.erasure, 'result', v.digest FROM version_erasure o JOIN version v ON v.id = o.version
-            WHERE o.erasure = $1
-            """, erasure)
+        try applyRules(of: .speaker, to: project, named: name, at: at)
     }
 
-    func removeTasks(of erasure: Int64) throws(StoreError) {
-        let versionGroups = try all(ErasureStatements.groups, erasure)
-        let taskGroups = try all(ErasureStatements.taskGroups, erasure).decodeAll(TaskGroupID.self)
-        for statement in ErasureStatements.all { try run(statement, erasure) }
-        for row in versionGroups {
-            let (version, name) = try row.decode(VersionID.self, String.self)
-            try run(ErasureStatements.removeGroup, version, name)
-        }
-        for group in taskGroups {
-            for statement in ErasureStatements.shrinkTaskGroup { try run(statement, group) }
-        }
-    }
-
-    func removeSources(
-        of subject: ErasureSubject, in project: ProjectID, erasure: Int64, at: Timestamp
-    ) throws(StoreError) {
-        for row in try query(
-            "SELECT s.id, s.sha256, s.origin FROM source s WHERE s.project = $1 AND \(subject.sourceCondition)",
-            [project, subject.value])
-        {
-            let (source, sha256, origin) = try row.decode(SourceID.self, String.self, String.self)
-            if origin == "upload" { try scheduleDeletion(of: .blob(sha256), erasure: erasure) }
-            try scheduleDeletion(of: .media("\(source)"), erasure: erasure)
-            try run("DELETE FROM job WHERE source = $1", source)
-            try run("DELETE FROM upload WHERE source = $1", source)
-            try run("DELETE FROM source WHERE id = $1", source)
-            try redactFailures(of: source, at: at)
-        }
-        if case .speaker(let name) = subject {
-            for row in try all(
-                """
-                SELECT DISTINCT sha256 FROM upload
-                WHERE project = $1 AND group_name = $2 AND source IS NULL AND sha256 IS NOT NULL
-                """, project, name)
-            {
-                try scheduleDeletion(of: .blob(row.decode(String.self)), erasure: erasure)
-            }
-            try run("DELETE FROM upload WHERE project = $1 AND group_name = $2", project, name)
-            try run("UPDATE source SET group_name = NULL WHERE project = $1 AND group_name = $2", project, name)
-        }
-    }
-
-    func scheduleDeletion(of file: ErasedFile, erasure: Int64) throws(StoreError) {
+    func scheduleDeletion(of file: ErasedFile) throws(StoreError) {
         let (kind, name) = file.storedForm
-        try run(
-            "INSERT INTO erasure_file (erasure, kind, name) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING", erasure, kind,
-            name)
-    }
-}
-
-extension JobEnding {
-    /// Redacts a source's failure messages in the audit log. They contain the file name, which may identify a person.
-    func redactFailures(of source: SourceID, at: Timestamp) throws(StoreError) {
-        // The action must be a literal for the partial index to apply.
-        let events = try auditEvents(
-            "action = '\(AuditEvent.sourceFailed)' AND subject = $1 AND detail <> $2 ORDER BY sequence",
-            ["source \(source)", AuditEvent.erasedDetail])
-        guard !events.isEmpty else { return }
-        for event in events {
-            try run("UPDATE audit_event SET detail = $2 WHERE sequence = $1", event.sequence, AuditEvent.erasedDetail)
-        }
-        audit(
-            AuditEvent.sourceErasure, "source \(source)", detail: events.map(\.erasureEntry).joined(separator: " "),
-            by: nil, at: at)
+        try run("INSERT INTO erasure_file (kind, name) VALUES ($1, $2) ON CONFLICT DO NOTHING", kind, name)
     }
 }
 
 extension [ClosedRange<Int64>] {
-    /// Adds a number greater than all existing ones, extending the last range if it is adjacent.
+    /// Adds a number, extending the last range if it follows that directly.
     fileprivate mutating func extend(by number: Int64) {
         if let last, last.upperBound == number - 1 {
             self[count - 1] = last.lowerBound...number

@@ -17,73 +17,42 @@ extension ErasureStore {
         try await read { (db) throws(StoreError) in
             let user = try db.user(named: name)
             return UserErasure(
-                user: user, events: try db.events(naming: user).count, answers: try db.answerCount(of: user))
+                user: user, events: try db.redactableEvents(["user.created"], of: "user \(user)").count,
+                answers: try db.answerCount(of: user))
         }
     }
 
-    /// Erases a user's name, password, sessions, tokens, memberships, comments and pending invitations, and redacts their
-    /// name in the audit log. Their answers remain under their ID because labels depend on them.
-    ///
-    /// The `user.erased` event lists the redacted events, so the audit log still verifies.
+    /// Erases who a user is and what they wrote about tasks, as `DeclaredTable.all` says. Their answers remain under
+    /// their ID because labels depend on them.
     ///
     /// - Throws: `.notFound` if there is no such user, or `.conflict` for the last admin who can log in.
     package func erase(userNamed name: String, at: Timestamp) async throws(StoreError) -> UserErasure {
-        let erasure = try await revoke { (db) throws(StoreError) in
-            if let enableSecureDelete = db.dialect.secureDelete { _ = try db.all(enableSecureDelete) }
+        try await revoke { (db) throws(StoreError) in
             let user = try db.user(named: name)
             try db.requireAdmin(besides: user)
             try db.recordRevocations([db.revocation(.account, of: user)], at: at)
             return try db.erase(user, at: at)
         }
-        // Erased data would otherwise linger in SQLite's write-ahead log.
-        await database.engine.truncateLog()
-        return erasure
     }
 }
 
 extension ErasureStore.Transaction {
     func erase(_ user: UserID, at: Timestamp) throws(StoreError) -> UserErasure {
-        try detach(user, at: at)
-        try run("DELETE FROM flag_comment WHERE author = $1", user)
-        try run("UPDATE answer_return SET remark = '' WHERE annotator = $1 OR reviewer = $1", user)
-        // The control character keeps the new `name_key` apart from real user names.
-        try run(
-            """
-            UPDATE account SET name = $2, name_key = $4, password_hash = '', role = 'member', erased_at = $3
-            WHERE id = $1
-            """, user, "erased-\(user)", at, "\u{1}\(user)")
-        let events = try events(naming: user)
-        for event in events {
-            try run("UPDATE audit_event SET detail = $2 WHERE sequence = $1", event.sequence, AuditEvent.erasedDetail)
-        }
-        audit(
-            AuditEvent.userErased, "user \(user)", detail: events.map(\.erasureEntry).joined(separator: " "), by: nil,
-            at: at)
-        return UserErasure(user: user, events: events.count, answers: try answerCount(of: user))
+        try releaseLeases(of: user, at: at)
+        let name = try one("SELECT name FROM account WHERE id = $1", user).decode(String.self)
+        try redactMentions(of: PersonName(name), .user, user, at: at)
+        let redacted = try applyRules(of: .user, to: user, at: at)
+        audit("user.erased", "user \(user)", by: nil, at: at)
+        return UserErasure(user: user, events: redacted, answers: try answerCount(of: user))
     }
 
-    /// Releases the user's leases and deletes their credentials, preferences, memberships and idempotency keys.
-    fileprivate func detach(
-        _ user: UserID, at: Timestamp
-    ) throws(StoreError) {
+    private func releaseLeases(of user: UserID, at: Timestamp) throws(StoreError) {
         for row in try all("SELECT id FROM assignment WHERE annotator = $1 AND state = 'live'", user) {
             let locked = try lockAssignment(row.decode(), of: user)
             guard locked.state == .live else { continue }
             try set(locked.assignment.id, to: .expired)
             try releaseLease(locked.task, requeues: true, at: at)
         }
-        try deleteCredentials(of: user)
-        try run("DELETE FROM preference WHERE account = $1", user)
-        try run("DELETE FROM membership WHERE account = $1", user)
-        try run("DELETE FROM allocation_person WHERE account = $1", user)
-        try run("DELETE FROM idempotency_key WHERE account = $1", user)
-    }
-
-    /// Returns the audit events that contain the user's name. Older releases wrote it into `user.created` events.
-    fileprivate func events(naming user: UserID) throws(StoreError) -> [AuditEvent] {
-        try auditEvents(
-            "action = $1 AND subject = $2 AND detail NOT IN ('admin', 'member', $3) ORDER BY sequence",
-            [AuditEvent.userCreated, "user \(user)", AuditEvent.erasedDetail])
     }
 
     fileprivate func user(named name: String) throws(StoreError) -> UserID {

@@ -35,17 +35,15 @@ extension ErasureStore {
             try db.all("SELECT id FROM project WHERE purge_stage = 'begun' ORDER BY id").decodeAll(ProjectID.self)
         }
         for project in projects { try await purge(project, at: at) }
-        // Erased data would otherwise linger in SQLite's write-ahead log.
-        if !projects.isEmpty { await database.engine.truncateLog() }
         return projects.count
     }
 
     private func purge(_ project: ProjectID, at: Timestamp) async throws(StoreError) {
         try await erase(from: project) { (db, erasure) throws(StoreError) in
-            try db.purgeChunks(of: project, erasure: erasure)
+            try db.purgeChunks(of: project, erasure: erasure, at: at)
         }
-        try await erase(from: project) { (db, erasure) throws(StoreError) in
-            try db.purgeSources(of: project, erasure: erasure, at: at)
+        try await erase(from: project) { (db, _) throws(StoreError) in
+            try db.purgeSources(of: project, at: at)
         }
         // Following the foreign keys covers every other table, including those that later migrations add.
         let dependents = try await read { (db) throws(StoreError) in
@@ -63,6 +61,8 @@ extension ErasureStore {
         }
         guard !Task.isCancelled else { return }
         try await write { (db) throws(StoreError) in
+            // Once more, for what requests that were under way have written since the purge began.
+            try db.applyRules(of: .project, to: project, at: at)
             try db.run("UPDATE project SET purge_stage = 'done' WHERE id = $1", project)
         }
     }
@@ -75,7 +75,6 @@ extension ErasureStore {
         while !Task.isCancelled {
             let deleted = try await write(operation: "purge") { (db) throws(StoreError) in
                 try db.lockProject(project)
-                if let enableSecureDelete = db.dialect.secureDelete { _ = try db.all(enableSecureDelete) }
                 return try batch(db, db.lastErasure(in: project))
             }
             if deleted == 0 { return }
@@ -86,33 +85,29 @@ extension ErasureStore {
 extension ErasureStore.Transaction {
     /// Makes a deleted project unrestorable, and adds the erasure under which its data is removed.
     func beginPurge(of id: ProjectID, at: Timestamp) throws(StoreError) {
-        if let enableSecureDelete = dialect.secureDelete { _ = try all(enableSecureDelete) }
-        try run("UPDATE project SET purge_stage = 'begun', deleted_name = '', guidelines = '' WHERE id = $1", id)
-        // Without rules, retention leaves the project to the purge.
-        try run("DELETE FROM storage_rule WHERE project = $1", id)
-        let erasure = try one(
-            "INSERT INTO erasure (project, kind, created_at) VALUES ($1, 'source', $2) RETURNING id", id, at
-        ).decode(Int64.self)
+        try run("UPDATE project SET purge_stage = 'begun' WHERE id = $1", id)
+        try run("INSERT INTO erasure (project, kind, created_at) VALUES ($1, 'source', $2)", id, at)
+        try applyRules(of: .project, to: id, at: at)
         for row in try all("SELECT digest FROM version WHERE project = $1 AND unfinished = 0", id) {
-            try scheduleDeletion(of: .result(row.decode()), erasure: erasure)
+            try scheduleDeletion(of: .result(row.decode()))
         }
     }
 
-    fileprivate func purgeChunks(of project: ProjectID, erasure: Int64) throws(StoreError) -> Int {
+    fileprivate func purgeChunks(of project: ProjectID, erasure: Int64, at: Timestamp) throws(StoreError) -> Int {
         let marked = try run(
             """
             UPDATE chunk SET erasure = $2 WHERE id IN (
                 SELECT c.id FROM source s JOIN chunk c ON c.source = s.id WHERE s.project = $1 LIMIT \(batchSize))
             """, project, erasure)
-        try removeTasks(of: erasure)
+        try applyRules(of: .tasks, to: erasure, at: at)
         return marked
     }
 
-    fileprivate func purgeSources(of project: ProjectID, erasure: Int64, at: Timestamp) throws(StoreError) -> Int {
+    fileprivate func purgeSources(of project: ProjectID, at: Timestamp) throws(StoreError) -> Int {
         let sources: [SourceID] = try all(
             "SELECT id FROM source WHERE project = $1 LIMIT \(sourceBatchSize)", project
         ).decodeAll()
-        for source in sources { try removeSources(of: .source(source), in: project, erasure: erasure, at: at) }
+        for source in sources { try removeSource(source, at: at) }
         return sources.count
     }
 }

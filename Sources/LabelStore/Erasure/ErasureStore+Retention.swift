@@ -45,8 +45,6 @@ extension ErasureStore {
                 return expired.count
             }
         }
-        // Erased data would otherwise linger in SQLite's write-ahead log.
-        if count > 0 { await database.engine.truncateLog() }
         return count
     }
 }
@@ -122,22 +120,17 @@ extension ErasureStore.Transaction {
     }
 
     func erase(_ expired: [ExpiredSource], of project: ProjectID, at: Timestamp) throws(StoreError) {
-        if let enableSecureDelete = dialect.secureDelete { _ = try all(enableSecureDelete) }
         let id = try one(
             "INSERT INTO erasure (project, kind, sources, created_at) VALUES ($1, 'retention', $2, $3) RETURNING id",
             project, expired.count, at
         ).decode(Int64.self)
         for entry in expired {
             let sourceID = entry.source.id
-            try scheduleDeletion(of: .blob(entry.source.sha256), erasure: id)
-            try scheduleDeletion(of: .media("\(sourceID)"), erasure: id)
             switch entry.scope {
-            case .draft:
-                try run("DELETE FROM job WHERE source = $1", sourceID)
-                try run("DELETE FROM upload WHERE source = $1", sourceID)
-                try run("DELETE FROM source WHERE id = $1", sourceID)
-                try redactFailures(of: sourceID, at: at)
+            case .draft: try removeSource(sourceID, at: at)
             case .media:
+                try scheduleDeletion(of: .blob(entry.source.sha256))
+                try scheduleDeletion(of: .media("\(sourceID)"))
                 try recordVersionLosses(of: sourceID, erasure: id)
                 // Chunks without text are the recordings.
                 try recordExportLosses(where: "c.source = $1 AND c.text IS NULL", sourceID)
@@ -154,7 +147,9 @@ extension ErasureStore.Transaction {
                 (SELECT COALESCE(CAST(SUM(o.examples) AS BIGINT), 0) FROM version_erasure o WHERE o.erasure = $1)
             WHERE id = $1
             """, id)
-        try removeResults(of: id, at: at)
+        for row in try all("SELECT version FROM version_erasure WHERE erasure = $1", id) {
+            try removeResults(of: row.decode(), at: at)
+        }
     }
 
     /// Records how many examples each version loses with a source's audio.

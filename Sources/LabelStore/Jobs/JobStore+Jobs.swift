@@ -6,7 +6,7 @@ extension JobStore {
     /// - Parameters:
     ///   - exportName: Defaults to the format.
     ///   - options: An export's options as JSON.
-    ///   - reason: The user's reason for accepting failed checks, for the audit log.
+    ///   - reason: The user's reason for accepting failed checks. The audit log only records that there was one.
     package func enqueue(
         _ kind: JobKind, project: ProjectID, version: VersionID?, format: String?, exportName: String? = nil,
         options: String? = nil, accepting reason: String? = nil, by admin: UserID, at: Timestamp
@@ -31,7 +31,7 @@ extension JobStore {
             db.audit(
                 "job.queued", "job \(id)", detail: [kind.rawValue, name ?? ""].joined(separator: " "), by: admin, at: at
             )
-            if let reason { db.audit("export.accepted", "job \(id)", detail: reason, by: admin, at: at) }
+            if reason != nil { db.audit("export.accepted", "job \(id)", by: admin, at: at) }
             return try db.job(id)
         }
     }

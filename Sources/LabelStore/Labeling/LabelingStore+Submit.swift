@@ -17,7 +17,8 @@ extension LabelingStore {
         _ id: AssignmentID, task: TaskID? = nil, by annotator: UserID, answer: String, isSwapped: Bool = false,
         serving: ServeOptions? = nil, at: Timestamp
     ) async throws(StoreError) -> Submission {
-        try await keepingLateAnswer(answer, to: id, task: task, by: annotator, at: at) { (db) throws(StoreError) in
+        let (submission, hasPaused) = try await keepingLateAnswer(answer, to: id, task: task, by: annotator, at: at) {
+            (db) throws(StoreError) -> (Submission, Bool) in
             // Lock order: annotator before task. This also makes a concurrent pause wait for the answer.
             var lockedAnnotator = try db.lockAnnotator(annotator, ofAssignment: id)
             let locked = try db.lockAssignment(id, of: annotator, task: task)
@@ -43,10 +44,16 @@ extension LabelingStore {
             }
             let givesFeedback = locked.task.isGold && project.gold.givesFeedback
             if givesFeedback { try db.recordViewing(ofGold: annotation) }
-            return Submission(
+            let submission = Submission(
                 annotation: annotation, taskState: state, served: served,
                 feedback: try givesFeedback ? db.feedback(on: annotation.id) : nil)
+            return (submission, lockedAnnotator.isPaused)
         }
+        // The answer is saved whatever happens here, and maintenance retries.
+        if hasPaused, let revocationLog = database.revocationLog {
+            try? await ErasureStore(database: database).publishRevocations(to: revocationLog)
+        }
+        return submission
     }
 }
 

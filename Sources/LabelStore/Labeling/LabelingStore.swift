@@ -1,6 +1,6 @@
 /// Annotators' work: who is served which task, their answers and flags, and gold tasks.
 package struct LabelingStore: Store {
-    struct Transaction: Leasing, TaskReserving { let open: OpenTransaction }
+    struct Transaction: Pausing, RevocationRecording, TaskReserving { let open: OpenTransaction }
 
     let database: StoreDatabase
 }

@@ -42,14 +42,10 @@ extension ModelStore {
 
     /// Removes a project's model with its key, and cancels its runs. Predictions stay.
     package func disconnectModel(of project: ProjectID, by manager: UserID, at: Timestamp) async throws(StoreError) {
-        try await write { (db) throws(StoreError) in
+        try await revoke { (db) throws(StoreError) in
             try db.lockProject(project)
-            guard try db.run("DELETE FROM model WHERE project = $1", project) == 1 else { throw .noModel }
-            try db.run(
-                """
-                UPDATE model_run SET \(ModelRun.cancellation)
-                WHERE project = $1 AND state IN ('queued', 'running')
-                """, project, at)
+            guard try db.disconnectModel(of: project, at: at) else { throw .noModel }
+            try db.recordRevocations([Revocation(.model, project, createdAt: db.project(project).createdAt)], at: at)
             db.audit("model.disconnected", "project \(project)", by: manager, at: at)
         }
     }
@@ -59,6 +55,16 @@ extension StoreError {
     static var noModel: StoreError { StoreError(.notFound, "The project has no model; connect one first.") }
     package static var staleModel: StoreError {
         StoreError(.stale, "Someone else changed the settings in the meantime; reload and try again.")
+    }
+}
+
+extension ModelDisconnecting {
+    /// - Returns: Whether the project had a model.
+    func disconnectModel(of project: ProjectID, at: Timestamp) throws(StoreError) -> Bool {
+        try run(
+            "UPDATE model_run SET \(ModelRun.cancellation) WHERE project = $1 AND state IN ('queued', 'running')",
+            project, at)
+        return try run("DELETE FROM model WHERE project = $1", project) == 1
     }
 }
 

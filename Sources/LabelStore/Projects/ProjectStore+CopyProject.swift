@@ -69,24 +69,31 @@ extension ProjectStore {
     ///
     /// - Returns: Whether more may be left.
     package func copyNextTasks(into id: ProjectID) async throws(StoreError) -> Bool {
-        try await write { (db) throws(StoreError) in
-            // An import could add the same items, and another process could copy the same batch.
-            if let lock = db.dialect.lockImports { _ = try db.all(lock, id) }
-            let project = try db.lockProjectSettings(id)
-            var room = batchSize
-            while room > 0 {
-                guard
-                    let row = try db.first(
-                        """
-                        SELECT k.source, k.original, k.last_ordinal FROM source_copy k
-                        CROSS JOIN source s WHERE s.id = k.source AND s.project = $1 ORDER BY k.source LIMIT 1
-                        """, id)
-                else { return false }
-                let (source, original, last) = try row.decode(SourceID.self, SourceID.self, Int.self)
-                room -= max(1, try db.copyTasks(of: original, to: source, after: last, limit: room, in: project))
-            }
-            return true
+        try await write { (db) throws(StoreError) in try db.copyNextTasks(into: id) }
+    }
+}
+
+extension TaskCopying {
+    /// Returns the first of a project's sources that is still being copied, with the last ordinal that it has.
+    func nextCopy(into id: ProjectID) throws(StoreError) -> (source: SourceID, original: SourceID, last: Int)? {
+        try first(
+            """
+            SELECT k.source, k.original, k.last_ordinal FROM source_copy k
+            CROSS JOIN source s WHERE s.id = k.source AND s.project = $1 ORDER BY k.source LIMIT 1
+            """, id)?.decode(SourceID.self, SourceID.self, Int.self)
+    }
+
+    /// - Returns: Whether more may be left.
+    func copyNextTasks(into id: ProjectID) throws(StoreError) -> Bool {
+        // An import could add the same items, and another process could copy the same batch.
+        if let lock = dialect.lockImports { _ = try all(lock, id) }
+        let project = try lockProjectSettings(id)
+        var room = batchSize
+        while room > 0 {
+            guard let (source, original, last) = try nextCopy(into: id) else { return false }
+            room -= max(1, try copyTasks(of: original, to: source, after: last, limit: room, in: project))
         }
+        return true
     }
 }
 
@@ -146,6 +153,9 @@ extension ProjectStore.Transaction {
             """, copy)
     }
 
+}
+
+extension TaskCopying {
     /// Copies the chunks that follow the ordinal `last`, and gives each a new task.
     ///
     /// - Returns: The number of chunks that were read.

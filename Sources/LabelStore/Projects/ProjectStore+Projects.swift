@@ -59,7 +59,7 @@ extension ProjectStore.Transaction {
         try setErrorKinds(new.adjudication.errorKinds, of: id)
         try setLabels(new.labels, of: id)
         audit(
-            "project.created", "project \(id)", detail: "\(new.kind.rawValue) \(new.policy) \(new.name)", by: admin,
+            "project.created", "project \(id)", detail: "\(new.kind.rawValue) \(new.policy)", by: admin,
             at: at)
         return id
     }

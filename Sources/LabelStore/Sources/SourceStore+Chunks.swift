@@ -48,7 +48,7 @@ extension JobEnding {
         let changed = try run(
             "UPDATE source SET state = 'failed', failure = $2 WHERE id = $1 AND state <> 'ready'", source, reason)
         guard changed == 1 else { return }
-        audit("source.failed", "source \(source)", detail: reason, by: nil, at: at)
+        audit("source.failed", "source \(source)", by: nil, at: at)
     }
 }
 

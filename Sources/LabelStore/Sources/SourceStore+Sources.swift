@@ -46,10 +46,7 @@ extension SourceStore {
                 throw StoreError(.conflict, "\"\(filename)\" did not fail; only failed files can be removed.")
             }
             try db.recordRevocations([Revocation(.source, id, createdAt: createdAt)], at: at)
-            try db.run("DELETE FROM job WHERE source = $1", id)
-            try db.run("DELETE FROM upload WHERE source = $1", id)
-            try db.run("DELETE FROM source WHERE id = $1", id)
-            try db.redactFailures(of: id, at: at)
+            try db.applyRules(of: .source, to: id, at: at)
             db.audit("source.removed", "source \(id)", by: admin, at: at)
         }
     }

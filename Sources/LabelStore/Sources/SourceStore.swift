@@ -1,6 +1,6 @@
 /// Uploads and imported tables, their chunks, and the tasks that they create.
 package struct SourceStore: Store {
-    struct Transaction: ChunkContextReading, JobEnding, Leasing, PredictionWriting, RevocationRecording,
+    struct Transaction: ChunkContextReading, JobEnding, Leasing, PredictionWriting, RevocationRecording, RuleApplying,
         TaskReserving
     { let open: OpenTransaction }
 

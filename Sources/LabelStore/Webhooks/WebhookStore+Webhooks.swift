@@ -29,8 +29,8 @@ extension WebhookStore {
     package func removeWebhook(
         _ id: WebhookID, of project: ProjectID, by manager: UserID, at: Timestamp
     ) async throws(StoreError) {
-        try await write { (db) throws(StoreError) in
-            _ = try db.webhook(id, in: project)
+        try await revoke { (db) throws(StoreError) in
+            try db.record(.deleted, of: db.webhook(id, in: project), at: at)
             try db.run("DELETE FROM webhook WHERE id = $1", id)
             db.audit("webhook.removed", "project \(project)", detail: "webhook \(id)", by: manager, at: at)
         }
@@ -50,7 +50,7 @@ extension WebhookStore {
         from before: Webhook, url: String, events: Set<WebhookEvent>, isActive: Bool, by manager: UserID, at: Timestamp
     ) async throws(StoreError) -> Webhook {
         let (id, project) = (before.id, before.project)
-        return try await write { (db) throws(StoreError) in
+        return try await revoke { (db) throws(StoreError) in
             _ = try db.first("SELECT 1 FROM webhook WHERE id = $1 \(db.dialect.forUpdate)", id)
             guard try db.webhook(id, in: project) == before else {
                 throw StoreError(
@@ -120,7 +120,17 @@ extension WebhookStore {
     }
 }
 
+/// The changes to a webhook that the revocation log records.
+enum WebhookStep: String {
+    case deleted, paused, resumed
+}
+
 extension WebhookStore.Transaction {
+    fileprivate func record(_ step: WebhookStep, of webhook: Webhook, at: Timestamp) throws(StoreError) {
+        try recordRevocations(
+            [Revocation(.webhook, webhook.id, createdAt: webhook.createdAt, details: [step.rawValue])], at: at)
+    }
+
     fileprivate func webhook(_ id: WebhookID, in project: ProjectID) throws(StoreError) -> Webhook {
         guard
             let row = try first(
@@ -148,6 +158,7 @@ extension WebhookStore.Transaction {
             UPDATE webhook SET paused_at = $2, disabled_at = NULL, disabled_because = NULL, failing_since = NULL
             WHERE id = $1
             """, webhook.id, pausedAt)
+        try record(isActive ? .resumed : .paused, of: webhook, at: at)
         audit(
             isActive ? "webhook.resumed" : "webhook.paused", "project \(webhook.project)",
             detail: "webhook \(webhook.id)", by: manager, at: at)

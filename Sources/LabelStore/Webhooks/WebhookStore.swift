@@ -1,6 +1,6 @@
 /// Webhooks and the delivery of their messages.
 package struct WebhookStore: Store {
-    struct Transaction: AuditLogging, ProjectReading { let open: OpenTransaction }
+    struct Transaction: AuditLogging, ProjectReading, RevocationRecording { let open: OpenTransaction }
 
     let database: StoreDatabase
 }

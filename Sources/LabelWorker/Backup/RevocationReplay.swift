@@ -34,6 +34,8 @@ struct RevocationReplay {
             return nil
         }
         let applied = try await store.erasure.apply(entries, at: .now)
+        // A database that cannot be scrubbed is still worth restoring. Its server tries again, and reports the failure.
+        try? await store.erasure.scrub()
         // Remote files belong to the original deployment until this one claims them.
         if isLocal { try await removeFiles(of: store) }
         return applied

@@ -55,11 +55,19 @@ package struct StagedFiles: Sendable {
         _ = try await blocking { unlink(path(of: id, owner)) }
     }
 
-    func removeExpired() throws {
-        let cutoff = Date(timeIntervalSinceNow: -Self.lifetime)
-        for path in try paths(withPrefix: Self.prefix) {
-            let modified = (try? FileManager.default.attributesOfItem(atPath: path))?[.modificationDate] as? Date
-            if let modified, modified <= cutoff { unlink(path) }
+    /// Removes the files that have expired, or that are older than an erasure and may hold what it erased.
+    func removeOutdated(lastErasure: (ProjectID) async throws -> Timestamp?) async throws {
+        let expiry = Date(timeIntervalSinceNow: -Self.lifetime)
+        for path in try await blocking({ try paths(withPrefix: Self.prefix) }) {
+            let owner = path.dropFirst("\(data.temporary)/\(Self.prefix)".count)
+            var cutoff = expiry
+            if let project = ProjectID(String(owner.prefix { $0 != "-" })), let time = try await lastErasure(project) {
+                cutoff = max(expiry, Date(timeIntervalSince1970: Double(time.milliseconds + 1) / 1000))
+            }
+            try await blocking { [cutoff] in
+                let modified = (try? FileManager.default.attributesOfItem(atPath: path))?[.modificationDate] as? Date
+                if let modified, modified <= cutoff { unlink(path) }
+            }
         }
     }
 

@@ -10,7 +10,7 @@ struct WorkFolderSweep: MaintenanceTask {
     let data: DataDirectory
 
     func run() async throws {
-        try await blocking { try StagedFiles(data: data).removeExpired() }
+        try await StagedFiles(data: data).removeOutdated { try await store.erasure.lastErasureTime(in: $0) }
         // A job whose worker died counts as running until it is taken over, or an erasure ends it.
         try await data.removeAbandonedFolders { job in
             try await store.jobs.unfinishedJobs().contains { $0.id == job && $0.state == .running }

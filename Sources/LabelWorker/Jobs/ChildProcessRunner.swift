@@ -8,8 +8,32 @@ import _NIOFileSystem
 package enum ChildEnvironment {
     /// The parent's process id. The child exits when that process is gone.
     package static let parent = "QUORUM_PARENT"
-    /// The upload's file name. It may identify a person, and arguments are visible to all users of the machine.
+    /// The upload's file name.
     package static let filename = "QUORUM_FILENAME"
+}
+
+/// Hands a child process its arguments in a file. They may name people, and a command line is visible to all users of
+/// the machine.
+package enum ChildArguments {
+    private static let option = "--arguments-from="
+
+    /// Writes all arguments but the command's name to a file in `folder`.
+    ///
+    /// - Returns: The command line that stands for them.
+    fileprivate static func hide(_ arguments: [String], in folder: String) throws -> [String] {
+        let path = "\(folder)/arguments.json"
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = .withoutEscapingSlashes
+        try encoder.encode(Array(arguments.dropFirst())).write(to: URL(fileURLWithPath: path))
+        return arguments.prefix(1) + [option + path]
+    }
+
+    /// Returns the arguments that a command line stands for. Any other command line is returned unchanged.
+    package static func expand(_ arguments: [String]) throws -> [String] {
+        guard arguments.count == 2, arguments[1].hasPrefix(option) else { return arguments }
+        let file = URL(fileURLWithPath: String(arguments[1].dropFirst(option.count)))
+        return try [arguments[0]] + JSONDecoder().decode([String].self, from: Data(contentsOf: file))
+    }
 }
 
 /// Runs this program's subcommands as child processes.
@@ -41,13 +65,14 @@ package struct ChildProcessRunner: Sendable {
     /// Runs a command to completion. Cancelling the task terminates the process.
     ///
     /// - Parameters:
-    ///   - folder: Where the process's output is captured.
-    ///   - secrets: Extra environment variables. Unlike arguments, other users cannot read them.
+    ///   - folder: A work folder, for the process's arguments and output.
+    ///   - secrets: Extra environment variables. Unlike arguments, they are never written to disk.
     ///   - onProgress: Called with the fraction completed whenever the command reports progress.
     package func run(
         _ arguments: [String], in folder: String, secrets: [String: String] = [:],
         onProgress: @escaping @Sendable (Double) -> Void = { _ in }
     ) async throws -> Result {
+        let arguments = try await blocking { try ChildArguments.hide(arguments, in: folder) }
         let (outputPath, errorPath) = ("\(folder)/output", "\(folder)/errors")
         let outputFile = try Self.create(outputPath)
         let errorFile = try Self.create(errorPath)

@@ -61,19 +61,21 @@ extension VersionJobHandler {
             guard result.isSuccess else { throw failure(result, version, logger) }
             onProgress(.storing, 1)
             let manifest = try await blocking { try ExportInventory(folder: output).manifest }
-            try await replaceExport(at: prefix, with: output, of: version)
+            try await replaceExport(at: prefix, with: output, of: version, by: job.id)
             if let gate = manifest.gate { try await record(gate, of: claim) }
             return manifest
         }
     }
 
-    private func replaceExport(at prefix: String, with folder: String, of version: DatasetVersion) async throws {
+    private func replaceExport(at prefix: String, with folder: String, of version: DatasetVersion, by job: JobID)
+        async throws
+    {
         if media.isRemote {
             // A manifest marks an export as complete. Remote files are replaced one by one, so remove it first.
             try await media.remove("\(prefix)/\(Manifest.fileName)")
             try await media.removeAll(prefix + "/")
         }
-        try await publish(folder, of: version, as: prefix, last: Manifest.fileName)
+        try await publish(folder, of: version, by: job, as: prefix, last: Manifest.fileName)
     }
 
     /// The gate result of a stored export; nil if there is no such export, it has no result, or it predates an erasure.

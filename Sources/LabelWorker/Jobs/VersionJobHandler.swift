@@ -40,22 +40,27 @@ struct VersionJobHandler: Sendable {
                 return try JSONDecoder().decode(ReportSummary.self, from: report).verdict
             }
             onProgress(.storing, 1)
-            try await publish(outputFolder, of: version, as: MediaKey.report(version.digest), last: "report.json")
+            try await publish(
+                outputFolder, of: version, by: job.id, as: MediaKey.report(version.digest), last: "report.json")
             try await store.jobs.recordVerdict(verdict, of: claim)
         }
     }
 
-    /// Stores a finished report or export, unless examples were erased while it was being created.
+    /// Stores a finished report or export, unless an erasure changed the version while it was being created.
     ///
     /// - Parameter last: The file to store last, whose presence marks the folder as complete.
-    func publish(_ folder: String, of version: DatasetVersion, as prefix: String, last: String) async throws {
+    func publish(_ folder: String, of version: DatasetVersion, by job: JobID, as prefix: String, last: String)
+        async throws
+    {
         // Use a new task: an erasure cancels the current one, and the cleanup below must still run.
         try await Task {
             try await media.putFolder(folder, as: prefix, last: last)
             // Any erasure after this check finds the files and removes them itself.
-            guard try await store.versions.version(version.id).erasedCount != version.erasedCount else { return }
+            let hasLostExamples = try await store.versions.version(version.id).erasedCount != version.erasedCount
+            // An erasure that only renames a file shows in the job, which it fails.
+            guard try await store.jobs.job(job).state == .failed || hasLostExamples else { return }
             try await media.removeAll(prefix + "/")
-            throw JobFailure("\(version.name): examples were erased while the job ran; run it again.")
+            throw JobFailure("\(version.name): data was erased while the job ran; run it again.")
         }.value
     }
 

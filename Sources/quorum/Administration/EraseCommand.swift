@@ -12,8 +12,8 @@ struct EraseCommand: AsyncParsableCommand {
         commandName: "erase",
         abstract: "Permanently erase a user's identity, a speaker's data or a source file.",
         discussion: """
-            Erasing a user keeps their answers under a numeric id, because labels depend on them. The name is also \
-            removed from the audit log, which records the erasure. Erasing a speaker or source deletes its files, \
+            Erasing a user keeps their answers under a numeric id, because labels depend on them. Their notes are \
+            deleted, and files that are named after them are renamed. Erasing a speaker or source deletes its files, \
             chunks, answers and examples in frozen versions; only counts remain.
 
             This cannot be undone. Existing backups still contain the data; restoring one erases it again.
@@ -53,11 +53,13 @@ struct EraseCommand: AsyncParsableCommand {
         do {
             try await location.folder(isDryRun: !yes).withStoreAndMedia { store, media in
                 if let user {
-                    try show(
-                        await yes
-                            ? store.erasure.erase(userNamed: user, at: .now)
-                            : store.erasure.previewErasure(ofUser: user),
-                        of: user)
+                    guard yes else { return try show(await store.erasure.previewErasure(ofUser: user), of: user) }
+                    let erasure = try await store.erasure.erase(userNamed: user, at: .now)
+                    // Storage that is out of reach must not keep a user from being erased. A worker then cleans it.
+                    var isOwnStorage = false
+                    do { isOwnStorage = try await refusal(of: store, media) == nil } catch is MediaError {}
+                    try await removeRemains(in: store, isOwnStorage ? media : nil)
+                    try show(erasure, of: user)
                 } else if let project, let subject {
                     try await erase(subject, in: store.project(idOrName: project).id, of: store, media)
                 }
@@ -74,14 +76,25 @@ struct EraseCommand: AsyncParsableCommand {
         _ subject: ErasureSubject, in project: ProjectID, of store: LabelStore, _ media: any MediaStore
     ) async throws {
         guard yes else { return try show(await store.erasure.previewErasure(of: subject, in: project)) }
-        let folder = URL(fileURLWithPath: location.data).standardizedFileURL.path
+        if let refusal = try await refusal(of: store, media) { throw refusal }
+        let erasure = try await store.erasure.erase(subject, in: project, by: nil, at: .now)
+        try await removeRemains(in: store, media)
+        try show(erasure)
+    }
+
+    private var folder: String { URL(fileURLWithPath: location.data).standardizedFileURL.path }
+
+    /// Why no file may be deleted, if the storage belongs to another deployment.
+    private func refusal(of store: LabelStore, _ media: any MediaStore) async throws -> (any Error)? {
         let owner = MediaOwner(
             store: store, media: media, dataFolder: folder, location: try await store.sources.mediaLocation())
-        // Never delete files from storage that belongs to another deployment.
-        if let refusal = try await owner.inspect().ownershipError(at: media.name) { throw refusal }
-        let erasure = try await store.erasure.erase(subject, in: project, by: nil, at: .now)
-        try await ErasedFileSweep(store: store, media: media, dataFolder: folder).run()
-        try show(erasure)
+        return try await owner.inspect().ownershipError(at: media.name)
+    }
+
+    /// Does at once what a server's maintenance would do, because none may be running.
+    private func removeRemains(in store: LabelStore, _ media: (any MediaStore)?) async throws {
+        if let media { try await ErasedFileSweep(store: store, media: media, dataFolder: folder).run() }
+        try await store.erasure.scrub()
     }
 
     private func show(_ erasure: DataErasure) throws {

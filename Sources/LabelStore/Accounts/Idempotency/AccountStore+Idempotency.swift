@@ -22,29 +22,38 @@ extension AccountStore {
             guard
                 let row = try db.first(
                     """
-                    SELECT fingerprint, state, answer, due_at FROM idempotency_key
+                    SELECT fingerprint, state, answer, due_at, withdrawn FROM idempotency_key
                     WHERE account = $1 AND key_hash = $2 \(db.dialect.forUpdate)
                     """, request.user, request.keyHash)
             else { return .inProgress }
-            let (storedFingerprint, state, response, dueAt) = try row.decode(
-                String.self, String.self, String?.self, Timestamp.self)
+            let (storedFingerprint, state, response, dueAt, isWithdrawn) = try row.decode { (row) throws(StoreError) in
+                try (
+                    row.next(String.self), row.next(String.self), row.next(String?.self), row.next(Timestamp.self),
+                    row.next(Bool.self)
+                )
+            }
             guard storedFingerprint == fingerprint else { return .keyReused }
             if let response { return .completed(response) }
+            if isWithdrawn, state != "claimed" { return .responseErased }
             guard dueAt <= at else { return .inProgress }
             guard state == "claimed" else { return .responseLost }
             try db.run(
-                "UPDATE idempotency_key SET claim = $3, due_at = $4 WHERE account = $1 AND key_hash = $2",
+                """
+                UPDATE idempotency_key SET claim = $3, due_at = $4, withdrawn = 0 WHERE account = $1 AND key_hash = $2
+                """,
                 request.user, request.keyHash, request.claim, at.advanced(by: lease))
             return .claimed
         }
     }
 
-    /// Stores the response for replay, if this attempt still holds the claim.
+    /// Stores the response for replay, if this attempt still holds the claim. After an erasure during the attempt, it
+    /// only records that the request has ended.
     package func saveResponse(_ response: String, for request: IdempotentRequest) async throws(StoreError) {
         try await write { (db) throws(StoreError) in
             try db.run(
                 """
-                UPDATE idempotency_key SET state = 'answered', answer = $4
+                UPDATE idempotency_key SET state = CASE WHEN withdrawn = 0 THEN 'answered' ELSE 'applied' END,
+                    answer = CASE WHEN withdrawn = 0 THEN CAST($4 AS TEXT) END
                 WHERE account = $1 AND key_hash = $2 AND claim = $3
                 """, request.user, request.keyHash, request.claim, response)
         }
@@ -63,6 +72,13 @@ extension AccountStore {
 }
 
 extension Connection {
+    /// Lets the request that erases something store its own response, which holds only counts.
+    func keepResponse(to request: IdempotentRequest) throws(StoreError) {
+        try run(
+            "UPDATE idempotency_key SET withdrawn = 0 WHERE account = $1 AND key_hash = $2", request.user,
+            request.keyHash)
+    }
+
     /// Marks the request as applied, in the same transaction as its changes.
     ///
     /// - Throws: `.conflict` if a retry has taken over, which rolls the changes back.

@@ -29,6 +29,8 @@ package enum IdempotencyStatus: Sendable, Hashable {
     case completed(String)
     /// The request was applied, but the process died before it stored the response.
     case responseLost
+    /// The request was applied, but its response may have held data that has been erased since.
+    case responseErased
     /// The key was used for a different request.
     case keyReused
 }

@@ -21,8 +21,6 @@ struct Dialect: Sendable {
     let lockSchema: String?
     /// A statement that serialises imports into project `$1` across processes.
     let lockImports: String?
-    /// A statement that makes the database overwrite deleted content, or nil if that is not supported.
-    let secureDelete: String?
     /// The system column that identifies a row of any table within one statement.
     let rowID: String
     /// A query for the table, column and parent table of each foreign key that refers to an `id`.

@@ -23,9 +23,8 @@ protocol Engine: Sendable {
     /// Merges SQLite's write-ahead log into the database file, waiting for readers if needed.
     func checkpoint() async
 
-    /// Truncates SQLite's write-ahead log, so that erased data does not linger there. Gives up if a reader still needs
-    /// the log.
-    func truncateLog() async
+    /// Takes one short step of overwriting what erasures have left in the database's files.
+    func scrubNextPages() async throws(StoreError) -> ScrubStep
 
     /// Runs `body` under a lock shared by all machines that use this database. Processes that share a data folder use
     /// file locks instead.

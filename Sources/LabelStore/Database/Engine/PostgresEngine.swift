@@ -10,7 +10,7 @@ final class PostgresEngine: Engine {
         forUpdateSkippingLocked: "FOR NO KEY UPDATE SKIP LOCKED",
         lockSchema: "SELECT pg_advisory_xact_lock(8169271038)",
         lockImports: "SELECT pg_advisory_xact_lock(816927103, CAST($1 AS INTEGER))",
-        secureDelete: nil, rowID: "ctid",
+        rowID: "ctid",
         foreignKeys: """
             SELECT k.conrelid::regclass::TEXT, c.attname::TEXT, k.confrelid::regclass::TEXT FROM pg_constraint k
             JOIN pg_attribute c ON c.attrelid = k.conrelid AND c.attnum = k.conkey[1]
@@ -59,7 +59,8 @@ final class PostgresEngine: Engine {
 
     func checkpoint() async {}
 
-    func truncateLog() async {}
+    /// Dead rows are left to the server's vacuum.
+    func scrubNextPages() async throws(StoreError) -> ScrubStep { .done }
 
     /// Runs `body` under an advisory lock, which an otherwise empty transaction holds until it is rolled back.
     func withBlobLock<Value: Sendable>(_ body: () async throws -> Value) async throws -> Value {

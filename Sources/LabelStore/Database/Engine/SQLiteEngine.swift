@@ -9,7 +9,7 @@ final class SQLiteEngine: Engine {
     static let sqlDialect = Dialect(
         identity: "INTEGER PRIMARY KEY AUTOINCREMENT", integer: "INTEGER", real: "REAL", random: "RANDOM()",
         forUpdate: "", forShare: "", forKeyShare: "", forUpdateSkippingLocked: "", lockSchema: nil, lockImports: nil,
-        secureDelete: "PRAGMA secure_delete = ON", rowID: "rowid",
+        rowID: "rowid",
         foreignKeys: """
             SELECT m.name, k."from", k."table" FROM sqlite_master m JOIN pragma_foreign_key_list(m.name) k
             WHERE m.type = 'table' AND k."to" = 'id'
@@ -37,6 +37,8 @@ final class SQLiteEngine: Engine {
         configuration.prepareDatabase { database in
             // 32 MiB per connection holds the upper levels of every index in a large database.
             try database.execute(sql: "PRAGMA cache_size = -\(readsInOrder ? 2048 : 32768)")
+            // Always on, because a row that is erased later may also have been updated or moved before.
+            try database.execute(sql: "PRAGMA secure_delete = ON")
         }
         do {
             pool = try Self.openPool(at: path, configuration: configuration, allowsReadOnly: allowsReadOnly)
@@ -52,7 +54,7 @@ final class SQLiteEngine: Engine {
 
     /// Makes a connection try a busy lock every half millisecond. SQLite's own handler backs off to 100 ms, and would
     /// keep missing the gaps between the transactions of an import.
-    private static func pollForLocks(_ database: GRDB.Database) {
+    static func pollForLocks(_ database: GRDB.Database) {
         sqlite3_busy_handler(
             database.sqliteConnection,
             { _, attempts in
@@ -162,18 +164,13 @@ final class SQLiteEngine: Engine {
         }
     }
 
-    func truncateLog() async {
-        await withCheckedContinuation { continuation in
-            DispatchQueue.global().async { [pool] in
-                try? pool.writeWithoutTransaction { database in
-                    // Do not wait for readers, because that would block writers too.
-                    try database.execute(sql: "PRAGMA busy_timeout = 0")
-                    defer { Self.pollForLocks(database) }
-                    _ = try database.checkpoint(.truncate)
-                }
-                continuation.resume()
+    func scrubNextPages() async throws(StoreError) -> ScrubStep {
+        let result: Result<ScrubStep, any Error> = await withCheckedContinuation { continuation in
+            pool.asyncWriteWithoutTransaction { database in
+                continuation.resume(returning: Result { try SQLitePageScrub(database).step() })
             }
         }
+        return try Self.translated(result.get)
     }
 
     func withBlobLock<Value: Sendable>(_ body: () async throws -> Value) async throws -> Value { try await body() }

@@ -22,7 +22,7 @@ extension ErasureStore {
     ///
     /// - Returns: nil if the database already has all entries.
     package func apply(_ entries: [RevocationEntry], at: Timestamp) async throws(StoreError) -> AppliedRevocations? {
-        let applied = try await write { (db) throws(StoreError) -> AppliedRevocations? in
+        try await write { (db) throws(StoreError) -> AppliedRevocations? in
             var applied = AppliedRevocations()
             var hasNewEntries = false
             for entry in entries.sorted(by: { $0.key < $1.key }) {
@@ -43,8 +43,6 @@ extension ErasureStore {
             db.audit("revocations.applied", "service", detail: "\(applied)", by: nil, at: at)
             return applied
         }
-        if applied != nil { await database.engine.truncateLog() }
-        return applied
     }
 }
 
@@ -81,6 +79,14 @@ extension ErasureStore.Transaction {
                 id,
                 createdAt, revocation.project, revocation.role) > 0
         case .project: return try replayDeletionStep(revocation, at: at)
+        case .name: return try replayMention(revocation, at: at)
+        case .webhook: return try replayWebhookStep(revocation, at: at)
+        case .model:
+            guard try first("SELECT 1 FROM project WHERE id = $1 AND created_at = $2", id, createdAt) != nil else {
+                return false
+            }
+            return try disconnectModel(of: ProjectID(id), at: at)
+        case .pause, .resumption: return try replayPause(revocation, at: at)
         case .upload: return try run("DELETE FROM upload WHERE id = $1 AND created_at = $2", id, createdAt) > 0
         case .token: return try run("DELETE FROM api_token WHERE id = $1 AND created_at = $2", id, createdAt) > 0
         case .invitation:
@@ -105,20 +111,26 @@ extension ErasureStore.Transaction {
             guard mediaErasedAt == nil else { return false }
             try erase([ExpiredSource(source: source, scope: .media)], of: source.project, at: at)
             try discardWithoutMedia(source, at: at)
-        default: _ = try erase(.source(source.id), in: source.project, by: nil, at: at)
+        default:
+            let kind = revocation.details.first.flatMap(Tombstone.Kind.init)
+            _ = try erase(.source(source.id), as: kind, in: source.project, by: nil, at: at)
         }
         return true
     }
 
     private func eraseChunks(_ revocation: Revocation, of source: Source, at: Timestamp) throws(StoreError) {
-        if let enableSecureDelete = dialect.secureDelete { _ = try all(enableSecureDelete) }
+        // The backup may have caught a copy before it had these chunks. They then get other IDs, but the same ordinals.
+        while try copyNextTasks(into: source.project) {}
+        let ordinals = revocation.ranges(after: Revocation.ordinalPrefix)
+        let (column, ranges) = ordinals.isEmpty ? ("id", revocation.ranges(after: "")) : ("ordinal", ordinals)
         let id = try one(
             "INSERT INTO erasure (project, kind, created_at) VALUES ($1, 'speaker', $2) RETURNING id", source.project,
             at
         ).decode(Int64.self)
-        for range in revocation.chunkRanges {
+        for range in ranges {
             try run(
-                "UPDATE chunk SET erasure = $4 WHERE source = $1 AND id BETWEEN $2 AND $3", source.id, range.lowerBound,
+                "UPDATE chunk SET erasure = $4 WHERE source = $1 AND \(column) BETWEEN $2 AND $3", source.id,
+                range.lowerBound,
                 range.upperBound, id)
         }
         try run("UPDATE erasure SET chunks = (SELECT COUNT(*) FROM chunk WHERE erasure = $1) WHERE id = $1", id)
@@ -147,10 +159,10 @@ extension Revocation {
     /// The new role of a `.role` revocation.
     fileprivate var role: String { details.last ?? "" }
 
-    /// The chunk IDs of a `.chunks` revocation.
-    fileprivate var chunkRanges: [ClosedRange<Int64>] {
-        details.compactMap { detail in
-            let bounds = detail.split(separator: "-").compactMap { Int64($0) }
+    /// The ranges of a `.chunks` revocation that are written with this prefix.
+    fileprivate func ranges(after prefix: String) -> [ClosedRange<Int64>] {
+        details.filter { $0.hasPrefix(prefix) }.compactMap { detail in
+            let bounds = detail.dropFirst(prefix.count).split(separator: "-").compactMap { Int64($0) }
             return bounds.count == 2 && bounds[0] <= bounds[1] ? bounds[0]...bounds[1] : nil
         }
     }
@@ -164,12 +176,17 @@ extension Revocation.Kind {
         case .chunks: "parts of files"
         case .media: "expired recordings"
         case .upload: "unfinished uploads"
+        case .name: "mentions of speakers"
         case .account: "accounts erased"
         case .access: "accounts disabled or reset"
         case .password: "passwords changed"
         case .member: "members removed"
         case .role: "roles changed"
         case .project: "projects deleted or restored"
+        case .webhook: "webhooks deleted, paused or resumed"
+        case .model: "models disconnected"
+        case .pause: "annotators paused"
+        case .resumption: "annotators resumed"
         case .token: "tokens"
         case .invitation: "invitations"
         case .identity: "connections to a provider"

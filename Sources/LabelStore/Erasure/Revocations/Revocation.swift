@@ -5,15 +5,17 @@ internal import QuorumCore
 /// It is identified by both ID and creation time, because a restored database reuses later IDs for other objects.
 package struct Revocation: Sendable, Hashable {
     package enum Kind: String, Sendable, CaseIterable {
-        /// A source and everything derived from it.
+        /// A source and everything derived from it. The detail, if any, is the `Tombstone.Kind`.
         case source
-        /// Some chunks of a source. The details are ID ranges, followed by `unnamed` if the source's group name must be
-        /// cleared too.
+        /// Some chunks of a source. The details are ranges of IDs, then ranges of ordinals with `@` before them, then
+        /// `unnamed` if the source's group name must be cleared too.
         case chunks
         /// A source's upload and audio. Texts and labels are kept.
         case media
         /// An unfinished upload.
         case upload
+        /// A row that named an erased speaker. The details are the table and the first column of its `Mention`.
+        case name
         /// An erased user.
         case account
         /// All of a user's credentials.
@@ -26,12 +28,21 @@ package struct Revocation: Sendable, Hashable {
         case role
         /// A project that was deleted, restored or purged. The detail is the `DeletionStep`.
         case project
+        /// A webhook that was deleted, paused or resumed. The detail is the `WebhookStep`.
+        case webhook
+        /// A project's disconnected model.
+        case model
+        /// A paused annotator. The details are the project's ID and creation time, and the `Pause.Reason`.
+        case pause
+        /// A resumed annotator. The details are the project's ID and creation time, and the manager's ID.
+        case resumption
         case token, invitation, identity
         /// A logout. The session is not identified, so replaying it ends all sessions.
         case session
     }
 
     static let clearGroupNameFlag = "unnamed"
+    static let ordinalPrefix = "@"
 
     package let kind: Kind
     /// The object's ID, or the user's for revocations that concern a user.
@@ -43,7 +54,7 @@ package struct Revocation: Sendable, Hashable {
         self.init(kind, id.value, createdAt: createdAt, details)
     }
 
-    private init(_ kind: Kind, _ id: Int64, createdAt: Timestamp, _ details: [String]) {
+    init(_ kind: Kind, _ id: Int64, createdAt: Timestamp, _ details: [String]) {
         self.kind = kind
         self.id = id
         self.createdAt = createdAt

@@ -55,7 +55,7 @@ extension TaskReserving {
         case .source: conditions.append("s.id = \(bind(terms.value.flatMap { SourceID($0) }))")
         case .language: conditions.append("LOWER(s.language) = LOWER(\(bind(terms.value)))")
         case .group: conditions.append("COALESCE(c.group_name, s.group_name) = \(bind(terms.value))")
-        case .column: conditions.append("\(importedValue(of: bind(terms.column))) = \(bind(terms.value))")
+        case .column: conditions.append("\(dialect.importedValue(of: bind(terms.column))) = \(bind(terms.value))")
         }
         let limit = terms.maxTasks.map { "ORDER BY t.position, t.id LIMIT \(bind(max($0 - allocation.reserved, 0)))" }
         // CROSS JOIN fixes the join order in SQLite, so that a source's tasks are found without reading the others.
@@ -75,16 +75,4 @@ extension TaskReserving {
 
     /// SQL condition: `allocation l` is neither ended nor overdue at the time `$2`.
     private static var isRunning: String { "l.ended_at IS NULL AND (l.due_at IS NULL OR l.due_at > $2)" }
-
-    /// SQL: the value of an imported column of `chunk c`, as text.
-    private func importedValue(of column: String) -> String {
-        // PostgreSQL refuses to read any field of a document that has an escaped NUL.
-        guard dialect.hasSingleWriter else {
-            return #"(CAST(REPLACE(c.metadata, '\u0000', '\ufffd') AS JSON) ->> CAST(\#(column) AS TEXT))"#
-        }
-        return """
-            (SELECT CASE WHEN j.type IN ('true', 'false') THEN j.type ELSE CAST(j.value AS TEXT) END
-             FROM json_each(c.metadata) j WHERE j.key = \(column))
-            """
-    }
 }

@@ -13,7 +13,7 @@ extension LabelingStore {
         _ annotator: UserID, in project: ProjectID, manageableRoles: [ProjectRole], by manager: UserID,
         at: Timestamp
     ) async throws(StoreError) {
-        try await write { (db) throws(StoreError) in
+        try await revoke { (db) throws(StoreError) in
             _ = try db.lockAnnotator(annotator, in: project)
             try db.requirePausable(annotator, in: project, manageableRoles)
             guard try !db.isPaused(annotator, in: project) else {
@@ -31,25 +31,15 @@ extension LabelingStore {
         annotator: UserID, in project: ProjectID, manageableRoles: [ProjectRole], by manager: UserID,
         at: Timestamp
     ) async throws(StoreError) {
-        try await write { (db) throws(StoreError) in
+        try await revoke { (db) throws(StoreError) in
             _ = try db.lockAnnotator(annotator, in: project)
             try db.requirePausable(annotator, in: project, manageableRoles)
-            guard
-                let row = try db.first(
-                    "SELECT id FROM pause WHERE project = $1 AND annotator = $2 AND lifted_at IS NULL", project,
-                    annotator)
-            else { throw StoreError(.notFound, "This annotator is not paused.") }
-            let id: PauseID = try row.decode()
+            guard try db.isPaused(annotator, in: project) else {
+                throw StoreError(.notFound, "This annotator is not paused.")
+            }
+            try db.record(.resumption, of: annotator, in: project, detail: "\(manager)", at: at)
             db.audit("pause.lifted", "user \(annotator)", detail: "project \(project)", by: manager, at: at)
-            let settings = try db.lockProjectSettings(project)
-            let tasks = try db.lockTasks(db.undecidedTasks(of: id))
-            // Gold accuracy counts only answers after `last_annotation`, so the annotator starts afresh.
-            try db.run(
-                """
-                UPDATE pause SET lifted_at = $2, lifted_by = $3,
-                    last_annotation = (SELECT COALESCE(MAX(id), 0) FROM annotation) WHERE id = $1
-                """, id, at, manager)
-            try db.decide(tasks.values, in: settings, at: at)
+            try db.liftPause(of: annotator, in: project, by: manager, at: at)
         }
     }
 
@@ -90,6 +80,48 @@ extension LabelingStore.Transaction {
     func pause(
         _ annotator: UserID, in project: ProjectID, for reason: Pause.Reason, by manager: UserID?, at: Timestamp
     ) throws(StoreError) {
+        try record(.pause, of: annotator, in: project, detail: reason.rawValue, at: at)
+        audit("annotator.paused", "user \(annotator)", detail: "project \(project) \(reason)", by: manager, at: at)
+        try enqueueWebhookEvent(
+            .annotatorPaused, in: project,
+            WebhookEventData().with("user", annotator.value).with("reason", reason.rawValue), at: at)
+        try beginPause(of: annotator, in: project, for: reason, at: at)
+    }
+
+    fileprivate func record(
+        _ kind: Revocation.Kind, of annotator: UserID, in project: ProjectID, detail: String, at: Timestamp
+    ) throws(StoreError) {
+        let (accountCreatedAt, projectCreatedAt) = try one(
+            "SELECT a.created_at, p.created_at FROM account a, project p WHERE a.id = $1 AND p.id = $2", annotator,
+            project
+        ).decode(Timestamp.self, Int64.self)
+        let details = ["\(project)", "\(projectCreatedAt)", detail]
+        try recordRevocations([Revocation(kind, annotator, createdAt: accountCreatedAt, details: details)], at: at)
+    }
+
+}
+
+extension Pausing {
+    func liftPause(
+        of annotator: UserID, in project: ProjectID, by manager: UserID, at: Timestamp
+    ) throws(StoreError) {
+        let id: PauseID = try one(
+            "SELECT id FROM pause WHERE project = $1 AND annotator = $2 AND lifted_at IS NULL", project, annotator
+        ).decode()
+        let settings = try lockProjectSettings(project)
+        let tasks = try lockTasks(undecidedTasks(of: id))
+        // Gold accuracy counts only answers after `last_annotation`, so the annotator starts afresh.
+        try run(
+            """
+            UPDATE pause SET lifted_at = $2, lifted_by = $3,
+                last_annotation = (SELECT COALESCE(MAX(id), 0) FROM annotation) WHERE id = $1
+            """, id, at, manager)
+        try decide(tasks.values, in: settings, at: at)
+    }
+
+    func beginPause(
+        of annotator: UserID, in project: ProjectID, for reason: Pause.Reason, at: Timestamp
+    ) throws(StoreError) {
         let project = try lockProjectSettings(project)
         try run(
             """
@@ -97,10 +129,6 @@ extension LabelingStore.Transaction {
             VALUES ($1, $2, $3, $4, 0)
             """, project.id, annotator, reason.rawValue, at
         )
-        audit("annotator.paused", "user \(annotator)", detail: "project \(project.id) \(reason)", by: manager, at: at)
-        try enqueueWebhookEvent(
-            .annotatorPaused, in: project.id,
-            WebhookEventData().with("user", annotator.value).with("reason", reason.rawValue), at: at)
         let leaseRows = try all(
             "SELECT task FROM assignment WHERE project = $1 AND annotator = $2 AND state = 'live'", project.id,
             annotator)

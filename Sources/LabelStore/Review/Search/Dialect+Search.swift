@@ -9,6 +9,15 @@ extension Dialect {
     /// A table with a `key` and a `value` for each imported column of `chunk c`.
     var metadataMembers: String { "json_each(\(metadata))" }
 
+    /// The value of an imported column of `chunk c`, as text.
+    func importedValue(of column: String) -> String {
+        guard isSQLite else { return "(\(metadata) ->> CAST(\(column) AS TEXT))" }
+        return """
+            (SELECT CASE WHEN j.type IN ('true', 'false') THEN j.type ELSE CAST(j.value AS TEXT) END
+             FROM json_each(c.metadata) j WHERE j.key = \(column))
+            """
+    }
+
     /// The condition that the name of a member `m` of `metadataMembers` fits into PostgreSQL's indexes.
     var isListedColumn: String { "LENGTH(m.key) <= 500" }
 

@@ -21,7 +21,7 @@ extension VersionStore {
                 """, version.id, export.format, export.options, export.destination, export.manifestSHA256,
                 export.verdict, export.reason, count, count - remaining, at, ordinals)
             guard added == 1 else { return }
-            if wasErased { try db.redactExports(where: "version = $1", version.id) }
+            if wasErased { try db.applyRules(of: .version, to: version.id, at: at) }
             db.audit(
                 "export.recorded", "version \(version.id)", detail: "\(export.format) \(export.manifestSHA256)",
                 by: nil, at: at)
@@ -75,16 +75,6 @@ extension ExportTracing {
         }
     }
 
-    /// Clears the options and reasons of exports, because they may name an erased speaker or file. Destinations are
-    /// kept, so that the operator can find the copies.
-    func redactExports(where condition: String, _ argument: any SQLConvertible) throws(StoreError) {
-        try run(
-            """
-            UPDATE version_export
-            SET options = NULL, reason = CASE WHEN reason IS NOT NULL THEN '\(AuditEvent.erasedDetail)' END
-            WHERE \(condition)
-            """, argument)
-    }
 }
 
 extension VersionStore.Transaction {

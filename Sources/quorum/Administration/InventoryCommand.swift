@@ -1,0 +1,14 @@
+import ArgumentParser
+import LabelStore
+
+/// `quorum inventory`: lists what a server stores, and what erasure does to it.
+struct InventoryCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "inventory",
+        abstract: "List what a server can store about people, and what erasure does to it.",
+        discussion: "Prints JSON Lines, with one line for each text column of the database and each kind of file.")
+
+    func run() throws {
+        for entry in DataInventory.entries { print(try CommandOutput.json(entry)) }
+    }
+}
