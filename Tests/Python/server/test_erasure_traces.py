@@ -28,12 +28,12 @@ def filenames(service: Deployment, root: str) -> set[str]:
 
 
 def test_erased_texts_leave_the_unused_space_of_pages_while_others_write(service):
-    """Deleting every other row makes SQLite move cells, and the padding makes the scrub take several steps."""
+    """Deleting most rows makes SQLite move cells, and the padding makes the scrub take several steps."""
     root, busy = service.project("Pages"), service.project("Busy", TEAM)
     service.load(busy, [{"id": n, "text": f"{n} {'padding ' * 1000}"} for n in range(quick_or_whole(600, 6000))])
     service.load(root, [
-        {"id": n, "text": f"plain row {n}", "group": f"g{n % 50}"} if n % 2 else
-        {"id": n, "text": f"Nettlecombe row {n}", "group": "Ada"} for n in range(3000)])
+        {"id": n, "text": f"Nettlecombe row {n}" + "." * (n * 37 % 60), "group": "Ada"} if n % 4 else
+        {"id": n, "text": f"plain row {n}" + "." * (n * 37 % 60), "group": f"g{n % 50}"} for n in range(6000)])
     stop, answered = threading.Event(), []
 
     def work() -> None:
