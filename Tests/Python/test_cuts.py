@@ -179,8 +179,11 @@ def test_undoing_a_decision_does_not_revive_a_replaced_task(site, people):
     project, tasks = recorded(site, "Undo", policy="2/2")
     for client, answer in zip(people, ("one", "two"), strict=True):
         submit(client, serve(client, project), answer)
-    decision = site.lead.call("POST", f"/api/v1/tasks/{tasks[0]['id']}/adjudication", {"action": "discard"})
+    path = f"/api/v1/tasks/{tasks[0]['id']}/adjudication"
+    discard = site.lead.call("POST", path, {"action": "discard"})
     assert context_of(people[0], serve(people[0], project)["task"])["before"] is None
+    site.lead.call("DELETE", f"/api/v1/adjudications/{discard['adjudication']['id']}")
+    decision = site.lead.call("POST", path, {"action": "decide", "label": "one"})
     move_end(site.lead, tasks[0], 1600)
     site.lead.call("DELETE", f"/api/v1/adjudications/{decision['adjudication']['id']}")
     assert tasks_of(site.lead, project)[0]["state"] == "discarded"

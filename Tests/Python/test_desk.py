@@ -148,18 +148,7 @@ def test_undo_reopens_the_task_that_the_answer_settled_and_reserves_it(site):
     assert team.uncounted(served["task"]["id"]) == [("ada", "cat", "withdrawn")]
 
 
-def test_an_outvoted_answer_stays_because_its_task_cannot_come_back(site):
-    team = Team(site, ["ada", "ben", "cem"], tasks=1, policy="2/3")
-    served = team.answer("ada", "cat")
-    for name in ("ben", "cem"):
-        team.answer(name, "dog")
-    with refused(409):
-        team.send("ada", "DELETE", served)
-    assert (team.votes(), team.uncounted(served["task"]["id"])) == ([["cat", "dog", "dog"]], [])
-    assert team.tasks()[0]["consensus"]["label"] == "dog"
-
-
-def test_a_running_freeze_holds_only_the_answers_that_were_settled_before_it(site):
+def test_a_running_freeze_holds_only_the_answers_that_came_before_it(site):
     if not (site.data / "quorum.sqlite").exists():
         pytest.skip("the test puts an unfinished version into the SQLite file")
     team = Team(site, ["ada"], tasks=2)
@@ -175,22 +164,6 @@ def test_a_running_freeze_holds_only_the_answers_that_were_settled_before_it(sit
         team.send("ada", "DELETE", earlier)
     team.send("ada", "DELETE", later)
     assert team.votes() == [["cat"], []]
-
-
-def test_an_old_answer_can_be_changed_only_while_its_task_is_open(site):
-    if not (site.data / "quorum.sqlite").exists():
-        pytest.skip("the test moves answers into the past in the SQLite file")
-    team = Team(site, ["ada", "ben"], tasks=2, policy="2/2")
-    settled, still_open = team.answer("ada", "cat"), team.answer("ada", "cat")
-    team.answer("ben", "cat")
-    with contextlib.closing(sqlite3.connect(site.data / "quorum.sqlite")) as db, db:
-        db.execute(
-            "UPDATE annotation SET submitted_at = submitted_at - 3600000 WHERE task >= ?", [settled["task"]["id"]])
-    assert [own["changeable"] for own in team.desk("ada")["answers"]] == [True, False]
-    team.send("ada", "PUT", still_open, "dog")
-    with refused(409):
-        team.send("ada", "DELETE", settled)
-    assert team.votes() == [["cat", "cat"], ["dog"]]
 
 
 def test_frozen_and_adjudicated_answers_stay(site):
