@@ -1,5 +1,6 @@
 import AsyncHTTPClient
 import Foundation
+import LabelServices
 import NIOCore
 import NIOHTTP1
 import QuorumCore

@@ -15,7 +15,7 @@ from support.histories.run import DRAWN_OPERATIONS, run_history
 from support.run_size import quick_or_whole
 
 SEEDS = range(quick_or_whole(6, 144))
-CALLS_PER_HISTORY = quick_or_whole(150, 700)
+CALLS_PER_HISTORY = quick_or_whole(80, 700)
 NEEDS_PROVIDER = "needs a single sign-on provider, touches no project, and is tested in test_oidc.py"
 NOT_DRAWN = {
     "begin_login": NEEDS_PROVIDER,

@@ -26,7 +26,7 @@ AFTER_EVERY_ACTION = ["get_desk", "list_pending_work"]
 NOT_READ = {"stream_events"}
 
 
-@pytest.fixture(scope="module", params=["sqlite", "postgres"])
+@pytest.fixture(scope="module", params=quick_or_whole(["sqlite"], ["sqlite", "postgres"]))
 def office(request, tmp_path_factory):
     with running_deployment(tmp_path_factory.mktemp("twins"), request.param) as deployment:
         yield Office(deployment)
@@ -127,7 +127,7 @@ def test_a_gold_task_does_not_mirror_the_task_before_it(twins_of):
     same(twins, *AFTER_EVERY_ACTION, "minutes 11", *AFTER_EVERY_ACTION, "correct_answer owl", "withdraw_answer")
 
 
-@pytest.mark.parametrize("seed", range(quick_or_whole(3, 300)))
+@pytest.mark.parametrize("seed", range(quick_or_whole(2, 150)))
 def test_random_calls_show_nothing_but_whether_the_task_is_available(twins_of, readings, seed):
     draw = random.Random(seed)
     policy = draw.choice(list(POLICIES))

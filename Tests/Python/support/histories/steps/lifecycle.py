@@ -52,6 +52,8 @@ def copy_project(history: History):
         _purge(history, copy)
         return
     original = {"id": history.project, "name": history.state.settings.name}
+    skills = history.model.skills
     history.turn_to(copy["id"])
+    history.model.skills = skills
     if history.chance(0.5):
         _purge(history, original)
