@@ -191,15 +191,15 @@ class Scenario:
         self.send("create_allocation", "POST", f"{root}/allocations", {"people": self.members(root)})
         skills = {"skills": self.names(self.size(3, 50), 50)}
         self.send("set_skills", "PUT", f"{root}/members/{self.members(root)[0]}/skills", skills)
-        renaming = {"action": "rename", "labels": [labels[1]], "to": "renamed", "confirm": True}
-        self.send("change_labels", "POST", f"{root}/label-changes", renaming)
         self.send("freeze_version", "POST", f"{root}/versions", {})
         self.send("copy_project", "POST", f"{root}/copies", {"name": f"copy, {self.part}", "data": True})
         self.send("erase_data", "POST", f"{root}/erasures", {"speaker": "g1", "confirm": True})
+        renaming = {"action": "rename", "labels": [labels[1]], "to": "renamed", "confirm": True}
+        self.send("change_labels", "POST", f"{root}/label-changes", renaming)
 
     def members(self, root: str) -> list[int]:
         members = self.get(f"{root}/members")["members"]
-        return [member["user"]["id"] for member in members if member["user"]["name"] in self.people]
+        return [member["id"] for member in members if member["name"] in self.people]
 
     def identifiers(self) -> dict[str, object]:
         """Values for the parameters in paths, from a small project."""

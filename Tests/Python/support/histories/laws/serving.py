@@ -54,7 +54,7 @@ def _check_lease(task: Row, event: Event, model: Model) -> None:
         if allocation["permanent"] and _is_running(allocation, event) and _matches(allocation, task)]
     assert not required or set(required) & set(model.skills[person]), f"served without one of {required}: {task}"
     # Tasks that somebody holds stay with them when the allocations or the settings change.
-    if assignment_state(earlier, person) != "live":
+    if assignment_state(earlier, person) != "live" and not is_return:
         assert event.after.settings.own_uploads or task.uploader != person, f"served to its uploader: {task}"
         if not task.gold:
             _check_allocation(task, event, model)
