@@ -226,7 +226,7 @@ CREATE TABLE audit_event (
     detail TEXT NOT NULL,
     hash TEXT NOT NULL
 );
-CREATE INDEX audit_event_source_failed ON audit_event (subject) WHERE action = 'source.failed';
+CREATE INDEX audit_event_redactable ON audit_event (subject) WHERE action = 'project.created' OR action = 'project.changed' OR action = 'labels.added' OR action = 'labels.renamed' OR action = 'labels.merged' OR action = 'labels.retired' OR action = 'labels.restored' OR action = 'model.connected' OR action = 'model.changed' OR action = 'storage.rules' OR action = 'version.tagged' OR action = 'version.untagged' OR action = 'export.accepted' OR action = 'source.failed' OR action = 'user.created';
 
 -- The last event of the audit log. Appending locks this row.
 CREATE TABLE audit_head (
@@ -313,12 +313,10 @@ CREATE INDEX erasure_project ON erasure (project, id);
 
 -- Files that an erasure has yet to delete.
 CREATE TABLE erasure_file (
-    erasure INTEGER NOT NULL REFERENCES erasure (id),
     kind TEXT NOT NULL CHECK (kind IN ('blob', 'media', 'result')),
     name TEXT NOT NULL,
-    PRIMARY KEY (kind, name, erasure)
+    PRIMARY KEY (kind, name)
 );
-CREATE INDEX erasure_file_erasure ON erasure_file (erasure);
 
 -- A person's report of a problem with a task, or their question about it.
 CREATE TABLE flag (
@@ -429,6 +427,7 @@ CREATE TABLE idempotency_key (
     answer TEXT,
     due_at INTEGER NOT NULL,
     expires_at INTEGER NOT NULL,
+    withdrawn INTEGER NOT NULL DEFAULT 0 CHECK (withdrawn IN (0, 1)),
     PRIMARY KEY (account, key_hash),
     CHECK ((state = 'answered') = (answer IS NOT NULL))
 );
@@ -636,6 +635,9 @@ CREATE INDEX model_task_sent ON model_task (project) WHERE outcome = 'sent';
 
 -- How far the overwriting of SQLite's unused space has come after an erasure.
 CREATE TABLE page_scrub (
+    id INTEGER PRIMARY KEY CHECK (id = 1),
+    next_page INTEGER NOT NULL CHECK (next_page >= 1),
+    again INTEGER NOT NULL CHECK (again IN (0, 1))
 );
 
 -- A time in which a person is served no tasks, and their answers to unsettled ones do not count.

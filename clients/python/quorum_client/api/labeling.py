@@ -37,6 +37,7 @@ class _SubmitAnswerRequestRequired(TypedDict):
 class SubmitAnswerRequest(_SubmitAnswerRequestRequired, total=False):
     swapped: bool | None
     take: int | None
+    task: int | None
 
 
 class CorrectAnswerRequestAnswerItem(TypedDict):
@@ -51,6 +52,7 @@ class _CorrectAnswerRequestRequired(TypedDict):
 
 class CorrectAnswerRequest(_CorrectAnswerRequestRequired, total=False):
     swapped: bool | None
+    task: int | None
 
 
 class CorrectAnswerResponseAnnotation(TypedDict):
