@@ -54,9 +54,11 @@ struct ChunkJobHandler: Sendable {
                     chunks: manifest.chunks.map { $0.content(in: attemptPrefix) }, under: claim, at: .now)
             } catch let error as StoreError {
                 // No record references these files, so nothing else would remove them soon.
-                if error.code == .conflict {
+                if error.code == .conflict || error.code == .invalid {
                     await removeFiles(MediaKey.chunk(attemptPrefix) + "/", except: nil, logger)
                 }
+                // Another attempt would be refused too.
+                if error.code == .invalid { throw JobFailure("\(source.filename): \(error.message)") }
                 throw error
             }
             await removeFiles(MediaKey.chunk("\(source.id)/"), except: MediaKey.chunk(attemptPrefix) + "/", logger)

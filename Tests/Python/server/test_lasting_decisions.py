@@ -104,3 +104,12 @@ def test_importing_a_members_answer_keeps_the_one_they_are_giving(crew):
         project.send("ann", "POST", served, "cat")
     assert project.uncounted(served) == [("cat", "late")]
     assert [answer["answer"] for answer in project.tasks()[0]["annotations"]] == ["fox"]
+
+
+def test_answers_imported_beyond_the_maximum_count(crew):
+    project = crew.texts(1, "2/2")
+    project.load("annotations", [
+        {"id": 0, "annotator": f"outsider {n}", "label": label} for n, label in enumerate(["cat", "dog", "dog", "fox"])
+    ])
+    [task] = project.tasks()
+    assert (task["consensus"]["label"], task["consensus"]["votes"], len(task["annotations"])) == ("dog", 3, 4)

@@ -2,7 +2,7 @@ internal import Consensus
 package import QuorumCore
 
 /// The number of tasks per transaction.
-private let pageSize = 2000
+private let pageSize = 1000
 
 extension ModelStore {
     /// Accepts a model's confident predictions as labels for unstarted tasks. A random sample is left for annotators as
@@ -98,24 +98,30 @@ extension ModelStore.Transaction {
         let undoneAt = try one("SELECT undone_at FROM acceptance WHERE id = $1 \(dialect.forUpdate)", id).decode(
             Timestamp?.self)
         guard undoneAt == nil else { return nil }
+        // The page is bounded by the tasks that it reads, because few of them may have a confident prediction.
+        let page: [TaskID] = try all(
+            """
+            SELECT id FROM task WHERE project = $1 AND state = 'open' AND discarded = 0 AND id > $2
+            ORDER BY id LIMIT \(pageSize)
+            """, project, after
+        ).decodeAll()
+        guard let last = page.last else { return nil }
         let rows = try all(
             """
             SELECT t.id, p.id, p.label, p.answer_key FROM task t JOIN prediction p ON p.task = t.id
-            WHERE t.project = $1 AND t.state = 'open' AND t.discarded = 0 AND t.id > $2
+            WHERE t.project = $1 AND t.state = 'open' AND t.discarded = 0 AND t.id > $2 AND t.id <= $5
                 AND t.turn IS NULL AND t.answers = 0 AND \(Eligibility.hasContent)
             AND p.model = $3 AND p.score >= $4
                 AND p.id = (SELECT MAX(q.id) FROM prediction q WHERE q.task = t.id AND q.model = $3)
                 AND NOT EXISTS (SELECT 1 FROM acceptance_task c WHERE c.task = t.id AND c.outcome = 'checked')
-            ORDER BY t.id LIMIT \(pageSize) \(dialect.forUpdate(of: "t"))
-            """, project, after, rule.model, rule.threshold)
+            ORDER BY t.id \(dialect.forUpdate(of: "t"))
+            """, project, after, rule.model, rule.threshold, last)
         let (kind, known) = try (self.project(project).kind, projectLabels(of: project))
         var labels: [[SQLValue]] = []
         var outcomes: [[SQLValue]] = []
-        var lastTask: TaskID?
         for row in rows {
             let (task, prediction, label, key) = try row.decode(
                 TaskID.self, PredictionID.self, String.self, String.self)
-            lastTask = task
             guard known.areCurrent(in: label, of: kind) else { continue }
             let isSpotChecked = rule.checks(task)
             outcomes.append([id.sql, task.sql, prediction.sql, (isSpotChecked ? "checked" : "accepted").sql])
@@ -129,7 +135,7 @@ extension ModelStore.Transaction {
         try insert(
             labels, into: "consensus",
             ["task", "label", "answer_key", "support", "votes", "method", "decided_at"])
-        return rows.count == pageSize ? lastTask : nil
+        return page.count == pageSize ? last : nil
     }
 
     /// - Returns: The last task processed, or nil after the last page.
