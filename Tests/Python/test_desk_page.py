@@ -292,3 +292,12 @@ def test_the_key_hint_of_the_guidelines_keeps_its_distance_in_arabic(site, new_p
     expect(page.locator("#guidelines kbd")).to_be_visible()
     title, hint = (page.locator(f"#guidelines-title > {part}").bounding_box() for part in ("span", "kbd"))
     assert title["x"] - (hint["x"] + hint["width"]) >= 4
+
+
+def test_an_answer_names_its_task(site, new_page):
+    team = Team(site, ["ada"], tasks=1)
+    page = open_desk(new_page, team, "ada")
+    expect(shown_text(page)).to_have_text("Text 0")
+    with page.expect_request("**/annotation") as sent:
+        page.keyboard.press("1")
+    assert sent.value.post_data_json["task"] == team.tasks()[0]["id"]

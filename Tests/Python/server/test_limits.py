@@ -129,3 +129,9 @@ def test_a_workbook_that_exhausts_the_memory_of_an_import_is_told_so(site):
     path = f"/api/v1/projects/{project['id']}/import-previews?filename=a.xlsx"
     with pytest.raises(AssertionError, match=r"422 .*a\.xlsx: it expands beyond the memory limit of 2000 MB"):
         site.lead.call("POST", path, workbook.getvalue(), "application/octet-stream", timeout=600)
+
+
+def test_a_text_that_cannot_be_stored_fails_without_retries(site_on_each_database):
+    project = site_on_each_database.create_project("Binary", kind="span", labels=["name"])
+    with pytest.raises(AssertionError, match=r"a\.txt: The text contains a NUL character"):
+        site_on_each_database.upload(project, "a.txt", b"Some words\0 and more words here.")
