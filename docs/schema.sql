@@ -313,7 +313,7 @@ CREATE INDEX erasure_project ON erasure (project, id);
 
 -- Files that an erasure has yet to delete.
 CREATE TABLE erasure_file (
-    kind TEXT NOT NULL CHECK (kind IN ('blob', 'media', 'result')),
+    kind TEXT NOT NULL CHECK (kind IN ('blob', 'media', 'manifests', 'result')),
     name TEXT NOT NULL,
     PRIMARY KEY (kind, name)
 );

@@ -29,6 +29,8 @@ package enum ErasedFile: Sendable, Hashable {
     case blob(String)
     /// The chunks of a source.
     case media(String)
+    /// The chunker's descriptions of a source, which have its file name. The server does not read them.
+    case manifests(String)
     /// The reports and exports of a version, by its digest.
     case result(String)
 }

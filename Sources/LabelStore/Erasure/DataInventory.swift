@@ -36,6 +36,8 @@ package enum DataInventory {
         ("quorum.sqlite", .anything, any, "unused space overwritten"),
         ("quorum.sqlite-wal", .anything, any, "emptied"),
         ("blobs/*", .item, data, "deleted unless another project has the file"),
+        ("media/*/source.json", .fileDetail, any, "deleted with its source, or if that is renamed"),
+        ("media/*/chunks.jsonl", .anything, any, "deleted with its source, or if that is renamed"),
         ("media/*", .item, data, "deleted"),
         ("reports/*", .versionDetail, any, "deleted if the version changes"),
         ("exports/*", .versionDetail, any, "deleted if the version changes"),

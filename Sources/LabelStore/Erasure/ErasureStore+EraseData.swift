@@ -51,6 +51,7 @@ extension ErasureStore {
                 switch kind {
                 case "blob": files.append(.blob(name))
                 case "media": files.append(.media(name))
+                case "manifests": files.append(.manifests(name))
                 default: files.append(.result(name))
                 }
             }
@@ -72,6 +73,7 @@ extension ErasedFile {
         switch self {
         case .blob(let sha256): ("blob", sha256)
         case .media(let key): ("media", key)
+        case .manifests(let key): ("manifests", key)
         case .result(let digest): ("result", digest)
         }
     }

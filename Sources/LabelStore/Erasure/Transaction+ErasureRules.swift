@@ -105,6 +105,7 @@ extension ErasureStore.Transaction {
             let name = try one("SELECT filename FROM \(table) WHERE id = $1", id).decode(String.self)
             try run("UPDATE \(table) SET filename = $2 WHERE id = $1", id, "erased-\(id)" + name.fileExtension)
             guard table == "source" else { return }
+            try scheduleDeletion(of: .manifests("\(id)"))
             // Exports have the name in each example's ID and lineage.
             for row in try all(
                 """

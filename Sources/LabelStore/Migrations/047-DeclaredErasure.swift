@@ -26,7 +26,7 @@ extension Schema {
             "DROP TABLE erasure_file",
             """
             CREATE TABLE erasure_file (
-                kind TEXT NOT NULL CHECK (kind IN ('blob', 'media', 'result')),
+                kind TEXT NOT NULL CHECK (kind IN ('blob', 'media', 'manifests', 'result')),
                 name TEXT NOT NULL,
                 PRIMARY KEY (kind, name)
             )

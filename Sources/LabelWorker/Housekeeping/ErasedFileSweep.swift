@@ -1,3 +1,4 @@
+import AudioChunker
 import LabelServices
 package import LabelStore
 package import MediaStorage
@@ -47,6 +48,13 @@ package struct ErasedFileSweep: MaintenanceTask {
                 try await media.abortMultipartUploads(MediaKey.blob(sha256), before: .now)
             }
         case .media(let key): try await removeAll(MediaKey.chunk(key) + "/")
+        case .manifests(let key):
+            let names = [ChunkManifest.chunksFile, ChunkManifest.sourceFile]
+            var keys: [String] = []
+            try await media.list(MediaKey.chunk(key) + "/") { page in
+                keys += page.map(\.key).filter { key in names.contains { key.hasSuffix("/" + $0) } }
+            }
+            for key in keys { try await media.remove(key) }
         case .result(let digest):
             try await removeAll(MediaKey.report(digest) + "/")
             try await removeAll(MediaKey.exports(digest) + "/")

@@ -78,6 +78,15 @@ def test_the_card_counts_answers_that_were_changed_in_sight_of_the_tasks_state(c
     assert "For 2 of these, the annotator may have seen other answers" in project.card()
 
 
+def test_the_counts_of_labels_leave_out_unsettled_tasks(crew):
+    project = crew.texts(1)
+    counts = []
+    for name in ("ann", "bob"):
+        project.answer(name, "fox")
+        counts.append([label["answers"] for label in project.call("rae", "GET", "/labels")["labels"]])
+    assert counts == [[0, 0, 0], [0, 0, 2]]
+
+
 def decide_by_answer(project, task):
     body = {"action": "decide", "annotation": task["annotations"][0]["id"]}
     decision = project.crew.call("rae", "POST", f"/tasks/{task['id']}/adjudication", body)["adjudication"]

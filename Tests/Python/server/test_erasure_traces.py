@@ -131,6 +131,15 @@ def test_file_names_lose_erased_people_and_nobody_else(service):
     assert b"canada.jsonl" in exported and b'"ada.jsonl' not in exported and b"ADA" not in exported
 
 
+def test_an_upload_that_is_named_after_an_erased_user_keeps_its_tasks_but_not_the_name(service):
+    root = service.project("Uploaded", {"quixwort": "annotator"})
+    service.upload(root, b"One sentence. And another one.", "quixwort.txt")
+    assert any(place.startswith("media/") for place in service.files_with("quixwort"))
+    service.quorum("erase", "--user", "quixwort", "--yes")
+    service.assert_erased("quixwort")
+    assert service.call("GET", f"{root}/tasks")["tasks"]
+
+
 def test_allocations_lose_the_values_of_erased_rows_also_after_a_restore(service):
     root = service.project("Allocated", TEAM)
     service.load(root, [

@@ -97,7 +97,7 @@ class Project:
         """The dataset card of a new version."""
         version = f"/versions/{self.freeze()}"
         job = self.call("lead", "POST", f"{version}/exports", {"format": "jsonl", "fail_on": "none"})
-        wait_for(lambda: self.call("lead", "GET", "/jobs")["jobs"][0]["state"] not in ("queued", "running"), "an export")
+        wait_for(lambda: self.call("lead", "GET", "/jobs")["jobs"][0]["state"] not in ("queued", "running"), "the job")
         content = download(self.crew.site.lead, f"/api/v1/projects/{self.id}{version}/archives/{job['export_name']}")
         with zipfile.ZipFile(io.BytesIO(content)) as archive:
             return archive.read(next(name for name in archive.namelist() if name.endswith("README.md"))).decode()

@@ -43,10 +43,13 @@ extension ProjectStore.Transaction {
         return rows
     }
 
-    /// Returns how often each answer occurs among some tasks.
+    /// Returns how often each answer occurs among some tasks. Of people's answers, those to tasks that may still be
+    /// served are left out, because watching the counts would reveal them.
     func counts(of column: AnswerColumn, in range: TaskRange) throws(StoreError) -> [String: Int] {
-        try query(
-            "SELECT x.\(column.name), COUNT(*) \(column.rowsInRange) GROUP BY x.\(column.name)", range.arguments
+        let settled = column == .answers ? "AND t.state = 'settled' AND t.gold = 0" : ""
+        return try query(
+            "SELECT x.\(column.name), COUNT(*) \(column.rowsInRange) \(settled) GROUP BY x.\(column.name)",
+            range.arguments
         ).decodeDictionary()
     }
 

@@ -4,7 +4,7 @@ package import QuorumCore
 /// A project's labels, and how often each is used.
 package struct LabelUsage: Sendable, Hashable {
     package let labels: ProjectLabels
-    /// The number of answers with each label. Unused labels are omitted.
+    /// The number of answers to settled tasks with each label. Unused labels are omitted.
     package let answers: [String: Int]
     /// The number of settled tasks with each label.
     package let tasks: [String: Int]
