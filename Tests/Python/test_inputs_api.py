@@ -96,10 +96,15 @@ def test_only_words_of_several_settled_transcripts_are_suggested(site):
     for answer in settled:
         assert site.answer("lead", project, answer)
 
-    def words():
-        return site.people["ann"].call("GET", f"{root}/words")["words"]
+    site.add_annotator("newcomer")
+    newcomer = site.visitor.log_in("newcomer")
+
+    def words(client=newcomer):
+        return client.call("GET", f"{root}/words")["words"]
 
     assert words() == ["golden", "kestrel"]
+    # Ann can still change these answers, and a word would tell her whether a guess matches the lead's.
+    assert words(site.people["ann"]) == []
     tasks = site.lead.call("GET", f"{root}/tasks?state=settled&limit=3")["tasks"]
     gold = "".join(json.dumps({"task": task["id"], "label": task["consensus"]["label"]}) + "\n" for task in tasks)
     site.lead.call("POST", f"{root}/imports?filename=gold.jsonl&as=gold", gold.encode(), "application/octet-stream")

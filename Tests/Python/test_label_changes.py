@@ -52,7 +52,7 @@ def test_a_merge_is_previewed_decides_anew_and_leaves_versions_alone(tmp_path, d
         project.change_labels("rename", ["cat"], to="feline")
         assert project.call("GET")["labels"] == ["feline", "dog", "bird"]
         assert project.call("GET", "/labels")["labels"][0] == {
-            "name": "feline", "retired": False, "former_names": ["cat", "kitten"], "answers": 7, "tasks": 6}
+            "name": "feline", "retired": False, "former_names": ["cat", "kitten"], "answers": 7, "tasks": 5}
 
         assert exported(site, database, project, "v1", tmp_path / "after") == export
         assert project.call("GET", "/versions/v1")["digest"] == first["digest"] != project.freeze()["digest"]
@@ -171,7 +171,7 @@ def labels_page(site, new_page, request):
 
 def test_labels_are_merged_on_the_page_after_a_preview(labels_page):
     project, page = labels_page
-    expect(page.get_by_role("row", name="Select kitten").get_by_role("cell").nth(1)).to_have_text("5")
+    expect(page.get_by_role("row", name="Select kitten").get_by_role("cell").nth(1)).to_have_text("3")
     for label in ("cat", "kitten"):
         page.get_by_label(f"Select {label}").check()
     page.get_by_role("button", name="Merge selected").click()

@@ -1,14 +1,16 @@
 import Consensus
+import LabelServices
 import LabelStore
 import QuorumCore
 import Synchronization
 
 /// The frequent words of a project's settled transcripts, which are suggested to people while they type.
 ///
-/// A word must occur in several different transcripts, so the list says nothing about any one task.
+/// A word must occur in several different transcripts, so the list says nothing about any one task. Transcripts that
+/// the reader could still sway are left out, or a word would come and go with their guesses at a colleague's answer.
 final class SettledWords: Sendable {
     private struct Entry {
-        let words: [String]
+        let transcripts: [TaskID: Set<String>]
         let expiry: ContinuousClock.Instant
     }
 
@@ -18,7 +20,7 @@ final class SettledWords: Sendable {
     private static let maxWords = 5_000
     private static let sampleSize = 5_000
     private static let maxTranscriptLength = 1_000
-    /// Smaller samples are counted for every request.
+    /// Smaller samples are read for every request.
     private static let minCachedSample = 500
     private static let cacheLifetime = Duration.seconds(300)
 
@@ -30,29 +32,34 @@ final class SettledWords: Sendable {
     }
 
     /// Returns the words in lower case, most frequent first.
-    func words(of project: ProjectID) async throws -> [String] {
+    func words(of project: ProjectID, for reader: UserID) async throws -> [String] {
+        let transcripts = try await transcripts(of: project)
+        let swayable = try await store.labeling.swayableTasks(of: reader, in: project, at: .now)
+        // Equal transcripts count once: they may be copies of a recording that is still open.
+        let distinct = Set(transcripts.filter { !swayable.contains($0.key) }.values)
+        var counts: [String: Int] = [:]
+        for word in distinct.joined() { counts[word, default: 0] += 1 }
+        return counts.filter {
+            $0.value >= Self.minTranscripts && Self.wordLengths.contains($0.key.unicodeScalars.count)
+        }
+        .sorted { ($1.value, $0.key) < ($0.value, $1.key) }
+        .prefix(Self.maxWords).map(\.key)
+    }
+
+    /// The words of each transcript in the sample.
+    private func transcripts(of project: ProjectID) async throws -> [TaskID: Set<String>] {
         let now = ContinuousClock.now
         let cached = cache.withLock { cache in
             cache = cache.filter { $0.value.expiry > now }
             return cache[project]
         }
-        if let cached { return cached.words }
+        if let cached { return cached.transcripts }
         let transcripts = try await store.projects.lastSettledLabels(
-            of: project, limit: Self.sampleSize, maxLength: Self.maxTranscriptLength)
-        let words = Self.frequentWords(in: transcripts)
+            of: project, limit: Self.sampleSize, maxLength: Self.maxTranscriptLength
+        ).mapValues { Set(TranscriptWords($0, normalisation: .default).keys) }
         if transcripts.count >= Self.minCachedSample {
-            cache.withLock { $0[project] = Entry(words: words, expiry: now + Self.cacheLifetime) }
+            cache.withLock { $0[project] = Entry(transcripts: transcripts, expiry: now + Self.cacheLifetime) }
         }
-        return words
-    }
-
-    private static func frequentWords(in transcripts: [String]) -> [String] {
-        // Equal transcripts count once: they may be copies of a recording that is still open.
-        let distinct = Set(transcripts.map { Set(TranscriptWords($0, normalisation: .default).keys) })
-        var counts: [String: Int] = [:]
-        for word in distinct.joined() { counts[word, default: 0] += 1 }
-        return counts.filter { $0.value >= minTranscripts && wordLengths.contains($0.key.unicodeScalars.count) }
-            .sorted { ($1.value, $0.key) < ($0.value, $1.key) }
-            .prefix(maxWords).map(\.key)
+        return transcripts
     }
 }

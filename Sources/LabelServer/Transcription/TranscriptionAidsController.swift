@@ -45,7 +45,7 @@ struct TranscriptionAidsController: Controller {
             guard try await store.projects.project(context.project).kind.answerShape == .text,
                 try await store.projects.transcriptionAids(of: context.project).suggestsSettledWords
             else { return [] }
-            return try await settledWords.words(of: context.project)
+            return try await settledWords.words(of: context.project, for: context.user.id)
         }
     }
 

@@ -77,18 +77,28 @@ enum Eligibility {
 
 extension Eligibility.Obstacle {
     var error: StoreError {
-        let reason: String
+        // Whole sentences, because the pages translate them.
+        let message: String
         switch self {
         case .archived: return .archived
         case .paused: return .paused
-        case .ownUpload: reason = "This task is from your own upload"
-        case .sawAnswers: reason = "You have seen what others answered for this task"
-        case .lacksSkill: reason = "This task requires a skill that you are not listed with"
-        case .noContent: reason = "The recording of this task has expired"
-        case .outdatedGold: reason = "The labels have changed since this task was served"
-        case .allocatedToOthers: reason = "This task is now allocated to other people"
+        case .ownUpload:
+            message = "This task is from your own upload, so your answer cannot count; take the next one."
+        case .sawAnswers:
+            message =
+                "You have seen what others answered for this task, so your answer cannot count; take the next one."
+        case .lacksSkill:
+            message =
+                "This task requires a skill that you are not listed with, so your answer cannot count; take the next one."
+        case .noContent:
+            message = "The recording of this task has expired, so your answer cannot count; take the next one."
+        case .outdatedGold:
+            message =
+                "The labels have changed since this task was served, so your answer cannot count; take the next one."
+        case .allocatedToOthers:
+            message = "This task is now allocated to other people, so your answer cannot count; take the next one."
         }
-        return StoreError(.taskClosed, "\(reason), so your answer cannot count; take the next one.")
+        return StoreError(.taskClosed, message)
     }
 }
 

@@ -33,15 +33,15 @@ extension ProjectStore {
     /// - Complexity: O(`limit`), whatever the size of the project.
     package func lastSettledLabels(
         of project: ProjectID, limit: Int, maxLength: Int
-    ) async throws(StoreError) -> [String] {
+    ) async throws(StoreError) -> [TaskID: String] {
         try await read { (db) throws(StoreError) in
             try db.all(
                 """
-                SELECT SUBSTR(d.label, 1, \(maxLength)) FROM task t JOIN consensus d ON d.task = t.id
+                SELECT t.id, SUBSTR(d.label, 1, \(maxLength)) FROM task t JOIN consensus d ON d.task = t.id
                 WHERE t.project = $1 AND t.state = 'settled' AND t.discarded = 0 AND t.gold = 0
                 ORDER BY t.id DESC LIMIT $2
                 """, project, limit
-            ).decodeAll()
+            ).decodeDictionary()
         }
     }
 }

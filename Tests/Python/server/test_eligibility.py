@@ -20,7 +20,8 @@ def test_expired_audio_is_neither_served_as_gold_nor_spot_checked(crew):
     for _ in others:
         project.answer("bob", "some words")
     project.call("lead", "PUT", "/spot-checks/share", {"share": 1})
-    project.call("lead", "PATCH", "", {"gold": STRICT_GOLD}, headers={"If-Match": "*"})
+    project.call("lead", "PATCH", "", {"gold": STRICT_GOLD}, headers={"If-Match": "*"},
+                 content_type="application/merge-patch+json")
     held = project.take("cy")
     assert held["task"]["id"] == gold["id"]
     assert project.call("lead", "GET", "/spot-checks")["waiting"] == 2

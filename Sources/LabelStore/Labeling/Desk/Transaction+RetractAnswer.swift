@@ -1,5 +1,5 @@
 internal import Consensus
-internal import QuorumCore
+package import QuorumCore
 
 /// How long an author can change any answer.
 private let undoPeriod = Duration.seconds(10 * 60)
@@ -13,6 +13,27 @@ private let isReviewed = """
      OR EXISTS (SELECT 1 FROM consensus d WHERE d.task = t.id
                 AND d.method IN ('\(ConsensusLabel.adjudicated)', '\(ConsensusLabel.predicted)')))
     """
+
+extension LabelingStore {
+    /// Returns all tasks whose state the annotator may still be able to sway by changing an answer, and some more.
+    /// Nothing that they are shown may depend on these tasks' labels.
+    package func swayableTasks(
+        of annotator: UserID, in project: ProjectID, at: Timestamp
+    ) async throws(StoreError) -> Set<TaskID> {
+        try await read { (db) throws(StoreError) in
+            let answered = "FROM assignment WHERE project = $1 AND annotator = $2 AND state = 'answered'"
+            let rows = try db.all(
+                """
+                SELECT task \(answered) AND expires_at >= (
+                    SELECT MIN(expires_at) FROM (
+                        SELECT expires_at \(answered) ORDER BY expires_at DESC LIMIT \(changeableCount)) s)
+                UNION SELECT task \(answered) AND expires_at > $3
+                UNION SELECT task FROM uncounted_answer WHERE project = $1 AND annotator = $2 AND reason = 'withdrawn'
+                """, project, annotator, at.advanced(by: .zero - undoPeriod))
+            return try Set(rows.decodeAll(TaskID.self))
+        }
+    }
+}
 
 extension LabelingStore.Transaction {
     /// Whether an answer can stop counting: it was given in Quorum, no version or expert depends on it, and its author

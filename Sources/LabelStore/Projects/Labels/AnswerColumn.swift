@@ -43,13 +43,14 @@ extension ProjectStore.Transaction {
         return rows
     }
 
-    /// Returns how often each answer occurs among some tasks. Of people's answers, those to tasks that may still be
-    /// served are left out, because watching the counts would reveal them.
+    /// Returns how often each answer occurs among some tasks. Unsettled and gold tasks are left out, because they may
+    /// still be served, and watching the counts would reveal their answers.
     func counts(of column: AnswerColumn, in range: TaskRange) throws(StoreError) -> [String: Int] {
-        let settled = column == .answers ? "AND t.state = 'settled' AND t.gold = 0" : ""
-        return try query(
-            "SELECT x.\(column.name), COUNT(*) \(column.rowsInRange) \(settled) GROUP BY x.\(column.name)",
-            range.arguments
+        try query(
+            """
+            SELECT x.\(column.name), COUNT(*) \(column.rowsInRange) AND t.state = 'settled' AND t.gold = 0
+            GROUP BY x.\(column.name)
+            """, range.arguments
         ).decodeDictionary()
     }
 
