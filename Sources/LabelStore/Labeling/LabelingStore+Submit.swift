@@ -109,7 +109,17 @@ extension LabelingStore.Transaction {
         try run(
             "UPDATE assignment SET state = 'answered', expires_at = $2 WHERE id = $1", locked.assignment.id, submittedAt
         )
+        // A label's tally depends on the answers behind it, so an existing label is stored again after this one.
+        let label: StoredLabel? =
+            try locked.task.state == .settled && !locked.task.isGold ? takeLabel(of: locked.task.id) : nil
         let annotation = try insert(answer, to: locked, in: project, at: submittedAt)
+        if let label {
+            try run(
+                """
+                INSERT INTO consensus (task, label, answer_key, support, votes, method, decided_at)
+                VALUES ($1, $2, $3, $4, $5, $6, $7)
+                """, label.task, label.text, label.key, label.support, label.votes, label.method, label.decidedAt)
+        }
         audit(
             "annotation.submitted", "annotation \(annotation.id)", detail: "task \(annotation.task)",
             by: annotation.annotator, at: at)
@@ -119,6 +129,12 @@ extension LabelingStore.Transaction {
         try grade(annotation, in: project, at: at)
         // Report a gold task as open, so that it looks like any other.
         return (annotation, .open)
+    }
+
+    private func takeLabel(of task: TaskID) throws(StoreError) -> StoredLabel? {
+        let row = try first("SELECT \(StoredLabel.columns) FROM consensus d WHERE d.task = $1", task)
+        try run("DELETE FROM consensus WHERE task = $1", task)
+        return try row?.decode(StoredLabel.self)
     }
 
     private func insert(
