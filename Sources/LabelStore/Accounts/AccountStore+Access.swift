@@ -43,7 +43,13 @@ extension AccountStore {
             guard let object else {
                 return Authorization(user: user, scopes: scopes, tokenProject: tokenProject, membership: nil)
             }
-            guard let row = try db.membership(of: user.id, in: object) else { throw object.notFoundError }
+            let (lookup, id) = object.projectLookup
+            let row = try db.first(
+                """
+                SELECT o.project, m.role FROM (\(lookup)) o
+                LEFT JOIN membership m ON m.account = $2 AND m.project = o.project
+                """, id, user.id)
+            guard let row else { throw object.notFoundError }
             let (project, memberRole) = try row.decode(ProjectID.self, ProjectRole?.self)
             let isTokenAllowed = tokenProject == nil || tokenProject == project
             let effectiveRole: ProjectRole? = user.role == .admin ? .owner : memberRole
@@ -62,6 +68,17 @@ extension AccountStore {
 }
 
 extension ProtectedObject {
+    /// A query for the object's `project`, and its argument `$1`.
+    fileprivate var projectLookup: (sql: String, id: any SQLConvertible) {
+        switch self {
+        case .project(let id): ("SELECT id AS project FROM project WHERE id = $1", id)
+        case .task(let id): ("SELECT project FROM task WHERE id = $1", id)
+        case .assignment(let id): ("SELECT project FROM assignment WHERE id = $1", id)
+        case .adjudication(let id):
+            ("SELECT t.project AS project FROM adjudication d JOIN task t ON t.id = d.task WHERE d.id = $1", id)
+        }
+    }
+
     fileprivate var notFoundError: StoreError {
         switch self {
         case .project(let id): StoreError(.notFound, "There is no project \(id).")
@@ -99,34 +116,4 @@ extension AccountStore.Transaction {
         }
     }
 
-    /// Fetches the object's project and the user's role in it (NULL for non-members). Returns nil if there is no such
-    /// object.
-    fileprivate func membership(of user: UserID, in object: ProtectedObject) throws(StoreError) -> Row? {
-        switch object {
-        case .project(let id):
-            try first(
-                """
-                SELECT p.id, m.role FROM project p LEFT JOIN membership m ON m.account = $2 AND m.project = p.id
-                WHERE p.id = $1
-                """, id, user)
-        case .task(let id):
-            try first(
-                """
-                SELECT t.project, m.role FROM task t LEFT JOIN membership m ON m.account = $2 AND m.project = t.project
-                WHERE t.id = $1
-                """, id, user)
-        case .assignment(let id):
-            try first(
-                """
-                SELECT s.project, m.role FROM assignment s
-                LEFT JOIN membership m ON m.account = $2 AND m.project = s.project WHERE s.id = $1
-                """, id, user)
-        case .adjudication(let id):
-            try first(
-                """
-                SELECT t.project, m.role FROM adjudication d JOIN task t ON t.id = d.task
-                LEFT JOIN membership m ON m.account = $2 AND m.project = t.project WHERE d.id = $1
-                """, id, user)
-        }
-    }
 }

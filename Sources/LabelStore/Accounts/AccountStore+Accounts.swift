@@ -58,11 +58,9 @@ extension AccountStore {
         of name: String
     ) async throws(StoreError) -> (user: User, passwordHash: String)? {
         try await read { (db) throws(StoreError) in
-            guard
-                let row = try db.first(
-                    "SELECT \(User.columns), a.password_hash FROM account a WHERE a.name_key = $1", name.lowercased())
-            else { return nil }
-            return try row.decode(User.self, String.self)
+            try db.first(
+                "SELECT \(User.columns), a.password_hash FROM account a WHERE a.name_key = $1", name.lowercased())?
+                .decode(User.self, String.self)
         }
     }
 }

@@ -88,13 +88,11 @@ extension AccountStore.Transaction {
     }
 
     fileprivate func user(with identity: ExternalIdentity) throws(StoreError) -> User? {
-        let row = try first(
+        try first(
             """
             SELECT \(User.columns) FROM identity i JOIN account a ON a.id = i.account
             WHERE i.issuer = $1 AND i.subject = $2
-            """, identity.issuer, identity.subject)
-        guard let row else { return nil }
-        return try row.decode(User.self)
+            """, identity.issuer, identity.subject)?.decode(User.self)
     }
 
     fileprivate func insertUser(

@@ -4,16 +4,12 @@ extension AccountStore {
     /// Returns all users who are not erased, oldest first, and whether each can log in.
     package func usersWithAccess() async throws(StoreError) -> [(user: User, canLogIn: Bool)] {
         try await read { (db) throws(StoreError) in
-            var users: [(user: User, canLogIn: Bool)] = []
-            for row in try db.all(
+            try db.all(
                 """
                 SELECT \(User.columns), CASE WHEN \(User.canLogIn) THEN 1 ELSE 0 END FROM account a
                 WHERE a.erased_at IS NULL ORDER BY a.id
-                """)
-            {
-                users.append(try row.decode(User.self, Bool.self))
-            }
-            return users
+                """
+            ).decodeAll(User.self, Bool.self)
         }
     }
 

@@ -21,11 +21,7 @@ extension AuditEvent {
     /// A digest of every field except the detail, as 64 hexadecimal digits.
     var redactedDigest: String {
         var digest = NetstringDigest()
-        for field in [
-            String(sequence), String(at.milliseconds), actor.map { "\($0)" } ?? "", action, subject, hash,
-        ] {
-            digest.add(field)
-        }
+        digest.add(String(sequence), String(at.milliseconds), actor.map { "\($0)" } ?? "", action, subject, hash)
         return digest.hexadecimal
     }
 

@@ -22,11 +22,8 @@ package struct AuditEvent: Sendable, Hashable {
         detail: String
     ) -> String {
         var digest = NetstringDigest()
-        for field in [
-            previous, String(sequence), String(at.milliseconds), actor.map { "\($0)" } ?? "", action, subject, detail,
-        ] {
-            digest.add(field)
-        }
+        digest.add(
+            previous, String(sequence), String(at.milliseconds), actor.map { "\($0)" } ?? "", action, subject, detail)
         return digest.hexadecimal
     }
 }

@@ -46,14 +46,6 @@ extension AuditStore {
     }
 }
 
-extension AuditLogging {
-    func auditEvents(
-        _ condition: String, _ arguments: [any SQLConvertible]
-    ) throws(StoreError) -> [AuditEvent] {
-        try query("SELECT \(AuditEvent.columns) FROM audit_event WHERE \(condition)", arguments).decodeAll()
-    }
-}
-
 /// An event that has not been appended to the audit log yet.
 struct AuditEntry {
     let action: String
@@ -64,6 +56,10 @@ struct AuditEntry {
 }
 
 extension AuditLogging {
+    func auditEvents(_ condition: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [AuditEvent] {
+        try query("SELECT \(AuditEvent.columns) FROM audit_event WHERE \(condition)", arguments).decodeAll()
+    }
+
     /// Adds an event to the audit log, in the same transaction as the change that it describes.
     ///
     /// Events are appended when the transaction ends, so that the head of the log is the last row that it locks.

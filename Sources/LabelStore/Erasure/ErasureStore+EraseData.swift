@@ -45,17 +45,8 @@ extension ErasureStore {
     /// Returns the files of all projects that are still scheduled for deletion.
     package func erasedFiles(limit: Int = 1000) async throws(StoreError) -> [ErasedFile] {
         try await read { (db) throws(StoreError) in
-            var files: [ErasedFile] = []
-            for row in try db.all("SELECT kind, name FROM erasure_file ORDER BY kind, name LIMIT $1", limit) {
-                let (kind, name) = try row.decode(String.self, String.self)
-                switch kind {
-                case "blob": files.append(.blob(name))
-                case "media": files.append(.media(name))
-                case "manifests": files.append(.manifests(name))
-                default: files.append(.result(name))
-                }
-            }
-            return files
+            try db.all("SELECT kind, name FROM erasure_file ORDER BY kind, name LIMIT $1", limit)
+                .decodeAll(String.self, String.self).map(ErasedFile.init)
         }
     }
 
@@ -69,6 +60,15 @@ extension ErasureStore {
 }
 
 extension ErasedFile {
+    fileprivate init(kind: String, name: String) {
+        switch kind {
+        case "blob": self = .blob(name)
+        case "media": self = .media(name)
+        case "manifests": self = .manifests(name)
+        default: self = .result(name)
+        }
+    }
+
     fileprivate var storedForm: (kind: String, name: String) {
         switch self {
         case .blob(let sha256): ("blob", sha256)
@@ -129,7 +129,7 @@ extension ErasureStore.Transaction {
         _ subject: ErasureSubject, as kind: Tombstone.Kind? = nil, in project: ProjectID, by actor: UserID?,
         at: Timestamp
     ) throws(StoreError) -> (DataErasure, [Revocation]) {
-        _ = try first("SELECT id FROM project WHERE id = $1 \(dialect.forUpdate)", project)
+        try lockProject(project)
         _ = try self.project(project)
         let counts = try erasureCounts(of: subject, in: project)
         guard !counts.isEmpty else { throw subject.notFoundError }
@@ -147,11 +147,10 @@ extension ErasureStore.Transaction {
                 SELECT c.id FROM chunk c JOIN source s ON s.id = c.source
                 WHERE s.project = $1 AND \(subject.chunkCondition))
             """, [project, subject.value, id])
-        let sources = try query(
+        let sources: [(id: SourceID, createdAt: Timestamp)] = try all(
             "SELECT s.id, s.created_at FROM source s WHERE s.project = $1 AND \(subject.sourceCondition) ORDER BY s.id",
-            [project, subject.value]
-        ).decodeAll { (row) throws(StoreError) in try (id: row.next(SourceID.self), createdAt: row.next(Timestamp.self))
-        }
+            project, subject.value
+        ).decodeAll(SourceID.self, Timestamp.self)
         var revocations = sources.map { Revocation(.source, $0.id, createdAt: $0.createdAt, details: [kind]) }
         if case .speaker(let name) = subject {
             revocations += try self.revocations(ofSpeaker: name, in: project, erasure: id, besides: sources.map(\.id))
@@ -188,14 +187,10 @@ extension ErasureStore.Transaction {
     private func revocations(
         ofSpeaker name: String, in project: ProjectID, erasure: Int64, besides erased: [SourceID]
     ) throws(StoreError) -> [Revocation] {
-        var revocations: [Revocation] = []
         let wholeSources = Set(erased)
-        for row in try all(
+        var revocations = try all(
             "SELECT id, created_at FROM upload WHERE project = $1 AND group_name = $2 AND source IS NULL", project, name
-        ) {
-            let (upload, createdAt) = try row.decode(UploadID.self, Timestamp.self)
-            revocations.append(Revocation(.upload, upload, createdAt: createdAt))
-        }
+        ).decodeAll(UploadID.self, Timestamp.self).map { Revocation(.upload, $0, createdAt: $1) }
         var ids: [SourceID: [ClosedRange<Int64>]] = [:]
         var ordinals: [SourceID: [ClosedRange<Int64>]] = [:]
         for row in try all("SELECT source, id, ordinal FROM chunk WHERE erasure = $1 ORDER BY id", erasure) {

@@ -38,7 +38,9 @@ extension ErasureStore {
 
 extension ErasureStore.Transaction {
     func erase(_ user: UserID, at: Timestamp) throws(StoreError) -> UserErasure {
-        try releaseLeases(of: user, at: at)
+        for row in try all("SELECT id FROM assignment WHERE annotator = $1 AND state = 'live'", user) {
+            try release(row.decode(), of: user, as: .expired, at: at)
+        }
         let name = try one("SELECT name FROM account WHERE id = $1", user).decode(String.self)
         try redactMentions(of: PersonName(name), .user, user, at: at)
         let redacted = try applyRules(of: .user, to: user, at: at)
@@ -46,16 +48,7 @@ extension ErasureStore.Transaction {
         return UserErasure(user: user, events: redacted, answers: try answerCount(of: user))
     }
 
-    private func releaseLeases(of user: UserID, at: Timestamp) throws(StoreError) {
-        for row in try all("SELECT id FROM assignment WHERE annotator = $1 AND state = 'live'", user) {
-            let locked = try lockAssignment(row.decode(), of: user)
-            guard locked.state == .live else { continue }
-            try set(locked.assignment.id, to: .expired)
-            try releaseLease(locked.task, requeues: true, at: at)
-        }
-    }
-
-    fileprivate func user(named name: String) throws(StoreError) -> UserID {
+    func user(named name: String) throws(StoreError) -> UserID {
         guard let row = try first("SELECT id FROM account WHERE name_key = $1", name.lowercased()) else {
             throw StoreError(.notFound, "There is no user named \"\(name)\".")
         }

@@ -14,10 +14,7 @@ extension ErasureStore {
     /// - Complexity: O(*n*) memory for *n* rows.
     package func personalData(ofUser name: String) async throws(StoreError) -> [PersonalRecord] {
         try await read { (db) throws(StoreError) in
-            guard let row = try db.first("SELECT id FROM account WHERE name_key = $1", name.lowercased()) else {
-                throw StoreError(.notFound, "There is no user named \"\(name)\".")
-            }
-            let id: UserID = try row.decode()
+            let id = try db.user(named: name)
             return try db.records(PersonalDataQueries.user, id)
                 + db.records(PersonalDataQueries.userBySubject, "user \(id)")
         }

@@ -91,32 +91,25 @@ extension ErasureStore.Transaction {
                     """
                 }
             expired += try sources(
-                """
-                s.state = 'ready' AND s.origin = 'upload' AND s.media_erased_at IS NULL AND (\(retentionStart)) <= $2
-                AND NOT EXISTS (
-                    SELECT 1 FROM chunk c JOIN task t ON t.chunk = c.id
-                    WHERE c.source = s.id AND t.state <> 'settled' AND t.discarded = 0)
-                """, of: project, before: at.earlier(byDays: days)
+                in: project,
+                where: """
+                    s.state = 'ready' AND s.origin = 'upload' AND s.media_erased_at IS NULL AND (\(retentionStart)) <= $2
+                    AND NOT EXISTS (
+                        SELECT 1 FROM chunk c JOIN task t ON t.chunk = c.id
+                        WHERE c.source = s.id AND t.state <> 'settled' AND t.discarded = 0)
+                    """, at.earlier(byDays: days)
             ).map { ExpiredSource(source: $0, scope: .media) }
         }
         if let days = rules.draftDays {
             expired += try sources(
-                """
-                s.state = 'failed'
-                AND COALESCE((SELECT MAX(j.finished_at) FROM job j WHERE j.source = s.id), s.created_at) <= $2
-                """, of: project, before: at.earlier(byDays: days)
+                in: project,
+                where: """
+                    s.state = 'failed'
+                    AND COALESCE((SELECT MAX(j.finished_at) FROM job j WHERE j.source = s.id), s.created_at) <= $2
+                    """, at.earlier(byDays: days)
             ).map { ExpiredSource(source: $0, scope: .draft) }
         }
         return expired
-    }
-
-    private func sources(
-        _ condition: String, of project: ProjectID, before: Timestamp
-    ) throws(StoreError) -> [Source] {
-        try all(
-            "SELECT \(Source.columns) FROM source s WHERE s.project = $1 AND \(condition) ORDER BY s.id", project,
-            before
-        ).decodeAll()
     }
 
     func erase(_ expired: [ExpiredSource], of project: ProjectID, at: Timestamp) throws(StoreError) {

@@ -30,6 +30,12 @@ extension RuleApplying {
         return redacted
     }
 
+    /// Runs a statement with those of the arguments that it has a placeholder for.
+    @discardableResult
+    fileprivate func runRule(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [Row] {
+        try query(sql, arguments.enumerated().filter { sql.contains("$\($0.offset + 1)") }.map(\.element))
+    }
+
 }
 
 extension ErasureStore.Transaction {
@@ -120,14 +126,6 @@ extension ErasureStore.Transaction {
         }
     }
 
-}
-
-extension RuleApplying {
-    /// Runs a statement with those of the arguments that it has a placeholder for.
-    @discardableResult
-    fileprivate func runRule(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [Row] {
-        try query(sql, arguments.enumerated().filter { sql.contains("$\($0.offset + 1)") }.map(\.element))
-    }
 }
 
 extension String {

@@ -4,10 +4,6 @@ package import QuorumCore
 package struct JobClaim: Sendable, Hashable {
     package let job: Job
 
-    package init(job: Job) {
-        self.job = job
-    }
-
     /// The fencing token: every new claim increments it.
     var attempt: Int { job.attempt }
 }

@@ -135,6 +135,17 @@ extension Leasing {
         try set(task, to: counters, requeues: requeues)
     }
 
+    /// Ends an assignment and frees its slot, unless it has ended by the time that its task is locked.
+    ///
+    /// - Parameter state: `.expired` if the task may be offered to the annotator again, and otherwise `.skipped`.
+    func release(_ id: AssignmentID, of annotator: UserID, as state: AssignmentState, at: Timestamp) throws(StoreError)
+    {
+        let locked = try lockAssignment(id, of: annotator)
+        guard locked.state == .live else { return }
+        try set(id, to: state)
+        try releaseLease(locked.task, requeues: state == .expired, at: at)
+    }
+
     /// Releases up to 50 expired leases, skipping tasks that another transaction has locked.
     ///
     /// - Returns: The number of released leases.

@@ -58,6 +58,11 @@ extension LabelingStore {
 }
 
 extension Project {
+    /// The normalised form of a canonical answer, by which it is compared.
+    func key(of answer: String) -> String {
+        AnswerKey.key(for: answer, kind: kind, normalisation: policy.normalisation)
+    }
+
     /// Returns the project's policy with a different answer limit, capped at `QuorumPolicy.answerLimit`.
     func policy(allowing answers: Int) throws(StoreError) -> QuorumPolicy {
         do {
@@ -113,13 +118,7 @@ extension LabelingStore.Transaction {
         let label: StoredLabel? =
             try locked.task.state == .settled && !locked.task.isGold ? takeLabel(of: locked.task.id) : nil
         let annotation = try insert(answer, to: locked, in: project, at: submittedAt)
-        if let label {
-            try run(
-                """
-                INSERT INTO consensus (task, label, answer_key, support, votes, method, decided_at)
-                VALUES ($1, $2, $3, $4, $5, $6, $7)
-                """, label.task, label.text, label.key, label.support, label.votes, label.method, label.decidedAt)
-        }
+        if let label { try insert(label) }
         audit(
             "annotation.submitted", "annotation \(annotation.id)", detail: "task \(annotation.task)",
             by: annotation.annotator, at: at)
@@ -140,7 +139,7 @@ extension LabelingStore.Transaction {
     private func insert(
         _ answer: String, to locked: LockedAssignment, in project: Project, at: Timestamp
     ) throws(StoreError) -> Annotation {
-        let key = AnswerKey.key(for: answer, kind: project.kind, normalisation: project.policy.normalisation)
+        let key = project.key(of: answer)
         guard !key.isEmpty else { throw StoreError(.invalid, "The answer has no visible characters; enter it again.") }
         let (id, isSecondAttempt) = try one(
             """

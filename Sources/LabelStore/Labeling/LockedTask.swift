@@ -19,6 +19,8 @@ struct LockedTask {
         TaskCounters(state: state, answers: answers, leases: leases, wanted: wanted, maxAnswers: maxAnswers)
     }
 
+    var isUndecided: Bool { !isGold && (state == .open || state == .contested) }
+
     /// Whether the task can accept a late answer from an annotator whose lease has ended.
     var hasFreeSlot: Bool {
         if isGold { return true }

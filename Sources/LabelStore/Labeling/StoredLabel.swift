@@ -36,3 +36,13 @@ extension StoredLabel: RowRecord {
             method: row.next(), decidedAt: row.next())
     }
 }
+
+extension TaskDeciding {
+    func insert(_ label: StoredLabel) throws(StoreError) {
+        try run(
+            """
+            INSERT INTO consensus (task, label, answer_key, support, votes, method, decided_at)
+            VALUES ($1, $2, $3, $4, $5, $6, $7)
+            """, label.task, label.text, label.key, label.support, label.votes, label.method, label.decidedAt)
+    }
+}

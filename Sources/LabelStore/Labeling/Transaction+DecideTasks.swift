@@ -23,10 +23,8 @@ extension TaskDeciding {
         isAudited: Bool = true, at: Timestamp
     ) throws(StoreError) -> [TaskID: TaskState] {
         let previousStates = Dictionary(tasks.map { ($0.id, $0.state) }, uniquingKeysWith: { first, _ in first })
-        let ids = previousStates.keys.sorted()
         var states: [TaskID: TaskState] = [:]
-        for start in stride(from: 0, to: ids.count, by: batchSize) {
-            let ids = Array(ids[start..<min(start + batchSize, ids.count)])
+        for ids in previousStates.keys.sorted().batches(of: batchSize) {
             let current = try lockTasks(ids)
             let records = try records(of: current, in: project.id)
             for id in ids {
@@ -74,22 +72,16 @@ extension TaskDeciding {
 
     func insertLabel(_ label: TaskVerdict.Label?, of task: TaskID, at: Timestamp) throws(StoreError) {
         guard let label else { return }
-        try run(
-            """
-            INSERT INTO consensus (task, label, answer_key, support, votes, method, decided_at)
-            VALUES ($1, $2, $3, $4, $5, $6, $7)
-            """, task, label.text, label.key, label.support, label.votes, label.method, at)
+        try insert(
+            StoredLabel(
+                task: task, text: label.text, key: label.key, support: label.support, votes: label.votes,
+                method: label.method, decidedAt: at))
     }
 
     /// Returns the answers that are not set aside, oldest first.
     func countedAnswers(to task: TaskID) throws(StoreError) -> [(answer: String, key: String)] {
-        var answers: [(answer: String, key: String)] = []
-        for row in try all(
-            "SELECT answer, answer_key FROM annotation WHERE task = $1 AND pause IS NULL ORDER BY id", task)
-        {
-            answers.append(try row.decode(String.self, String.self))
-        }
-        return answers
+        try all("SELECT answer, answer_key FROM annotation WHERE task = $1 AND pause IS NULL ORDER BY id", task)
+            .decodeAll(String.self, String.self)
     }
 }
 

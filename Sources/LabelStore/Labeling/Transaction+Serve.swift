@@ -59,10 +59,7 @@ extension LabelingStore.Transaction {
             if task.state == .open || task.isGold, try obstacle(to: task, for: annotator, isHeld: true, at: at) == nil {
                 held.append((Assignment(id: id, task: task.id, annotator: annotator.id, expiresAt: expiresAt), slot))
             } else {
-                let locked = try lockAssignment(id, of: annotator.id)
-                guard locked.state == .live else { continue }
-                try set(locked.assignment.id, to: .expired)
-                try releaseLease(locked.task, requeues: true, at: at)
+                try release(id, of: annotator.id, as: .expired, at: at)
             }
         }
         return held
@@ -85,12 +82,11 @@ extension LabelingStore.Transaction {
             draw?.share
         ).decode()
         // Any number of annotators may hold a gold task, so its leases are not counted.
-        guard !task.isGold else {
-            return Assignment(id: id, task: task.id, annotator: annotator.id, expiresAt: expiresAt)
+        if !task.isGold {
+            var counters = task.counters
+            counters.leases += 1
+            try set(task, to: counters)
         }
-        var counters = task.counters
-        counters.leases += 1
-        try set(task, to: counters)
         return Assignment(id: id, task: task.id, annotator: annotator.id, expiresAt: expiresAt)
     }
 

@@ -21,9 +21,8 @@ extension ModelStore {
             guard model != previous else { return }
             try db.run("DELETE FROM model WHERE project = $1", project)
             let values = [project] + model.values
-            let placeholders = values.indices.map { "$\($0 + 1)" }.joined(separator: ", ")
             _ = try db.execute(
-                "INSERT INTO model (project, \(ConnectedModel.columns)) VALUES (\(placeholders))", values)
+                "INSERT INTO model (project, \(ConnectedModel.columns)) VALUES (\(placeholders(values.count)))", values)
             // This ends the worker's claim, so the run is claimed again with the new settings.
             try db.run(
                 "UPDATE model_run SET attempt = attempt + 1 WHERE project = $1 AND state IN ('queued', 'running')",
@@ -53,9 +52,7 @@ extension ModelStore {
 
 extension StoreError {
     static var noModel: StoreError { StoreError(.notFound, "The project has no model; connect one first.") }
-    package static var staleModel: StoreError {
-        StoreError(.stale, "Someone else changed the settings in the meantime; reload and try again.")
-    }
+    package static var staleModel: StoreError { .staleSettings }
 }
 
 extension ModelDisconnecting {

@@ -58,10 +58,7 @@ extension Store where Transaction: Leasing {
         }
         var released: Int
         repeat {
-            released = try await write { (db) throws(StoreError) in
-                let released = try db.expireLeases(in: project, at: at)
-                return released
-            }
+            released = try await write { (db) throws(StoreError) in try db.expireLeases(in: project, at: at) }
         } while released > 0
     }
 }

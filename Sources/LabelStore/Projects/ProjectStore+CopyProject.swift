@@ -1,4 +1,3 @@
-internal import Consensus
 package import QuorumCore
 
 /// The number of tasks that are copied per transaction.
@@ -8,7 +7,7 @@ private let batchSize = 2000
 private let settingTables: [(table: String, columns: ColumnList)] = [
     ("retraining", "threshold"),
     ("storage_rule", StorageRules.columns),
-    ("transcription_aid", "tags, speaker_tags, glossary, suggests_settled_words"),
+    ("transcription_aid", TranscriptionAids.columns),
 ]
 
 /// What a copy of a project gets besides its settings, guidelines and labels.
@@ -180,19 +179,10 @@ extension TaskCopying {
             ORDER BY c.ordinal ON CONFLICT DO NOTHING RETURNING ordinal, id
             """, original, source, last, end, project.id
         ).decodeDictionary()
-        let uploader = try one("SELECT COALESCE(uploader, 0) FROM source WHERE id = $1", source).decode(Int64.self)
-        let barred = project.dispatch.servesOwnUploads ? 0 : uploader
-        let wanted = QuorumTally.decide(keys: [], policy: project.policy).wanted
-        let tasks = chunks.sorted { $0.key < $1.key }.map { ordinal, chunk -> [SQLValue] in
-            let position = project.dispatch.position(source: source.value, ordinal: ordinal)
-            return [
-                project.id.sql, chunk.sql, "open".sql, 0.sql, 0.sql, wanted.sql, project.policy.max.sql, position.sql,
-                barred.sql, items[ordinal, default: nil].sql,
-            ]
+        let tasks = chunks.sorted { $0.key < $1.key }.map { ordinal, chunk in
+            (chunk, project.dispatch.position(source: source.value, ordinal: ordinal), items[ordinal, default: nil])
         }
-        try insert(
-            tasks, into: "task",
-            ["project", "chunk", "state", "answers", "leases", "wanted", "max_answers", "position", "barred", "item"])
+        try insertTasks(tasks, of: source, in: project)
         if items.count < limit {
             try run("DELETE FROM source_copy WHERE source = $1", source)
         } else {

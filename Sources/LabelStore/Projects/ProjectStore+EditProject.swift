@@ -14,11 +14,8 @@ extension ProjectStore {
         from before: Project, to after: Project, detail: String, by manager: UserID, at: Timestamp
     ) async throws(StoreError) -> Project {
         try await write { (db) throws(StoreError) in
-            _ = try db.first("SELECT 1 FROM project WHERE id = $1 \(db.dialect.forUpdate)", before.id)
-            guard try db.project(before.id) == before else {
-                throw StoreError(
-                    .stale, "Someone else changed the settings in the meantime; reload and try again.")
-            }
+            try db.lockProject(before.id)
+            guard try db.project(before.id) == before else { throw .staleSettings }
             guard after != before else { return before }
             try db.checkEdit(from: before, to: after)
             try db.write(after, over: before)
@@ -105,4 +102,9 @@ extension ProjectStore.Transaction {
             }
         }
     }
+}
+
+extension StoreError {
+    static let staleSettings = StoreError(
+        .stale, "Someone else changed the settings in the meantime; reload and try again.")
 }

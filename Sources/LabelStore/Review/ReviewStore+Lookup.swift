@@ -56,7 +56,7 @@ extension ReviewStore {
         try await read { (db) throws(StoreError) in
             let query = try db.recordings(in: project, matching: filter)
             return try db.queryOnce("SELECT t.id, c.media_key \(query.clauses) ORDER BY t.id", query.arguments)
-                .decodeAll { (row) throws(StoreError) in try (task: row.next(), key: row.next()) }
+                .decodeAll(TaskID.self, String.self)
         }
     }
 

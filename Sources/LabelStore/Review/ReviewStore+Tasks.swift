@@ -56,7 +56,9 @@ extension ReviewStore.Transaction {
     ) throws(StoreError) -> [TaskDetail] {
         let page = "SELECT t.id FROM task t WHERE \(condition) ORDER BY t.id LIMIT $\(arguments.count + 1)"
         let arguments = arguments + [limit]
-        let annotations = try annotations(ofTasks: page, arguments)
+        let rows = try query(
+            "SELECT \(Annotation.columns) FROM annotation a WHERE a.task IN (\(page)) ORDER BY a.id", arguments)
+        let annotations = Dictionary(grouping: try rows.decodeAll(Annotation.self), by: \.task)
         var details: [TaskDetail] = []
         for var row in try query(
             """
@@ -83,19 +85,6 @@ extension ReviewStore.Transaction {
             details[index].swappedAnswers = swapped.intersection(details[index].annotations.map(\.id))
         }
         return details
-    }
-
-    private func annotations(
-        ofTasks page: String, _ arguments: [any SQLConvertible]
-    ) throws(StoreError) -> [TaskID: [Annotation]] {
-        var annotations: [TaskID: [Annotation]] = [:]
-        for row in try query(
-            "SELECT \(Annotation.columns) FROM annotation a WHERE a.task IN (\(page)) ORDER BY a.id", arguments)
-        {
-            let annotation = try row.decode(Annotation.self)
-            annotations[annotation.task, default: []].append(annotation)
-        }
-        return annotations
     }
 
     /// Returns the answers that were given to swapped sides.

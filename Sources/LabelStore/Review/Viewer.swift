@@ -121,10 +121,7 @@ extension ReviewStore.Transaction {
             WHERE a.project = $1 AND a.annotator = $2 AND a.state = 'live' AND \(Eligibility.hasSeenAnswers("$2"))
             """, project, reader)
         {
-            let locked = try lockAssignment(row.decode(), of: reader)
-            guard locked.state == .live else { continue }
-            try set(locked.assignment.id, to: .skipped)
-            try releaseLease(locked.task, at: at)
+            try release(row.decode(), of: reader, as: .skipped, at: at)
         }
     }
 }

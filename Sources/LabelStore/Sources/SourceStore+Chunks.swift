@@ -99,6 +99,30 @@ extension SourceStore.Transaction {
     }
 }
 
+extension ProjectReading {
+    /// Creates an open task for each of a text's chunks, in bulk.
+    ///
+    /// `wanted` is how many annotators may hold it at once, `position` its place in the serving order, and `barred` the
+    /// uploader if they may not label it, or else 0.
+    func insertTasks(
+        _ tasks: [(chunk: ChunkID, position: Int64, item: String?)], of source: SourceID, in project: Project
+    ) throws(StoreError) {
+        let barred: Int64 =
+            try project.dispatch.servesOwnUploads
+            ? 0 : one("SELECT COALESCE(uploader, 0) FROM source WHERE id = $1", source).decode()
+        let wanted = QuorumTally.decide(keys: [], policy: project.policy).wanted
+        let rows = tasks.map { chunk, position, item -> [SQLValue] in
+            [
+                project.id.sql, chunk.sql, "open".sql, 0.sql, 0.sql, wanted.sql, project.policy.max.sql, position.sql,
+                barred.sql, item.sql,
+            ]
+        }
+        try insert(
+            rows, into: "task",
+            ["project", "chunk", "state", "answers", "leases", "wanted", "max_answers", "position", "barred", "item"])
+    }
+}
+
 extension QuorumOutcome {
     /// The number of leases that may be active at once.
     var wanted: Int {

@@ -6,9 +6,7 @@ extension SourceStore {
 
     /// Returns where this database's files are stored. The default is the data folder.
     package func mediaLocation() async throws(StoreError) -> String {
-        try await read { (db) throws(StoreError) in
-            try db.first("SELECT name FROM media_location")?.decode(String.self) ?? Self.mediaFolder
-        }
+        try await read { (db) throws(StoreError) in try db.storedMediaLocation() ?? Self.mediaFolder }
     }
 
     /// Returns the stored location, or the one that would be stored if `name` were proposed now.
@@ -20,10 +18,7 @@ extension SourceStore {
     ///
     /// - Returns: The location in effect.
     package func initialiseMediaLocation(_ name: String) async throws(StoreError) -> String {
-        let stored = try await read { (db) throws(StoreError) in
-            try db.first("SELECT name FROM media_location")?.decode(String.self)
-        }
-        if let stored { return stored }
+        if let stored = try await read({ (db) throws(StoreError) in try db.storedMediaLocation() }) { return stored }
         return try await write { (db) throws(StoreError) in
             try db.run(
                 "INSERT INTO media_location (id, name) VALUES (1, $1) ON CONFLICT (id) DO NOTHING",
@@ -52,8 +47,12 @@ extension SourceStore {
 }
 
 extension SourceStore.Transaction {
+    fileprivate func storedMediaLocation() throws(StoreError) -> String? {
+        try first("SELECT name FROM media_location")?.decode()
+    }
+
     fileprivate func mediaLocation(orNew name: String) throws(StoreError) -> String {
-        if let stored = try first("SELECT name FROM media_location") { return try stored.decode(String.self) }
+        if let stored = try storedMediaLocation() { return stored }
         // Uploads without a stored location predate the setting, so they are in the data folder.
         let hasFiles = try first("SELECT 1 FROM source WHERE origin = 'upload' LIMIT 1") != nil
         return hasFiles ? SourceStore.mediaFolder : name

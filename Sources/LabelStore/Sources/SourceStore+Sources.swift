@@ -142,6 +142,18 @@ extension SourceStore.Transaction {
     }
 }
 
+extension ProjectReading {
+    /// - Parameter condition: A condition on `source s`, in which `$2` is `argument`.
+    func sources(in project: ProjectID, where condition: String, _ argument: any SQLConvertible) throws(StoreError)
+        -> [Source]
+    {
+        try all(
+            "SELECT \(Source.columns) FROM source s WHERE s.project = $1 AND \(condition) ORDER BY s.id", project,
+            argument
+        ).decodeAll()
+    }
+}
+
 extension Source: RowRecord {
     /// Columns of `source s`.
     static let columns: ColumnList = """

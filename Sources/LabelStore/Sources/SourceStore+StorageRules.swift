@@ -59,10 +59,8 @@ extension SourceStore {
 extension ProjectReading {
     func storageRules(of project: ProjectID, locking: Bool = false) throws(StoreError) -> StorageRules {
         let lock = locking ? dialect.forUpdate : ""
-        guard
-            let row = try first("SELECT \(StorageRules.columns) FROM storage_rule WHERE project = $1 \(lock)", project)
-        else { return .none }
-        return try row.decode()
+        let row = try first("SELECT \(StorageRules.columns) FROM storage_rule WHERE project = $1 \(lock)", project)
+        return try row?.decode(StorageRules.self) ?? StorageRules.none
     }
 }
 

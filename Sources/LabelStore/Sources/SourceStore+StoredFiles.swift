@@ -36,17 +36,12 @@ extension SourceStore {
         after: ChunkID?, limit: Int
     ) async throws(StoreError) -> [(chunk: ChunkID, key: String)] {
         try await read { (db) throws(StoreError) in
-            var recordings: [(chunk: ChunkID, key: String)] = []
-            for row in try db.all(
+            try db.all(
                 """
                 SELECT c.id, c.media_key FROM chunk c JOIN source s ON s.id = c.source
                 WHERE c.id > $1 AND c.media_key IS NOT NULL AND s.media_erased_at IS NULL ORDER BY c.id LIMIT $2
-                """,
-                after?.value ?? 0, limit)
-            {
-                recordings.append(try row.decode(ChunkID.self, String.self))
-            }
-            return recordings
+                """, after?.value ?? 0, limit
+            ).decodeAll(ChunkID.self, String.self)
         }
     }
 }

@@ -47,11 +47,7 @@ extension StatisticsStore {
         in project: ProjectID, after: ChunkID?, limit: Int
     ) async throws(StoreError) -> (predictions: [EvaluatedPrediction], next: ChunkID?) {
         try await read { (db) throws(StoreError) in
-            let cursor = after?.value ?? 0
-            let rows = try db.all(
-                "SELECT chunk FROM task WHERE project = $1 AND chunk > $2 ORDER BY chunk LIMIT $3", project, cursor,
-                limit)
-            guard let last = try rows.last?.decode(ChunkID.self) else { return ([], nil) }
+            guard let page = try db.taskPage(in: project, after: after, limit: limit) else { return ([], nil) }
             // CROSS JOIN fixes the join order in SQLite, so that it starts from this page's tasks.
             let predictions: [EvaluatedPrediction] = try db.all(
                 """
@@ -61,9 +57,9 @@ extension StatisticsStore {
                 WHERE t.project = $1 AND t.chunk > $2 AND t.chunk <= $3 AND p.task = t.id AND NOT EXISTS (
                     SELECT 1 FROM prediction q WHERE q.task = p.task AND q.model = p.model AND q.id > p.id)
                 ORDER BY t.chunk, p.id
-                """, project, cursor, last
+                """, project, after?.value ?? 0, page.last
             ).decodeAll()
-            return (predictions, rows.count == limit ? last : nil)
+            return (predictions, page.next)
         }
     }
 }

@@ -84,12 +84,8 @@ extension StatisticsStore {
         in project: ProjectID, after: ChunkID?, limit: Int
     ) async throws(StoreError) -> (tasks: [PredictedTask], next: ChunkID?) {
         try await read { (db) throws(StoreError) in
-            let cursor = after ?? ChunkID(0)
-            let rows = try db.all(
-                "SELECT chunk FROM task WHERE project = $1 AND chunk > $2 ORDER BY chunk LIMIT $3", project, cursor,
-                limit)
-            guard let last = try rows.last?.decode(ChunkID.self) else { return ([], nil) }
-            return (try db.predictedTasks(in: project, after: cursor, through: last), rows.count == limit ? last : nil)
+            guard let page = try db.taskPage(in: project, after: after, limit: limit) else { return ([], nil) }
+            return (try db.predictedTasks(in: project, after: after ?? ChunkID(0), through: page.last), page.next)
         }
     }
 
@@ -126,6 +122,17 @@ extension StatisticsStore {
 }
 
 extension StatisticsStore.Transaction {
+    /// Returns the last chunk of a page of tasks and the cursor for the next page, or nil if the page is empty.
+    func taskPage(in project: ProjectID, after: ChunkID?, limit: Int) throws(StoreError) -> (
+        last: ChunkID, next: ChunkID?
+    )? {
+        let rows = try all(
+            "SELECT chunk FROM task WHERE project = $1 AND chunk > $2 ORDER BY chunk LIMIT $3", project,
+            after?.value ?? 0, limit)
+        guard let last = try rows.last?.decode(ChunkID.self) else { return nil }
+        return (last, rows.count == limit ? last : nil)
+    }
+
     fileprivate func predictedTasks(
         in project: ProjectID, after cursor: ChunkID, through last: ChunkID
     ) throws(StoreError) -> [PredictedTask] {

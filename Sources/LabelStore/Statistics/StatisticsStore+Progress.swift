@@ -89,20 +89,18 @@ extension StatisticsStore.Transaction {
     ) throws(StoreError) -> [AnnotatorProgress] {
         let allowsInexactMatches = policy.match == .median || policy.match == .overlap
         let nearMatchCounts = try allowsInexactMatches ? nearMatches(in: project, by: policy) : [:]
-        var annotators: [AnnotatorProgress] = []
-        for row in try all(
+        return try all(
             """
             SELECT \(AnnotatorProgress.columns)
             FROM task t JOIN annotation a ON a.task = t.id JOIN account u ON u.id = a.annotator
             LEFT JOIN consensus c ON c.task = t.id AND t.gold = 0 AND a.pause IS NULL
             WHERE t.project = $1 GROUP BY u.id, u.name ORDER BY u.id
-            """, project)
-        {
+            """, project
+        ).map { (row) throws(StoreError) in
             var progress = try row.decode(AnnotatorProgress.self)
             progress.agreedWithConsensus += nearMatchCounts[progress.user] ?? 0
-            annotators.append(progress)
+            return progress
         }
-        return annotators
     }
 
     /// Counts each annotator's answers that match the task's label without being equal to it.

@@ -4,6 +4,7 @@ internal import QuorumCore
 struct FrozenContent {
     /// What is needed to finish the version once its rows are written.
     struct Summary: Sendable {
+        /// SHA-256 of the version's settings and its examples in order, with their spans, labels, splits and provenance.
         let digest: String
         let parent: VersionID?
         let examples: Int
@@ -13,8 +14,6 @@ struct FrozenContent {
         let lastRelabeling: Int64
     }
 
-    /// SHA-256 of the version's settings and its examples in order, with their spans, labels, splits and provenance.
-    let digest: String
     let summary: Summary
     private let tasks: SettledTasks
     private let splits: [String: Split]
@@ -45,9 +44,8 @@ struct FrozenContent {
         try tasks.read(from: db) { (page, _) throws(StoreError) in
             for task in page { task.add(to: &digest, split: splits[task.group] ?? .train) }
         }
-        self.digest = digest.hexadecimal
         summary = Summary(
-            digest: self.digest, parent: parent, examples: tasks.count,
+            digest: digest.hexadecimal, parent: parent, examples: tasks.count,
             lastErasure: try db.lastErasure(in: project.id), lastRelabeling: try db.lastRelabeling(in: project.id))
         self.tasks = tasks
         self.splits = splits
@@ -57,11 +55,8 @@ struct FrozenContent {
     /// Writes the content in batches, so that other writers can run in between.
     func write(to version: VersionID, from db: VersionStore.Transaction, over store: VersionStore) throws(StoreError) {
         try store.writeFromRead { [settings] (db) throws(StoreError) in try db.insert(settings, of: version) }
-        let names = splits.keys.sorted()
-        for start in stride(from: 0, to: names.count, by: SettledTasks.pageSize) {
-            let rows = names[start..<min(start + SettledTasks.pageSize, names.count)].map { name in
-                [version.sql, name.sql, (splits[name] ?? .train).rawValue.sql]
-            }
+        for names in splits.keys.sorted().batches(of: SettledTasks.pageSize) {
+            let rows = names.map { [version.sql, $0.sql, (splits[$0] ?? .train).rawValue.sql] }
             try store.writeFromRead { (db) throws(StoreError) in
                 try db.insert(rows, into: "version_group", ["version", "group_name", "split"])
             }

@@ -68,9 +68,8 @@ struct SettledTasks {
     func read(
         from db: VersionStore.Transaction, _ body: (_ page: [SettledTask], _ first: Int) throws(StoreError) -> Void
     ) throws(StoreError) {
-        for first in stride(from: 0, to: positions.count, by: Self.pageSize) {
-            try body(
-                try page(positions[first..<min(first + Self.pageSize, positions.count)].map(\.task), from: db), first)
+        for (index, batch) in positions.batches(of: Self.pageSize).enumerated() {
+            try body(page(batch.map(\.task), from: db), index * Self.pageSize)
         }
     }
 
@@ -102,15 +101,13 @@ struct SettledTasks {
             tasks[task]?.answers.append(.init(id: id, author: annotator.description, text: answer))
         }
         try readDecisions(of: ids, from: db, into: &tasks)
-        var page: [SettledTask] = []
-        for id in ids {
+        return try ids.map { (id) throws(StoreError) in
             guard let task = tasks[id] else {
                 throw StoreError(
                     .corrupt, "Task \(id) is settled and has no label; restore the database from a backup.")
             }
-            page.append(task)
+            return task
         }
-        return page
     }
 
     /// Adds the adjudications and accepted predictions behind the tasks' labels. A corrected label rests on its latest

@@ -81,7 +81,7 @@ extension VersionStore.Transaction {
             SELECT e.task, \(VersionDiff.State.columns) FROM version_example e
             WHERE e.version = $1 AND e.task >= $2 AND e.task < $3 ORDER BY e.task
             """, version, tasks.lowerBound, tasks.upperBound
-        ).map { (row) throws(StoreError) in try row.decode(TaskID.self, VersionDiff.State.self) }
+        ).decodeAll(TaskID.self, VersionDiff.State.self)
     }
 
     /// Adds each pair's chunk and source. Tasks that were erased in the meantime are left out.

@@ -59,7 +59,7 @@ extension VersionStore {
         do throws(StoreError) {
             copied = try await read { (db) throws(StoreError) in
                 let content = try FrozenContent(of: request, in: db)
-                if let existing = try db.version(of: request.project, digest: content.digest) {
+                if let existing = try db.version(of: request.project, digest: content.summary.digest) {
                     return .existing(existing)
                 }
                 try content.write(to: id, from: db, over: self)
@@ -118,7 +118,7 @@ extension VersionStore.Transaction {
         _ id: VersionID, _ summary: FrozenContent.Summary, _ request: FreezeRequest
     ) throws(StoreError) -> DatasetVersion? {
         // The locks keep version names unique and wait for any erasure in progress.
-        _ = try first("SELECT id FROM project WHERE id = $1 \(dialect.forUpdate)", request.project)
+        try lockProject(request.project)
         _ = try storageRules(of: request.project, locking: true)
         guard try lastErasure(in: request.project) == summary.lastErasure else { return nil }
         // Relabeling keeps the former answers only for the rows of a version that exist by then.

@@ -7,10 +7,9 @@ extension VersionStore {
     ) async throws(StoreError) -> [Adjudication] {
         guard !tasks.isEmpty else { return [] }
         return try await read { (db) throws(StoreError) in
-            let placeholders = tasks.indices.map { "$\($0 + 2)" }.joined(separator: ", ")
             let decisions = try Adjudication.all(
                 where: """
-                    d.task IN (\(placeholders))
+                    d.task IN (\(placeholders(tasks.count, from: 2)))
                     AND EXISTS (SELECT 1 FROM version_adjudication v WHERE v.version = $1 AND v.adjudication = d.id)
                     ORDER BY d.task, d.id
                     """, [version] + tasks, in: db)
@@ -23,14 +22,12 @@ extension VersionStore {
     package func predictions(of version: VersionID, tasks: [TaskID]) async throws(StoreError) -> [Prediction] {
         guard !tasks.isEmpty else { return [] }
         return try await read { (db) throws(StoreError) in
-            let placeholders = tasks.indices.map { "$\($0 + 2)" }.joined(separator: ", ")
-            let arguments: [any SQLConvertible] = [version] + tasks
             let predictions: [Prediction] = try db.query(
                 """
-                SELECT \(Prediction.columns) FROM prediction p WHERE p.task IN (\(placeholders))
+                SELECT \(Prediction.columns) FROM prediction p WHERE p.task IN (\(placeholders(tasks.count, from: 2)))
                 AND EXISTS (SELECT 1 FROM version_prediction v WHERE v.version = $1 AND v.prediction = p.id)
                 ORDER BY p.task
-                """, arguments
+                """, [version] + tasks
             ).decodeAll()
             let frozen = try db.frozenAnswers(of: .predictions, rows: predictions.map(\.id.value), in: version)
             return predictions.map { prediction in

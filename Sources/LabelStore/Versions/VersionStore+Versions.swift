@@ -50,7 +50,7 @@ extension VersionStore {
                 WHERE d.version = $1 AND d.ordinal >= $2 AND d.ordinal < $3 AND \(VersionExample.hasContent)
                 ORDER BY d.ordinal
                 """, version, ordinals.lowerBound, ordinals.upperBound)
-            let examples = try rows.map { (row) throws(StoreError) in try row.decode(ExampleRow.self, Split?.self) }
+            let examples = try rows.decodeAll(ExampleRow.self, Split?.self)
             let sources = try db.sources(Set(examples.map { example, _ in example.chunk.source }))
             return try examples.map { (example, joinedSplit) throws(StoreError) in
                 guard let source = sources[example.chunk.source], let split = joinedSplit ?? splits?[example.ordinal]
@@ -81,12 +81,9 @@ extension VersionStore {
     package func votes(of version: VersionID, tasks: [TaskID]) async throws(StoreError) -> [VersionVote] {
         guard !tasks.isEmpty else { return [] }
         return try await read { (db) throws(StoreError) in
-            let placeholders = tasks.indices.map { "$\($0 + 2)" }.joined(separator: ", ")
-            let arguments: [any SQLConvertible] = [version] + tasks
             var votes = try db.votes(
-                """
-                annotation a \(VersionVote.lookup) AND a.task IN (\(placeholders))
-                """, arguments)
+                "annotation a \(VersionVote.lookup) AND a.task IN (\(placeholders(tasks.count, from: 2)))",
+                [version] + tasks)
             // The rows are nearly sorted. Swift's sort benefits from that, and the database's does not.
             votes.sort { ($0.task, $0.annotation) < ($1.task, $1.annotation) }
             return votes
@@ -105,31 +102,20 @@ extension VersionStore.Transaction {
 
     /// Fetches each source once instead of with each of its many chunks.
     func sources(_ ids: Set<SourceID>) throws(StoreError) -> [SourceID: Source] {
-        var sources: [SourceID: Source] = [:]
-        for row in try query(
-            ids.sorted(), after: [], { "SELECT \(Source.columns) FROM source s WHERE s.id IN \($0)" })
-        {
-            let source = try row.decode(Source.self)
-            sources[source.id] = source
-        }
-        return sources
+        try query(ids.sorted()) { "SELECT s.id, \(Source.columns) FROM source s WHERE s.id IN \($0)" }
+            .decodeDictionary()
     }
 
     fileprivate func supporters(
         of version: VersionID, _ ordinals: Range<Int>
     ) throws(StoreError) -> [TaskID: [Annotation]] {
-        var annotations: [TaskID: [Annotation]] = [:]
-        for row in try all(
+        let rows = try all(
             """
             SELECT \(Annotation.frozenColumns) FROM version_example e JOIN annotation a ON a.task = e.task
             \(VersionVote.lookup) AND e.version = $1 AND e.ordinal >= $2 AND e.ordinal < $3
             ORDER BY a.id
             """, version, ordinals.lowerBound, ordinals.upperBound)
-        {
-            let annotation = try row.decode(Annotation.self)
-            annotations[annotation.task, default: []].append(annotation)
-        }
-        return annotations
+        return Dictionary(grouping: try rows.decodeAll(Annotation.self), by: \.task)
     }
 
     /// - Parameter source: The query after `FROM`, with `annotation a` and `version_vote o`.

@@ -45,19 +45,28 @@ extension Connection {
     ///   - arguments: The query's other arguments, from `$1`.
     ///   - sql: Builds the query from the placeholder list that follows `IN`.
     func query(
-        _ values: [any SQLConvertible], after arguments: [any SQLConvertible], _ sql: (_ list: String) -> String
+        _ values: [any SQLConvertible], after arguments: [any SQLConvertible] = [], _ sql: (_ list: String) -> String
     ) throws(StoreError) -> [Row] {
         let batchSize = 64
-        let first = arguments.count + 1
-        let list = (first..<first + batchSize).map { "$\($0)" }.joined(separator: ", ")
-        let statement = sql("(\(list))")
+        let statement = sql("(\(placeholders(batchSize, from: arguments.count + 1)))")
         var rows: [Row] = []
-        for start in stride(from: 0, to: values.count, by: batchSize) {
-            var batch = Array(values[start..<min(start + batchSize, values.count)])
+        for var batch in values.batches(of: batchSize) {
             // Pad the last batch so that all batches share one prepared statement.
             while batch.count < batchSize { batch.append(batch[0]) }
             rows += try query(statement, arguments + batch)
         }
         return rows
+    }
+}
+
+/// Returns a list such as `$2, $3, $4`.
+func placeholders(_ count: Int, from first: Int = 1) -> String {
+    (first..<first + count).map { "$\($0)" }.joined(separator: ", ")
+}
+
+extension Array {
+    /// The elements in consecutive batches, of which only the last may be smaller.
+    func batches(of size: Int) -> some Sequence<[Element]> {
+        stride(from: 0, to: count, by: size).lazy.map { Array(self[$0..<Swift.min($0 + size, count)]) }
     }
 }

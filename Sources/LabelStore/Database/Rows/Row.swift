@@ -102,6 +102,20 @@ extension [Row] {
         try map { (row) throws(StoreError) in try row.decode(with: read) }
     }
 
+    func decodeAll<A: RowDecodable, B: RowDecodable>(_ a: A.Type, _ b: B.Type) throws(StoreError) -> [(A, B)] {
+        try map { (row) throws(StoreError) in try row.decode(a, b) }
+    }
+
+    /// Decodes rows of a key followed by a value, and collects each key's values in the order of the rows.
+    func decodeGroups<Key: RowDecodable & Hashable, Value: RowDecodable>() throws(StoreError) -> [Key: [Value]] {
+        var groups: [Key: [Value]] = [:]
+        for row in self {
+            let (key, value) = try row.decode(Key.self, Value.self)
+            groups[key, default: []].append(value)
+        }
+        return groups
+    }
+
     /// Decodes rows of a key followed by a value. If a key repeats, the last row wins.
     func decodeDictionary<Key: RowDecodable & Hashable, Value: RowDecodable>() throws(StoreError) -> [Key: Value] {
         var dictionary = [Key: Value](minimumCapacity: count)

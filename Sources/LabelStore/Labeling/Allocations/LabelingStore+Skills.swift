@@ -12,11 +12,10 @@ extension LabelingStore {
     /// Returns the members who may answer tasks, sorted by name.
     package func skilledMembers(of project: ProjectID) async throws(StoreError) -> [SkilledMember] {
         try await read { (db) throws(StoreError) in
-            var skills: [UserID: [String]] = [:]
-            for row in try db.all("SELECT account, skill FROM member_skill WHERE project = $1", project) {
-                let (member, skill) = try row.decode(UserID.self, String.self)
-                skills[member, default: []].append(skill)
-            }
+            let skills: [UserID: [String]] = try db.all(
+                "SELECT account, skill FROM member_skill WHERE project = $1", project
+            )
+            .decodeGroups()
             return try db.all(
                 """
                 SELECT a.id, a.name FROM membership m JOIN account a ON a.id = m.account

@@ -109,7 +109,7 @@ extension LabelingStore.Transaction {
         history.answers = try all(
             "SELECT answer, answer_key FROM annotation WHERE task = $1 AND id <> $2 AND pause IS NULL ORDER BY id",
             task.id, annotation.id
-        ).decodeAll { (row) throws(StoreError) in try (answer: row.next(), key: row.next()) }
+        ).decodeAll(String.self, String.self)
         let policy = try project.policy(allowing: max(task.maxAnswers, project.policy.max))
         return TaskVerdict(history, policy: policy, experts: project.adjudication.experts).state == .open
     }

@@ -131,8 +131,7 @@ extension ProjectStore.Transaction {
             try enqueueWebhookEvent(.settled, of: outcome.task, in: project.id, at: at)
         }
         for task in tasks where task.isGold { try gradeAnswers(to: task.id, in: project) }
-        let undecided = tasks.filter { !$0.isGold && ($0.state == .open || $0.state == .contested) }
-        try decide(undecided, in: project, by: manager, detail: "labels merged", at: at)
+        try decide(tasks.filter(\.isUndecided), in: project, by: manager, detail: "labels merged", at: at)
     }
 
     fileprivate func relabelGroupActions(in project: Project, _ successors: [String: String]) throws(StoreError) {

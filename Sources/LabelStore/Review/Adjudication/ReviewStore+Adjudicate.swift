@@ -72,7 +72,7 @@ extension ReviewStore.Transaction {
         _ label: String, _ request: AdjudicationInput, of expert: UserID, to task: TaskID, in project: Project,
         with group: GroupActionID? = nil, isCorrection: Bool = false, at: Timestamp
     ) throws(StoreError) -> AdjudicationID {
-        let key = AnswerKey.key(for: label, kind: project.kind, normalisation: project.policy.normalisation)
+        let key = project.key(of: label)
         guard !key.isEmpty else { throw StoreError(.invalid, "The label has no visible characters; enter it again.") }
         return try insert(
             .decide, request, on: task, by: expert, label: label, key: key, with: group, isCorrection: isCorrection,

@@ -82,8 +82,7 @@ extension ReviewStore.Transaction {
         // `decide` would also set aside the answers of annotators paused since, which an undo could not reverse.
         var history = TaskHistory()
         history.answers = try countedAnswers(to: task.id)
-        let key = AnswerKey.key(for: label, kind: project.kind, normalisation: project.policy.normalisation)
-        history.decisions = [.label(label, key: key)]
+        history.decisions = [.label(label, key: project.key(of: label))]
         try insertLabel(TaskVerdict(history, policy: project.policy, experts: 1).label, of: task.id, at: at)
         audit("task.corrected", "task \(task.id)", detail: "adjudication \(id)", by: expert, at: at)
         try enqueueWebhookEvent(.settled, of: task.id, in: project.id, at: at)
@@ -108,11 +107,7 @@ extension ReviewStore.Transaction {
     func restore(_ label: StoredLabel, in project: ProjectID, at: Timestamp) throws(StoreError) {
         try run("DELETE FROM consensus WHERE task = $1", label.task)
         guard try isStillValid(label) else { return }
-        try run(
-            """
-            INSERT INTO consensus (task, label, answer_key, support, votes, method, decided_at)
-            VALUES ($1, $2, $3, $4, $5, $6, $7)
-            """, label.task, label.text, label.key, label.support, label.votes, label.method, label.decidedAt)
+        try insert(label)
         try enqueueWebhookEvent(.settled, of: label.task, in: project, at: at)
     }
 

@@ -39,7 +39,7 @@ extension ReviewStore {
     ) async throws(StoreError) -> [TaskGroupID] {
         try await write { (db) throws(StoreError) in
             // Lock the project, or two concurrent proposals could claim the same tasks.
-            _ = try db.first("SELECT id FROM project WHERE id = $1 \(db.dialect.forUpdate)", project)
+            try db.lockProject(project)
             let groupable = try db.groupableTasks(among: groups.flatMap { $0 }, in: project)
             var created: [TaskGroupID] = []
             for group in groups {
@@ -84,30 +84,22 @@ extension ReviewStore.Transaction {
     }
 
     fileprivate func texts(groupableIn project: ProjectID, limit: Int) throws(StoreError) -> [GroupCandidate] {
-        var candidates: [GroupCandidate] = []
-        for row in try all(
+        try all(
             """
             SELECT t.id, c.text, \(TextPair.columns) FROM task t JOIN chunk c ON c.id = t.chunk
             WHERE t.project = $1 AND \(isGroupable) AND c.text IS NOT NULL ORDER BY t.id LIMIT $2
-            """, project, limit)
-        {
+            """, project, limit
+        ).map { (row) throws(StoreError) in
             let (task, text, pair) = try row.decode(TaskID.self, String.self, TextPair?.self)
             let parts = [text, pair?.a, pair?.b].compactMap { $0 }
-            candidates.append(GroupCandidate(task: task, text: parts.joined(separator: "\n")))
+            return GroupCandidate(task: task, text: parts.joined(separator: "\n"))
         }
-        return candidates
     }
 
     fileprivate func mostFrequentAnswers(groupableIn project: ProjectID, limit: Int) throws(StoreError)
         -> [GroupCandidate]
     {
-        var candidates: [GroupCandidate] = []
-        var answers: [(answer: String, key: String)] = []
-        var current: TaskID?
-        func flush() {
-            guard let current, let leading = Self.mostFrequent(answers) else { return }
-            candidates.append(GroupCandidate(task: current, text: leading))
-        }
+        var answers: [TaskID: [(answer: String, key: String)]] = [:]
         // `a.pause IS NULL` leaves out the answers that were set aside when their annotator was paused.
         for row in try all(
             """
@@ -118,15 +110,11 @@ extension ReviewStore.Transaction {
             """, project, limit)
         {
             let (task, answer, key) = try row.decode(TaskID.self, String.self, String.self)
-            if task != current {
-                flush()
-                current = task
-                answers.removeAll(keepingCapacity: true)
-            }
-            answers.append((answer, key))
+            answers[task, default: []].append((answer, key))
         }
-        flush()
-        return candidates
+        return answers.sorted { $0.key < $1.key }.compactMap { task, answers in
+            Self.mostFrequent(answers).map { GroupCandidate(task: task, text: $0) }
+        }
     }
 
     /// Returns the most frequent answer, or the earliest on a tie.

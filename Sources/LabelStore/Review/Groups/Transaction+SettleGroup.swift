@@ -49,19 +49,12 @@ extension ReviewStore.Transaction {
 
     /// Returns the tasks on which the expert has an active decision.
     private func decided(by expert: UserID, among tasks: [TaskID]) throws(StoreError) -> Set<TaskID> {
-        try Set(
-            query(
-                tasks.sorted(), after: [expert],
-                {
-                    """
-                    SELECT o.task FROM adjudication o
-                    WHERE o.expert = $1 AND o.undone_at IS NULL AND o.action <> 'more_votes' AND o.task IN \($0)
-                    """
-                }
-            ).decodeAll(TaskID.self))
+        let rows = try query(tasks.sorted(), after: [expert]) {
+            """
+            SELECT o.task FROM adjudication o
+            WHERE o.expert = $1 AND o.undone_at IS NULL AND o.action <> 'more_votes' AND o.task IN \($0)
+            """
+        }
+        return try Set(rows.decodeAll(TaskID.self))
     }
-}
-
-extension LockedTask {
-    fileprivate var isUndecided: Bool { !isGold && (state == .open || state == .contested) }
 }

@@ -20,10 +20,8 @@ extension SourceStore {
         try await read { (db) throws(StoreError) in
             try db.all(
                 "SELECT id, filename, sha256, kind FROM source WHERE project = $1 AND origin = 'upload'", project
-            ).map { (row) throws(StoreError) in
-                let (source, name, sha256, kind) = try row.decode(
-                    SourceID.self, String.self, String.self, MediaKind?.self)
-                return UploadedFile(source: source, name: name, sha256: sha256, kind: kind)
+            ).decodeAll { (row) throws(StoreError) in
+                try UploadedFile(source: row.next(), name: row.next(), sha256: row.next(), kind: row.next())
             }
         }
     }
@@ -42,10 +40,7 @@ extension SourceStore {
                 WHERE c.source = $1 AND c.replaced_at IS NULL AND c.erasure IS NULL
                 ORDER BY \(Chunk.position)
                 """, file.source
-            ).map { (row) throws(StoreError) in
-                let (task, chunk) = try row.decode(TaskID.self, Chunk.self)
-                return UploadedTask(task: task, content: chunk.content)
-            }
+            ).decodeAll(TaskID.self, Chunk.self).map { UploadedTask(task: $0, content: $1.content) }
         }
     }
 }

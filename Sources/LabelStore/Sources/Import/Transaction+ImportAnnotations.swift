@@ -39,14 +39,10 @@ extension SourceStore.Transaction {
     private func newAnswers(
         of items: [ValidatedItem], _ accounts: [String: UserID], _ counts: inout ImportCounts
     ) throws(StoreError) -> [TaskID: [NewAnswer]] {
-        var answered: [TaskID: Set<UserID>] = [:]
-        for row in try query(
-            Set(items.compactMap(\.task)).sorted(), after: [],
-            { "SELECT a.task, a.annotator FROM annotation a WHERE a.task IN \($0)" })
-        {
-            let (task, annotator) = try row.decode(TaskID.self, UserID.self)
-            answered[task, default: []].insert(annotator)
-        }
+        let annotators: [TaskID: [UserID]] = try query(Set(items.compactMap(\.task)).sorted()) {
+            "SELECT a.task, a.annotator FROM annotation a WHERE a.task IN \($0)"
+        }.decodeGroups()
+        var answered = annotators.mapValues { Set($0) }
         var new: [TaskID: [NewAnswer]] = [:]
         for item in items {
             guard let task = item.task else { throw StoreError(.corrupt, "A row that was just added is missing.") }

@@ -1,4 +1,3 @@
-internal import Consensus
 internal import QuorumCore
 
 extension SourceStore.Transaction {
@@ -63,18 +62,11 @@ extension SourceStore.Transaction {
     }
 
     /// Creates an open task for each item's chunk.
-    ///
-    /// `wanted` is how many annotators may hold it at once, `position` its place in the serving order, and `barred` the
-    /// uploader if they may not label it, or else 0.
     private func insertTasks(
         of items: [ValidatedItem], from source: SourceID, in project: Project
     ) throws(StoreError) {
         let chunks = try chunks(of: source, rows: items.map(\.row))
-        let excludedAccount = try project.dispatch.servesOwnUploads ? 0 : uploader(of: source)
-        let maxLeases = QuorumTally.decide(keys: [], policy: project.policy).wanted
-        var rows: [[SQLValue]] = []
-        rows.reserveCapacity(items.count)
-        for item in items {
+        let tasks = try items.map { (item) throws(StoreError) -> (ChunkID, Int64, String?) in
             guard let chunk = chunks[item.row], case .item(let name) = item.reference else {
                 throw StoreError(.corrupt, "A row that was just added is missing.")
             }
@@ -82,15 +74,9 @@ extension SourceStore.Transaction {
             let position =
                 uncertainty.flatMap { project.dispatch.position($0) }
                 ?? project.dispatch.position(source: source.value, ordinal: item.row)
-            rows.append([
-                project.id.sql, chunk.sql, "open".sql, 0.sql, 0.sql, maxLeases.sql, project.policy.max.sql,
-                position.sql,
-                excludedAccount.sql, name.sql,
-            ])
+            return (chunk, position, name)
         }
-        try insert(
-            rows, into: "task",
-            ["project", "chunk", "state", "answers", "leases", "wanted", "max_answers", "position", "barred", "item"])
+        try insertTasks(tasks, of: source, in: project)
     }
 
     private func chunks(of source: SourceID, rows: [Int]) throws(StoreError) -> [Int: ChunkID] {
@@ -98,10 +84,6 @@ extension SourceStore.Transaction {
             "SELECT ordinal, id FROM chunk WHERE source = $1 AND ordinal >= $2 AND ordinal <= $3", source,
             rows.min() ?? 0, rows.max() ?? 0
         ).decodeDictionary()
-    }
-
-    private func uploader(of source: SourceID) throws(StoreError) -> Int64 {
-        try one("SELECT COALESCE(uploader, 0) FROM source WHERE id = $1", source).decode(Int64.self)
     }
 
     /// Looks up the IDs of the new tasks, if any row has predictions, answers or gold that need them.

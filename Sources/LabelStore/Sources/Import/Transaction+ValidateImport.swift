@@ -1,4 +1,3 @@
-internal import Consensus
 internal import QuorumCore
 
 /// The parts of an existing task that an imported row must match.
@@ -129,32 +128,21 @@ extension ValidatedItem {
         content = item.content
         self.task = task
         self.isNew = isNew
-        var predictions: [(prediction: NewPrediction, key: String)] = []
-        for prediction in item.predictions {
-            let label = try Self.canonical(
-                prediction.label, of: text, in: project, labels, field: "prediction", row: item.row)
-            predictions.append(
-                (
-                    NewPrediction(
-                        model: prediction.model, label: label.answer, score: prediction.score,
-                        uncertainty: prediction.uncertainty, words: prediction.words), label.key
-                ))
+        func canonical(_ answer: String, field: String) throws(StoreError) -> (answer: String, key: String) {
+            try Self.canonical(answer, of: text, in: project, labels, field: field, row: item.row)
         }
-        self.predictions = predictions
-        var annotations: [Answer] = []
-        for annotation in item.annotations {
-            let label = try Self.canonical(
-                annotation.answer, of: text, in: project, labels, field: "label", row: item.row)
-            annotations.append(
-                Answer(annotator: annotation.annotator, answer: label.answer, key: label.key, at: annotation.at))
+        predictions = try item.predictions.map { (prediction) throws(StoreError) in
+            let (label, key) = try canonical(prediction.label, field: "prediction")
+            let stored = NewPrediction(
+                model: prediction.model, label: label, score: prediction.score, uncertainty: prediction.uncertainty,
+                words: prediction.words)
+            return (stored, key)
         }
-        self.annotations = annotations
-        gold =
-            if let answer = item.gold {
-                try Self.canonical(answer, of: text, in: project, labels, field: "label", row: item.row)
-            } else {
-                nil
-            }
+        annotations = try item.annotations.map { (annotation) throws(StoreError) in
+            let (answer, key) = try canonical(annotation.answer, field: "label")
+            return Answer(annotator: annotation.annotator, answer: answer, key: key, at: annotation.at)
+        }
+        gold = try item.gold.map { (answer) throws(StoreError) in try canonical(answer, field: "label") }
     }
 
     private static func canonical(
@@ -166,7 +154,7 @@ extension ValidatedItem {
         } catch {
             throw StoreError(.invalid, error.message, field: field, row: row)
         }
-        let key = AnswerKey.key(for: canonical, kind: project.kind, normalisation: project.policy.normalisation)
+        let key = project.key(of: canonical)
         guard !key.isEmpty else {
             throw StoreError(
                 .invalid, "The answer has no visible characters; fill it in or remove the row.", field: field,

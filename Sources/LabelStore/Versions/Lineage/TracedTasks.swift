@@ -90,12 +90,4 @@ extension VersionStore.Transaction {
         return try sources(in: project, where: "s.sha256 LIKE $2", digestPrefix + "%")
     }
 
-    private func sources(
-        in project: ProjectID, where condition: String, _ argument: any SQLConvertible
-    ) throws(StoreError) -> [Source] {
-        try all(
-            "SELECT \(Source.columns) FROM source s WHERE s.project = $1 AND \(condition) ORDER BY s.id", project,
-            argument
-        ).decodeAll()
-    }
 }

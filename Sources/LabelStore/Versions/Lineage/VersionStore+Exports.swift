@@ -6,7 +6,7 @@ extension VersionStore {
         let (version, ordinals) = (export.version, export.examples.sql)
         try await write { (db) throws(StoreError) in
             // The locks wait for any erasure in progress.
-            _ = try db.first("SELECT id FROM project WHERE id = $1 \(db.dialect.forUpdate)", version.project)
+            try db.lockProject(version.project)
             _ = try db.storageRules(of: version.project, locking: true)
             // Only a version's erased count can change, so any difference means an erasure during the export.
             let wasErased = try db.version(of: version.project, digest: version.digest) != version
