@@ -12,12 +12,11 @@ extension AccountStore {
     ) async throws(StoreError) -> APIToken {
         try await write { (db) throws(StoreError) in
             let scopeNames = APIToken.text(scopes)
-            let id: APITokenID = try db.one(
+            let id: APITokenID = try db.fetchOne(
                 """
                 INSERT INTO api_token (token_hash, account, name, scopes, project, created_at, expires_at)
                 VALUES ($1, $2, $3, $4, $5, $6, $7) RETURNING id
-                """, tokenHash, user, name, scopeNames, project, at, expiresAt
-            ).decode()
+                """, tokenHash, user, name, scopeNames, project, at, expiresAt)
             let restriction = project.map { ", project \($0)" } ?? ""
             let owner = actor == nil ? ", for user \(user)" : ""
             db.audit("token.made", "token \(id)", detail: scopeNames + restriction + owner, by: actor, at: at)
@@ -38,15 +37,12 @@ extension AccountStore {
         _ id: APITokenID, of user: UserID?, by actor: UserID?, at: Timestamp
     ) async throws(StoreError) {
         try await revoke { (db) throws(StoreError) in
-            guard
-                let row = try db.first(
-                    """
-                    DELETE FROM api_token WHERE id = $1 AND account = COALESCE($2, account)
-                    RETURNING created_at, expires_at
-                    """, id, user)
-            else {
-                throw StoreError(.notFound, user == nil ? "There is no token \(id)." : "You have no token \(id).")
-            }
+            let row = try db.one(
+                """
+                DELETE FROM api_token WHERE id = $1 AND account = COALESCE($2, account)
+                RETURNING created_at, expires_at
+                """, id, user,
+                or: StoreError(.notFound, user == nil ? "There is no token \(id)." : "You have no token \(id)."))
             let (createdAt, expiresAt) = try row.decode(Timestamp.self, Timestamp.self)
             try db.recordRevocations([Revocation(.token, id, createdAt: createdAt)], until: expiresAt, at: at)
             db.audit("token.revoked", "token \(id)", by: actor, at: at)
@@ -56,7 +52,7 @@ extension AccountStore {
 
 extension AccountStore.Transaction {
     func tokens(of user: UserID) throws(StoreError) -> [APIToken] {
-        try all("SELECT \(APIToken.columns) FROM api_token WHERE account = $1 ORDER BY id DESC", user).decodeAll()
+        try fetchAll("SELECT \(APIToken.columns) FROM api_token WHERE account = $1 ORDER BY id DESC", user)
     }
 }
 

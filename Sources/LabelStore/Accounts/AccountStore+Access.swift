@@ -44,25 +44,23 @@ extension AccountStore {
                 return Authorization(user: user, scopes: scopes, tokenProject: tokenProject, membership: nil)
             }
             let (lookup, id) = object.projectLookup
-            let row = try db.first(
+            let row = try db.one(
                 """
                 SELECT o.project, m.role FROM (\(lookup)) o
                 LEFT JOIN membership m ON m.account = $2 AND m.project = o.project
-                """, id, user.id)
-            guard let row else { throw object.notFoundError }
+                """, id, user.id, or: object.notFoundError)
             let (project, memberRole) = try row.decode(ProjectID.self, ProjectRole?.self)
             let isTokenAllowed = tokenProject == nil || tokenProject == project
             let effectiveRole: ProjectRole? = user.role == .admin ? .owner : memberRole
             guard isTokenAllowed, let role = effectiveRole else {
                 throw object.notFoundError
             }
-            guard
-                let state = try db.first(
-                    "SELECT archived_at FROM project WHERE id = $1 AND deleted_at IS NULL", project)
-            else { throw object.notFoundError }
+            let archivedAt: Timestamp? = try db.fetchOne(
+                "SELECT archived_at FROM project WHERE id = $1 AND deleted_at IS NULL", project,
+                or: object.notFoundError)
             return Authorization(
                 user: user, scopes: scopes, tokenProject: tokenProject, membership: (project, role),
-                archivedAt: try state.decode())
+                archivedAt: archivedAt)
         }
     }
 }
@@ -95,23 +93,21 @@ extension AccountStore.Transaction {
     ) throws(StoreError) -> (User, scopes: Set<TokenScope>?, onlyProject: ProjectID?)? {
         switch credential {
         case .session(let hash):
-            guard
-                let row = try first(
-                    """
-                    SELECT \(User.columns) FROM session s JOIN account a ON a.id = s.account
-                    WHERE s.token_hash = $1 AND s.expires_at > $2
-                    """, hash, at)
-            else { return nil }
-            return (try row.decode(User.self), nil, nil)
+            let user: User? = try fetchFirst(
+                """
+                SELECT \(User.columns) FROM session s JOIN account a ON a.id = s.account
+                WHERE s.token_hash = $1 AND s.expires_at > $2
+                """, hash, at)
+            return user.map { ($0, nil, nil) }
         case .token(let hash):
-            guard
-                let row = try first(
-                    """
-                    SELECT \(User.columns), s.scopes, s.project FROM api_token s JOIN account a ON a.id = s.account
-                    WHERE s.token_hash = $1 AND s.expires_at > $2
-                    """, hash, at)
-            else { return nil }
-            let (user, scopes, project) = try row.decode(User.self, String.self, ProjectID?.self)
+            let row = try first(
+                """
+                SELECT \(User.columns), s.scopes, s.project FROM api_token s JOIN account a ON a.id = s.account
+                WHERE s.token_hash = $1 AND s.expires_at > $2
+                """, hash, at)
+            guard let (user, scopes, project) = try row?.decode(User.self, String.self, ProjectID?.self) else {
+                return nil
+            }
             return (user, APIToken.scopes(scopes), project)
         }
     }

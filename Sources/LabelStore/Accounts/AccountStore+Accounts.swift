@@ -2,7 +2,7 @@ package import QuorumCore
 
 extension AccountStore {
     package func hasUsers() async throws(StoreError) -> Bool {
-        try await read { (db) throws(StoreError) in try db.first("SELECT 1 FROM account LIMIT 1") != nil }
+        try await readExists("SELECT 1 FROM account LIMIT 1")
     }
 
     /// - Throws: `.conflict` if any user exists.
@@ -12,7 +12,7 @@ extension AccountStore {
         try await write { (db) throws(StoreError) in
             // Lock the audit head, or two concurrent setups would both find no users.
             _ = try db.one("SELECT sequence FROM audit_head WHERE one = 1 \(db.dialect.forUpdate)")
-            guard try db.first("SELECT 1 FROM account LIMIT 1") == nil else {
+            guard try !db.exists("SELECT 1 FROM account LIMIT 1") else {
                 throw StoreError(.conflict, "An admin already exists; log in, or ask them for an account.")
             }
             return try db.insertUser(name: name, passwordHash: passwordHash, role: .admin, by: nil, at: at)
@@ -48,9 +48,7 @@ extension AccountStore {
     }
 
     package func users() async throws(StoreError) -> [User] {
-        try await read { (db) throws(StoreError) in
-            try db.all("SELECT \(User.columns) FROM account a ORDER BY a.id").decodeAll()
-        }
+        try await readAll("SELECT \(User.columns) FROM account a ORDER BY a.id")
     }
 
     /// Returns the user with this name and their password hash, or nil if there is no such user.
@@ -87,15 +85,14 @@ extension AccountStore.Transaction {
         name: String, passwordHash: String, role: ServiceRole, by actor: UserID?, at: Timestamp
     ) throws(StoreError) -> User {
         let key = name.lowercased()
-        guard try first("SELECT 1 FROM account WHERE name_key = $1", key) == nil else {
+        guard try !exists("SELECT 1 FROM account WHERE name_key = $1", key) else {
             throw StoreError(.conflict, "The user name \"\(name)\" is already taken; choose another name.")
         }
-        let id: UserID = try one(
+        let id: UserID = try fetchOne(
             """
             INSERT INTO account (name, name_key, password_hash, role, created_at) VALUES ($1, $2, $3, $4, $5)
             RETURNING id
-            """, name, key, passwordHash, role.rawValue, at
-        ).decode()
+            """, name, key, passwordHash, role.rawValue, at)
         audit("user.created", "user \(id)", detail: role.rawValue, by: actor ?? id, at: at)
         return User(id: id, name: name, role: role, createdAt: at)
     }

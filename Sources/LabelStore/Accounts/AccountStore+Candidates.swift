@@ -7,16 +7,13 @@ extension AccountStore {
     package func candidates(
         for project: ProjectID, matching text: String, knownTo actor: User, limit: Int
     ) async throws(StoreError) -> [User] {
-        try await read { (db) throws(StoreError) in
-            try db.all(
-                """
-                SELECT \(User.columns) FROM account a
-                WHERE \(User.isKnown) AND \(User.canLogIn) AND a.name_key LIKE $3 ESCAPE '\\'
-                    AND NOT EXISTS (SELECT 1 FROM membership m WHERE m.account = a.id AND m.project = $2)
-                ORDER BY a.name_key LIMIT $4
-                """, actor.id, project, text.lowercased().containmentPattern, limit
-            ).decodeAll()
-        }
+        try await readAll(
+            """
+            SELECT \(User.columns) FROM account a
+            WHERE \(User.isKnown) AND \(User.canLogIn) AND a.name_key LIKE $3 ESCAPE '\\'
+                AND NOT EXISTS (SELECT 1 FROM membership m WHERE m.account = a.id AND m.project = $2)
+            ORDER BY a.name_key LIMIT $4
+            """, actor.id, project, text.lowercased().containmentPattern, limit)
     }
 }
 

@@ -36,12 +36,11 @@ extension AccountStore {
         try await revoke { (db) throws(StoreError) in
             // Lock the account, or two concurrent calls could remove the last two identities.
             _ = try db.one("SELECT id FROM account WHERE id = $1 \(db.dialect.forUpdate)", user)
-            guard
-                let row = try db.first(
-                    "DELETE FROM identity WHERE id = $1 AND account = $2 RETURNING connected_at", identity, user)
-            else { throw StoreError(.notFound, "Your account has no identity \(identity).") }
+            let row = try db.one(
+                "DELETE FROM identity WHERE id = $1 AND account = $2 RETURNING connected_at", identity, user,
+                or: StoreError(.notFound, "Your account has no identity \(identity)."))
             try db.recordRevocations([Revocation(.identity, identity, createdAt: row.decode(Timestamp.self))], at: at)
-            guard try db.first("SELECT 1 FROM account a WHERE a.id = $1 AND \(User.canLogIn)", user) != nil else {
+            guard try db.exists("SELECT 1 FROM account a WHERE a.id = $1 AND \(User.canLogIn)", user) else {
                 throw StoreError(
                     .conflict,
                     "You have no password, so this is your only way to log in; connect another identity first.")
@@ -84,15 +83,15 @@ extension AccountStore {
 
 extension AccountStore.Transaction {
     func identities(of user: UserID) throws(StoreError) -> [ConnectedIdentity] {
-        try all("SELECT \(ConnectedIdentity.columns) FROM identity WHERE account = $1 ORDER BY id", user).decodeAll()
+        try fetchAll("SELECT \(ConnectedIdentity.columns) FROM identity WHERE account = $1 ORDER BY id", user)
     }
 
     fileprivate func user(with identity: ExternalIdentity) throws(StoreError) -> User? {
-        try first(
+        try fetchFirst(
             """
             SELECT \(User.columns) FROM identity i JOIN account a ON a.id = i.account
             WHERE i.issuer = $1 AND i.subject = $2
-            """, identity.issuer, identity.subject)?.decode(User.self)
+            """, identity.issuer, identity.subject)
     }
 
     fileprivate func insertUser(
@@ -107,10 +106,9 @@ extension AccountStore.Transaction {
     fileprivate func insert(
         _ identity: ExternalIdentity, of user: UserID, at: Timestamp
     ) throws(StoreError) {
-        let id: ConnectedIdentityID = try one(
+        let id: ConnectedIdentityID = try fetchOne(
             "INSERT INTO identity (account, issuer, subject, connected_at) VALUES ($1, $2, $3, $4) RETURNING id",
-            user, identity.issuer, identity.subject, at
-        ).decode()
+            user, identity.issuer, identity.subject, at)
         audit("identity.connected", "user \(user)", detail: "identity \(id)", by: user, at: at)
     }
 
@@ -120,7 +118,7 @@ extension AccountStore.Transaction {
     private func availableName(like name: String) throws(StoreError) -> String {
         var candidate = name
         var number = 1
-        while try first("SELECT 1 FROM account WHERE name_key = $1", candidate.lowercased()) != nil {
+        while try exists("SELECT 1 FROM account WHERE name_key = $1", candidate.lowercased()) {
             number += 1
             candidate = "\(name) \(number)"
         }

@@ -22,12 +22,11 @@ extension AccountStore {
     ) async throws(StoreError) -> Invitation {
         try await write { (db) throws(StoreError) in
             try db.run("DELETE FROM invitation WHERE expires_at <= $1", at)
-            let id: InvitationID = try db.one(
+            let id: InvitationID = try db.fetchOne(
                 """
                 INSERT INTO invitation (token_hash, project, role, created_by, created_at, expires_at, invitee)
                 VALUES ($1, $2, $3, $4, $5, $6, $7) RETURNING id
-                """, tokenHash, project, role.rawValue, actor, at, expiresAt, invitee
-            ).decode()
+                """, tokenHash, project, role.rawValue, actor, at, expiresAt, invitee)
             db.audit("invitation.made", "project \(project)", detail: "invitation \(id) \(role)", by: actor, at: at)
             return Invitation(
                 id: id, project: project, role: role, createdBy: actor, createdAt: at, expiresAt: expiresAt)
@@ -36,15 +35,12 @@ extension AccountStore {
 
     /// Returns the pending invitations, oldest first.
     package func invitations(to project: ProjectID, at: Timestamp) async throws(StoreError) -> [PendingInvitation] {
-        try await read { (db) throws(StoreError) in
-            try db.all(
-                """
-                SELECT \(PendingInvitation.columns) FROM invitation i
-                WHERE i.project = $1 AND i.expires_at > $2 ORDER BY i.id
-                """,
-                project, at
-            ).decodeAll()
-        }
+        try await readAll(
+            """
+            SELECT \(PendingInvitation.columns) FROM invitation i
+            WHERE i.project = $1 AND i.expires_at > $2 ORDER BY i.id
+            """,
+            project, at)
     }
 
     /// Returns the invitation for a token, with the project's name.
@@ -64,10 +60,9 @@ extension AccountStore {
         at: Timestamp
     ) async throws(StoreError) {
         try await revoke { (db) throws(StoreError) in
-            guard
-                let row = try db.first("SELECT role FROM invitation WHERE id = $1 AND project = $2", id, project)
-            else { throw StoreError(.notFound, "The project has no invitation \(id).") }
-            let role: ProjectRole = try row.decode()
+            let role: ProjectRole = try db.fetchOne(
+                "SELECT role FROM invitation WHERE id = $1 AND project = $2", id, project,
+                or: StoreError(.notFound, "The project has no invitation \(id)."))
             guard manageableRoles.contains(role) else {
                 throw StoreError(.forbidden, "Only an owner may revoke an invitation with the role \(role).")
             }
@@ -104,17 +99,13 @@ extension AccountStore {
 
 extension AccountStore.Transaction {
     fileprivate func invitation(tokenHash: String, at: Timestamp) throws(StoreError) -> PendingInvitation {
-        guard
-            let row = try first(
-                """
-                SELECT \(PendingInvitation.columns) FROM invitation i JOIN project p ON p.id = i.project
-                WHERE i.token_hash = $1 AND i.expires_at > $2 AND p.deleted_at IS NULL
-                """, tokenHash, at)
-        else {
-            throw StoreError(
-                .notFound, "This invitation has been used or revoked, or has expired; ask for a new one.")
-        }
-        return try row.decode(PendingInvitation.self)
+        try fetchOne(
+            """
+            SELECT \(PendingInvitation.columns) FROM invitation i JOIN project p ON p.id = i.project
+            WHERE i.token_hash = $1 AND i.expires_at > $2 AND p.deleted_at IS NULL
+            """, tokenHash, at,
+            or: StoreError(
+                .notFound, "This invitation has been used or revoked, or has expired; ask for a new one."))
     }
 
     /// Adds an existing user to the project of a redeemed invitation.
@@ -139,10 +130,8 @@ extension AccountStore.Transaction {
     /// - Returns: Whether it existed.
     @discardableResult
     func remove(_ invitation: InvitationID, at: Timestamp) throws(StoreError) -> Bool {
-        guard
-            let row = try first("DELETE FROM invitation WHERE id = $1 RETURNING created_at, expires_at", invitation)
-        else { return false }
-        let (createdAt, expiresAt) = try row.decode(Timestamp.self, Timestamp.self)
+        let row = try first("DELETE FROM invitation WHERE id = $1 RETURNING created_at, expires_at", invitation)
+        guard let (createdAt, expiresAt) = try row?.decode(Timestamp.self, Timestamp.self) else { return false }
         try recordRevocations([Revocation(.invitation, invitation, createdAt: createdAt)], until: expiresAt, at: at)
         return true
     }

@@ -55,6 +55,6 @@ extension AccountStore {
     }
 
     package func resetLoginFailures(_ key: String) async throws(StoreError) {
-        try await write { (db) throws(StoreError) in try db.run("DELETE FROM login_failure WHERE key = $1", key) }
+        try await writeStatement("DELETE FROM login_failure WHERE key = $1", key)
     }
 }

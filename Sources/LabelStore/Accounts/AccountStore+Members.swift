@@ -3,14 +3,11 @@ package import QuorumCore
 extension AccountStore {
     /// Returns the project's members, sorted by name.
     package func members(of project: ProjectID) async throws(StoreError) -> [Membership] {
-        try await read { (db) throws(StoreError) in
-            try db.all(
-                """
-                SELECT \(Membership.columns) FROM membership m JOIN account a ON a.id = m.account
-                WHERE m.project = $1 ORDER BY a.name_key
-                """, project
-            ).decodeAll()
-        }
+        try await readAll(
+            """
+            SELECT \(Membership.columns) FROM membership m JOIN account a ON a.id = m.account
+            WHERE m.project = $1 ORDER BY a.name_key
+            """, project)
     }
 
     /// - Throws: `.notFound` if the user is not a member.
@@ -24,7 +21,7 @@ extension AccountStore {
     /// Returns a user's role in each of their projects.
     package func memberships(of user: UserID) async throws(StoreError) -> [ProjectID: ProjectRole] {
         try await read { (db) throws(StoreError) in
-            try db.all("SELECT project, role FROM membership WHERE account = $1", user).decodeDictionary()
+            try db.fetchDictionary("SELECT project, role FROM membership WHERE account = $1", user)
         }
     }
 
@@ -34,14 +31,11 @@ extension AccountStore {
         named name: String, to project: ProjectID, as role: ProjectRole, by actor: UserID, at: Timestamp
     ) async throws(StoreError) -> Membership {
         try await write { (db) throws(StoreError) in
-            guard
-                let row = try db.first(
-                    "SELECT a.id, a.name FROM account a WHERE a.name_key = $2 AND \(User.isKnown)", actor,
-                    name.lowercased())
-            else {
-                throw StoreError(
-                    .notFound, "There is no user named \"\(name)\" whom you can add; check the name, or invite them.")
-            }
+            let row = try db.one(
+                "SELECT a.id, a.name FROM account a WHERE a.name_key = $2 AND \(User.isKnown)", actor,
+                name.lowercased(),
+                or: StoreError(
+                    .notFound, "There is no user named \"\(name)\" whom you can add; check the name, or invite them."))
             let (user, storedName) = try row.decode(UserID.self, String.self)
             guard try db.role(of: user, in: project) == nil else {
                 throw StoreError(.conflict, "\"\(storedName)\" is already a member; change their role instead.")
@@ -83,9 +77,8 @@ extension AccountStore {
     ) async throws(StoreError) {
         try await revoke { (db) throws(StoreError) in
             try db.requireManageable(user, of: project, manageableRoles)
-            let since = try db.one(
-                "DELETE FROM membership WHERE account = $1 AND project = $2 RETURNING since", user, project
-            ).decode(Timestamp.self)
+            let since: Timestamp = try db.fetchOne(
+                "DELETE FROM membership WHERE account = $1 AND project = $2 RETURNING since", user, project)
             try db.recordRevocations([Revocation(.member, user, createdAt: since, details: ["\(project)"])], at: at)
             try db.endReservations(of: user, in: project, at: at)
             db.audit("member.removed", "project \(project)", detail: "user \(user)", by: actor, at: at)
@@ -124,9 +117,8 @@ extension AccountStore.Transaction {
 extension ProjectReading {
     /// Returns the user's role, or nil for a non-member, and locks the membership until the transaction ends.
     func role(of user: UserID, in project: ProjectID) throws(StoreError) -> ProjectRole? {
-        try first(
-            "SELECT role FROM membership WHERE account = $1 AND project = $2 \(dialect.forUpdate)", user, project
-        )?.decode()
+        try fetchFirst(
+            "SELECT role FROM membership WHERE account = $1 AND project = $2 \(dialect.forUpdate)", user, project)
     }
 
     /// Returns the member's role after checking that it is in `manageableRoles`.

@@ -8,10 +8,9 @@ extension AccountStore {
     /// Returns nil if the user has no password.
     package func passwordHash(of user: UserID) async throws(StoreError) -> String? {
         try await read { (db) throws(StoreError) in
-            try db.first(
+            try db.fetchFirst(
                 "SELECT password_hash FROM account WHERE id = $1 AND password_hash NOT IN ('', $2)", user,
-                Self.noPassword
-            )?.decode(String.self)
+                Self.noPassword)
         }
     }
 

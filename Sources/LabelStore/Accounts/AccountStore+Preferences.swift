@@ -38,6 +38,6 @@ extension AccountStore {
 
 extension AccountStore.Transaction {
     fileprivate func preferences(of user: UserID) throws(StoreError) -> [String: String] {
-        try all("SELECT name, value FROM preference WHERE account = $1", user).decodeDictionary()
+        try fetchDictionary("SELECT name, value FROM preference WHERE account = $1", user)
     }
 }

@@ -15,9 +15,7 @@ extension AccountStore {
 
     /// Returns whether the user has a password or a connected identity.
     package func canLogIn(_ user: UserID) async throws(StoreError) -> Bool {
-        try await read { (db) throws(StoreError) in
-            try db.first("SELECT 1 FROM account a WHERE a.id = $1 AND \(User.canLogIn)", user) != nil
-        }
+        try await readExists("SELECT 1 FROM account a WHERE a.id = $1 AND \(User.canLogIn)", user)
     }
 
     /// Sets a new password, ends the user's sessions and clears login throttling for all users.
@@ -89,9 +87,9 @@ extension AccessChanging {
         // Lock all admins, or two concurrent calls could disable the last two.
         let admins = try all("SELECT id FROM account WHERE role = 'admin' ORDER BY id \(dialect.forUpdate)")
         guard try admins.decodeAll(UserID.self).contains(user) else { return }
-        let other = try first(
+        let hasOtherAdmin = try exists(
             "SELECT 1 FROM account a WHERE a.role = 'admin' AND a.id <> $1 AND \(User.canLogIn) LIMIT 1", user)
-        guard other != nil else {
+        guard hasOtherAdmin else {
             throw StoreError(
                 .conflict,
                 "No other admin can log in; create one first, or unlock one with quorum user reset --user NAME.")

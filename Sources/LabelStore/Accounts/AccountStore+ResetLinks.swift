@@ -58,10 +58,8 @@ extension AccountStore {
     package func removeExpiredLinks(at: Timestamp) async throws(StoreError) {
         for table in ["reset_link", "invitation"] {
             let expired = "FROM \(table) WHERE expires_at <= $1"
-            guard try await read({ (db) throws(StoreError) in try db.first("SELECT 1 \(expired)", at) != nil }) else {
-                continue
-            }
-            _ = try await write { (db) throws(StoreError) in try db.run("DELETE \(expired)", at) }
+            guard try await readExists("SELECT 1 \(expired)", at) else { continue }
+            try await writeStatement("DELETE \(expired)", at)
         }
     }
 }
@@ -69,11 +67,9 @@ extension AccountStore {
 extension AccountStore.Transaction {
     /// Looks up a link. It is valid only while its creator could still create it, since roles may have changed.
     fileprivate func resetLink(tokenHash: String, at: Timestamp) throws(StoreError) -> ResetLink {
-        guard
-            let row = try first(
-                "SELECT account, created_by, expires_at FROM reset_link WHERE token_hash = $1 AND expires_at > $2",
-                tokenHash, at)
-        else { throw StoreError.invalidResetLink }
+        let row = try one(
+            "SELECT account, created_by, expires_at FROM reset_link WHERE token_hash = $1 AND expires_at > $2",
+            tokenHash, at, or: .invalidResetLink)
         let (user, creator, expiresAt) = try row.decode(UserID.self, UserID.self, Timestamp.self)
         do {
             return ResetLink(user: try requireResettable(user, by: creator), createdBy: creator, expiresAt: expiresAt)
@@ -116,9 +112,9 @@ extension AccountStore.Transaction {
     }
 
     private func account(_ id: UserID) throws(StoreError) -> (user: User, passwordHash: String) {
-        guard let row = try first("SELECT \(User.columns), a.password_hash FROM account a WHERE a.id = $1", id) else {
-            throw StoreError(.notFound, "There is no user \(id).")
-        }
+        let row = try one(
+            "SELECT \(User.columns), a.password_hash FROM account a WHERE a.id = $1", id,
+            or: StoreError(.notFound, "There is no user \(id)."))
         return try row.decode(User.self, String.self)
     }
 }

@@ -10,9 +10,8 @@ extension AccountStore {
     ) async throws(StoreError) {
         try await write { (db) throws(StoreError) in
             if let passwordHash {
-                let current = try db.one(
-                    "SELECT password_hash FROM account WHERE id = $1 \(db.dialect.forShare)", user
-                ).decode(String.self)
+                let current: String = try db.fetchOne(
+                    "SELECT password_hash FROM account WHERE id = $1 \(db.dialect.forShare)", user)
                 guard current == passwordHash else {
                     throw StoreError(.conflict, "The password has just been changed; log in with the new one.")
                 }
@@ -28,11 +27,9 @@ extension AccountStore {
     /// Ends a session. Unknown sessions are ignored.
     package func deleteSession(tokenHash: String, of user: UserID, at: Timestamp) async throws(StoreError) {
         try await write { (db) throws(StoreError) in
-            guard
-                let row = try db.first(
-                    "DELETE FROM session WHERE token_hash = $1 RETURNING created_at, expires_at", tokenHash)
-            else { return }
-            let (createdAt, expiresAt) = try row.decode(Timestamp.self, Timestamp.self)
+            let row = try db.first(
+                "DELETE FROM session WHERE token_hash = $1 RETURNING created_at, expires_at", tokenHash)
+            guard let (createdAt, expiresAt) = try row?.decode(Timestamp.self, Timestamp.self) else { return }
             // Logging out does not wait for the revocation log; the entry is published later.
             try db.recordRevocations([Revocation(.session, user, createdAt: createdAt)], until: expiresAt, at: at)
             db.audit("session.closed", "user \(user)", by: user, at: at)

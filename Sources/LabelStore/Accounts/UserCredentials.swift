@@ -21,11 +21,10 @@ package struct UserCredentials: Sendable {
 
 extension AccountStore.Transaction {
     func credentials(of user: UserID, at: Timestamp) throws(StoreError) -> UserCredentials {
-        let invitations: [Invitation] = try all(
+        let invitations: [Invitation] = try fetchAll(
             """
             SELECT \(Invitation.columns) FROM invitation i WHERE i.created_by = $1 AND i.expires_at > $2 ORDER BY i.id
-            """, user, at
-        ).decodeAll()
+            """, user, at)
         return UserCredentials(
             sessions: try one("SELECT COUNT(*) FROM session WHERE account = $1 AND expires_at > $2", user, at).decode(
                 Int.self),

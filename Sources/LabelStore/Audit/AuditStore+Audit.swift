@@ -11,7 +11,7 @@ extension AuditStore {
     /// Returns the sequence number of the latest event. It increases with every logged action.
     package func auditSequence() async throws(StoreError) -> Int64 {
         try await read { (db) throws(StoreError) in
-            try db.one("SELECT sequence FROM audit_head WHERE one = 1").decode(Int64.self)
+            try db.fetchOne("SELECT sequence FROM audit_head WHERE one = 1")
         }
     }
 

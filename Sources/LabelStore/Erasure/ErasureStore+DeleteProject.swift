@@ -31,14 +31,11 @@ enum DeletionStep: String {
 extension ErasureStore {
     /// Returns the projects that can be restored, most recently deleted first.
     package func deletedProjects() async throws(StoreError) -> [DeletedProject] {
-        try await read { (db) throws(StoreError) in
-            try db.all(
-                """
-                SELECT \(DeletedProject.columns) FROM project WHERE \(DeletedProject.isRestorable)
-                ORDER BY deleted_at DESC, id DESC
-                """
-            ).decodeAll()
-        }
+        try await readAll(
+            """
+            SELECT \(DeletedProject.columns) FROM project WHERE \(DeletedProject.isRestorable)
+            ORDER BY deleted_at DESC, id DESC
+            """)
     }
 
     /// Hides a project from everybody and frees its name. Its jobs and webhooks wait until it is restored.
@@ -79,20 +76,18 @@ extension ErasureStore {
 extension ErasureStore.Transaction {
     /// - Throws: `.notFound` unless the project is deleted and can be restored.
     func lockDeletedProject(_ id: ProjectID) throws(StoreError) -> DeletedProject {
-        let row = try first(
+        try fetchOne(
             """
             SELECT \(DeletedProject.columns) FROM project WHERE id = $1 AND \(DeletedProject.isRestorable)
             \(dialect.forUpdate)
-            """, id)
-        guard let row else { throw StoreError(.notFound, "There is no deleted project \(id).") }
-        return try row.decode()
+            """, id, or: StoreError(.notFound, "There is no deleted project \(id)."))
     }
 
     /// Adds a step to the revocation log and the audit log.
     ///
     /// - Parameter actor: nil for the service.
     func record(_ step: DeletionStep, of id: ProjectID, by actor: UserID?, at: Timestamp) throws(StoreError) {
-        let createdAt: Timestamp = try one("SELECT created_at FROM project WHERE id = $1", id).decode()
+        let createdAt: Timestamp = try fetchOne("SELECT created_at FROM project WHERE id = $1", id)
         try recordRevocations([Revocation(.project, id, createdAt: createdAt, details: [step.rawValue])], at: at)
         audit("project.\(step.rawValue)", "project \(id)", by: actor, at: at)
     }
@@ -137,6 +132,6 @@ extension ErasureStore.Transaction {
 
 extension ProjectReading {
     func isProjectNameTaken(_ name: String) throws(StoreError) -> Bool {
-        try first("SELECT 1 FROM project WHERE name = $1", name) != nil
+        try exists("SELECT 1 FROM project WHERE name = $1", name)
     }
 }

@@ -53,9 +53,7 @@ extension ErasureStore {
     /// Records that a scheduled file has been deleted.
     package func confirmDeletion(_ file: ErasedFile) async throws(StoreError) {
         let (kind, name) = file.storedForm
-        try await write { (db) throws(StoreError) in
-            try db.run("DELETE FROM erasure_file WHERE kind = $1 AND name = $2", kind, name)
-        }
+        try await writeStatement("DELETE FROM erasure_file WHERE kind = $1 AND name = $2", kind, name)
     }
 }
 
@@ -134,13 +132,12 @@ extension ErasureStore.Transaction {
         let counts = try erasureCounts(of: subject, in: project)
         guard !counts.isEmpty else { throw subject.notFoundError }
         let kind = (kind ?? subject.kind).rawValue
-        let id = try one(
+        let id: Int64 = try fetchOne(
             """
             INSERT INTO erasure (project, kind, sources, chunks, answers, predictions, examples, actor, created_at)
             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9) RETURNING id
             """, project, kind, counts.sources, counts.chunks, counts.answers, counts.predictions, counts.examples,
-            actor, at
-        ).decode(Int64.self)
+            actor, at)
         _ = try execute(
             """
             UPDATE chunk SET erasure = $3 WHERE id IN (
@@ -222,16 +219,14 @@ extension ErasureStore.Transaction {
     fileprivate func erasureCounts(of subject: ErasureSubject, in project: ProjectID) throws(StoreError) -> DataErasure
     {
         func count(_ joins: String) throws(StoreError) -> Int {
-            try one(
+            try fetchOne(
                 """
                 SELECT COUNT(*) FROM source s JOIN chunk c ON c.source = s.id \(joins)
                 WHERE s.project = $1 AND \(subject.chunkCondition)
-                """, project, subject.value
-            ).decode()
+                """, project, subject.value)
         }
-        var files = try one(
-            "SELECT COUNT(*) FROM source s WHERE s.project = $1 AND \(subject.sourceCondition)", project, subject.value
-        ).decode(Int.self)
+        var files: Int = try fetchOne(
+            "SELECT COUNT(*) FROM source s WHERE s.project = $1 AND \(subject.sourceCondition)", project, subject.value)
         if case .speaker(let name) = subject {
             files += try one(
                 "SELECT COUNT(*) FROM upload WHERE project = $1 AND group_name = $2 AND source IS NULL", project, name

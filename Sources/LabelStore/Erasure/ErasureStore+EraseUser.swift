@@ -41,7 +41,7 @@ extension ErasureStore.Transaction {
         for row in try all("SELECT id FROM assignment WHERE annotator = $1 AND state = 'live'", user) {
             try release(row.decode(), of: user, as: .expired, at: at)
         }
-        let name = try one("SELECT name FROM account WHERE id = $1", user).decode(String.self)
+        let name: String = try fetchOne("SELECT name FROM account WHERE id = $1", user)
         try redactMentions(of: PersonName(name), .user, user, at: at)
         let redacted = try applyRules(of: .user, to: user, at: at)
         audit("user.erased", "user \(user)", by: nil, at: at)
@@ -49,13 +49,12 @@ extension ErasureStore.Transaction {
     }
 
     func user(named name: String) throws(StoreError) -> UserID {
-        guard let row = try first("SELECT id FROM account WHERE name_key = $1", name.lowercased()) else {
-            throw StoreError(.notFound, "There is no user named \"\(name)\".")
-        }
-        return try row.decode()
+        try fetchOne(
+            "SELECT id FROM account WHERE name_key = $1", name.lowercased(),
+            or: StoreError(.notFound, "There is no user named \"\(name)\"."))
     }
 
     fileprivate func answerCount(of user: UserID) throws(StoreError) -> Int {
-        try one("SELECT COUNT(*) FROM annotation WHERE annotator = $1", user).decode(Int.self)
+        try fetchOne("SELECT COUNT(*) FROM annotation WHERE annotator = $1", user)
     }
 }

@@ -31,9 +31,7 @@ extension ErasureStore {
                 guard error.code == .notFound else { throw error }
             }
         }
-        let projects = try await read { (db) throws(StoreError) in
-            try db.all("SELECT id FROM project WHERE purge_stage = 'begun' ORDER BY id").decodeAll(ProjectID.self)
-        }
+        let projects: [ProjectID] = try await readAll("SELECT id FROM project WHERE purge_stage = 'begun' ORDER BY id")
         for project in projects { try await purge(project, at: at) }
         return projects.count
     }
@@ -104,9 +102,8 @@ extension ErasureStore.Transaction {
     }
 
     fileprivate func purgeSources(of project: ProjectID, at: Timestamp) throws(StoreError) -> Int {
-        let sources: [SourceID] = try all(
-            "SELECT id FROM source WHERE project = $1 LIMIT \(sourceBatchSize)", project
-        ).decodeAll()
+        let sources: [SourceID] = try fetchAll(
+            "SELECT id FROM source WHERE project = $1 LIMIT \(sourceBatchSize)", project)
         for source in sources { try removeSource(source, at: at) }
         return sources.count
     }

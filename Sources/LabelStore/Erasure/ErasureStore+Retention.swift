@@ -25,11 +25,8 @@ extension ErasureStore {
     ///
     /// - Returns: The number of expired sources.
     package func applyRetention(at: Timestamp) async throws(StoreError) -> Int {
-        let projects = try await read { (db) throws(StoreError) in
-            try db.all(
-                "SELECT project FROM storage_rule WHERE media_days IS NOT NULL OR draft_days IS NOT NULL"
-            ).decodeAll(ProjectID.self)
-        }
+        let projects: [ProjectID] = try await readAll(
+            "SELECT project FROM storage_rule WHERE media_days IS NOT NULL OR draft_days IS NOT NULL")
         var count = 0
         for project in projects {
             // The query is slow on large projects and a write blocks annotators, so check in a read first.
@@ -113,10 +110,9 @@ extension ErasureStore.Transaction {
     }
 
     func erase(_ expired: [ExpiredSource], of project: ProjectID, at: Timestamp) throws(StoreError) {
-        let id = try one(
+        let id: Int64 = try fetchOne(
             "INSERT INTO erasure (project, kind, sources, created_at) VALUES ($1, 'retention', $2, $3) RETURNING id",
-            project, expired.count, at
-        ).decode(Int64.self)
+            project, expired.count, at)
         for entry in expired {
             let sourceID = entry.source.id
             switch entry.scope {

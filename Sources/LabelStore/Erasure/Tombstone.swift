@@ -26,12 +26,11 @@ extension ErasureStore {
     ) async throws(StoreError) -> [Tombstone] {
         try await read { (db) throws(StoreError) in
             _ = try db.project(project)
-            return try db.all(
+            return try db.fetchAll(
                 """
                 SELECT \(Tombstone.columns) FROM erasure
                 WHERE project = $1 AND id < $2 ORDER BY id DESC LIMIT $3
-                """, project, before, limit
-            ).decodeAll()
+                """, project, before, limit)
         }
     }
 }

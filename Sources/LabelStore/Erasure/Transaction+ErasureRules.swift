@@ -71,9 +71,9 @@ extension ErasureStore.Transaction {
         guard let table = DeclaredTable.all.first(where: { $0.name == revocation.details.first }),
             let mention = table.mentions.first(where: { $0.columns.first == revocation.details.last })
         else { throw StoreError(.invalid, "The revocation log is from a newer version of Quorum; use that version.") }
-        let row = try first(
+        let isFound = try exists(
             "SELECT 1 FROM \(table.name) WHERE id = $1 AND created_at = $2", revocation.id, revocation.createdAt)
-        guard row != nil else { return false }
+        guard isFound else { return false }
         try redact(mention, in: table.name, id: revocation.id, at: at)
         try scheduleScrub()
         return true
@@ -108,7 +108,7 @@ extension ErasureStore.Transaction {
         case .clearVersion(let column):
             try clearVersion(one("SELECT \(column) FROM \(table) WHERE id = $1", id).decode(), at: at)
         case .renameFile:
-            let name = try one("SELECT filename FROM \(table) WHERE id = $1", id).decode(String.self)
+            let name: String = try fetchOne("SELECT filename FROM \(table) WHERE id = $1", id)
             try run("UPDATE \(table) SET filename = $2 WHERE id = $1", id, "erased-\(id)" + name.fileExtension)
             guard table == "source" else { return }
             try scheduleDeletion(of: .manifests("\(id)"))

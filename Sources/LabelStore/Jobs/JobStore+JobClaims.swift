@@ -39,22 +39,17 @@ extension JobStore {
     package func renew(
         _ claim: JobClaim, stage: JobStage?, progress: Double, for lease: Duration, at: Timestamp
     ) async throws(StoreError) -> Bool {
-        try await write { (db) throws(StoreError) in
-            try db.run(
-                """
-                UPDATE job SET due_at = $3, stage = $4, progress = $5
-                WHERE id = $1 AND attempt = $2 AND state = 'running'
-                """, claim.job.id, claim.attempt, at.advanced(by: lease), stage?.rawValue, min(max(progress, 0), 1))
-                == 1
-        }
+        try await writeStatement(
+            """
+            UPDATE job SET due_at = $3, stage = $4, progress = $5
+            WHERE id = $1 AND attempt = $2 AND state = 'running'
+            """, claim.job.id, claim.attempt, at.advanced(by: lease), stage?.rawValue, min(max(progress, 0), 1))
+            == 1
     }
 
     package func isValid(_ claim: JobClaim) async throws(StoreError) -> Bool {
-        try await read { (db) throws(StoreError) in
-            try db.first(
-                "SELECT 1 FROM job WHERE id = $1 AND attempt = $2 AND state = 'running'", claim.job.id, claim.attempt)
-                != nil
-        }
+        try await readExists(
+            "SELECT 1 FROM job WHERE id = $1 AND attempt = $2 AND state = 'running'", claim.job.id, claim.attempt)
     }
 
     /// Records what the checks of a report or an export found. Nothing changes if the claim is not valid.
@@ -118,9 +113,9 @@ extension JobEnding {
     ///
     /// - Returns: Whether the claim is valid.
     func lockJob(_ claim: JobClaim) throws(StoreError) -> Bool {
-        try first(
+        try exists(
             "SELECT 1 FROM job WHERE id = $1 AND attempt = $2 AND state = 'running' \(dialect.forUpdate)",
-            claim.job.id, claim.attempt) != nil
+            claim.job.id, claim.attempt)
     }
 
     func requeue(_ id: JobID, because reason: String?, due: Timestamp) throws(StoreError) {
@@ -158,8 +153,8 @@ extension JobEnding {
 
 extension JobStore.Transaction {
     fileprivate func isDone(_ claim: JobClaim) throws(StoreError) -> Bool {
-        try first(
-            "SELECT 1 FROM job WHERE id = $1 AND attempt = $2 AND state = 'done'", claim.job.id, claim.attempt) != nil
+        try exists(
+            "SELECT 1 FROM job WHERE id = $1 AND attempt = $2 AND state = 'done'", claim.job.id, claim.attempt)
     }
 
     /// Locks and returns the oldest job that is due. Jobs that write the same export run one after the other.

@@ -22,12 +22,11 @@ extension JobStore {
             {
                 return try row.decode(Job.self)
             }
-            let id: JobID = try db.one(
+            let id: JobID = try db.fetchOne(
                 """
                 INSERT INTO job (project, kind, version, format, export_name, options, state, created_at)
                 VALUES ($1, $2, $3, $4, $5, $6, 'queued', $7) RETURNING id
-                """, project, kind.rawValue, version, format, name, options, at
-            ).decode()
+                """, project, kind.rawValue, version, format, name, options, at)
             db.audit(
                 "job.queued", "job \(id)", detail: [kind.rawValue, name ?? ""].joined(separator: " "), by: admin, at: at
             )
@@ -70,54 +69,46 @@ extension JobStore {
     ) async throws(StoreError) -> [Job] {
         try await read { (db) throws(StoreError) in
             _ = try db.project(project)
-            return try db.all(
+            return try db.fetchAll(
                 """
                 SELECT \(Job.columns) FROM job j WHERE j.project = $1 AND j.state = COALESCE($2, j.state)
                 AND j.id < $3 ORDER BY j.id DESC LIMIT $4
-                """, project, state?.rawValue, before, limit
-            ).decodeAll()
+                """, project, state?.rawValue, before, limit)
         }
     }
 
     /// Returns the jobs that describe the reports and exports of a project, newest first: the latest job for each,
     /// and the latest one that is done.
     package func latestVersionJobs(in project: ProjectID) async throws(StoreError) -> [Job] {
-        try await read { (db) throws(StoreError) in
-            try db.all(
-                """
-                SELECT \(Job.columns) FROM job j WHERE j.id IN (
-                    SELECT MAX(l.id) FROM version v JOIN job l ON l.version = v.id WHERE v.project = $1
-                    GROUP BY l.version, l.export_name, l.state = 'done')
-                ORDER BY j.id DESC
-                """, project
-            ).decodeAll()
-        }
+        try await readAll(
+            """
+            SELECT \(Job.columns) FROM job j WHERE j.id IN (
+                SELECT MAX(l.id) FROM version v JOIN job l ON l.version = v.id WHERE v.project = $1
+                GROUP BY l.version, l.export_name, l.state = 'done')
+            ORDER BY j.id DESC
+            """, project)
     }
 
     /// Returns the queued and running jobs, oldest first.
     ///
     /// - Parameter project: nil for all projects.
     package func unfinishedJobs(in project: ProjectID? = nil) async throws(StoreError) -> [Job] {
-        try await read { (db) throws(StoreError) in
-            try db.all(
-                """
-                SELECT \(Job.columns) FROM job j
-                WHERE j.state IN ('queued', 'running') AND j.project = COALESCE($1, j.project)
-                AND j.project IN (SELECT id FROM project WHERE deleted_at IS NULL) ORDER BY j.id
-                """, project
-            ).decodeAll()
-        }
+        try await readAll(
+            """
+            SELECT \(Job.columns) FROM job j
+            WHERE j.state IN ('queued', 'running') AND j.project = COALESCE($1, j.project)
+            AND j.project IN (SELECT id FROM project WHERE deleted_at IS NULL) ORDER BY j.id
+            """, project)
     }
 
     /// Counts the queued and running jobs of all projects.
     package func unfinishedJobCounts() async throws(StoreError) -> (queued: Int, running: Int) {
         try await read { (db) throws(StoreError) in
-            let counts: [JobState: Int] = try db.all(
+            let counts: [JobState: Int] = try db.fetchDictionary(
                 """
                 SELECT state, COUNT(*) FROM job WHERE state IN ('queued', 'running')
                 AND project IN (SELECT id FROM project WHERE deleted_at IS NULL) GROUP BY state
-                """
-            ).decodeDictionary()
+                """)
             return (counts[.queued] ?? 0, counts[.running] ?? 0)
         }
     }
@@ -129,10 +120,8 @@ extension JobStore {
 
 extension JobEnding {
     func job(_ id: JobID) throws(StoreError) -> Job {
-        guard let row = try first("SELECT \(Job.columns) FROM job j WHERE j.id = $1", id) else {
-            throw StoreError(.notFound, "There is no job \(id).")
-        }
-        return try row.decode(Job.self)
+        try fetchOne(
+            "SELECT \(Job.columns) FROM job j WHERE j.id = $1", id, or: StoreError(.notFound, "There is no job \(id)."))
     }
 }
 

@@ -12,10 +12,9 @@ extension LabelingStore {
     ) async throws(StoreError) {
         try await write { (db) throws(StoreError) in
             let returned = try db.leasedReturns(of: db.lockAnnotator(annotator, in: project))
-            let held: [AssignmentID: TaskID] = try db.all(
+            let held: [AssignmentID: TaskID] = try db.fetchDictionary(
                 "SELECT id, task FROM assignment WHERE project = $1 AND annotator = $2 AND state = 'live'", project,
-                annotator
-            ).decodeDictionary()
+                annotator)
             let released = held.filter { !kept.contains($0.key) && returned[$0.value] == nil }
             // Lock order: all tasks come before the turn counter.
             _ = try db.lockTasks(Array(released.values))

@@ -80,9 +80,7 @@ extension LabelingStore {
 
     /// Returns whether the task was ever assigned to the user.
     package func wasAssigned(_ task: TaskID, to user: UserID) async throws(StoreError) -> Bool {
-        try await read { (db) throws(StoreError) in
-            try db.first("SELECT 1 FROM assignment WHERE task = $1 AND annotator = $2", task, user) != nil
-        }
+        try await readExists("SELECT 1 FROM assignment WHERE task = $1 AND annotator = $2", task, user)
     }
 }
 
@@ -98,10 +96,9 @@ extension LabelingStore.Transaction {
 
     /// Reactivates an expired or skipped assignment. The task must have a free slot.
     fileprivate func revive(_ locked: LockedAssignment, until expiresAt: Timestamp) throws(StoreError) {
-        let held = try one(
+        let held: Int = try fetchOne(
             "SELECT COUNT(*) FROM assignment WHERE project = $1 AND annotator = $2 AND state = 'live'",
-            locked.task.project, locked.assignment.annotator
-        ).decode(Int.self)
+            locked.task.project, locked.assignment.annotator)
         // The limit leaves room to undo skips after their slots were refilled.
         guard held < 2 * ServeOptions.maxTasks else {
             throw StoreError(.leaseExpired, "You hold too many tasks to take this one back; answer some first.")

@@ -36,7 +36,7 @@ extension LockedAnnotator {
 
 extension Leasing {
     func lockAnnotator(_ annotator: UserID, in project: ProjectID) throws(StoreError) -> LockedAnnotator {
-        guard try first("SELECT 1 FROM account WHERE id = $1 \(dialect.forUpdate)", annotator) != nil else {
+        guard try exists("SELECT 1 FROM account WHERE id = $1 \(dialect.forUpdate)", annotator) else {
             throw StoreError(.notFound, "There is no user \(annotator).")
         }
         // Use a separate statement: rows joined to the locking query could be stale after a wait.
@@ -45,8 +45,9 @@ extension Leasing {
 
     /// Reads the annotator without the lock, for transactions that assign nothing.
     func annotator(_ annotator: UserID, in project: ProjectID) throws(StoreError) -> LockedAnnotator {
-        let row = try first("SELECT \(LockedAnnotator.columns) FROM project p WHERE p.id = $1", project, annotator)
-        guard let row else { throw StoreError(.notFound, "There is no project \(project).") }
+        let row = try one(
+            "SELECT \(LockedAnnotator.columns) FROM project p WHERE p.id = $1", project, annotator,
+            or: StoreError(.notFound, "There is no project \(project)."))
         return try row.decode { (row) throws(StoreError) in try LockedAnnotator(row: &row, id: annotator) }
     }
 }
@@ -54,9 +55,9 @@ extension Leasing {
 extension LabelingStore.Transaction {
     /// - Throws: `.notFound` when there is no such assignment.
     func lockAnnotator(_ annotator: UserID, ofAssignment id: AssignmentID) throws(StoreError) -> LockedAnnotator {
-        guard let row = try first("SELECT project FROM assignment WHERE id = $1", id) else {
-            throw StoreError(.notFound, "There is no assignment \(id).")
-        }
+        let row = try one(
+            "SELECT project FROM assignment WHERE id = $1", id,
+            or: StoreError(.notFound, "There is no assignment \(id)."))
         return try lockAnnotator(annotator, in: row.decode())
     }
 }

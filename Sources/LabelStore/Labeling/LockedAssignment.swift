@@ -48,15 +48,11 @@ extension Leasing {
         -> LockedAssignment
     {
         // The task's lock also protects its assignments.
-        guard
-            let row = try first(
-                """
-                SELECT a.annotator, \(Lease.columns), \(LockedTask.columns)
-                FROM assignment a JOIN task t ON t.id = a.task WHERE a.id = $1 \(dialect.forUpdate(of: "t"))
-                """, id)
-        else {
-            throw StoreError(.notFound, "There is no assignment \(id).")
-        }
+        let row = try one(
+            """
+            SELECT a.annotator, \(Lease.columns), \(LockedTask.columns)
+            FROM assignment a JOIN task t ON t.id = a.task WHERE a.id = $1 \(dialect.forUpdate(of: "t"))
+            """, id, or: StoreError(.notFound, "There is no assignment \(id)."))
         let (owner, joined, task) = try row.decode(UserID.self, Lease.self, LockedTask.self)
         guard owner == annotator else {
             throw StoreError(.forbidden, "This assignment belongs to another annotator; take a new task.")

@@ -63,20 +63,15 @@ struct TaskCounters {
 extension TaskDeciding {
     /// - Parameter suffix: `Dialect.forUpdate`, or `Dialect.forUpdateSkippingLocked` to get nil if the task is locked.
     func lockTask(_ id: TaskID, _ suffix: String) throws(StoreError) -> LockedTask? {
-        try first("SELECT \(LockedTask.columns) FROM task t WHERE t.id = $1 \(suffix)", id)?.decode(LockedTask.self)
+        try fetchFirst("SELECT \(LockedTask.columns) FROM task t WHERE t.id = $1 \(suffix)", id)
     }
 
     func lockTasks(_ ids: [TaskID]) throws(StoreError) -> [TaskID: LockedTask] {
-        var tasks: [TaskID: LockedTask] = [:]
         // Lock in ID order to avoid deadlocks.
-        for row in try query(
-            Set(ids).sorted(), after: [],
-            { "SELECT \(LockedTask.columns) FROM task t WHERE t.id IN \($0) ORDER BY t.id \(dialect.forUpdate)" })
-        {
-            let task = try row.decode(LockedTask.self)
-            tasks[task.id] = task
+        let rows = try query(Set(ids).sorted()) {
+            "SELECT \(LockedTask.columns) FROM task t WHERE t.id IN \($0) ORDER BY t.id \(dialect.forUpdate)"
         }
-        return tasks
+        return try rows.decodeAll(LockedTask.self).reduce(into: [:]) { $0[$1.id] = $1 }
     }
 
     /// Saves a task's counters.
@@ -109,6 +104,6 @@ extension TaskDeciding {
     ///
     /// To avoid deadlocks, a transaction must not wait for a task's lock after calling this.
     private func nextTurn(in project: ProjectID) throws(StoreError) -> Int64 {
-        try one("UPDATE dispatch SET turn = turn + 1 WHERE project = $1 RETURNING turn", project).decode(Int64.self)
+        try fetchOne("UPDATE dispatch SET turn = turn + 1 WHERE project = $1 RETURNING turn", project)
     }
 }

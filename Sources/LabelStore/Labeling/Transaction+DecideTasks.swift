@@ -95,7 +95,7 @@ private struct TaskRecord {
 extension TaskDeciding {
     /// Sets aside the answers of paused annotators and restores those of resumed ones.
     private func setAsideAnswersOfPaused(to tasks: [TaskID], in project: ProjectID) throws(StoreError) {
-        guard try first("SELECT 1 FROM pause WHERE project = $1 LIMIT 1", project) != nil else { return }
+        guard try exists("SELECT 1 FROM pause WHERE project = $1 LIMIT 1", project) else { return }
         let pause = """
             (SELECT z.id FROM pause z
              WHERE z.project = $1 AND z.annotator = annotation.annotator AND z.lifted_at IS NULL)
@@ -119,9 +119,8 @@ extension TaskDeciding {
             records[id] = TaskRecord()
             if task.state == .discarded { records[id]?.history.retainedState = .discarded }
         }
-        for row in try query(ids, after: [], { "SELECT task FROM consensus WHERE task IN \($0)" }) {
-            records[try row.decode(TaskID.self)]?.history.retainedState = .settled
-        }
+        let labeled: [TaskID] = try query(ids) { "SELECT task FROM consensus WHERE task IN \($0)" }.decodeAll()
+        for id in labeled { records[id]?.history.retainedState = .settled }
         // A task whose cut was moved stays discarded and without a label, whatever is undone later.
         for id in try replacedTasks(among: ids) {
             try run("DELETE FROM consensus WHERE task = $1", id)
@@ -129,30 +128,24 @@ extension TaskDeciding {
         }
         let undecided = ids.filter { records[$0]?.history.retainedState == nil }
         try setAsideAnswersOfPaused(to: undecided.filter { tasks[$0]?.isGold == false }, in: project)
-        for row in try query(
-            ids, after: [],
-            {
-                """
-                SELECT a.task, a.answer, a.answer_key FROM annotation a
-                WHERE a.task IN \($0) AND a.pause IS NULL ORDER BY a.id
-                """
-            })
-        {
+        let answerRows = try query(ids) {
+            """
+            SELECT a.task, a.answer, a.answer_key FROM annotation a
+            WHERE a.task IN \($0) AND a.pause IS NULL ORDER BY a.id
+            """
+        }
+        for row in answerRows {
             let (task, answer, key) = try row.decode(TaskID.self, String.self, String.self)
             records[task]?.history.answers.append((answer, key))
         }
         try readDecisions(of: undecided, into: &records)
-        for row in try query(
-            undecided, after: [],
-            {
-                """
-                SELECT t.id FROM task t JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source
-                WHERE t.id IN \($0) AND NOT \(VersionExample.hasContent)
-                """
-            })
-        {
-            records[try row.decode(TaskID.self)]?.history.hasContent = false
+        let withoutContent = try query(undecided) {
+            """
+            SELECT t.id FROM task t JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source
+            WHERE t.id IN \($0) AND NOT \(VersionExample.hasContent)
+            """
         }
+        for id in try withoutContent.decodeAll(TaskID.self) { records[id]?.history.hasContent = false }
         for id in undecided where tasks[id]?.isGold == true {
             let gold = try one("SELECT answer, answer_key FROM gold WHERE task = $1 ORDER BY id DESC LIMIT 1", id)
             records[id]?.history.gold = try gold.decode(String.self, String.self)
@@ -164,15 +157,13 @@ extension TaskDeciding {
     private func readDecisions(
         of tasks: [TaskID], into records: inout [TaskID: TaskRecord]
     ) throws(StoreError) {
-        for row in try query(
-            tasks, after: [],
-            {
-                """
-                SELECT o.task, \(StoredDecision.columns) FROM adjudication o
-                WHERE o.task IN \($0) AND o.undone_at IS NULL ORDER BY o.id
-                """
-            })
-        {
+        let rows = try query(tasks) {
+            """
+            SELECT o.task, \(StoredDecision.columns) FROM adjudication o
+            WHERE o.task IN \($0) AND o.undone_at IS NULL ORDER BY o.id
+            """
+        }
+        for row in rows {
             let (task, decision) = try row.decode(TaskID.self, StoredDecision.self)
             switch decision.action {
             case .moreVotes: records[task]?.extraAnswers += decision.votes

@@ -12,7 +12,7 @@ extension LabelingStore.Transaction {
     /// - Complexity: O(1). At most `maxPeople` × `requested` rows of each index are read.
     func fairShare(of annotator: LockedAnnotator, holding held: Int, requested: Int) throws(StoreError) -> Int {
         guard requested > minShare else { return requested }
-        let colleagues = try one(
+        let colleagues: Int = try fetchOne(
             """
             SELECT COUNT(*) FROM (
                 SELECT account FROM (SELECT account FROM membership WHERE project = $1 AND role = 'annotator'
@@ -20,8 +20,7 @@ extension LabelingStore.Transaction {
                 UNION SELECT annotator FROM (SELECT annotator FROM assignment WHERE project = $1 AND state = 'live'
                                              LIMIT \(maxPeople * ServeOptions.maxTasks)) h
             ) p WHERE account <> $2
-            """, annotator.project, annotator.id
-        ).decode(Int.self)
+            """, annotator.project, annotator.id)
         guard colleagues > 0 else { return requested }
         let people = min(colleagues + 1, maxPeople)
         var slots = held

@@ -33,10 +33,9 @@ extension LabelingStore.Transaction {
 
     /// Returns the returned answers whose tasks the annotator holds.
     func leasedReturns(of annotator: LockedAnnotator) throws(StoreError) -> [TaskID: AnswerReturn] {
-        try all(
+        try fetchDictionary(
             "SELECT r.task, \(AnswerReturn.columns) \(AnswerReturn.pending) AND s.state = 'live'", annotator.project,
-            annotator.id
-        ).decodeDictionary()
+            annotator.id)
     }
 
     /// Extends and returns the annotator's assignments: those that came back to them, then the others, oldest first.
@@ -69,7 +68,7 @@ extension LabelingStore.Transaction {
         _ task: LockedTask, to annotator: LockedAnnotator, slot: Int, until expiresAt: Timestamp, at: Timestamp
     ) throws(StoreError) -> Assignment {
         let draw = try drawHoldout(of: task, for: annotator)
-        let id: AssignmentID = try one(
+        let id: AssignmentID = try fetchOne(
             """
             INSERT INTO assignment (project, task, annotator, state, created_at, expires_at, place, prediction,
                 withheld, holdout)
@@ -79,8 +78,7 @@ extension LabelingStore.Transaction {
                 withheld = excluded.withheld, holdout = excluded.holdout
             RETURNING id
             """, annotator.project, task.id, annotator.id, at, expiresAt, slot, draw?.shown, draw?.withheld,
-            draw?.share
-        ).decode()
+            draw?.share)
         // Any number of annotators may hold a gold task, so its leases are not counted.
         if !task.isGold {
             var counters = task.counters

@@ -41,13 +41,12 @@ extension ModelStore {
                 return nil
             }
             try db.closeUnansweredRequests(in: project)
-            let attempt: Int = try db.one(
+            let attempt: Int = try db.fetchOne(
                 """
                 UPDATE model_run SET state = 'running', attempt = attempt + 1, leased_until = $2, audio_token_hash = $3,
                     paid = $4
                 WHERE id = $1 RETURNING attempt
-                """, id, at.advanced(by: lease), audioTokenHash, model.settings.isPaid(hasKey: model.key != nil)
-            ).decode()
+                """, id, at.advanced(by: lease), audioTokenHash, model.settings.isPaid(hasKey: model.key != nil))
             return ModelRunClaim(
                 run: try db.modelRun(id, in: project), model: model, project: try db.project(project),
                 attempt: attempt, audioTokenHash: audioTokenHash)
@@ -56,19 +55,14 @@ extension ModelStore {
 
     /// - Returns: Whether the lease is still held.
     package func renew(_ claim: ModelRunClaim, for lease: Duration, at: Timestamp) async throws(StoreError) -> Bool {
-        try await write { (db) throws(StoreError) in
-            try db.run(
-                "UPDATE model_run SET leased_until = $4 WHERE \(ModelRun.isLeased)", claim.run.id, claim.attempt,
-                claim.audioTokenHash, at.advanced(by: lease)) == 1
-        }
+        try await writeStatement(
+            "UPDATE model_run SET leased_until = $4 WHERE \(ModelRun.isLeased)", claim.run.id, claim.attempt,
+            claim.audioTokenHash, at.advanced(by: lease)) == 1
     }
 
     package func holdsLease(_ claim: ModelRunClaim) async throws(StoreError) -> Bool {
-        try await read { (db) throws(StoreError) in
-            try db.first(
-                "SELECT 1 FROM model_run WHERE \(ModelRun.isLeased)", claim.run.id, claim.attempt, claim.audioTokenHash)
-                != nil
-        }
+        try await readExists(
+            "SELECT 1 FROM model_run WHERE \(ModelRun.isLeased)", claim.run.id, claim.attempt, claim.audioTokenHash)
     }
 
     /// Extends an automatic run over the tasks that the failed ones before it left unsent. Otherwise its success would
@@ -81,12 +75,11 @@ extension ModelStore {
         guard run.isAutomatic else { return run.firstTask }
         return try await write { (db) throws(StoreError) in
             let earlierRuns = "FROM model_run WHERE project = $1 AND id < $2 AND automatic = 1"
-            let leftover = try db.one(
+            let leftover: TaskID? = try db.fetchOne(
                 """
                 SELECT MIN(first_task) \(earlierRuns) AND (model IS NULL OR model = $3)
                     AND id > COALESCE((SELECT id \(earlierRuns) AND state <> 'failed' ORDER BY id DESC LIMIT 1), 0)
-                """, run.project, run.id, model
-            ).decode(TaskID?.self)
+                """, run.project, run.id, model)
             guard let leftover, leftover < run.firstTask else { return run.firstTask }
             try db.run("UPDATE model_run SET first_task = $2 WHERE id = $1", run.id, leftover)
             return leftover
@@ -95,11 +88,9 @@ extension ModelStore {
 
     /// Records the name of the run's predictions, and how many tasks it has in all.
     package func begin(_ claim: ModelRunClaim, model: String, tasks: Int) async throws(StoreError) {
-        try await write { (db) throws(StoreError) in
-            try db.run(
-                "UPDATE model_run SET model = $3, tasks = $4, \(ModelRun.noProblem) WHERE \(ModelRun.isClaimed)",
-                claim.run.id, claim.attempt, model, tasks)
-        }
+        try await writeStatement(
+            "UPDATE model_run SET model = $3, tasks = $4, \(ModelRun.noProblem) WHERE \(ModelRun.isClaimed)",
+            claim.run.id, claim.attempt, model, tasks)
     }
 
     /// Records why the run is waiting, and until when.
@@ -155,7 +146,7 @@ extension ModelRun {
 
 extension ModelStore.Transaction {
     func isValid(_ claim: ModelRunClaim) throws(StoreError) -> Bool {
-        try first("SELECT 1 FROM model_run WHERE \(ModelRun.isClaimed)", claim.run.id, claim.attempt) != nil
+        try exists("SELECT 1 FROM model_run WHERE \(ModelRun.isClaimed)", claim.run.id, claim.attempt)
     }
 
     /// The server's own words are left out if they may quote a task, because a run outlives its tasks' erasure.
@@ -186,12 +177,11 @@ extension ModelStore.Transaction {
     ///
     /// - Parameter run: nil for all of the project's runs.
     fileprivate func closeUnansweredRequests(in project: ProjectID, of run: ModelRunID? = nil) throws(StoreError) {
-        let runs: [ModelRunID: Bool] = try all(
+        let runs: [ModelRunID: Bool] = try fetchDictionary(
             """
             SELECT m.run, r.paid FROM model_task m JOIN model_run r ON r.id = m.run
             WHERE m.project = $1 AND m.outcome = 'sent'
-            """, project
-        ).decodeDictionary()
+            """, project)
         let unanswered = "project = $1 AND outcome = 'sent' AND run = $2"
         for (id, isBilled) in runs where run == nil || run == id {
             guard isBilled else {

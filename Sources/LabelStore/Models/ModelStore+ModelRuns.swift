@@ -25,17 +25,16 @@ extension ModelStore {
             try db.lockProject(project)
             guard try db.model(of: project) != nil else { throw .noModel }
             guard
-                try db.first(
+                try !db.exists(
                     "SELECT 1 FROM model_run WHERE project = $1 AND state IN ('queued', 'running') AND automatic = 0",
-                    project) == nil
+                    project)
             else { throw StoreError(.conflict, "The model is already running; wait for it or cancel the run.") }
             if retriesFailed { try db.run("DELETE FROM model_task WHERE project = $1 AND outcome = 'failed'", project) }
-            let id: ModelRunID = try db.one(
+            let id: ModelRunID = try db.fetchOne(
                 """
                 INSERT INTO model_run (project, state, automatic, first_task, max_tasks, created_at)
                 VALUES ($1, 'queued', 0, 0, $2, $3) RETURNING id
-                """, project, maxTasks, at
-            ).decode()
+                """, project, maxTasks, at)
             db.audit("model.started", "project \(project)", detail: "run \(id)", by: manager, at: at)
             return try db.modelRun(id, in: project)
         }
@@ -68,25 +67,21 @@ extension ModelStore {
 
     /// Returns a page of a project's runs, newest first.
     package func modelRuns(in project: ProjectID, before: Int64, limit: Int) async throws(StoreError) -> [ModelRun] {
-        try await read { (db) throws(StoreError) in
-            try db.all(
-                """
-                SELECT \(ModelRun.columns) FROM model_run r WHERE r.project = $1 AND r.id < $2
-                ORDER BY r.id DESC LIMIT $3
-                """, project, before, limit
-            ).decodeAll()
-        }
+        try await readAll(
+            """
+            SELECT \(ModelRun.columns) FROM model_run r WHERE r.project = $1 AND r.id < $2
+            ORDER BY r.id DESC LIMIT $3
+            """, project, before, limit)
     }
 
     /// Counts the unfinished runs of all active projects. A retrying run is waiting for its model's server.
     package func unfinishedModelRunCounts() async throws(StoreError) -> (queued: Int, running: Int, retrying: Int) {
         try await read { (db) throws(StoreError) in
-            let counts: [String: Int] = try db.all(
+            let counts: [String: Int] = try db.fetchDictionary(
                 """
                 SELECT CASE WHEN r.retry_at IS NULL THEN r.state ELSE 'retrying' END, COUNT(*) FROM model_run r
                 WHERE r.state IN ('queued', 'running') AND \(ModelRun.isProjectActive("r")) GROUP BY 1
-                """
-            ).decodeDictionary()
+                """)
             return (counts["queued"] ?? 0, counts["running"] ?? 0, counts["retrying"] ?? 0)
         }
     }
@@ -122,7 +117,7 @@ extension ModelStore {
                 "SELECT m.task, \(ModelProblem.columns) \(failures) AND m.task > $2 ORDER BY m.task LIMIT $3", project,
                 after ?? TaskID(0), limit
             ).decodeAll { (row) throws(StoreError) in try ModelFailure(task: row.next(), problem: row.next()) }
-            return (page, try db.one("SELECT COUNT(*) \(failures)", project).decode())
+            return (page, try db.fetchOne("SELECT COUNT(*) \(failures)", project))
         }
     }
 }
@@ -135,10 +130,9 @@ extension ModelRun {
 
 extension ModelStore.Transaction {
     func modelRun(_ id: ModelRunID, in project: ProjectID) throws(StoreError) -> ModelRun {
-        let row = try first(
-            "SELECT \(ModelRun.columns) FROM model_run r WHERE r.id = $1 AND r.project = $2", id, project)
-        guard let row else { throw StoreError(.notFound, "There is no run \(id).") }
-        return try row.decode()
+        try fetchOne(
+            "SELECT \(ModelRun.columns) FROM model_run r WHERE r.id = $1 AND r.project = $2", id, project,
+            or: StoreError(.notFound, "There is no run \(id)."))
     }
 }
 
@@ -147,13 +141,12 @@ extension PredictionWriting {
     func queuePredictions(
         of source: SourceID, ordinals: ClosedRange<Int>, in project: ProjectID, at: Timestamp
     ) throws(StoreError) {
-        guard try first("SELECT 1 FROM model WHERE project = $1 AND automatic = 1", project) != nil else { return }
-        let firstTask = try one(
+        guard try exists("SELECT 1 FROM model WHERE project = $1 AND automatic = 1", project) else { return }
+        let firstTask: TaskID? = try fetchOne(
             """
             SELECT MIN(t.id) FROM chunk c CROSS JOIN task t
             WHERE c.source = $1 AND c.ordinal >= $2 AND c.ordinal <= $3 AND t.chunk = c.id
-            """, source, ordinals.lowerBound, ordinals.upperBound
-        ).decode(TaskID?.self)
+            """, source, ordinals.lowerBound, ordinals.upperBound)
         guard let firstTask else { return }
         // One queued run covers all the tasks that arrive before it starts.
         try run(

@@ -76,7 +76,7 @@ extension ModelStore {
             // Lock order: project, tasks, run. Predictions among outdated labels would be paid for in vain.
             guard try db.isValid(claim), try db.lockProjectSettings(claim.run.project).answers == claim.project.answers
             else { throw StoreError(.stale, "Run \(claim.run.id) has been stopped.") }
-            let waiting = try db.query(tasks, after: []) {
+            let waiting = try db.query(tasks) {
                 "SELECT t.id FROM task t WHERE t.id IN \($0) AND \(LabelingTask.awaitsAnswers) \(db.dialect.forKeyShare)"
             }.decodeAll(TaskID.self)
             let obsolete = Set(tasks).subtracting(waiting)
@@ -119,12 +119,12 @@ extension ModelStore {
     /// Returns the audio of a task while it is being sent under the token, and otherwise nil.
     package func audio(of task: TaskID, forModelWith tokenHash: String) async throws(StoreError) -> AudioSpan? {
         try await read { (db) throws(StoreError) in
-            let content = try db.first(
+            let content: ChunkContent? = try db.fetchFirst(
                 """
                 SELECT \(ChunkContent.columns) FROM model_task m JOIN model_run r ON r.id = m.run
                 JOIN task t ON t.id = m.task JOIN chunk c ON c.id = t.chunk
                 WHERE m.task = $1 AND m.outcome = 'sent' AND r.audio_token_hash = $2
-                """, task, tokenHash)?.decode(ChunkContent.self)
+                """, task, tokenHash)
             return if case .audio(let span) = content { span } else { nil }
         }
     }

@@ -27,7 +27,7 @@ extension ModelStore {
             try db.run(
                 "UPDATE model_run SET attempt = attempt + 1 WHERE project = $1 AND state IN ('queued', 'running')",
                 project)
-            if previous == nil, try db.first("SELECT 1 FROM model_run WHERE project = $1 LIMIT 1", project) == nil {
+            if previous == nil, try !db.exists("SELECT 1 FROM model_run WHERE project = $1 LIMIT 1", project) {
                 try db.run("UPDATE project SET prefill = 1 WHERE id = $1", project)
                 try db.run("UPDATE project SET holdout = 0.1 WHERE id = $1 AND holdout = 0", project)
             }
@@ -67,6 +67,6 @@ extension ModelDisconnecting {
 
 extension ModelStore.Transaction {
     func model(of project: ProjectID) throws(StoreError) -> ConnectedModel? {
-        try first("SELECT \(ConnectedModel.columns) FROM model WHERE project = $1", project)?.decode()
+        try fetchFirst("SELECT \(ConnectedModel.columns) FROM model WHERE project = $1", project)
     }
 }

@@ -11,16 +11,13 @@ extension ProjectStore {
     /// Returns when each archived project was archived.
     package func archivalTimes() async throws(StoreError) -> [ProjectID: Timestamp] {
         try await read { (db) throws(StoreError) in
-            try db.all("SELECT id, archived_at FROM project WHERE archived_at IS NOT NULL").decodeDictionary()
+            try db.fetchDictionary("SELECT id, archived_at FROM project WHERE archived_at IS NOT NULL")
         }
     }
 
     /// Returns the projects that are neither archived nor deleted.
     package func activeProjects() async throws(StoreError) -> [ProjectID] {
-        try await read { (db) throws(StoreError) in
-            try db.all("SELECT id FROM project WHERE archived_at IS NULL AND deleted_at IS NULL ORDER BY id")
-                .decodeAll()
-        }
+        try await readAll("SELECT id FROM project WHERE archived_at IS NULL AND deleted_at IS NULL ORDER BY id")
     }
 
     /// Makes a project read-only and ends its leases. Files that wait to be chunked stay queued until it is unarchived.
@@ -53,9 +50,8 @@ extension ProjectStore {
 extension Store where Transaction: Leasing {
     /// Releases all of a project's leases, a few per transaction.
     func endLeases(in project: ProjectID, at: Timestamp) async throws(StoreError) {
-        try await write { (db) throws(StoreError) in
-            try db.run("UPDATE assignment SET expires_at = $2 WHERE project = $1 AND state = 'live'", project, at)
-        }
+        try await writeStatement(
+            "UPDATE assignment SET expires_at = $2 WHERE project = $1 AND state = 'live'", project, at)
         var released: Int
         repeat {
             released = try await write { (db) throws(StoreError) in try db.expireLeases(in: project, at: at) }
@@ -69,9 +65,9 @@ extension ProjectReading {
     /// - Throws: `.notFound` if it does not exist or is deleted.
     @discardableResult
     func archivalTime(of project: ProjectID) throws(StoreError) -> Timestamp? {
-        guard let row = try first("SELECT archived_at FROM project WHERE id = $1 AND deleted_at IS NULL", project)
-        else { throw StoreError(.notFound, "There is no project \(project).") }
-        return try row.decode()
+        try fetchOne(
+            "SELECT archived_at FROM project WHERE id = $1 AND deleted_at IS NULL", project,
+            or: StoreError(.notFound, "There is no project \(project)."))
     }
 
     /// Guards the writes that do not come through an authorized endpoint of the project, such as commands.

@@ -54,14 +54,11 @@ extension ProjectStore {
 
     /// Returns the active projects that still wait for copied tasks.
     package func unfinishedCopies() async throws(StoreError) -> [ProjectID] {
-        try await read { (db) throws(StoreError) in
-            try db.all(
-                """
-                SELECT DISTINCT p.id FROM source_copy k JOIN source s ON s.id = k.source
-                JOIN project p ON p.id = s.project WHERE p.archived_at IS NULL AND p.deleted_at IS NULL
-                """
-            ).decodeAll()
-        }
+        try await readAll(
+            """
+            SELECT DISTINCT p.id FROM source_copy k JOIN source s ON s.id = k.source
+            JOIN project p ON p.id = s.project WHERE p.archived_at IS NULL AND p.deleted_at IS NULL
+            """)
     }
 
     /// Adds the next batch of tasks to a copied project.
@@ -161,15 +158,14 @@ extension TaskCopying {
     fileprivate func copyTasks(
         of original: SourceID, to source: SourceID, after last: Int, limit: Int, in project: Project
     ) throws(StoreError) -> Int {
-        let items: [Int: String?] = try all(
+        let items: [Int: String?] = try fetchDictionary(
             """
             SELECT c.ordinal, t.item FROM chunk c JOIN task t ON t.chunk = c.id
             WHERE c.source = $1 AND c.ordinal > $2 ORDER BY c.ordinal LIMIT $3
-            """, original, last, limit
-        ).decodeDictionary()
+            """, original, last, limit)
         let end = items.keys.max() ?? last
         let columns = ["ordinal", "first_unit", "end_unit", "text", "option_a", "option_b", "group_name", "metadata"]
-        let chunks: [Int: ChunkID] = try all(
+        let chunks: [Int: ChunkID] = try fetchDictionary(
             """
             INSERT INTO chunk (source, \(columns.joined(separator: ", ")))
             SELECT CAST($2 AS BIGINT), \(columns.map { "c.\($0)" }.joined(separator: ", "))
@@ -177,8 +173,7 @@ extension TaskCopying {
             WHERE c.source = $1 AND c.ordinal > $3 AND c.ordinal <= $4
                 AND NOT EXISTS (SELECT 1 FROM task n WHERE n.project = $5 AND n.item = t.item)
             ORDER BY c.ordinal ON CONFLICT DO NOTHING RETURNING ordinal, id
-            """, original, source, last, end, project.id
-        ).decodeDictionary()
+            """, original, source, last, end, project.id)
         let tasks = chunks.sorted { $0.key < $1.key }.map { ordinal, chunk in
             (chunk, project.dispatch.position(source: source.value, ordinal: ordinal), items[ordinal, default: nil])
         }

@@ -37,7 +37,7 @@ extension ProjectReading {
 extension ProjectStore.Transaction {
     fileprivate func checkEdit(from before: Project, to after: Project) throws(StoreError) {
         if after.name != before.name,
-            try first("SELECT 1 FROM project WHERE name = $1 AND id <> $2", after.name, after.id) != nil
+            try exists("SELECT 1 FROM project WHERE name = $1 AND id <> $2", after.name, after.id)
         {
             throw StoreError(
                 .conflict, "A project named \"\(after.name)\" already exists; choose another name.", field: "name")
@@ -53,9 +53,9 @@ extension ProjectStore.Transaction {
     /// adjudications.
     private func hasLabelingData(_ project: ProjectID) throws(StoreError) -> Bool {
         for table in ["annotation", "prediction", "gold", "adjudication"] {
-            let row = try first(
+            let isFound = try exists(
                 "SELECT 1 FROM \(table) x JOIN task t ON t.id = x.task WHERE t.project = $1 LIMIT 1", project)
-            if row != nil { return true }
+            if isFound { return true }
         }
         return false
     }

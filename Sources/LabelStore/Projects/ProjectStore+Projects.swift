@@ -36,7 +36,7 @@ extension ProjectStore.Transaction {
         guard try !isProjectNameTaken(new.name) else {
             throw StoreError(.conflict, "A project named \"\(new.name)\" already exists; choose another name.")
         }
-        let id: ProjectID = try one(
+        let id: ProjectID = try fetchOne(
             """
             INSERT INTO project (name, kind, guidelines, agree, max_answers, normalisation, min_chunk, max_chunk,
                 pause, created_at, task_order, order_seed, own_uploads, experts, match_rule, scale_lowest,
@@ -52,8 +52,7 @@ extension ProjectStore.Transaction {
             new.adjudication.experts, new.policy.match.rawValue, new.scale?.lowest, new.scale?.highest,
             new.policy.tolerance, new.policy.overlap, new.dispatch.showsPredictions,
             new.gold.rate, new.gold.givesFeedback, new.gold.minAccuracy, new.gold.minAnswers,
-            goldSecret, new.dispatch.holdout
-        ).decode()
+            goldSecret, new.dispatch.holdout)
         try run("INSERT INTO dispatch (project, turn) VALUES ($1, 0)", id)
         try addMember(admin, to: id, as: .owner, by: admin, at: at)
         try setErrorKinds(new.adjudication.errorKinds, of: id)
@@ -89,18 +88,18 @@ extension ProjectStore.Transaction {
 extension ProjectReading {
     /// Also finds a deleted project, to which erasure and retention still apply.
     func project(_ id: ProjectID) throws(StoreError) -> Project {
-        guard let row = try first("SELECT \(Project.columns) FROM project p WHERE p.id = $1", id) else {
-            throw StoreError(.notFound, "There is no project \(id).")
-        }
+        let row = try one(
+            "SELECT \(Project.columns) FROM project p WHERE p.id = $1", id,
+            or: StoreError(.notFound, "There is no project \(id)."))
         return try row.decode { (row) throws(StoreError) in try Project(row: &row, in: self) }
     }
 
     fileprivate func labels(of project: ProjectID) throws(StoreError) -> [String] {
-        try all("SELECT label FROM project_label WHERE project = $1 ORDER BY ordinal", project).decodeAll()
+        try fetchAll("SELECT label FROM project_label WHERE project = $1 ORDER BY ordinal", project)
     }
 
     fileprivate func errorKinds(of project: ProjectID) throws(StoreError) -> [String] {
-        try all("SELECT name FROM project_error_kind WHERE project = $1 ORDER BY ordinal", project).decodeAll()
+        try fetchAll("SELECT name FROM project_error_kind WHERE project = $1 ORDER BY ordinal", project)
     }
 }
 

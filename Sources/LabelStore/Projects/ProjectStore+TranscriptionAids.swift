@@ -35,13 +35,12 @@ extension ProjectStore {
         of project: ProjectID, limit: Int, maxLength: Int
     ) async throws(StoreError) -> [TaskID: String] {
         try await read { (db) throws(StoreError) in
-            try db.all(
+            try db.fetchDictionary(
                 """
                 SELECT t.id, SUBSTR(d.label, 1, \(maxLength)) FROM task t JOIN consensus d ON d.task = t.id
                 WHERE t.project = $1 AND t.state = 'settled' AND t.discarded = 0 AND t.gold = 0
                 ORDER BY t.id DESC LIMIT $2
-                """, project, limit
-            ).decodeDictionary()
+                """, project, limit)
         }
     }
 }

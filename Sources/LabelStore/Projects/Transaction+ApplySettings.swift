@@ -40,10 +40,9 @@ extension ProjectStore.Transaction {
     ///
     /// Update the unstarted tasks first, so that a task that starts in between is not missed.
     func lockUndecidedTasks(of project: ProjectID) throws(StoreError) -> [TaskID: LockedTask] {
-        let ids: [TaskID] = try all(
+        let ids: [TaskID] = try fetchAll(
             "SELECT t.id FROM task t WHERE t.project = $1 AND t.turn IS NOT NULL AND \(LockedTask.isUndecided)",
-            project
-        ).decodeAll()
+            project)
         return try lockTasks(ids)
     }
 

@@ -64,16 +64,14 @@ extension ReviewStore {
     package func placements(of tasks: [TaskID]) async throws(StoreError) -> [TaskID: [VersionPlacement]] {
         try await read { (db) throws(StoreError) in
             var placements: [TaskID: [VersionPlacement]] = [:]
-            for row in try db.query(
-                tasks, after: [],
-                {
-                    """
-                    SELECT e.task, v.name, g.split FROM version_example e JOIN version v ON v.id = e.version
-                    JOIN version_group g ON g.version = e.version AND g.group_name = e.group_name
-                    WHERE e.task IN \($0) AND v.unfinished = 0 ORDER BY v.id
-                    """
-                })
-            {
+            let rows = try db.query(tasks) {
+                """
+                SELECT e.task, v.name, g.split FROM version_example e JOIN version v ON v.id = e.version
+                JOIN version_group g ON g.version = e.version AND g.group_name = e.group_name
+                WHERE e.task IN \($0) AND v.unfinished = 0 ORDER BY v.id
+                """
+            }
+            for row in rows {
                 let (task, version, split) = try row.decode(TaskID.self, String.self, Split.self)
                 placements[task, default: []].append(VersionPlacement(version: version, split: split))
             }

@@ -33,12 +33,10 @@ extension ReviewStore {
         of task: TaskID, for viewer: Viewer
     ) async throws(StoreError) -> (answers: [UncountedAnswer], returns: [AnswerReturn]) {
         try await read(for: viewer) { (db) throws(StoreError) in
-            let answers: [UncountedAnswer] = try db.all(
-                "SELECT \(UncountedAnswer.columns) FROM uncounted_answer u WHERE u.task = $1 ORDER BY u.id", task
-            ).decodeAll()
-            let returns: [AnswerReturn] = try db.all(
-                "SELECT \(AnswerReturn.columns) FROM answer_return r WHERE r.task = $1 ORDER BY r.id", task
-            ).decodeAll()
+            let answers: [UncountedAnswer] = try db.fetchAll(
+                "SELECT \(UncountedAnswer.columns) FROM uncounted_answer u WHERE u.task = $1 ORDER BY u.id", task)
+            let returns: [AnswerReturn] = try db.fetchAll(
+                "SELECT \(AnswerReturn.columns) FROM answer_return r WHERE r.task = $1 ORDER BY r.id", task)
             let authors = answers.map(\.annotator) + returns.map(\.annotator)
             if authors.contains(where: { $0 != viewer.id }) { try db.show([task]) }
             return (answers, returns)

@@ -54,33 +54,30 @@ extension JobEnding {
 
 extension SourceStore.Transaction {
     fileprivate func tasks(of source: SourceID) throws(StoreError) -> [LabelingTask] {
-        try all(
+        try fetchAll(
             """
             SELECT \(LabelingTask.columns) FROM chunk c JOIN task t ON t.chunk = c.id
             WHERE c.source = $1 ORDER BY c.ordinal
-            """, source
-        ).decodeAll()
+            """, source)
     }
 
     func insert(_ content: ChunkContent, of source: SourceID, ordinal: Int) throws(StoreError) -> ChunkID {
         switch content {
         case .audio(let span):
-            try one(
+            try fetchOne(
                 """
                 INSERT INTO chunk (source, ordinal, first_unit, end_unit, sample_rate, start_time, end_time, cut,
                                    confidence, media_key, peak_dbfs, rms_dbfs)
                 VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12) RETURNING id
                 """,
                 source, ordinal, span.startSample, span.endSample, span.sampleRate, span.start, span.end,
-                span.cut.rawValue, span.confidence, span.mediaKey, span.peakDBFS, span.rmsDBFS
-            ).decode()
+                span.cut.rawValue, span.confidence, span.mediaKey, span.peakDBFS, span.rmsDBFS)
         case .text(let span):
-            try one(
+            try fetchOne(
                 """
                 INSERT INTO chunk (source, ordinal, first_unit, end_unit, text, option_a, option_b)
                 VALUES ($1, $2, $3, $4, $5, $6, $7) RETURNING id
-                """, source, ordinal, span.startByte, span.endByte, span.text, span.pair?.a, span.pair?.b
-            ).decode()
+                """, source, ordinal, span.startByte, span.endByte, span.text, span.pair?.a, span.pair?.b)
         }
     }
 
@@ -89,12 +86,11 @@ extension SourceStore.Transaction {
         for chunk: ChunkID, in project: Project, at position: Int64, excluding account: Int64
     ) throws(StoreError) -> LabelingTask {
         let outcome = QuorumTally.decide(keys: [], policy: project.policy)
-        let id: TaskID = try one(
+        let id: TaskID = try fetchOne(
             """
             INSERT INTO task (project, chunk, state, answers, leases, wanted, max_answers, position, barred)
             VALUES ($1, $2, 'open', 0, 0, $3, $4, $5, $6) RETURNING id
-            """, project.id, chunk, outcome.wanted, project.policy.max, position, account
-        ).decode()
+            """, project.id, chunk, outcome.wanted, project.policy.max, position, account)
         return LabelingTask(id: id, project: project.id, chunk: chunk, state: .open, maxAnswers: project.policy.max)
     }
 }

@@ -23,7 +23,7 @@ extension SourceStore {
             try db.run(
                 "INSERT INTO media_location (id, name) VALUES (1, $1) ON CONFLICT (id) DO NOTHING",
                 try db.mediaLocation(orNew: name))
-            return try db.one("SELECT name FROM media_location").decode(String.self)
+            return try db.fetchOne("SELECT name FROM media_location")
         }
     }
 
@@ -48,13 +48,13 @@ extension SourceStore {
 
 extension SourceStore.Transaction {
     fileprivate func storedMediaLocation() throws(StoreError) -> String? {
-        try first("SELECT name FROM media_location")?.decode()
+        try fetchFirst("SELECT name FROM media_location")
     }
 
     fileprivate func mediaLocation(orNew name: String) throws(StoreError) -> String {
         if let stored = try storedMediaLocation() { return stored }
         // Uploads without a stored location predate the setting, so they are in the data folder.
-        let hasFiles = try first("SELECT 1 FROM source WHERE origin = 'upload' LIMIT 1") != nil
+        let hasFiles = try exists("SELECT 1 FROM source WHERE origin = 'upload' LIMIT 1")
         return hasFiles ? SourceStore.mediaFolder : name
     }
 }

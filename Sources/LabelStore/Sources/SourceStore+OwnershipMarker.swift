@@ -6,7 +6,7 @@ extension SourceStore {
     /// Returns nil before the first marker is written, and in a restored database.
     package func ownershipRecord() async throws(StoreError) -> OwnershipRecord? {
         try await read { (db) throws(StoreError) in
-            try db.first("SELECT \(OwnershipRecord.columns) FROM media_mark")?.decode(OwnershipRecord.self)
+            try db.fetchFirst("SELECT \(OwnershipRecord.columns) FROM media_mark")
         }
     }
 
@@ -30,9 +30,7 @@ extension SourceStore {
 
     /// Records that the prepared marker has been written.
     package func confirmOwnershipMarker() async throws(StoreError) {
-        try await write { (db) throws(StoreError) in
-            try db.run("UPDATE media_mark SET turn = next_turn, next_turn = NULL WHERE next_turn IS NOT NULL")
-        }
+        try await writeStatement("UPDATE media_mark SET turn = next_turn, next_turn = NULL WHERE next_turn IS NOT NULL")
     }
 
     /// Makes a restored database a new deployment. It does not own files in external storage yet; files in the data
@@ -46,22 +44,18 @@ extension SourceStore {
 
     /// Returns whether this database was restored while its files stayed in external storage.
     package func isRestoredWithoutMedia() async throws(StoreError) -> Bool {
-        try await read { (db) throws(StoreError) in
-            try db.first("SELECT 1 FROM media_location WHERE restored = 1") != nil
-        }
+        try await readExists("SELECT 1 FROM media_location WHERE restored = 1")
     }
 
     /// Claims the next sweep for orphaned files.
     ///
     /// - Returns: false if the last sweep, or the takeover of the location, was less than `interval` ago.
     package func beginOrphanSweep(every interval: Duration, at now: Timestamp) async throws(StoreError) -> Bool {
-        try await write { (db) throws(StoreError) in
-            try db.run(
-                """
-                UPDATE media_mark SET swept_at = $1
-                WHERE taken_at <= $2 AND (swept_at IS NULL OR swept_at <= $2)
-                """, now, now.advanced(by: .zero - interval)) > 0
-        }
+        try await writeStatement(
+            """
+            UPDATE media_mark SET swept_at = $1
+            WHERE taken_at <= $2 AND (swept_at IS NULL OR swept_at <= $2)
+            """, now, now.advanced(by: .zero - interval)) > 0
     }
 
     /// Records the deletion of orphaned files in the audit log.

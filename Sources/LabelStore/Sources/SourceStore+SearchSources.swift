@@ -18,17 +18,15 @@ extension SourceStore {
         in project: ProjectID, matching text: String, state: SourceState?, before: Int64, limit: Int
     ) async throws(StoreError) -> SourcePage {
         try await read { (db) throws(StoreError) in
-            let sources: [Source] = try db.all(
+            let sources: [Source] = try db.fetchAll(
                 """
                 SELECT \(Source.columns) FROM source s
                 WHERE s.project = $1 AND s.id < $2 AND s.state = COALESCE($3, s.state)
                     AND (LOWER(s.filename) LIKE LOWER($4) ESCAPE '\\' OR LOWER(s.group_name) LIKE LOWER($4) ESCAPE '\\')
                 ORDER BY s.id DESC LIMIT $5
-                """, project, before, state?.rawValue, text.containmentPattern, limit + 1
-            ).decodeAll()
-            let counts: [SourceState: Int] = try db.all(
-                "SELECT state, COUNT(*) FROM source WHERE project = $1 GROUP BY state", project
-            ).decodeDictionary()
+                """, project, before, state?.rawValue, text.containmentPattern, limit + 1)
+            let counts: [SourceState: Int] = try db.fetchDictionary(
+                "SELECT state, COUNT(*) FROM source WHERE project = $1 GROUP BY state", project)
             let (bytes, duration) = try db.one(
                 "SELECT CAST(SUM(bytes) AS BIGINT), SUM(duration) FROM source WHERE project = $1", project
             ).decode(Int64?.self, Double?.self)

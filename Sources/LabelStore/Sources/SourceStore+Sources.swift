@@ -3,12 +3,9 @@ package import QuorumCore
 extension SourceStore {
     /// Returns whether a project's sources are recordings, texts or both.
     package func mediaKinds(in project: ProjectID) async throws(StoreError) -> Set<MediaKind> {
-        try await read { (db) throws(StoreError) in
-            let kinds: [MediaKind] = try db.all(
-                "SELECT DISTINCT kind FROM source WHERE project = $1 AND state = 'ready' AND kind IS NOT NULL", project
-            ).decodeAll()
-            return Set(kinds)
-        }
+        let kinds: [MediaKind] = try await readAll(
+            "SELECT DISTINCT kind FROM source WHERE project = $1 AND state = 'ready' AND kind IS NOT NULL", project)
+        return Set(kinds)
     }
 
     /// Adds a source and queues its chunking job.
@@ -32,15 +29,13 @@ extension SourceStore {
         _ id: SourceID, in project: ProjectID, by admin: UserID, at: Timestamp
     ) async throws(StoreError) {
         try await revoke { (db) throws(StoreError) in
-            guard
-                let row = try db.first(
-                    """
-                    SELECT state, filename, created_at FROM source
-                    WHERE id = $1 AND project = $2 \(db.dialect.forUpdate)
-                    """,
-                    id,
-                    project)
-            else { throw StoreError(.notFound, "The project has no source \(id).") }
+            let row = try db.one(
+                """
+                SELECT state, filename, created_at FROM source
+                WHERE id = $1 AND project = $2 \(db.dialect.forUpdate)
+                """,
+                id,
+                project, or: StoreError(.notFound, "The project has no source \(id)."))
             let (state, filename, createdAt) = try row.decode(SourceState.self, String.self, Timestamp.self)
             guard state == .failed else {
                 throw StoreError(.conflict, "\"\(filename)\" did not fail; only failed files can be removed.")
@@ -53,21 +48,18 @@ extension SourceStore {
 
     /// Returns whether any source in any project needs this blob. Failed sources and those with erased media do not.
     package func isInUse(sha256: String) async throws(StoreError) -> Bool {
-        try await read { (db) throws(StoreError) in
-            try db.first(
-                """
-                SELECT 1 FROM source WHERE sha256 = $1 AND state <> 'failed' AND origin = 'upload'
-                AND media_erased_at IS NULL LIMIT 1
-                """, sha256) != nil
-        }
+        try await readExists(
+            """
+            SELECT 1 FROM source WHERE sha256 = $1 AND state <> 'failed' AND origin = 'upload'
+            AND media_erased_at IS NULL LIMIT 1
+            """, sha256)
     }
 
     /// Returns the project's sources, oldest first.
     package func all(in project: ProjectID) async throws(StoreError) -> [Source] {
         try await read { (db) throws(StoreError) in
             _ = try db.project(project)
-            return try db.all("SELECT \(Source.columns) FROM source s WHERE s.project = $1 ORDER BY s.id", project)
-                .decodeAll()
+            return try db.fetchAll("SELECT \(Source.columns) FROM source s WHERE s.project = $1 ORDER BY s.id", project)
         }
     }
 
@@ -78,10 +70,9 @@ extension SourceStore {
 
 extension SourceStore.Transaction {
     func source(_ id: SourceID) throws(StoreError) -> Source {
-        guard let row = try first("SELECT \(Source.columns) FROM source s WHERE s.id = $1", id) else {
-            throw StoreError(.notFound, "There is no source \(id).")
-        }
-        return try row.decode(Source.self)
+        try fetchOne(
+            "SELECT \(Source.columns) FROM source s WHERE s.id = $1", id,
+            or: StoreError(.notFound, "There is no source \(id)."))
     }
 
     /// Adds a source and queues its chunking job. The caller must have checked the quota.
@@ -119,15 +110,14 @@ extension SourceStore.Transaction {
     }
 
     fileprivate func insert(_ new: NewSource, by uploader: UserID, at: Timestamp) throws(StoreError) -> SourceID {
-        try one(
+        try fetchOne(
             """
             INSERT INTO source (project, filename, sha256, bytes, state, group_name, language, licence, consent,
                                 created_at, uploader)
             VALUES ($1, $2, $3, $4, 'queued', $5, $6, $7, $8, $9, $10) RETURNING id
             """,
             new.project, new.filename, new.sha256, new.bytes, new.details.group, new.details.language,
-            new.details.licence, new.details.consent, at, uploader
-        ).decode()
+            new.details.licence, new.details.consent, at, uploader)
     }
 
     fileprivate func retry(_ id: SourceID, with new: NewSource, by uploader: UserID) throws(StoreError) {
@@ -147,10 +137,9 @@ extension ProjectReading {
     func sources(in project: ProjectID, where condition: String, _ argument: any SQLConvertible) throws(StoreError)
         -> [Source]
     {
-        try all(
+        try fetchAll(
             "SELECT \(Source.columns) FROM source s WHERE s.project = $1 AND \(condition) ORDER BY s.id", project,
-            argument
-        ).decodeAll()
+            argument)
     }
 }
 

@@ -4,23 +4,18 @@ extension SourceStore {
     /// Returns the SHA-256 of every stored upload. Failed uploads, expired uploads and imported tables have no stored
     /// file.
     package func uploadsInUse() async throws(StoreError) -> [String] {
-        try await read { (db) throws(StoreError) in
-            try db.all(
-                """
-                SELECT DISTINCT sha256 FROM source
-                WHERE state <> 'failed' AND origin = 'upload' AND media_erased_at IS NULL
-                """
-            ).decodeAll()
-        }
+        try await readAll(
+            """
+            SELECT DISTINCT sha256 FROM source
+            WHERE state <> 'failed' AND origin = 'upload' AND media_erased_at IS NULL
+            """)
     }
 
     /// Returns the sources that have not failed and whose media has not been erased.
     package func sourcesWithMedia() async throws(StoreError) -> Set<SourceID> {
-        try await read { (db) throws(StoreError) in
-            try Set(
-                db.all("SELECT id FROM source WHERE state <> 'failed' AND media_erased_at IS NULL").decodeAll(
-                    SourceID.self))
-        }
+        let ids: [SourceID] = try await readAll(
+            "SELECT id FROM source WHERE state <> 'failed' AND media_erased_at IS NULL")
+        return Set(ids)
     }
 
     package func versionDigests() async throws(StoreError) -> Set<String> {

@@ -73,9 +73,7 @@ extension SourceStore {
 
     /// Records the SHA-256 of an upload that did not declare one. Call this before moving the file into storage.
     package func recordDigest(_ sha256: String, of upload: UploadID) async throws(StoreError) {
-        try await write { (db) throws(StoreError) in
-            try db.run("UPDATE upload SET sha256 = $2 WHERE id = $1", upload, sha256)
-        }
+        try await writeStatement("UPDATE upload SET sha256 = $2 WHERE id = $1", upload, sha256)
     }
 
     /// Turns a complete upload into a source.
@@ -99,30 +97,23 @@ extension SourceStore {
 
     /// Deletes an upload's record, but not a source created from it.
     package func removeUpload(_ id: UploadID) async throws(StoreError) {
-        try await write { (db) throws(StoreError) in try db.run("DELETE FROM upload WHERE id = $1", id) }
+        try await writeStatement("DELETE FROM upload WHERE id = $1", id)
     }
 
     /// Returns up to 1,000 expired uploads, both abandoned and finished.
     package func expiredUploads(at: Timestamp) async throws(StoreError) -> [UploadID] {
-        try await read { (db) throws(StoreError) in
-            try db.all("SELECT id FROM upload WHERE expires_at <= $1 ORDER BY id LIMIT 1000", at).decodeAll()
-        }
+        try await readAll("SELECT id FROM upload WHERE expires_at <= $1 ORDER BY id LIMIT 1000", at)
     }
 
     /// Returns whether the upload exists and is unfinished.
     package func isInProgress(_ id: UploadID) async throws(StoreError) -> Bool {
-        try await read { (db) throws(StoreError) in
-            try db.first("SELECT 1 FROM upload WHERE id = $1 AND source IS NULL", id) != nil
-        }
+        try await readExists("SELECT 1 FROM upload WHERE id = $1 AND source IS NULL", id)
     }
 }
 
 extension SourceStore.Transaction {
     fileprivate func upload(_ id: UploadID) throws(StoreError) -> Upload {
-        guard let row = try first("SELECT \(Upload.columns) FROM upload s WHERE s.id = $1", id) else {
-            throw StoreError.missing(id)
-        }
-        return try row.decode()
+        try fetchOne("SELECT \(Upload.columns) FROM upload s WHERE s.id = $1", id, or: .missing(id))
     }
 }
 

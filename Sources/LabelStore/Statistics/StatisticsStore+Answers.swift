@@ -46,15 +46,12 @@ package struct LabelingFingerprint: Sendable, Hashable {
 extension StatisticsStore {
     /// Returns the users who have answered in a project.
     package func annotators(in project: ProjectID) async throws(StoreError) -> [UserID] {
-        try await read { (db) throws(StoreError) in
-            try db.all(
-                """
-                SELECT u.id FROM account u WHERE EXISTS (
-                    SELECT 1 FROM assignment s WHERE s.annotator = u.id AND s.project = $1 AND s.state = 'answered')
-                ORDER BY u.id
-                """, project
-            ).decodeAll()
-        }
+        try await readAll(
+            """
+            SELECT u.id FROM account u WHERE EXISTS (
+                SELECT 1 FROM assignment s WHERE s.annotator = u.id AND s.project = $1 AND s.state = 'answered')
+            ORDER BY u.id
+            """, project)
     }
 
     /// Returns a page of an annotator's answers in assignment order.
@@ -64,20 +61,17 @@ extension StatisticsStore {
     package func evaluatedAnswers(
         in project: ProjectID, by annotator: UserID, after: AssignmentID?, limit: Int
     ) async throws(StoreError) -> [EvaluatedAnswer] {
-        try await read { (db) throws(StoreError) in
-            // CROSS JOIN fixes the join order in SQLite, so that it starts from this annotator's assignments.
-            try db.all(
-                """
-                SELECT \(EvaluatedAnswer.columns)
-                FROM assignment s CROSS JOIN annotation a CROSS JOIN task t
-                LEFT JOIN consensus d ON d.task = a.task AND t.gold = 0
-                LEFT JOIN gold_answer g ON g.annotation = a.id
-                WHERE s.annotator = $2 AND s.project = $1 AND s.state = 'answered' AND s.id > $3
-                    AND a.assignment = s.id AND t.id = a.task
-                ORDER BY s.id LIMIT $4
-                """, project, annotator, after?.value ?? 0, limit
-            ).decodeAll()
-        }
+        // CROSS JOIN fixes the join order in SQLite, so that it starts from this annotator's assignments.
+        try await readAll(
+            """
+            SELECT \(EvaluatedAnswer.columns)
+            FROM assignment s CROSS JOIN annotation a CROSS JOIN task t
+            LEFT JOIN consensus d ON d.task = a.task AND t.gold = 0
+            LEFT JOIN gold_answer g ON g.annotation = a.id
+            WHERE s.annotator = $2 AND s.project = $1 AND s.state = 'answered' AND s.id > $3
+                AND a.assignment = s.id AND t.id = a.task
+            ORDER BY s.id LIMIT $4
+            """, project, annotator, after?.value ?? 0, limit)
     }
 
     /// - Complexity: O(*n*) for *n* accounts, tasks, answers and predictions of the project.

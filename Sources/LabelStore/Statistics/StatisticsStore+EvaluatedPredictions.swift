@@ -49,7 +49,7 @@ extension StatisticsStore {
         try await read { (db) throws(StoreError) in
             guard let page = try db.taskPage(in: project, after: after, limit: limit) else { return ([], nil) }
             // CROSS JOIN fixes the join order in SQLite, so that it starts from this page's tasks.
-            let predictions: [EvaluatedPrediction] = try db.all(
+            let predictions: [EvaluatedPrediction] = try db.fetchAll(
                 """
                 SELECT \(EvaluatedPrediction.columns)
                 FROM task t CROSS JOIN prediction p
@@ -57,8 +57,7 @@ extension StatisticsStore {
                 WHERE t.project = $1 AND t.chunk > $2 AND t.chunk <= $3 AND p.task = t.id AND NOT EXISTS (
                     SELECT 1 FROM prediction q WHERE q.task = p.task AND q.model = p.model AND q.id > p.id)
                 ORDER BY t.chunk, p.id
-                """, project, after?.value ?? 0, page.last
-            ).decodeAll()
+                """, project, after?.value ?? 0, page.last)
             return (predictions, page.next)
         }
     }

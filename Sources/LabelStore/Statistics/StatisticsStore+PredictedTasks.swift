@@ -92,12 +92,11 @@ extension StatisticsStore {
     /// Counts how often predictions were accepted, that was undone, or data was erased.
     package func countAcceptancesAndErasures(in project: ProjectID) async throws(StoreError) -> Int {
         try await read { (db) throws(StoreError) in
-            try db.one(
+            try db.fetchOne(
                 """
                 SELECT (SELECT COUNT(*) + COUNT(undone_at) FROM acceptance WHERE project = $1)
                     + (SELECT COUNT(*) FROM erasure WHERE project = $1)
-                """, project
-            ).decode()
+                """, project)
         }
     }
 
@@ -139,14 +138,13 @@ extension StatisticsStore.Transaction {
         // CROSS JOIN fixes the join order in SQLite, so that it starts from this page's tasks.
         let isInPage = "t.project = $1 AND t.chunk > $2 AND t.chunk <= $3"
         // An expert's correction of an accepted prediction is left out too, since only wrong ones are corrected.
-        var tasks: [PredictedTask] = try all(
+        var tasks: [PredictedTask] = try fetchAll(
             """
             SELECT \(PredictedTask.columns) FROM task t CROSS JOIN chunk c CROSS JOIN source s
             LEFT JOIN consensus d ON d.task = t.id AND d.method <> '\(ConsensusLabel.predicted)'
                 AND NOT EXISTS (SELECT 1 FROM acceptance_task x WHERE x.task = d.task AND x.outcome = 'accepted')
             WHERE \(isInPage) AND t.discarded = 0 AND c.id = t.chunk AND s.id = c.source ORDER BY t.chunk
-            """, project, cursor, last
-        ).decodeAll()
+            """, project, cursor, last)
         let indices = Dictionary(uniqueKeysWithValues: zip(tasks.map(\.id), tasks.indices))
         for row in try all(
             """

@@ -47,11 +47,10 @@ extension StatisticsStore {
     package func annotationCount(in project: ProjectID, by annotator: UserID) async throws(StoreError) -> Int {
         try await read { (db) throws(StoreError) in
             _ = try db.project(project)
-            return try db.one(
+            return try db.fetchOne(
                 """
                 SELECT COUNT(*) FROM assignment WHERE annotator = $1 AND project = $2 AND state = 'answered'
-                """, annotator, project
-            ).decode(Int.self)
+                """, annotator, project)
         }
     }
 

@@ -72,7 +72,7 @@ extension StatisticsStore {
 extension StatisticsStore.Transaction {
     /// - Complexity: O(*p*) for the *p* quarter hours in which somebody worked.
     func answerCount(in project: ProjectID) throws(StoreError) -> Int {
-        try one("SELECT COALESCE(SUM(answers), 0) FROM answer_tally WHERE project = $1", project).decode()
+        try fetchOne("SELECT COALESCE(SUM(answers), 0) FROM answer_tally WHERE project = $1", project)
     }
 
     fileprivate func answers(
@@ -110,13 +110,12 @@ extension StatisticsStore.Transaction {
     }
 
     fileprivate func latestGoldResults(of annotator: UserID, in project: ProjectID) throws(StoreError) -> [Bool] {
-        try all(
+        try fetchAll(
             """
             SELECT matches FROM gold_answer WHERE project = $1 AND annotator = $2 AND annotation > (
                 SELECT COALESCE(MAX(last_annotation), 0) FROM pause WHERE project = $1 AND annotator = $2)
             ORDER BY annotation DESC LIMIT $3
-            """, project, annotator, RecentWork.maxGoldAnswers
-        ).decodeAll()
+            """, project, annotator, RecentWork.maxGoldAnswers)
     }
 
     fileprivate func latestVotes(of people: [RecentWork.Person]) throws(StoreError) -> [RecentWork.Vote] {
@@ -125,10 +124,9 @@ extension StatisticsStore.Transaction {
         for answer in answers.sorted(by: { $0.id.value > $1.id.value }) where tasks.count < RecentWork.maxTasks {
             tasks.insert(answer.task)
         }
-        return try query(
-            tasks.sorted(), after: [],
-            { "SELECT task, annotator, answer_key FROM annotation WHERE task IN \($0) AND pause IS NULL ORDER BY id" }
-        ).decodeAll { (row) throws(StoreError) in
+        return try query(tasks.sorted()) {
+            "SELECT task, annotator, answer_key FROM annotation WHERE task IN \($0) AND pause IS NULL ORDER BY id"
+        }.decodeAll { (row) throws(StoreError) in
             try RecentWork.Vote(task: row.next(), annotator: row.next(), key: row.next())
         }
     }

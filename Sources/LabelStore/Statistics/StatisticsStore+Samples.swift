@@ -4,7 +4,7 @@ extension StatisticsStore {
     /// Whether a project has more than `limit` tasks or more than `limit` answers. Does not count the tasks beyond.
     package func hasMore(than limit: Int, tasksOrAnswersIn project: ProjectID) async throws(StoreError) -> Bool {
         try await read { (db) throws(StoreError) in
-            if try db.first("SELECT 1 FROM task WHERE project = $1 LIMIT 1 OFFSET $2", project, limit) != nil {
+            if try db.exists("SELECT 1 FROM task WHERE project = $1 LIMIT 1 OFFSET $2", project, limit) {
                 return true
             }
             return try db.answerCount(in: project) > limit

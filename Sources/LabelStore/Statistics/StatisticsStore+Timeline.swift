@@ -28,9 +28,7 @@ package struct ProjectTimeline: Sendable {
 
 extension StatisticsStore {
     package func hasOpenTasks(in project: ProjectID) async throws(StoreError) -> Bool {
-        try await read { (db) throws(StoreError) in
-            try db.first("SELECT 1 FROM task WHERE project = $1 AND state = 'open' LIMIT 1", project) != nil
-        }
+        try await readExists("SELECT 1 FROM task WHERE project = $1 AND state = 'open' LIMIT 1", project)
     }
 
     /// - Complexity: O(*p*) for *p* periods, plus counting the tasks in an index.
@@ -49,7 +47,7 @@ extension StatisticsStore {
                 m.project = $1 AND m.role <> 'viewer' AND NOT \(Membership.isPaused) AND (m.role = 'annotator' OR EXISTS (
                     SELECT 1 FROM answer_tally y WHERE y.project = $1 AND y.annotator = m.account AND y.answers > 0))
                 """
-            let workers: Int = try db.one("SELECT COUNT(*) FROM membership m WHERE \(isWorker)", project).decode()
+            let workers: Int = try db.fetchOne("SELECT COUNT(*) FROM membership m WHERE \(isWorker)", project)
             let started = "turn IS NOT NULL AND state = 'open' AND leases < wanted ORDER BY allocation, turn"
             let fresh = "turn IS NULL AND state = 'open' ORDER BY allocation, barred, position, id"
             var stuckTasks = 0

@@ -75,28 +75,24 @@ struct SettledTasks {
 
     private func page(_ ids: [TaskID], from db: VersionStore.Transaction) throws(StoreError) -> [SettledTask] {
         var tasks: [TaskID: SettledTask] = [:]
-        for row in try db.query(
-            ids, after: [],
-            {
-                """
-                SELECT \(SettledTask.columns)
-                FROM task t JOIN consensus d ON d.task = t.id JOIN chunk c ON c.id = t.chunk
-                JOIN source s ON s.id = c.source WHERE t.id IN \($0)
-                """
-            })
-        {
+        let taskRows = try db.query(ids) {
+            """
+            SELECT \(SettledTask.columns)
+            FROM task t JOIN consensus d ON d.task = t.id JOIN chunk c ON c.id = t.chunk
+            JOIN source s ON s.id = c.source WHERE t.id IN \($0)
+            """
+        }
+        for row in taskRows {
             let task = try row.decode(SettledTask.self)
             tasks[task.label.task] = task
         }
-        for row in try db.query(
-            ids, after: [],
-            {
-                """
-                SELECT a.task, a.id, a.annotator, a.answer FROM annotation a
-                WHERE a.task IN \($0) AND a.pause IS NULL ORDER BY a.id
-                """
-            })
-        {
+        let answerRows = try db.query(ids) {
+            """
+            SELECT a.task, a.id, a.annotator, a.answer FROM annotation a
+            WHERE a.task IN \($0) AND a.pause IS NULL ORDER BY a.id
+            """
+        }
+        for row in answerRows {
             let (task, id, annotator, answer) = try row.decode(TaskID.self, Int64.self, UserID.self, String.self)
             tasks[task]?.answers.append(.init(id: id, author: annotator.description, text: answer))
         }
@@ -116,31 +112,27 @@ struct SettledTasks {
         of ids: [TaskID], from db: VersionStore.Transaction, into tasks: inout [TaskID: SettledTask]
     ) throws(StoreError) {
         let adjudicated = ids.filter { tasks[$0]?.label.method == ConsensusLabel.adjudicated }
-        for row in try db.query(
-            adjudicated, after: [],
-            {
-                """
-                SELECT o.task, o.id, o.expert, o.label FROM adjudication o JOIN consensus d ON d.task = o.task
-                WHERE o.task IN \($0) AND o.undone_at IS NULL AND o.action = 'decide' AND o.answer_key = d.answer_key
-                    AND NOT EXISTS (SELECT 1 FROM adjudication l WHERE l.task = o.task AND l.id > o.id
-                                    AND l.is_correction = 1 AND l.undone_at IS NULL)
-                ORDER BY o.id
-                """
-            })
-        {
+        let decisionRows = try db.query(adjudicated) {
+            """
+            SELECT o.task, o.id, o.expert, o.label FROM adjudication o JOIN consensus d ON d.task = o.task
+            WHERE o.task IN \($0) AND o.undone_at IS NULL AND o.action = 'decide' AND o.answer_key = d.answer_key
+                AND NOT EXISTS (SELECT 1 FROM adjudication l WHERE l.task = o.task AND l.id > o.id
+                                AND l.is_correction = 1 AND l.undone_at IS NULL)
+            ORDER BY o.id
+            """
+        }
+        for row in decisionRows {
             let (task, id, expert, label) = try row.decode(TaskID.self, Int64.self, UserID.self, String.self)
             tasks[task]?.decisions.append(.init(id: id, author: expert.description, text: label))
         }
         let predicted = ids.filter { tasks[$0]?.label.method == ConsensusLabel.predicted }
-        for row in try db.query(
-            predicted, after: [],
-            {
-                """
-                SELECT p.task, p.id, p.model, p.label FROM acceptance_task x JOIN prediction p ON p.id = x.prediction
-                WHERE x.task IN \($0) AND x.outcome = 'accepted' ORDER BY p.id
-                """
-            })
-        {
+        let predictionRows = try db.query(predicted) {
+            """
+            SELECT p.task, p.id, p.model, p.label FROM acceptance_task x JOIN prediction p ON p.id = x.prediction
+            WHERE x.task IN \($0) AND x.outcome = 'accepted' ORDER BY p.id
+            """
+        }
+        for row in predictionRows {
             let (task, id, model, label) = try row.decode(TaskID.self, Int64.self, String.self, String.self)
             tasks[task]?.predictions.append(.init(id: id, author: model, text: label))
         }

@@ -86,7 +86,7 @@ extension VersionStore.Transaction {
 
     /// Adds each pair's chunk and source. Tasks that were erased in the meantime are left out.
     fileprivate func examples(of pairs: [ExamplePair]) throws(StoreError) -> [VersionDiff.Example] {
-        let rows = try query(pairs.map(\.task), after: []) {
+        let rows = try query(pairs.map(\.task)) {
             "SELECT t.id, \(Chunk.columns) FROM task t JOIN chunk c ON c.id = t.chunk WHERE t.id IN \($0)"
         }
         let chunks: [TaskID: Chunk] = try rows.decodeDictionary()

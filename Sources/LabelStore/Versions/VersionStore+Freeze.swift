@@ -102,13 +102,12 @@ extension VersionStore.Transaction {
         try requireActive(request.project)
         var random = SystemRandomNumberGenerator()
         let name = "unfinished-\(random.next())-\(random.next())"
-        return try one(
+        return try fetchOne(
             """
             INSERT INTO version (project, name, digest, train, validation, test, seed, examples, created_at, unfinished)
             VALUES ($1, $2, $2, $3, $4, $5, $6, 1, $7, 1) RETURNING id
             """, request.project, name, request.ratios.train, request.ratios.validation, request.ratios.test,
-            String(request.seed), at
-        ).decode()
+            String(request.seed), at)
     }
 
     /// Names a fully copied version and makes it visible.
@@ -124,9 +123,8 @@ extension VersionStore.Transaction {
         // Relabeling keeps the former answers only for the rows of a version that exist by then.
         guard try lastRelabeling(in: request.project) == summary.lastRelabeling else { return nil }
         if let existing = try version(of: request.project, digest: summary.digest) { return existing }
-        let number = try one(
-            "SELECT COUNT(*) FROM version WHERE project = $1 AND unfinished = 0", request.project
-        ).decode(Int.self)
+        let number: Int = try fetchOne(
+            "SELECT COUNT(*) FROM version WHERE project = $1 AND unfinished = 0", request.project)
         let name = "v\(number + 1)"
         let finished = try run(
             """
@@ -145,17 +143,16 @@ extension VersionStore.Transaction {
     }
 
     func version(of project: ProjectID, digest: String) throws(StoreError) -> DatasetVersion? {
-        try first(
+        try fetchFirst(
             """
             SELECT \(DatasetVersion.columns) FROM version v
             WHERE v.project = $1 AND v.digest = $2 AND v.unfinished = 0
-            """, project, digest
-        )?.decode(DatasetVersion.self)
+            """, project, digest)
     }
 }
 
 extension ExportTracing {
     func lastErasure(in project: ProjectID) throws(StoreError) -> Int64 {
-        try one("SELECT COALESCE(MAX(id), 0) FROM erasure WHERE project = $1", project).decode(Int64.self)
+        try fetchOne("SELECT COALESCE(MAX(id), 0) FROM erasure WHERE project = $1", project)
     }
 }

@@ -5,13 +5,11 @@ extension VersionStore {
     /// frozen.
     package func project(of version: VersionID) async throws(StoreError) -> Project {
         try await read { (db) throws(StoreError) in
-            guard
-                let row = try db.first(
-                    "SELECT \(Project.columns) FROM version_project p WHERE p.version = $1", version)
-            else { throw StoreError(.notFound, "There is no version \(version).") }
-            let labels: [String] = try db.all(
-                "SELECT label FROM version_label WHERE version = $1 ORDER BY ordinal", version
-            ).decodeAll()
+            let row = try db.one(
+                "SELECT \(Project.columns) FROM version_project p WHERE p.version = $1", version,
+                or: StoreError(.notFound, "There is no version \(version)."))
+            let labels: [String] = try db.fetchAll(
+                "SELECT label FROM version_label WHERE version = $1 ORDER BY ordinal", version)
             return try row.decode { (row) throws(StoreError) in try Project(row: &row, frozenLabels: labels, in: db) }
         }
     }

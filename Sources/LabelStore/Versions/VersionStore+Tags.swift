@@ -72,11 +72,10 @@ extension VersionStore.Transaction {
     fileprivate func lockTag(_ tag: String, in project: ProjectID) throws(StoreError) -> DatasetVersion? {
         try lockProject(project)
         try requireActive(project)
-        return try first(
+        return try fetchFirst(
             """
             SELECT \(DatasetVersion.columns) FROM version_tag g JOIN version v ON v.id = g.version
             WHERE g.project = $1 AND g.name = $2
-            """, project, tag
-        )?.decode(DatasetVersion.self)
+            """, project, tag)
     }
 }

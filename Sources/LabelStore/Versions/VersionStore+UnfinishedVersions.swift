@@ -8,10 +8,8 @@ extension VersionStore {
     ///
     /// - Parameter before: Versions started later are kept, because they may still be in progress.
     package func removeUnfinishedVersions(before: Timestamp) async throws(StoreError) {
-        let ids = try await read { (db) throws(StoreError) in
-            try db.all("SELECT id FROM version WHERE unfinished = 1 AND created_at < $1", before).decodeAll(
-                VersionID.self)
-        }
+        let ids: [VersionID] = try await readAll(
+            "SELECT id FROM version WHERE unfinished = 1 AND created_at < $1", before)
         for id in ids { try await removeUnfinished(id) }
     }
 
@@ -25,17 +23,13 @@ extension VersionStore {
         ] {
             var removed = batchSize
             while removed == batchSize {
-                removed = try await write { (db) throws(StoreError) in
-                    try db.run(
-                        """
-                        DELETE FROM version_\(table) WHERE version = $1 AND \(key) IN (
-                            SELECT \(key) FROM version_\(table) WHERE version = $1 LIMIT \(batchSize))
-                        """, version)
-                }
+                removed = try await writeStatement(
+                    """
+                    DELETE FROM version_\(table) WHERE version = $1 AND \(key) IN (
+                        SELECT \(key) FROM version_\(table) WHERE version = $1 LIMIT \(batchSize))
+                    """, version)
             }
         }
-        try await write { (db) throws(StoreError) in
-            try db.run("DELETE FROM version WHERE id = $1 AND unfinished = 1", version)
-        }
+        try await writeStatement("DELETE FROM version WHERE id = $1 AND unfinished = 1", version)
     }
 }

@@ -8,10 +8,9 @@ extension VersionStore {
 
     package func version(_ id: VersionID) async throws(StoreError) -> DatasetVersion {
         try await read { (db) throws(StoreError) in
-            let row = try db.first(
-                "SELECT \(DatasetVersion.columns) FROM version v WHERE v.id = $1 AND v.unfinished = 0", id)
-            guard let row else { throw StoreError(.notFound, "There is no version \(id).") }
-            return try row.decode(DatasetVersion.self)
+            try db.fetchOne(
+                "SELECT \(DatasetVersion.columns) FROM version v WHERE v.id = $1 AND v.unfinished = 0", id,
+                or: StoreError(.notFound, "There is no version \(id)."))
         }
     }
 
@@ -94,10 +93,9 @@ extension VersionStore {
 extension VersionStore.Transaction {
     fileprivate func versions(of project: ProjectID) throws(StoreError) -> [DatasetVersion] {
         _ = try self.project(project)
-        return try all(
+        return try fetchAll(
             "SELECT \(DatasetVersion.columns) FROM version v WHERE v.project = $1 AND v.unfinished = 0 ORDER BY v.id",
-            project
-        ).decodeAll()
+            project)
     }
 
     /// Fetches each source once instead of with each of its many chunks.

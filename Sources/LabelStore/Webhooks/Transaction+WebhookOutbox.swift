@@ -16,18 +16,17 @@ extension WebhookEnqueuing {
     }
 
     func isSubscribed(_ project: ProjectID, to event: WebhookEvent) throws(StoreError) -> Bool {
-        try first(
+        try exists(
             "SELECT 1 FROM webhook w WHERE w.project = $1 AND \(Webhook.isListening(for: "$2"))", project, event.pattern
-        ) != nil
+        )
     }
 
     func projects(subscribedTo event: WebhookEvent) throws(StoreError) -> [ProjectID] {
-        try all(
+        try fetchAll(
             """
             SELECT DISTINCT w.project FROM webhook w JOIN project p ON p.id = w.project
             WHERE p.deleted_at IS NULL AND \(Webhook.isListening(for: "$1"))
-            """, event.pattern
-        ).decodeAll()
+            """, event.pattern)
     }
 
     /// Queues an event if the task became settled or contested.

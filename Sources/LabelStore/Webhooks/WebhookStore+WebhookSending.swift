@@ -77,27 +77,24 @@ extension WebhookStore {
     /// Claims the most overdue delivery for the duration of `lease`. Returns nil if none is due.
     package func claimWebhookMessage(for lease: Duration, at: Timestamp) async throws(StoreError) -> WebhookMessage? {
         try await write { (db) throws(StoreError) in
-            guard
-                let row = try db.first(
-                    """
-                    SELECT d.id FROM webhook_delivery d
-                    WHERE d.state = 'pending' AND d.due_at <= $1
-                        AND EXISTS (SELECT 1 FROM webhook w JOIN project p ON p.id = w.project
-                                    WHERE w.id = d.webhook AND w.disabled_at IS NULL AND w.paused_at IS NULL
-                                        AND p.deleted_at IS NULL)
-                    ORDER BY d.due_at, d.id LIMIT 1 \(db.dialect.forUpdateSkippingLocked)
-                    """, at)
-            else { return nil }
-            let id: WebhookDeliveryID = try row.decode()
+            let id: WebhookDeliveryID? = try db.fetchFirst(
+                """
+                SELECT d.id FROM webhook_delivery d
+                WHERE d.state = 'pending' AND d.due_at <= $1
+                    AND EXISTS (SELECT 1 FROM webhook w JOIN project p ON p.id = w.project
+                                WHERE w.id = d.webhook AND w.disabled_at IS NULL AND w.paused_at IS NULL
+                                    AND p.deleted_at IS NULL)
+                ORDER BY d.due_at, d.id LIMIT 1 \(db.dialect.forUpdateSkippingLocked)
+                """, at)
+            guard let id else { return nil }
             try db.run(
                 "UPDATE webhook_delivery SET attempts = attempts + 1, due_at = $2 WHERE id = $1", id,
                 at.advanced(by: lease))
-            return try db.one(
+            return try db.fetchOne(
                 """
                 SELECT \(WebhookMessage.columns)
                 FROM webhook_delivery d JOIN webhook w ON w.id = d.webhook WHERE d.id = $1
-                """, id
-            ).decode(WebhookMessage.self)
+                """, id)
         }
     }
 
@@ -133,9 +130,9 @@ extension WebhookStore {
             let isGone = outcome.status == WebhookRules.goneStatus
             guard isGone || message.delivery.event != .test else { return }
             // A failure at an old URL must not count against the current one.
-            let sameURL = try db.first(
+            let isSameURL = try db.exists(
                 "SELECT 1 FROM webhook WHERE id = $1 AND url = $2", message.webhook, message.url)
-            guard sameURL != nil else { return }
+            guard isSameURL else { return }
             try db.recordFailure(failure, isGone: isGone, of: message.webhook, at: at)
         }
     }
@@ -180,29 +177,26 @@ extension WebhookStore.Transaction {
         let payload =
             "{\"type\":\"\(event.rawValue)\",\"timestamp\":\"\(time.iso8601)\","
             + "\"project\":\(project),\"data\":\(data)}"
-        return try one(
+        return try fetchOne(
             """
             INSERT INTO webhook_delivery (webhook, event, payload, state, created_at, due_at)
             VALUES ($1, $2, $3, 'pending', $4, $4) RETURNING id
-            """, webhook, event.rawValue, payload, at
-        ).decode()
+            """, webhook, event.rawValue, payload, at)
     }
 
     fileprivate func isDisabled(_ webhook: WebhookID) throws(StoreError) -> Bool {
-        try first("SELECT 1 FROM webhook WHERE id = $1 AND disabled_at IS NOT NULL", webhook) != nil
+        try exists("SELECT 1 FROM webhook WHERE id = $1 AND disabled_at IS NOT NULL", webhook)
     }
 
     fileprivate func recordFailure(
         _ failure: String, isGone: Bool, of webhook: WebhookID, at: Timestamp
     ) throws(StoreError) {
-        guard
-            let row = try first(
-                """
-                UPDATE webhook SET failing_since = COALESCE(failing_since, $2) WHERE id = $1 AND disabled_at IS NULL
-                RETURNING failing_since, project
-                """, webhook, at)
-        else { return }
-        let (failingSince, project) = try row.decode(Timestamp.self, ProjectID.self)
+        let row = try first(
+            """
+            UPDATE webhook SET failing_since = COALESCE(failing_since, $2) WHERE id = $1 AND disabled_at IS NULL
+            RETURNING failing_since, project
+            """, webhook, at)
+        guard let (failingSince, project) = try row?.decode(Timestamp.self, ProjectID.self) else { return }
         let hasFailedTooLong = failingSince.advanced(by: WebhookRules.maxFailureDuration) <= at
         guard isGone || hasFailedTooLong else { return }
         let reason =

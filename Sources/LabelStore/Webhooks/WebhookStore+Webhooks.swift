@@ -7,22 +7,18 @@ extension WebhookStore {
     ) async throws(StoreError) -> Webhook {
         try await write { (db) throws(StoreError) in
             let names = events.names
-            let id: WebhookID = try db.one(
+            let id: WebhookID = try db.fetchOne(
                 """
                 INSERT INTO webhook (project, url, events, secret, created_at) VALUES ($1, $2, $3, $4, $5) RETURNING id
-                """, project, url, " \(names) ", secret, at
-            ).decode()
+                """, project, url, " \(names) ", secret, at)
             db.audit("webhook.made", "project \(project)", detail: "webhook \(id) \(names)", by: manager, at: at)
             return try db.webhook(id, in: project)
         }
     }
 
     package func all(in project: ProjectID) async throws(StoreError) -> [Webhook] {
-        try await read { (db) throws(StoreError) in
-            try db.all(
-                "SELECT \(Webhook.columns) FROM webhook w WHERE w.project = $1 ORDER BY w.id", project
-            ).decodeAll()
-        }
+        try await readAll(
+            "SELECT \(Webhook.columns) FROM webhook w WHERE w.project = $1 ORDER BY w.id", project)
     }
 
     /// Deletes a webhook with its past and pending deliveries.
@@ -91,12 +87,11 @@ extension WebhookStore {
     ) async throws(StoreError) -> [WebhookDelivery] {
         try await read { (db) throws(StoreError) in
             _ = try db.webhook(id, in: project)
-            return try db.all(
+            return try db.fetchAll(
                 """
                 SELECT \(WebhookDelivery.columns) FROM webhook_delivery d
                 WHERE d.webhook = $1 AND d.id < $2 ORDER BY d.id DESC LIMIT $3
-                """, id, before?.value ?? Int64.max, limit
-            ).decodeAll()
+                """, id, before?.value ?? Int64.max, limit)
         }
     }
 
@@ -132,15 +127,13 @@ extension WebhookStore.Transaction {
     }
 
     fileprivate func webhook(_ id: WebhookID, in project: ProjectID) throws(StoreError) -> Webhook {
-        guard
-            let row = try first(
-                "SELECT \(Webhook.columns) FROM webhook w WHERE w.id = $1 AND w.project = $2", id, project)
-        else { throw StoreError(.notFound, "The project has no webhook \(id).") }
-        return try row.decode(Webhook.self)
+        try fetchOne(
+            "SELECT \(Webhook.columns) FROM webhook w WHERE w.id = $1 AND w.project = $2", id, project,
+            or: StoreError(.notFound, "The project has no webhook \(id)."))
     }
 
     fileprivate func delivery(_ id: WebhookDeliveryID) throws(StoreError) -> WebhookDelivery {
-        try one("SELECT \(WebhookDelivery.columns) FROM webhook_delivery d WHERE d.id = $1", id).decode()
+        try fetchOne("SELECT \(WebhookDelivery.columns) FROM webhook_delivery d WHERE d.id = $1", id)
     }
 
     fileprivate func requireActive(_ id: WebhookID, in project: ProjectID) throws(StoreError) {

@@ -49,25 +49,21 @@ extension AccountStore {
     /// Stores the response for replay, if this attempt still holds the claim. After an erasure during the attempt, it
     /// only records that the request has ended.
     package func saveResponse(_ response: String, for request: IdempotentRequest) async throws(StoreError) {
-        try await write { (db) throws(StoreError) in
-            try db.run(
-                """
-                UPDATE idempotency_key SET state = CASE WHEN withdrawn = 0 THEN 'answered' ELSE 'applied' END,
-                    answer = CASE WHEN withdrawn = 0 THEN CAST($4 AS TEXT) END
-                WHERE account = $1 AND key_hash = $2 AND claim = $3
-                """, request.user, request.keyHash, request.claim, response)
-        }
+        try await writeStatement(
+            """
+            UPDATE idempotency_key SET state = CASE WHEN withdrawn = 0 THEN 'answered' ELSE 'applied' END,
+                answer = CASE WHEN withdrawn = 0 THEN CAST($4 AS TEXT) END
+            WHERE account = $1 AND key_hash = $2 AND claim = $3
+            """, request.user, request.keyHash, request.claim, response)
     }
 
     /// Releases the claim of an attempt that changed nothing, so that a retry can start immediately.
     package func abandonRequest(_ request: IdempotentRequest) async throws(StoreError) {
-        try await write { (db) throws(StoreError) in
-            try db.run(
-                """
-                DELETE FROM idempotency_key
-                WHERE account = $1 AND key_hash = $2 AND claim = $3 AND state = 'claimed'
-                """, request.user, request.keyHash, request.claim)
-        }
+        try await writeStatement(
+            """
+            DELETE FROM idempotency_key
+            WHERE account = $1 AND key_hash = $2 AND claim = $3 AND state = 'claimed'
+            """, request.user, request.keyHash, request.claim)
     }
 }
 

@@ -24,17 +24,55 @@ extension Connection {
         try query(sql, arguments).first
     }
 
-    /// Returns the row of a statement that always yields one, such as `INSERT … RETURNING`.
-    func one(_ sql: String, _ arguments: any SQLConvertible...) throws(StoreError) -> Row {
-        guard let row = try query(sql, arguments).first else {
-            throw StoreError(.corrupt, "A statement unexpectedly returned no row: \(sql)")
-        }
-        return row
+    /// - Parameter error: What to throw if there is no row. Leave it out for a statement that always yields one, such as
+    ///   `INSERT … RETURNING`.
+    func one(_ sql: String, _ arguments: any SQLConvertible..., or error: @autoclosure () -> StoreError? = nil)
+        throws(StoreError) -> Row
+    {
+        try onlyRow(sql, arguments, or: error)
+    }
+
+    func exists(_ sql: String, _ arguments: any SQLConvertible...) throws(StoreError) -> Bool {
+        try !query(sql, arguments).isEmpty
     }
 
     @discardableResult
     func run(_ sql: String, _ arguments: any SQLConvertible...) throws(StoreError) -> Int {
         try execute(sql, arguments)
+    }
+}
+
+/// `all`, `first` and `one` with their rows decoded.
+extension Connection {
+    func fetchAll<Value: RowDecodable>(_ sql: String, _ arguments: any SQLConvertible...) throws(StoreError) -> [Value]
+    {
+        try query(sql, arguments).decodeAll()
+    }
+
+    func fetchDictionary<Key: RowDecodable & Hashable, Value: RowDecodable>(
+        _ sql: String, _ arguments: any SQLConvertible...
+    ) throws(StoreError) -> [Key: Value] {
+        try query(sql, arguments).decodeDictionary()
+    }
+
+    func fetchFirst<Value: RowDecodable>(_ sql: String, _ arguments: any SQLConvertible...) throws(StoreError) -> Value?
+    {
+        try query(sql, arguments).first?.decode(Value.self)
+    }
+
+    func fetchOne<Value: RowDecodable>(
+        _ sql: String, _ arguments: any SQLConvertible..., or error: @autoclosure () -> StoreError? = nil
+    ) throws(StoreError) -> Value {
+        try onlyRow(sql, arguments, or: error).decode()
+    }
+
+    private func onlyRow(_ sql: String, _ arguments: [any SQLConvertible], or error: () -> StoreError?)
+        throws(StoreError) -> Row
+    {
+        guard let row = try query(sql, arguments).first else {
+            throw error() ?? StoreError(.corrupt, "A statement unexpectedly returned no row: \(sql)")
+        }
+        return row
     }
 }
 

@@ -30,7 +30,7 @@ extension SQLValue {
 }
 
 /// A type that can be bound as a statement argument.
-protocol SQLConvertible {
+protocol SQLConvertible: Sendable {
     var sql: SQLValue { get }
 }
 

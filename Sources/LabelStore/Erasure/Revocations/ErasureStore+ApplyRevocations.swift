@@ -82,7 +82,7 @@ extension ErasureStore.Transaction {
         case .name: return try replayMention(revocation, at: at)
         case .webhook: return try replayWebhookStep(revocation, at: at)
         case .model:
-            guard try first("SELECT 1 FROM project WHERE id = $1 AND created_at = $2", id, createdAt) != nil else {
+            guard try exists("SELECT 1 FROM project WHERE id = $1 AND created_at = $2", id, createdAt) else {
                 return false
             }
             return try disconnectModel(of: ProjectID(id), at: at)
@@ -98,12 +98,10 @@ extension ErasureStore.Transaction {
     }
 
     private func applyToSource(_ revocation: Revocation, at: Timestamp) throws(StoreError) -> Bool {
-        guard
-            let row = try first(
-                "SELECT \(Source.columns), s.media_erased_at FROM source s WHERE s.id = $1 AND s.created_at = $2",
-                revocation.id, revocation.createdAt)
-        else { return false }
-        let (source, mediaErasedAt) = try row.decode(Source.self, Timestamp?.self)
+        let row = try first(
+            "SELECT \(Source.columns), s.media_erased_at FROM source s WHERE s.id = $1 AND s.created_at = $2",
+            revocation.id, revocation.createdAt)
+        guard let (source, mediaErasedAt) = try row?.decode(Source.self, Timestamp?.self) else { return false }
         switch revocation.kind {
         case .chunks: try eraseChunks(revocation, of: source, at: at)
         // A source that is not chunked yet has nothing but its media, so the default case erases it entirely.
@@ -123,10 +121,9 @@ extension ErasureStore.Transaction {
         while try copyNextTasks(into: source.project) {}
         let ordinals = revocation.ranges(after: Revocation.ordinalPrefix)
         let (column, ranges) = ordinals.isEmpty ? ("id", revocation.ranges(after: "")) : ("ordinal", ordinals)
-        let id = try one(
+        let id: Int64 = try fetchOne(
             "INSERT INTO erasure (project, kind, created_at) VALUES ($1, 'speaker', $2) RETURNING id", source.project,
-            at
-        ).decode(Int64.self)
+            at)
         for range in ranges {
             try run(
                 "UPDATE chunk SET erasure = $4 WHERE source = $1 AND \(column) BETWEEN $2 AND $3", source.id,
@@ -142,12 +139,11 @@ extension ErasureStore.Transaction {
 
     /// Discards the source's undecided tasks, which cannot be answered without their audio.
     private func discardWithoutMedia(_ source: Source, at: Timestamp) throws(StoreError) {
-        let tasks: [TaskID] = try all(
+        let tasks: [TaskID] = try fetchAll(
             """
             SELECT t.id FROM task t JOIN chunk c ON c.id = t.chunk
             WHERE c.source = $1 AND t.state <> 'settled' AND t.discarded = 0
-            """, source.id
-        ).decodeAll()
+            """, source.id)
         try decide(lockTasks(tasks).values, in: project(source.project), at: at)
     }
 }

@@ -53,21 +53,18 @@ extension ErasureStore {
         where condition: String, limit: Int
     ) async throws(StoreError) -> [RevocationEntry] {
         try await database.engine.read { (db) throws(StoreError) in
-            try db.all(
-                "SELECT \(RevocationEntry.columns) FROM revocation WHERE \(condition) ORDER BY key LIMIT $1", limit
-            ).decodeAll()
+            try db.fetchAll(
+                "SELECT \(RevocationEntry.columns) FROM revocation WHERE \(condition) ORDER BY key LIMIT $1", limit)
         }
     }
 
     /// Returns the keys of entries that are no longer needed.
     package func expiredRevocations(at: Timestamp) async throws(StoreError) -> [String] {
-        try await read { (db) throws(StoreError) in
-            try db.all("SELECT key FROM revocation WHERE expires_at <= $1 ORDER BY key", at).decodeAll()
-        }
+        try await readAll("SELECT key FROM revocation WHERE expires_at <= $1 ORDER BY key", at)
     }
 
     package func deleteRevocation(_ key: String) async throws(StoreError) {
-        try await write { (db) throws(StoreError) in try db.run("DELETE FROM revocation WHERE key = $1", key) }
+        try await writeStatement("DELETE FROM revocation WHERE key = $1", key)
     }
 }
 

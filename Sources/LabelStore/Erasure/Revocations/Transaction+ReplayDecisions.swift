@@ -32,7 +32,7 @@ extension ErasureStore.Transaction {
             try beginPause(of: annotator, in: project, for: reason, at: at)
         } else {
             // The manager's account may be newer than the backup.
-            let manager = try first("SELECT id FROM account WHERE id = $1", Int64(details[2]))?.decode(UserID.self)
+            let manager: UserID? = try fetchFirst("SELECT id FROM account WHERE id = $1", Int64(details[2]))
             try liftPause(of: annotator, in: project, by: manager ?? annotator, at: at)
         }
         return true

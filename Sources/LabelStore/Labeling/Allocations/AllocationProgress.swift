@@ -49,12 +49,11 @@ package struct AllocationProgress: Sendable {
 extension LabelingStore.Transaction {
     /// - Complexity: O(*n*) index entries for the allocation's *n* tasks.
     func progress(of allocation: Allocation) throws(StoreError) -> AllocationProgress {
-        let tasks: [TaskState: Int] = try all(
+        let tasks: [TaskState: Int] = try fetchDictionary(
             """
             SELECT \(LabelingTask.stateColumn), COUNT(*) FROM task t
             WHERE t.allocation = $1 AND t.allocation <> 0 AND t.gold = 0 GROUP BY t.state, t.discarded
-            """, allocation.id
-        ).decodeDictionary()
+            """, allocation.id)
         var filename: String?
         if allocation.terms.basis == .source, let source = allocation.terms.value.flatMap({ SourceID($0) }) {
             filename = try first("SELECT filename FROM source WHERE id = $1", source)?.decode(String.self)

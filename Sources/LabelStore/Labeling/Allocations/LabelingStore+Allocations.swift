@@ -14,14 +14,13 @@ extension LabelingStore {
             try db.lockAllocations(of: project)
             try db.requireRoomForAllocation(in: project, at: at)
             try db.check(terms, people, in: project)
-            let id: AllocationID = try db.one(
+            let id: AllocationID = try db.fetchOne(
                 """
                 INSERT INTO allocation (
                     project, basis, column_name, value, max_tasks, skill, quota, due_at, permanent, created_at)
                 VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) RETURNING id
                 """, project, terms.basis.rawValue, terms.column, terms.value, terms.maxTasks, terms.skill, terms.quota,
-                terms.dueAt, terms.isPermanent, at
-            ).decode()
+                terms.dueAt, terms.isPermanent, at)
             try db.insert(people.map { [id.sql, $0.sql] }, into: "allocation_person", ["allocation", "account"])
             let count = try db.reserveTasks(for: db.allocation(id, in: project), in: project, at: at)
             let progress = try db.progress(of: db.allocation(id, in: project))
@@ -64,9 +63,8 @@ extension LabelingStore {
         in project: ProjectID, maxPast: Int, at: Timestamp
     ) async throws(StoreError) -> [AllocationProgress] {
         try await read { (db) throws(StoreError) in
-            let all: [Allocation] = try db.all(
-                "SELECT \(Allocation.columns) FROM allocation l WHERE l.project = $1 ORDER BY l.id DESC", project
-            ).decodeAll()
+            let all: [Allocation] = try db.fetchAll(
+                "SELECT \(Allocation.columns) FROM allocation l WHERE l.project = $1 ORDER BY l.id DESC", project)
             let listed = all.filter { $0.isRunning(at: at) } + all.filter { !$0.isRunning(at: at) }.prefix(maxPast)
             return try listed.map { (allocation) throws(StoreError) in try db.progress(of: allocation) }
         }
@@ -76,16 +74,15 @@ extension LabelingStore {
 extension LabelingStore.Transaction {
     /// Waits for uploads and imports, which hold the project under a shared lock, so that none of their tasks is missed.
     fileprivate func lockAllocations(of project: ProjectID) throws(StoreError) {
-        guard try first("SELECT 1 FROM project WHERE id = $1 \(dialect.forUpdate)", project) != nil else {
+        guard try exists("SELECT 1 FROM project WHERE id = $1 \(dialect.forUpdate)", project) else {
             throw StoreError(.notFound, "There is no project \(project).")
         }
     }
 
     fileprivate func allocation(_ id: AllocationID, in project: ProjectID) throws(StoreError) -> Allocation {
-        let row = try first(
-            "SELECT \(Allocation.columns) FROM allocation l WHERE l.id = $1 AND l.project = $2", id, project)
-        guard let row else { throw StoreError(.notFound, "There is no allocation \(id).") }
-        return try row.decode()
+        try fetchOne(
+            "SELECT \(Allocation.columns) FROM allocation l WHERE l.id = $1 AND l.project = $2", id, project,
+            or: StoreError(.notFound, "There is no allocation \(id)."))
     }
 
     fileprivate func requireRoomForAllocation(in project: ProjectID, at: Timestamp) throws(StoreError) {
@@ -95,15 +92,15 @@ extension LabelingStore.Transaction {
     }
 
     fileprivate func check(_ terms: Allocation.Terms, _ people: Set<UserID>, in project: ProjectID) throws(StoreError) {
-        let roles: [UserID: ProjectRole] = try all("SELECT account, role FROM membership WHERE project = $1", project)
-            .decodeDictionary()
+        let roles: [UserID: ProjectRole] = try fetchDictionary(
+            "SELECT account, role FROM membership WHERE project = $1", project)
         if let outsider = people.subtracting(roles.filter { $0.value.may(.label) }.keys).min() {
             throw StoreError(
                 .invalid, "User \(outsider) is not a member who answers tasks; choose somebody else.", field: "people")
         }
         guard terms.basis == .source else { return }
         let source = terms.value.flatMap { SourceID($0) }
-        guard try first("SELECT 1 FROM source WHERE id = $1 AND project = $2", source, project) != nil else {
+        guard try exists("SELECT 1 FROM source WHERE id = $1 AND project = $2", source, project) else {
             throw StoreError(.invalid, "The project has no such source; choose another file.", field: "value")
         }
     }

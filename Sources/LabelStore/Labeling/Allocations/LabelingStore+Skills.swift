@@ -14,8 +14,7 @@ extension LabelingStore {
         try await read { (db) throws(StoreError) in
             let skills: [UserID: [String]] = try db.all(
                 "SELECT account, skill FROM member_skill WHERE project = $1", project
-            )
-            .decodeGroups()
+            ).decodeGroups()
             return try db.all(
                 """
                 SELECT a.id, a.name FROM membership m JOIN account a ON a.id = m.account

@@ -67,23 +67,21 @@ extension LabelingStore.Transaction {
     private func allocationsWithWork(in project: ProjectID) throws(StoreError) -> [Allocation] {
         let tasks = "SELECT 1 FROM task t WHERE t.project = $1 AND t.allocation = l.id AND t.state = 'open'"
         // The order makes both databases use the indexes of fresh and of started tasks.
-        return try all(
+        return try fetchAll(
             """
             SELECT \(Allocation.columns) FROM allocation l WHERE l.project = $1 AND COALESCE(
                 (\(tasks) AND t.turn IS NULL ORDER BY t.barred, t.position LIMIT 1),
                 (\(tasks) AND t.turn IS NOT NULL AND t.leases < t.wanted ORDER BY t.turn LIMIT 1)) = 1
             ORDER BY l.due_at NULLS LAST, l.id
-            """, project
-        ).decodeAll()
+            """, project)
     }
 
     private func awaitedPeople(of allocation: AllocationID) throws(StoreError) -> [UserID] {
-        try all(
+        try fetchAll(
             """
             SELECT m.account FROM allocation l CROSS JOIN membership m WHERE l.id = $1 AND \(Allocation.awaitsMember)
             ORDER BY m.account
-            """, allocation
-        ).decodeAll()
+            """, allocation)
     }
 
     /// What the annotator's answers and leases leave of the quota.

@@ -5,12 +5,11 @@ extension TaskReserving {
     func runningAllocations(in project: ProjectID, at: Timestamp, _ lock: String = "") throws(StoreError)
         -> [Allocation]
     {
-        try all(
+        try fetchAll(
             """
             SELECT \(Allocation.columns) FROM allocation l WHERE l.project = $1 AND \(Self.isRunning)
             ORDER BY l.permanent DESC, l.id \(lock)
-            """, project, at
-        ).decodeAll()
+            """, project, at)
     }
 
     /// Applies the running allocations to the tasks that were just created for a source.

@@ -82,12 +82,11 @@ extension LabelingStore {
                 UPDATE answer_return SET closed_at = $4
                 WHERE project = $1 AND annotator = $2 AND task = $3 AND closed_at IS NULL
                 """, project, author, annotation.task, at)
-            let returnID: AnswerReturn.ID = try db.one(
+            let returnID: AnswerReturn.ID = try db.fetchOne(
                 """
                 INSERT INTO answer_return (project, task, annotator, reviewer, answer, remark, reopened, created_at)
                 VALUES ($1, $2, $3, $4, $5, $6, $7, $8) RETURNING id
-                """, project, annotation.task, author, reviewer, annotation.answer, remark, reopens, at
-            ).decode()
+                """, project, annotation.task, author, reviewer, annotation.answer, remark, reopens, at)
             return AnswerReturn(
                 id: returnID, task: annotation.task, annotator: author, reviewer: reviewer, answer: annotation.answer,
                 remark: remark, isReopened: reopens, createdAt: at)
@@ -132,12 +131,12 @@ extension LabelingStore.Transaction {
     func rejectRepeat(ofReturned answer: String, to locked: LockedAssignment) throws(StoreError) {
         // A returned answer's reservation has no slot until it is served anew.
         guard locked.slot == nil else { return }
-        let unseen = try first(
+        let isUnseen = try exists(
             """
             SELECT 1 FROM answer_return WHERE project = $1 AND annotator = $2 AND task = $3 AND answer = $4
             AND reopened = 1 AND closed_at IS NULL AND served_at IS NULL
             """, locked.task.project, locked.assignment.annotator, locked.task.id, answer)
-        guard unseen != nil else { return }
+        guard isUnseen else { return }
         throw StoreError(.conflict, "An expert has sent this answer back with a remark; take the next task to read it.")
     }
 }

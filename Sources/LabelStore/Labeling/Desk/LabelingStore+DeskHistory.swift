@@ -29,12 +29,11 @@ extension LabelingStore {
     ) async throws(StoreError) -> DeskHistory {
         try await read { (db) throws(StoreError) in
             let project = try db.project(id)
-            let count = try db.one(
+            let count: Int = try db.fetchOne(
                 """
                 SELECT COUNT(*) FROM assignment
                 WHERE project = $1 AND annotator = $2 AND state = 'answered' AND expires_at >= $3
-                """, id, annotator, start
-            ).decode(Int.self)
+                """, id, annotator, start)
             let answers =
                 try db.countedAnswers(of: annotator, in: project, limit: limit, at: at)
                 + db.lateAnswers(of: annotator, in: id, limit: limit)
@@ -105,11 +104,10 @@ extension LabelingStore.Transaction {
     }
 
     fileprivate func content(of task: TaskID) throws(StoreError) -> (LabelingTask, Chunk) {
-        let row = try first(
+        let row = try one(
             """
             SELECT \(LabelingTask.columns), \(Chunk.columns) FROM task t JOIN chunk c ON c.id = t.chunk WHERE t.id = $1
-            """, task)
-        guard let row else { throw StoreError(.notFound, "There is no task \(task).") }
+            """, task, or: StoreError(.notFound, "There is no task \(task)."))
         return try row.decode(LabelingTask.self, Chunk.self)
     }
 }

@@ -81,14 +81,14 @@ extension LabelingStore.Transaction {
         -> PendingWork.Labeling
     {
         if annotator.isPaused { return .paused }
-        if try first("SELECT 1 \(Self.heldByColleagues) LIMIT 1", annotator.project, annotator.id) != nil {
+        if try exists("SELECT 1 \(Self.heldByColleagues) LIMIT 1", annotator.project, annotator.id) {
             return .waiting
         }
         // What is allocated to colleagues may still return to the pool.
         if try queues(for: annotator.id, in: annotator.project, at: at).shared.contains(where: \.isLeftovers) {
             return .waiting
         }
-        return try first("SELECT 1 FROM task WHERE project = $1 LIMIT 1", annotator.project) == nil ? .empty : .done
+        return try exists("SELECT 1 FROM task WHERE project = $1 LIMIT 1", annotator.project) ? .done : .empty
     }
 
     /// - Parameter rows: A query from `FROM` on.

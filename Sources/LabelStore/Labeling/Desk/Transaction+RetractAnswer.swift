@@ -43,13 +43,13 @@ extension LabelingStore.Transaction {
     ) throws(StoreError) -> Bool {
         guard try obstacle(to: task, for: author, isHeld: true, at: at) == nil else { return false }
         // A first answer that is not known to be blind was imported.
-        return try first(
+        return try exists(
             """
             SELECT 1 FROM annotation a JOIN task t ON t.id = a.task
             WHERE a.id = $1 AND a.pause IS NULL AND t.discarded = 0 AND NOT \(isReviewed)
             AND (a.knew_others = 0 OR \(UncountedAnswer.exists(task: "a.task", annotator: "a.annotator")))
             AND NOT EXISTS (SELECT 1 FROM version_vote v WHERE v.annotation = a.id)
-            """, annotation.id) != nil
+            """, annotation.id)
     }
 
     /// Whether the author may correct or withdraw an answer.
@@ -79,11 +79,11 @@ extension LabelingStore.Transaction {
     func isWithdrawnFromSettledTask(_ locked: LockedAssignment) throws(StoreError) -> Bool {
         let task = locked.task
         guard task.state == .settled, !task.isGold, task.answers < task.maxAnswers else { return false }
-        return try first(
+        return try exists(
             """
             SELECT 1 FROM task t JOIN uncounted_answer u ON u.task = t.id
             WHERE t.id = $1 AND u.annotator = $2 AND u.reason = 'withdrawn' AND NOT \(isReviewed)
-            """, task.id, locked.assignment.annotator) != nil
+            """, task.id, locked.assignment.annotator)
     }
 
     /// Marks a second answer as not blind if its author could see how the task took the first: they may see results,
@@ -100,7 +100,7 @@ extension LabelingStore.Transaction {
     /// Whether the user has a permission in the project, by their role or as an admin.
     func isAllowed(_ user: UserID, to permission: Permission, in project: ProjectID) throws(StoreError) -> Bool {
         if try role(of: user, in: project)?.may(permission) == true { return true }
-        return try first("SELECT 1 FROM account WHERE id = $1 AND role = 'admin'", user) != nil
+        return try exists("SELECT 1 FROM account WHERE id = $1 AND role = 'admin'", user)
     }
 
     /// Whether the task would need another answer without this one. If not, its author could not answer again.
@@ -148,7 +148,6 @@ extension LabelingStore.Transaction {
     }
 
     func annotation(of assignment: AssignmentID) throws(StoreError) -> Annotation? {
-        try first("SELECT \(Annotation.columns) FROM annotation a WHERE a.assignment = $1", assignment)?
-            .decode(Annotation.self)
+        try fetchFirst("SELECT \(Annotation.columns) FROM annotation a WHERE a.assignment = $1", assignment)
     }
 }

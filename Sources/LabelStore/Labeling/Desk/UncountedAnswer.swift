@@ -69,12 +69,12 @@ extension LabelingStore.Transaction {
     fileprivate func keepLate(_ answer: String, to locked: LockedAssignment, at: Timestamp) throws(StoreError) {
         let (task, annotator) = (locked.task, locked.assignment.annotator)
         let answer = try canonicalAnswer(answer, to: task.id, in: project(task.project))
-        let kept = try first(
+        let isKept = try exists(
             """
             SELECT 1 FROM uncounted_answer
             WHERE task = $1 AND annotator = $2 AND answer = $3 AND reason IN ('late', 'returned')
             """, task.id, annotator, answer)
-        guard kept == nil else { return }
+        guard !isKept else { return }
         try record(
             UncountedAnswer(annotator: annotator, answer: answer, reason: .late, submittedAt: at, recordedAt: at),
             to: task)

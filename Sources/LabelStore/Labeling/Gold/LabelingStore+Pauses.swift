@@ -45,14 +45,11 @@ extension LabelingStore {
 
     /// Returns the project's active pauses.
     package func pauses(in project: ProjectID) async throws(StoreError) -> [Pause] {
-        try await read { (db) throws(StoreError) in
-            try db.all(
-                """
-                SELECT \(Pause.columns) FROM pause
-                WHERE project = $1 AND lifted_at IS NULL ORDER BY annotator
-                """, project
-            ).decodeAll()
-        }
+        try await readAll(
+            """
+            SELECT \(Pause.columns) FROM pause
+            WHERE project = $1 AND lifted_at IS NULL ORDER BY annotator
+            """, project)
     }
 }
 
@@ -67,9 +64,9 @@ extension LabelingStore.Transaction {
         _ annotator: UserID, in project: ProjectID, _ manageableRoles: [ProjectRole]
     ) throws(StoreError) {
         if try role(of: annotator, in: project) == nil {
-            let answered = try first(
+            let hasWorked = try exists(
                 "SELECT 1 FROM assignment WHERE annotator = $1 AND project = $2 LIMIT 1", annotator, project)
-            if answered != nil { return }
+            if hasWorked { return }
         }
         try requireManageable(annotator, of: project, manageableRoles, to: "pause")
     }
@@ -105,9 +102,8 @@ extension Pausing {
     func liftPause(
         of annotator: UserID, in project: ProjectID, by manager: UserID, at: Timestamp
     ) throws(StoreError) {
-        let id: PauseID = try one(
-            "SELECT id FROM pause WHERE project = $1 AND annotator = $2 AND lifted_at IS NULL", project, annotator
-        ).decode()
+        let id: PauseID = try fetchOne(
+            "SELECT id FROM pause WHERE project = $1 AND annotator = $2 AND lifted_at IS NULL", project, annotator)
         let settings = try lockProjectSettings(project)
         let tasks = try lockTasks(undecidedTasks(of: id))
         // Gold accuracy counts only answers after `last_annotation`, so the annotator starts afresh.
@@ -151,21 +147,19 @@ extension Pausing {
 
     /// Returns the unlabeled tasks that have answers set aside by a pause.
     fileprivate func undecidedTasks(of pause: PauseID) throws(StoreError) -> [TaskID] {
-        try all(
+        try fetchAll(
             """
             SELECT t.id FROM annotation a JOIN task t ON t.id = a.task
             WHERE a.pause = $1 AND \(LockedTask.isUndecided)
             """,
-            pause
-        ).decodeAll()
+            pause)
     }
 }
 
 extension ProjectReading {
     func isPaused(_ annotator: UserID, in project: ProjectID) throws(StoreError) -> Bool {
-        try first(
+        try exists(
             "SELECT 1 FROM pause WHERE project = $1 AND annotator = $2 AND lifted_at IS NULL", project, annotator)
-            != nil
     }
 }
 

@@ -16,9 +16,8 @@ extension TaskDeciding {
     }
 
     fileprivate func recordGrade(_ annotation: Annotation, in project: Project) throws(StoreError) {
-        let gold = try one(
-            "SELECT answer_key FROM gold WHERE task = $1 ORDER BY id DESC LIMIT 1", annotation.task
-        ).decode(String.self)
+        let gold: String = try fetchOne(
+            "SELECT answer_key FROM gold WHERE task = $1 ORDER BY id DESC LIMIT 1", annotation.task)
         let matches = AnswerMatch(project.policy).matches(annotation.key, label: gold)
         try run(
             """

@@ -9,9 +9,8 @@ extension LabelingStore.Transaction {
     /// - Complexity: Amortised O(log *n*) for *n* tasks, or O(*g*) for *g* gold tasks if nearly all have been seen.
     func nextTask(for annotator: LockedAnnotator, waits: Bool, at: Timestamp) throws(StoreError) -> LockedTask? {
         guard annotator.gold.rate > 0 else { return try availableTask(for: annotator, waits: waits, at: at) }
-        let served = try first(
-            "SELECT served FROM gold_progress WHERE project = $1 AND annotator = $2", annotator.project, annotator.id
-        )?.decode(Int64.self)
+        let served: Int64? = try fetchFirst(
+            "SELECT served FROM gold_progress WHERE project = $1 AND annotator = $2", annotator.project, annotator.id)
         // The draws are deterministic, so the count of tasks served is what makes each one differ from the last.
         var sampler = GoldSampler(secret: annotator.goldSecret, person: annotator.id, served: served ?? 0)
         let gold = try annotator.gold.draws(&sampler) ? goldTask(for: annotator, &sampler) : nil

@@ -36,21 +36,21 @@ extension LabelingStore {
 extension LabelingStore.Transaction {
     /// Whether an assignment had no prediction to show or withhold, in a project that has a model.
     func mayGetSuggestion(_ assignment: AssignmentID) throws(StoreError) -> Bool {
-        try first(
+        try exists(
             """
             SELECT 1 FROM assignment a JOIN model m ON m.project = a.project
             WHERE a.id = $1 AND a.prediction IS NULL AND a.withheld IS NULL
-            """, assignment) != nil
+            """, assignment)
     }
 
     /// Whether an unfinished run covers the task and has no outcome for it yet.
     fileprivate func isQueuedForModel(_ task: LockedTask) throws(StoreError) -> Bool {
-        try first(
+        try exists(
             """
             SELECT 1 FROM model_run r
             WHERE r.project = $1 AND r.state IN ('queued', 'running') AND r.first_task <= $2 AND NOT EXISTS (
                 SELECT 1 FROM model_task m WHERE m.task = $2 AND m.model = r.model AND m.outcome <> 'sent')
             LIMIT 1
-            """, task.project, task.id) != nil
+            """, task.project, task.id)
     }
 }

@@ -34,16 +34,14 @@ extension [WordConfidence] {
 
 extension LabelingStore.Transaction {
     func lastPrediction(of task: TaskID) throws(StoreError) -> Prediction? {
-        try first(
-            "SELECT \(Prediction.columns) FROM prediction p WHERE p.task = $1 ORDER BY p.id DESC LIMIT 1", task
-        )?.decode(Prediction.self)
+        try fetchFirst(
+            "SELECT \(Prediction.columns) FROM prediction p WHERE p.task = $1 ORDER BY p.id DESC LIMIT 1", task)
     }
 
     /// Returns the prediction that an assignment's answer is prefilled with.
     func suggestion(with assignment: AssignmentID) throws(StoreError) -> Suggestion? {
-        try first(
+        try fetchFirst(
             "SELECT \(Suggestion.columns) FROM assignment a JOIN prediction p ON p.id = a.prediction WHERE a.id = $1",
-            assignment
-        )?.decode(Suggestion.self)
+            assignment)
     }
 }

@@ -30,11 +30,10 @@ extension LabelingStore.Transaction {
     /// Gold tasks follow the setting, because they are served for ever and would stand out.
     private func earlierShare(of task: LockedTask) throws(StoreError) -> Double? {
         guard !task.isGold else { return nil }
-        return try first(
+        return try fetchFirst(
             """
             SELECT COALESCE(holdout, 0) FROM assignment
             WHERE task = $1 AND COALESCE(prediction, withheld) IS NOT NULL LIMIT 1
-            """, task.id
-        )?.decode(Double.self)
+            """, task.id)
     }
 }

@@ -18,12 +18,11 @@ extension ModelStore {
         let id = try await write { (db) throws(StoreError) -> AcceptanceID in
             _ = try db.project(project)
             try db.requireNoRelabeling(in: project)
-            let id: AcceptanceID = try db.one(
+            let id: AcceptanceID = try db.fetchOne(
                 """
                 INSERT INTO acceptance (project, model, threshold, checked_share, seed, manager, created_at)
                 VALUES ($1, $2, $3, $4, $5, $6, $7) RETURNING id
-                """, project, rule.model, rule.threshold, rule.checkedShare, String(rule.seed), manager, at
-            ).decode()
+                """, project, rule.model, rule.threshold, rule.checkedShare, String(rule.seed), manager, at)
             db.audit(
                 "predictions.accepted", "project \(project)",
                 detail: "acceptance \(id) from \(rule.threshold), \(rule.checkedShare) checked", by: manager, at: at)
@@ -95,16 +94,15 @@ extension ModelStore.Transaction {
     fileprivate func acceptPage(
         of id: AcceptanceID, _ rule: AcceptanceRule, in project: ProjectID, after: TaskID, at: Timestamp
     ) throws(StoreError) -> TaskID? {
-        let undoneAt = try one("SELECT undone_at FROM acceptance WHERE id = $1 \(dialect.forUpdate)", id).decode(
-            Timestamp?.self)
+        let undoneAt: Timestamp? = try fetchOne(
+            "SELECT undone_at FROM acceptance WHERE id = $1 \(dialect.forUpdate)", id)
         guard undoneAt == nil else { return nil }
         // The page is bounded by the tasks that it reads, because few of them may have a confident prediction.
-        let page: [TaskID] = try all(
+        let page: [TaskID] = try fetchAll(
             """
             SELECT id FROM task WHERE project = $1 AND state = 'open' AND discarded = 0 AND id > $2
             ORDER BY id LIMIT \(pageSize)
-            """, project, after
-        ).decodeAll()
+            """, project, after)
         guard let last = page.last else { return nil }
         let rows = try all(
             """
@@ -142,12 +140,11 @@ extension ModelStore.Transaction {
     fileprivate func undoPage(
         of id: AcceptanceID, in project: ProjectID, after: TaskID, at: Timestamp
     ) throws(StoreError) -> TaskID? {
-        let ids: [TaskID] = try all(
+        let ids: [TaskID] = try fetchAll(
             """
             SELECT task FROM acceptance_task WHERE acceptance = $1 AND task > $2 AND outcome = 'accepted'
             ORDER BY task LIMIT \(pageSize)
-            """, id, after
-        ).decodeAll()
+            """, id, after)
         let tasks = try lockTasks(ids)
         var (started, fresh): ([LockedTask], [LockedTask]) = ([], [])
         for task in ids.compactMap({ tasks[$0] }) {

@@ -36,10 +36,10 @@ extension PredictionWriting {
     /// Returns each model's latest prediction for each task.
     private func lastPredictions(of tasks: [TaskID]) throws(StoreError) -> [TaskID: [String: ScoredLabel]] {
         var latest: [TaskID: [String: ScoredLabel]] = [:]
-        for row in try query(
-            tasks, after: [],
-            { "SELECT p.task, p.model, p.label, p.score FROM prediction p WHERE p.task IN \($0) ORDER BY p.id" })
-        {
+        let rows = try query(tasks) {
+            "SELECT p.task, p.model, p.label, p.score FROM prediction p WHERE p.task IN \($0) ORDER BY p.id"
+        }
+        for row in rows {
             let (task, model, label, score) = try row.decode(TaskID.self, String.self, String.self, Double?.self)
             latest[task, default: [:]][model] = ScoredLabel(label: label, score: score)
         }

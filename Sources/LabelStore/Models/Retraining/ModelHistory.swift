@@ -70,9 +70,8 @@ extension PredictionWriting {
 
 extension ModelStore.Transaction {
     func latestModel(of project: ProjectID) throws(StoreError) -> ModelDebut? {
-        try first(
+        try fetchFirst(
             "SELECT \(ModelDebut.columns) FROM model_debut m WHERE m.project = $1 \(ModelDebut.newestFirst) LIMIT 1",
-            project
-        )?.decode()
+            project)
     }
 }

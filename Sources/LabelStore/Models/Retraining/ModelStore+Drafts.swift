@@ -11,16 +11,14 @@ extension ModelStore {
         try await read { (db) throws(StoreError) in
             let decisionTimes = Dictionary(uniqueKeysWithValues: labels.map { ($0.task, $0.decidedAt) })
             var (earlier, later): ([TaskID: String], [TaskID: String]) = ([:], [:])
-            for row in try db.query(
-                labels.map(\.task), after: [version.id, version.createdAt],
-                {
-                    """
-                    SELECT p.task, p.created_at, COALESCE(r.answer_key, p.answer_key) FROM prediction p
-                    LEFT JOIN relabeled_prediction r ON r.prediction = p.id AND r.version = $1
-                    WHERE p.task IN \($0) AND p.created_at <= $2 ORDER BY p.task, p.id
-                    """
-                })
-            {
+            let rows = try db.query(labels.map(\.task), after: [version.id, version.createdAt]) {
+                """
+                SELECT p.task, p.created_at, COALESCE(r.answer_key, p.answer_key) FROM prediction p
+                LEFT JOIN relabeled_prediction r ON r.prediction = p.id AND r.version = $1
+                WHERE p.task IN \($0) AND p.created_at <= $2 ORDER BY p.task, p.id
+                """
+            }
+            for row in rows {
                 let (task, predictedAt, key) = try row.decode(TaskID.self, Timestamp.self, String.self)
                 guard let decidedAt = decisionTimes[task] else { continue }
                 if predictedAt <= decidedAt { earlier[task] = key } else { later[task] = key }
@@ -33,7 +31,7 @@ extension ModelStore {
 extension PredictionWriting {
     /// Keeps the present keys of predictions for the versions that contain their tasks. Call it before relabeling them.
     func preservePredictions(_ ids: [Int64]) throws(StoreError) {
-        _ = try query(ids, after: []) {
+        _ = try query(ids) {
             """
             INSERT INTO relabeled_prediction (prediction, version, answer_key)
             SELECT p.id, e.version, p.answer_key FROM prediction p JOIN version_example e ON e.task = p.task

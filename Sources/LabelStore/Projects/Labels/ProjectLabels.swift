@@ -101,8 +101,7 @@ extension TaskDeciding {
         withFormerLabels answer: String, of text: String?, to task: TaskID, in project: Project
     ) throws(StoreError) -> String {
         let labels = try projectLabels(of: project.id)
-        let firstServed = try one("SELECT MIN(created_at) FROM assignment WHERE task = $1", task).decode(
-            Timestamp?.self)
+        let firstServed: Timestamp? = try fetchOne("SELECT MIN(created_at) FROM assignment WHERE task = $1", task)
         let allowed = labels.retired.filter { _, since in firstServed.map { $0 <= since } ?? false }
         do {
             return try labels.canonical(answer, of: text, in: project, allowing: allowed.keys)

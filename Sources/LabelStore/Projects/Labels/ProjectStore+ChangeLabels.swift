@@ -30,14 +30,11 @@ extension ProjectStore {
 
     /// Returns the projects whose stored answers still use labels that were renamed or merged.
     package func unfinishedRelabelings() async throws(StoreError) -> [ProjectID] {
-        try await read { (db) throws(StoreError) in
-            try db.all(
-                """
-                SELECT r.project FROM relabeling r JOIN project p ON p.id = r.project
-                WHERE r.finished_at IS NULL AND p.deleted_at IS NULL
-                """
-            ).decodeAll()
-        }
+        try await readAll(
+            """
+            SELECT r.project FROM relabeling r JOIN project p ON p.id = r.project
+            WHERE r.finished_at IS NULL AND p.deleted_at IS NULL
+            """)
     }
 
     /// Rewrites the answers, decisions, predictions and labels of the next batch of tasks. After a merge, it also
@@ -47,13 +44,12 @@ extension ProjectStore {
     package func relabelNextTasks(in id: ProjectID, at: Timestamp) async throws(StoreError) -> Bool {
         try await write { (db) throws(StoreError) in
             let project = try db.lockProjectSettings(id)
-            guard
-                let row = try db.first(
-                    """
-                    SELECT id, manager, merges, last_chunk FROM relabeling WHERE project = $1 AND finished_at IS NULL
-                    \(db.dialect.forUpdate)
-                    """, id)
-            else { return false }
+            let row = try db.first(
+                """
+                SELECT id, manager, merges, last_chunk FROM relabeling WHERE project = $1 AND finished_at IS NULL
+                \(db.dialect.forUpdate)
+                """, id)
+            guard let row else { return false }
             let (relabeling, manager, merges, last) = try row.decode(Int64.self, UserID.self, Bool.self, Int64.self)
             let successors = try db.projectLabels(of: id).successors
             guard let range = try db.taskRange(in: id, after: last, limit: batchSize) else {
@@ -71,7 +67,7 @@ extension ProjectStore {
 
 extension ProjectReading {
     func isRelabeling(_ project: ProjectID) throws(StoreError) -> Bool {
-        try first("SELECT 1 FROM relabeling WHERE project = $1 AND finished_at IS NULL", project) != nil
+        try exists("SELECT 1 FROM relabeling WHERE project = $1 AND finished_at IS NULL", project)
     }
 
     /// - Throws: `.conflict` while the stored answers are a mix of former and present labels.
@@ -83,7 +79,7 @@ extension ProjectReading {
     }
 
     func lastRelabeling(in project: ProjectID) throws(StoreError) -> Int64 {
-        try one("SELECT COALESCE(MAX(id), 0) FROM relabeling WHERE project = $1", project).decode()
+        try fetchOne("SELECT COALESCE(MAX(id), 0) FROM relabeling WHERE project = $1", project)
     }
 }
 

@@ -44,7 +44,7 @@ extension ProjectStore.Transaction {
 
     /// - Complexity: Two passes over an index of the project's tasks.
     func taskSample(of project: ProjectID) throws(StoreError) -> TaskSample {
-        var sample = TaskSample(total: try one("SELECT COUNT(*) FROM task WHERE project = $1", project).decode())
+        var sample = TaskSample(total: try fetchOne("SELECT COUNT(*) FROM task WHERE project = $1", project))
         let gap = max(0, sample.total - TaskSample.maxTasks) * TaskSample.rangeSize / TaskSample.maxTasks
         var cursor: Int64 = 0
         while let range = try taskRange(in: project, after: cursor, limit: TaskSample.rangeSize) {

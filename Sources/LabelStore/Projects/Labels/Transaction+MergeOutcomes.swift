@@ -21,15 +21,13 @@ extension ProjectStore.Transaction {
         let merged = { project.kind.answerShape.replacingLabels(in: $0, by: successors) }
         let histories = try histories(of: ids, mapping: merged)
         var outcomes: [MergeOutcome] = []
-        for row in try query(
-            ids, after: [],
-            {
-                """
-                SELECT t.id, t.max_answers, d.label, d.method FROM task t LEFT JOIN consensus d ON d.task = t.id
-                WHERE t.id IN \($0) AND t.gold = 0 AND t.discarded = 0
-                """
-            })
-        {
+        let rows = try query(ids) {
+            """
+            SELECT t.id, t.max_answers, d.label, d.method FROM task t LEFT JOIN consensus d ON d.task = t.id
+            WHERE t.id IN \($0) AND t.gold = 0 AND t.discarded = 0
+            """
+        }
+        for row in rows {
             let (task, maxAnswers, label, method) = try row.decode(TaskID.self, Int.self, String?.self, String?.self)
             var history = histories[task] ?? TaskHistory()
             var experts = project.adjudication.experts
@@ -55,22 +53,21 @@ extension ProjectStore.Transaction {
         of ids: [TaskID], mapping merged: (String) -> String
     ) throws(StoreError) -> [TaskID: TaskHistory] {
         var histories: [TaskID: TaskHistory] = [:]
-        for row in try query(
-            ids, after: [], { "SELECT task, answer FROM annotation WHERE task IN \($0) AND pause IS NULL ORDER BY id" })
-        {
+        let answerRows = try query(ids) {
+            "SELECT task, answer FROM annotation WHERE task IN \($0) AND pause IS NULL ORDER BY id"
+        }
+        for row in answerRows {
             let (task, stored) = try row.decode(TaskID.self, String.self)
             let answer = merged(stored)
             histories[task, default: TaskHistory()].answers.append((answer, answer))
         }
-        for row in try query(
-            ids, after: [],
-            {
-                """
-                SELECT task, label FROM adjudication
-                WHERE task IN \($0) AND undone_at IS NULL AND action <> 'more_votes' ORDER BY id
-                """
-            })
-        {
+        let decisionRows = try query(ids) {
+            """
+            SELECT task, label FROM adjudication
+            WHERE task IN \($0) AND undone_at IS NULL AND action <> 'more_votes' ORDER BY id
+            """
+        }
+        for row in decisionRows {
             let (task, label) = try row.decode(TaskID.self, String?.self)
             let decision: TaskHistory.ExpertDecision = label.map(merged).map { .label($0, key: $0) } ?? .discard
             histories[task, default: TaskHistory()].decisions.append(decision)

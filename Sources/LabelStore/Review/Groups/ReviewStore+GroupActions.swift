@@ -23,12 +23,11 @@ extension ReviewStore {
                 throw StoreError(.conflict, "This group is \(group.state.rawValue); undo its last action first.")
             }
             let label: String? = if case .settle(let label, _) = request.operation { label } else { nil }
-            let action: GroupActionID = try db.one(
+            let action: GroupActionID = try db.fetchOne(
                 """
                 INSERT INTO group_act (project, task_group, expert, action, label, note, created_at)
                 VALUES ($1, $2, $3, $4, $5, $6, $7) RETURNING id
-                """, project, id, expert, request.action.rawValue, label, request.note, at
-            ).decode()
+                """, project, id, expert, request.action.rawValue, label, request.note, at)
             let change =
                 switch request.operation {
                 case .confirm: try group.confirmed()
@@ -68,17 +67,16 @@ extension ReviewStore.Transaction {
     func lockGroups(_ ids: [TaskGroupID], in project: ProjectID) throws(StoreError) -> [TaskGroupID: TaskGroup] {
         var groups: [TaskGroupID: TaskGroup] = [:]
         for id in Set(ids).sorted() {
-            guard
-                try first(
-                    "SELECT id FROM task_group WHERE id = $1 AND project = $2 \(dialect.forUpdate)", id, project) != nil
-            else { throw StoreError(.notFound, "The project has no group \(id).") }
+            _ = try one(
+                "SELECT id FROM task_group WHERE id = $1 AND project = $2 \(dialect.forUpdate)", id, project,
+                or: StoreError(.notFound, "The project has no group \(id)."))
             groups[id] = try group(id, in: project)
         }
         return groups
     }
 
     func members(of group: TaskGroupID) throws(StoreError) -> [TaskID] {
-        try all("SELECT task FROM task_group_member WHERE task_group = $1 ORDER BY task", group).decodeAll()
+        try fetchAll("SELECT task FROM task_group_member WHERE task_group = $1 ORDER BY task", group)
     }
 
     fileprivate func remove(_ tasks: [TaskID], from group: TaskGroup) throws(StoreError) -> GroupChange {

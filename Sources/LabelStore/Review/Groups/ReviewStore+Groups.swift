@@ -79,12 +79,11 @@ extension ReviewStore.Transaction {
     }
 
     fileprivate func unlabeledCount(of group: TaskGroupID) throws(StoreError) -> Int {
-        try one(
+        try fetchOne(
             """
             SELECT COUNT(*) FROM task_group_member m JOIN task t ON t.id = m.task
             WHERE m.task_group = $1 AND t.state IN ('open', 'contested') AND t.discarded = 0
-            """, group
-        ).decode(Int.self)
+            """, group)
     }
 
     func groupAction(
@@ -106,9 +105,8 @@ extension ReviewStore.Transaction {
             "SELECT \(GroupActionRecord.columns) FROM group_act x WHERE \(condition)", [expert] + arguments
         ).decodeAll()
         let labeled = actions.filter { $0.label != nil && $0.expert != expert }.map(\.id)
-        try show(
-            query(labeled, after: []) { "SELECT task FROM adjudication WHERE group_act IN \($0)" }.decodeAll(
-                TaskID.self))
+        let tasks = try query(labeled) { "SELECT task FROM adjudication WHERE group_act IN \($0)" }
+        try show(tasks.decodeAll(TaskID.self))
         return actions
     }
 }

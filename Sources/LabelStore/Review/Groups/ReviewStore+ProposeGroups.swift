@@ -61,10 +61,9 @@ extension ReviewStore.Transaction {
     func insertGroup(
         in project: ProjectID, by basis: TaskGroup.Basis, _ state: TaskGroup.State, at: Timestamp
     ) throws(StoreError) -> TaskGroupID {
-        try one(
+        try fetchOne(
             "INSERT INTO task_group (project, basis, state, created_at) VALUES ($1, $2, $3, $4) RETURNING id",
-            project, basis.rawValue, state.rawValue, at
-        ).decode()
+            project, basis.rawValue, state.rawValue, at)
     }
 
     /// SQL condition: `task t` needs a label and is not in a group.
@@ -76,11 +75,10 @@ extension ReviewStore.Transaction {
     }
 
     fileprivate func groupableTasks(among tasks: [TaskID], in project: ProjectID) throws(StoreError) -> Set<TaskID> {
-        try Set(
-            query(
-                tasks, after: [project],
-                { "SELECT t.id FROM task t WHERE t.project = $1 AND \(isGroupable) AND t.id IN \($0)" }
-            ).decodeAll(TaskID.self))
+        let rows = try query(tasks, after: [project]) {
+            "SELECT t.id FROM task t WHERE t.project = $1 AND \(isGroupable) AND t.id IN \($0)"
+        }
+        return try Set(rows.decodeAll(TaskID.self))
     }
 
     fileprivate func texts(groupableIn project: ProjectID, limit: Int) throws(StoreError) -> [GroupCandidate] {

@@ -36,12 +36,10 @@ extension ReviewStore {
 extension ReviewStore.Transaction {
     fileprivate func change(of action: GroupActionRecord) throws(StoreError) -> GroupChange {
         var change = GroupChange([])
-        change.states = try all(
-            "SELECT \(GroupChange.State.columns) FROM group_act_state WHERE act = $1 ORDER BY task_group", action.id
-        ).decodeAll()
-        change.moves = try all(
-            "SELECT \(GroupChange.Move.columns) FROM group_act_move WHERE act = $1 ORDER BY task", action.id
-        ).decodeAll()
+        change.states = try fetchAll(
+            "SELECT \(GroupChange.State.columns) FROM group_act_state WHERE act = $1 ORDER BY task_group", action.id)
+        change.moves = try fetchAll(
+            "SELECT \(GroupChange.Move.columns) FROM group_act_move WHERE act = $1 ORDER BY task", action.id)
         return change
     }
 
@@ -75,9 +73,8 @@ extension ReviewStore.Transaction {
     ) throws(StoreError) {
         // If a request for more votes withdrew them, undoing that request must no longer restore them.
         try run("UPDATE adjudication SET taken_back_by = NULL WHERE group_act = $1", action)
-        let ids: [TaskID] = try all(
-            "SELECT task FROM adjudication WHERE group_act = $1 AND undone_at IS NULL ORDER BY task", action
-        ).decodeAll()
+        let ids: [TaskID] = try fetchAll(
+            "SELECT task FROM adjudication WHERE group_act = $1 AND undone_at IS NULL ORDER BY task", action)
         guard !ids.isEmpty else { return }
         let tasks = try lockTasks(ids)
         if let gold = tasks.values.filter(\.isGold).map(\.id).min() {

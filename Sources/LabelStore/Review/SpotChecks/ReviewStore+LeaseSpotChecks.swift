@@ -37,17 +37,16 @@ extension ReviewStore.Transaction {
         try annotator(reviewer, in: project).requireAtWork()
         let held = try leasedSpotChecks(of: reviewer, in: project)
         let roles = ProjectRole.allCases.filter { $0.may(.adjudicate) }.map { "'\($0.rawValue)'" }
-        let free: [TaskID] = try all(
+        let free: [TaskID] = try fetchAll(
             """
             SELECT k.task \(SpotCheck.waiting) AND (k.leased_until <= $3 OR k.reviewer = $2)
                 AND (\(isSuited("$2")) OR NOT EXISTS (
                     SELECT 1 FROM membership m WHERE m.project = $1 AND m.role IN (\(roles.joined(separator: ", ")))
                         AND NOT \(Membership.isPaused) AND \(isSuited("m.account"))))
             ORDER BY k.draw LIMIT $4
-            """, project, reviewer, at, leaseCount + skipped.count
-        ).decodeAll()
+            """, project, reviewer, at, leaseCount + skipped.count)
         var stillWaiting: [TaskID] = []
-        for task in held where try first("SELECT 1 \(SpotCheck.waiting) AND k.task = $2", project, task) != nil {
+        for task in held where try exists("SELECT 1 \(SpotCheck.waiting) AND k.task = $2", project, task) {
             stillWaiting.append(task)
         }
         let kept = stillWaiting.filter { !skipped.contains($0) }

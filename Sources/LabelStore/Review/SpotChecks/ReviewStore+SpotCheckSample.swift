@@ -37,14 +37,13 @@ extension ReviewStore {
         _ share: Double, in project: ProjectID, by manager: UserID, at: Timestamp
     ) async throws(StoreError) {
         try await write { (db) throws(StoreError) in
-            let sample = try db.one(
+            let sample: SpotCheckSample = try db.fetchOne(
                 """
                 INSERT INTO spot_check_sample (project, share, seed, drawn_through) VALUES ($1, $2, $3, 0)
                 ON CONFLICT (project) DO UPDATE SET share = excluded.share, drawn_through = CASE
                     WHEN excluded.share > spot_check_sample.share THEN 0 ELSE spot_check_sample.drawn_through END
                 RETURNING \(SpotCheckSample.columns)
-                """, project, share, Int64.random(in: 0 ... .max)
-            ).decode(SpotCheckSample.self)
+                """, project, share, Int64.random(in: 0 ... .max))
             try db.run(
                 "DELETE FROM spot_check WHERE project = $1 AND checked_at IS NULL AND draw >= $2", project,
                 sample.threshold)
@@ -75,12 +74,11 @@ extension ReviewStore.Transaction {
             let start = try firstTask(in: project, after: sample.drawnThrough)
         else { return }
         let end = start + windowSize
-        let tasks: [TaskID] = try all(
+        let tasks: [TaskID] = try fetchAll(
             """
             SELECT id FROM task WHERE project = $1 AND state IN ('open', 'contested', 'settled')
                 AND discarded IN (0, 1) AND id >= $2 AND id < $3
-            """, project, start, end
-        ).decodeAll()
+            """, project, start, end)
         let sampled = try Set(
             all("SELECT task FROM spot_check WHERE task >= $1 AND task < $2", start, end).decodeAll(TaskID.self))
         let rows = tasks.filter { sample.draw(of: $0) < sample.threshold && !sampled.contains($0) }
@@ -91,8 +89,7 @@ extension ReviewStore.Transaction {
     }
 
     private func sample(of project: ProjectID, _ lock: String) throws(StoreError) -> SpotCheckSample? {
-        try first("SELECT \(SpotCheckSample.columns) FROM spot_check_sample WHERE project = $1 \(lock)", project)?
-            .decode(SpotCheckSample.self)
+        try fetchFirst("SELECT \(SpotCheckSample.columns) FROM spot_check_sample WHERE project = $1 \(lock)", project)
     }
 
     /// The lowest ID above `id` among the project's tasks. One query per state makes each a single index seek.

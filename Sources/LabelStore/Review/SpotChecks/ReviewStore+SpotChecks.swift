@@ -91,8 +91,8 @@ extension ReviewStore {
 extension ReviewStore.Transaction {
     /// The task's spot check, if it is done.
     func spotCheck(of task: TaskID) throws(StoreError) -> SpotCheck? {
-        try first("SELECT \(SpotCheck.columns) FROM spot_check k WHERE k.task = $1 AND k.checked_at IS NOT NULL", task)?
-            .decode(SpotCheck.self)
+        try fetchFirst(
+            "SELECT \(SpotCheck.columns) FROM spot_check k WHERE k.task = $1 AND k.checked_at IS NOT NULL", task)
     }
 
     /// Makes the spot check that led to a correction wait again, because its finding no longer stands.

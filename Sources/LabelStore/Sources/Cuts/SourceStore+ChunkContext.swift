@@ -57,13 +57,11 @@ extension SourceStore {
 
 extension ChunkContextReading {
     func context(of task: TaskID) throws(StoreError) -> ChunkContext {
-        guard
-            let row = try first(
-                """
-                SELECT \(ChunkTask.columns), \(Source.columns), s.origin, s.media_erased_at
-                FROM task t JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source WHERE t.id = $1
-                """, task)
-        else { throw StoreError(.notFound, "There is no task \(task).") }
+        let row = try one(
+            """
+            SELECT \(ChunkTask.columns), \(Source.columns), s.origin, s.media_erased_at
+            FROM task t JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source WHERE t.id = $1
+            """, task, or: StoreError(.notFound, "There is no task \(task)."))
         let (current, source, origin, erasedAt) = try row.decode(
             ChunkTask.self, Source.self, String.self, Timestamp?.self)
         // A replaced chunk keeps the neighbours that it had, so that its context has no gap and no overlap.
@@ -79,13 +77,12 @@ extension ChunkContextReading {
 
     /// The chunks that have been in this position, newest first.
     private func chunks(of source: SourceID, at position: Int) throws(StoreError) -> [ChunkTask] {
-        try all(
+        try fetchAll(
             """
             SELECT \(ChunkTask.columns) FROM chunk c JOIN task t ON t.chunk = c.id WHERE c.id IN (
                 SELECT id FROM chunk WHERE source = $1 AND ordinal = $2 AND original_ordinal IS NULL
                 UNION ALL SELECT id FROM chunk WHERE source = $1 AND original_ordinal = $2)
             ORDER BY c.id DESC
-            """, source, position
-        ).decodeAll()
+            """, source, position)
     }
 }

@@ -95,7 +95,7 @@ extension LabelingTask {
 extension TaskDeciding {
     /// Returns the tasks whose chunks were replaced. Nothing reopens or settles them.
     func replacedTasks(among tasks: [TaskID]) throws(StoreError) -> [TaskID] {
-        try query(tasks, after: []) {
+        try query(tasks) {
             "SELECT t.id FROM task t JOIN chunk c ON c.id = t.chunk WHERE t.id IN \($0) AND c.replaced_at IS NOT NULL"
         }.decodeAll()
     }
@@ -104,14 +104,11 @@ extension TaskDeciding {
 extension SourceStore.Transaction {
     fileprivate func obstacle(toMoving cut: Cut, _ mover: CutMover, at: Timestamp) throws(StoreError) -> CutObstacle? {
         let (before, after) = (cut.before.task, cut.after.task)
-        let tasks: [LockedTask] = try all(
-            "SELECT \(LockedTask.columns) FROM task t WHERE t.id IN ($1, $2)", before, after
-        )
-        .decodeAll()
+        let tasks: [LockedTask] = try fetchAll(
+            "SELECT \(LockedTask.columns) FROM task t WHERE t.id IN ($1, $2)", before, after)
         if tasks.contains(where: \.isGold) { return .gold }
         if tasks.contains(where: { $0.state == .discarded }) { return .discarded }
-        if try first("SELECT 1 FROM spot_check WHERE task IN ($1, $2) AND checked_at IS NOT NULL", before, after) != nil
-        {
+        if try exists("SELECT 1 FROM spot_check WHERE task IN ($1, $2) AND checked_at IS NOT NULL", before, after) {
             return .checked
         }
         if mover.isExpert { return nil }
@@ -140,7 +137,7 @@ extension SourceStore.Transaction {
         _ old: ChunkTask, with span: AudioSpan, in project: Project, at: Timestamp
     ) throws(StoreError) -> TaskID {
         let source = old.chunk.source
-        let ordinal = try one("SELECT MAX(ordinal) + 1 FROM chunk WHERE source = $1", source).decode(Int.self)
+        let ordinal: Int = try fetchOne("SELECT MAX(ordinal) + 1 FROM chunk WHERE source = $1", source)
         let chunk = try insert(.audio(span), of: source, ordinal: ordinal)
         try run("UPDATE chunk SET original_ordinal = $2 WHERE id = $1", chunk, old.position)
         try run("UPDATE chunk SET replaced_at = $2 WHERE id = $1", old.chunk.id, at)

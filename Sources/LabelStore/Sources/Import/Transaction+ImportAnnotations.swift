@@ -76,9 +76,10 @@ extension SourceStore.Transaction {
                 }
             }, into: "assignment", ["project", "task", "annotator", "state", "created_at", "expires_at", "place"])
         var assignments: [TaskID: [UserID: AssignmentID]] = [:]
-        for row in try query(
-            tasks, after: [], { "SELECT a.task, a.annotator, a.id FROM assignment a WHERE a.task IN \($0)" })
-        {
+        let assignmentRows = try query(tasks) {
+            "SELECT a.task, a.annotator, a.id FROM assignment a WHERE a.task IN \($0)"
+        }
+        for row in assignmentRows {
             let (task, annotator, assignment) = try row.decode(TaskID.self, UserID.self, AssignmentID.self)
             assignments[task, default: [:]][annotator] = assignment
         }
@@ -107,15 +108,13 @@ extension SourceStore.Transaction {
         _ tasks: [TaskID], _ answers: [TaskID: [NewAnswer]], at: Timestamp
     ) throws(StoreError) -> [TaskID: Set<UserID>] {
         var closed: [TaskID: Set<UserID>] = [:]
-        for row in try query(
-            tasks, after: [],
-            {
-                """
-                SELECT a.id, a.task, a.annotator, a.state FROM assignment a
-                WHERE a.task IN \($0) AND a.state <> 'answered'
-                """
-            })
-        {
+        let rows = try query(tasks) {
+            """
+            SELECT a.id, a.task, a.annotator, a.state FROM assignment a
+            WHERE a.task IN \($0) AND a.state <> 'answered'
+            """
+        }
+        for row in rows {
             let (id, task, annotator, state) = try row.decode(
                 AssignmentID.self, TaskID.self, UserID.self, AssignmentState.self)
             guard let new = answers[task]?.first(where: { $0.annotator == annotator }) else { continue }

@@ -17,12 +17,11 @@ extension SourceStore.Transaction {
                 accounts[name] = account
                 continue
             }
-            let account: UserID = try one(
+            let account: UserID = try fetchOne(
                 """
                 INSERT INTO account (name, name_key, password_hash, role, created_at)
                 VALUES ($1, $2, '', 'member', $3) RETURNING id
-                """, name, key, at
-            ).decode()
+                """, name, key, at)
             created[key] = account
             accounts[name] = account
             counts.people += 1

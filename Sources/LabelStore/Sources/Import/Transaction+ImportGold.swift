@@ -17,9 +17,8 @@ extension SourceStore.Transaction {
         var changed: [LockedTask] = []
         for item in goldItems {
             guard let gold = item.gold, let id = item.task, let task = tasks[id] else { continue }
-            let currentAnswer = try first("SELECT answer FROM gold WHERE task = $1 ORDER BY id DESC LIMIT 1", id)?
-                .decode(
-                    String.self)
+            let currentAnswer: String? = try fetchFirst(
+                "SELECT answer FROM gold WHERE task = $1 ORDER BY id DESC LIMIT 1", id)
             guard currentAnswer != gold.answer else {
                 counts.goldPresent += 1
                 continue

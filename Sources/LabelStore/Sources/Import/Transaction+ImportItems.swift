@@ -51,14 +51,13 @@ extension SourceStore.Transaction {
             return id
         }
         try storageRules(of: project).check(file.details)
-        return try one(
+        return try fetchOne(
             """
             INSERT INTO source (project, filename, sha256, bytes, kind, state, language, licence, consent, created_at,
                                 uploader, origin)
             VALUES ($1, $2, $3, $4, 'text', 'ready', $5, $6, $7, $8, $9, 'import') RETURNING id
             """, project, file.name, file.sha256, file.bytes, file.details.language, file.details.licence,
-            file.details.consent, at, actor
-        ).decode()
+            file.details.consent, at, actor)
     }
 
     /// Creates an open task for each item's chunk.
@@ -80,10 +79,9 @@ extension SourceStore.Transaction {
     }
 
     private func chunks(of source: SourceID, rows: [Int]) throws(StoreError) -> [Int: ChunkID] {
-        try all(
+        try fetchDictionary(
             "SELECT ordinal, id FROM chunk WHERE source = $1 AND ordinal >= $2 AND ordinal <= $3", source,
-            rows.min() ?? 0, rows.max() ?? 0
-        ).decodeDictionary()
+            rows.min() ?? 0, rows.max() ?? 0)
     }
 
     /// Looks up the IDs of the new tasks, if any row has predictions, answers or gold that need them.
@@ -94,12 +92,11 @@ extension SourceStore.Transaction {
             return
         }
         let rows = items.map(\.row)
-        let tasks: [String: TaskID] = try all(
+        let tasks: [String: TaskID] = try fetchDictionary(
             """
             SELECT t.item, t.id FROM chunk c JOIN task t ON t.chunk = c.id AND t.project = $1
             WHERE c.source = $2 AND c.ordinal >= $3 AND c.ordinal <= $4
-            """, project.id, source, rows.min() ?? 0, rows.max() ?? 0
-        ).decodeDictionary()
+            """, project.id, source, rows.min() ?? 0, rows.max() ?? 0)
         for index in items.indices where items[index].task == nil {
             if case .item(let name) = items[index].reference { items[index].task = tasks[name] }
         }

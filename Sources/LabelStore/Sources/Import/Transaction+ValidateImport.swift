@@ -76,30 +76,26 @@ extension PredictionWriting {
         }
         var existing: [ItemReference: ExistingItem] = [:]
         // Skip the lookup by name on a project's first import.
-        if try first("SELECT 1 FROM task WHERE project = $1 AND item IS NOT NULL LIMIT 1", project) == nil {
+        if try !exists("SELECT 1 FROM task WHERE project = $1 AND item IS NOT NULL LIMIT 1", project) {
             names = []
         }
-        for row in try query(
-            names, after: [project],
-            {
-                """
-                SELECT \(ExistingItem.columns), t.item FROM task t JOIN chunk c ON c.id = t.chunk
-                WHERE t.project = $1 AND t.item IN \($0)
-                """
-            })
-        {
+        let byName = try query(names, after: [project]) {
+            """
+            SELECT \(ExistingItem.columns), t.item FROM task t JOIN chunk c ON c.id = t.chunk
+            WHERE t.project = $1 AND t.item IN \($0)
+            """
+        }
+        for row in byName {
             let (item, name) = try row.decode(ExistingItem.self, String.self)
             existing[.item(name)] = item
         }
-        for row in try query(
-            tasks, after: [project],
-            {
-                """
-                SELECT \(ExistingItem.columns) FROM task t JOIN chunk c ON c.id = t.chunk
-                WHERE t.project = $1 AND t.id IN \($0)
-                """
-            })
-        {
+        let byID = try query(tasks, after: [project]) {
+            """
+            SELECT \(ExistingItem.columns) FROM task t JOIN chunk c ON c.id = t.chunk
+            WHERE t.project = $1 AND t.id IN \($0)
+            """
+        }
+        for row in byID {
             let item = try row.decode(ExistingItem.self)
             existing[.task(item.task)] = item
         }

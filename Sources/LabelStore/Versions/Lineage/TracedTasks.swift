@@ -28,7 +28,7 @@ extension VersionStore.Transaction {
             throw StoreError(
                 .notFound, "There is no file \"\(reference)\"; give its name, its ID or its SHA-256.", field: "source")
         }
-        let rows = try query(files.map(\.id), after: []) {
+        let rows = try query(files.map(\.id)) {
             "SELECT t.id FROM chunk c JOIN task t ON t.chunk = c.id WHERE c.source IN \($0)"
         }
         return TracedTasks(tasks: try rows.decodeAll(), sources: files)
@@ -49,7 +49,7 @@ extension VersionStore.Transaction {
     }
 
     private func tasks(ofAnnotator name: String, in project: ProjectID) throws(StoreError) -> TracedTasks {
-        let named = try first("SELECT id FROM account WHERE name_key = $1", name.lowercased())?.decode(UserID.self)
+        let named: UserID? = try fetchFirst("SELECT id FROM account WHERE name_key = $1", name.lowercased())
         let prefix = VersionVote.pseudonymPrefix
         let pseudonymous = name.hasPrefix(prefix) ? UserID(name.dropFirst(prefix.count)) : nil
         for case let user? in [named, pseudonymous] {

@@ -30,11 +30,8 @@ extension VersionStore {
 
     /// Returns a version's exports, oldest first.
     package func exports(of version: VersionID) async throws(StoreError) -> [FinishedExport] {
-        try await read { (db) throws(StoreError) in
-            try db.all(
-                "SELECT \(FinishedExport.columns) FROM version_export x WHERE x.version = $1 ORDER BY x.id", version
-            ).decodeAll(FinishedExport.self)
-        }
+        try await readAll(
+            "SELECT \(FinishedExport.columns) FROM version_export x WHERE x.version = $1 ORDER BY x.id", version)
     }
 }
 
