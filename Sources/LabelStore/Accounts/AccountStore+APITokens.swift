@@ -20,8 +20,7 @@ extension AccountStore {
             let restriction = project.map { ", project \($0)" } ?? ""
             let owner = actor == nil ? ", for user \(user)" : ""
             db.audit("token.made", "token \(id)", detail: scopeNames + restriction + owner, by: actor, at: at)
-            return APIToken(
-                id: id, name: name, scopes: scopes, project: project, createdAt: at, expiresAt: expiresAt)
+            return APIToken(id: id, name: name, scopes: scopes, project: project, createdAt: at, expiresAt: expiresAt)
         }
     }
 

@@ -111,5 +111,4 @@ extension AccountStore.Transaction {
             return (user, APIToken.scopes(scopes), project)
         }
     }
-
 }

@@ -6,9 +6,7 @@ extension AccountStore {
     }
 
     /// - Throws: `.conflict` if any user exists.
-    package func createFirstAdmin(
-        name: String, passwordHash: String, at: Timestamp
-    ) async throws(StoreError) -> User {
+    package func createFirstAdmin(name: String, passwordHash: String, at: Timestamp) async throws(StoreError) -> User {
         try await write { (db) throws(StoreError) in
             // Lock the audit head, or two concurrent setups would both find no users.
             _ = try db.one("SELECT sequence FROM audit_head WHERE one = 1 \(db.dialect.forUpdate)")
@@ -52,9 +50,7 @@ extension AccountStore {
     }
 
     /// Returns the user with this name and their password hash, or nil if there is no such user.
-    package func credentials(
-        of name: String
-    ) async throws(StoreError) -> (user: User, passwordHash: String)? {
+    package func credentials(of name: String) async throws(StoreError) -> (user: User, passwordHash: String)? {
         try await read { (db) throws(StoreError) in
             try db.first(
                 "SELECT \(User.columns), a.password_hash FROM account a WHERE a.name_key = $1", name.lowercased())?

@@ -14,9 +14,7 @@ extension AccountStore {
     /// Lets a user log in with an external identity. Does nothing if they are already connected.
     ///
     /// - Throws: `.conflict` if the identity is connected to another account.
-    package func connect(
-        _ identity: ExternalIdentity, to user: UserID, at: Timestamp
-    ) async throws(StoreError) {
+    package func connect(_ identity: ExternalIdentity, to user: UserID, at: Timestamp) async throws(StoreError) {
         try await write { (db) throws(StoreError) in
             if let owner = try db.user(with: identity) {
                 guard owner.id == user else {
@@ -103,9 +101,7 @@ extension AccountStore.Transaction {
         return user
     }
 
-    fileprivate func insert(
-        _ identity: ExternalIdentity, of user: UserID, at: Timestamp
-    ) throws(StoreError) {
+    fileprivate func insert(_ identity: ExternalIdentity, of user: UserID, at: Timestamp) throws(StoreError) {
         let id: ConnectedIdentityID = try fetchOne(
             "INSERT INTO identity (account, issuer, subject, connected_at) VALUES ($1, $2, $3, $4) RETURNING id",
             user, identity.issuer, identity.subject, at)

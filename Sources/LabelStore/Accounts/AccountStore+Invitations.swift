@@ -39,8 +39,7 @@ extension AccountStore {
             """
             SELECT \(PendingInvitation.columns) FROM invitation i
             WHERE i.project = $1 AND i.expires_at > $2 ORDER BY i.id
-            """,
-            project, at)
+            """, project, at)
     }
 
     /// Returns the invitation for a token, with the project's name.
@@ -56,8 +55,7 @@ extension AccountStore {
     }
 
     package func revokeInvitation(
-        _ id: InvitationID, to project: ProjectID, manageableRoles: [ProjectRole], by actor: UserID,
-        at: Timestamp
+        _ id: InvitationID, to project: ProjectID, manageableRoles: [ProjectRole], by actor: UserID, at: Timestamp
     ) async throws(StoreError) {
         try await revoke { (db) throws(StoreError) in
             let role: ProjectRole = try db.fetchOne(
@@ -104,8 +102,7 @@ extension AccountStore.Transaction {
             SELECT \(PendingInvitation.columns) FROM invitation i JOIN project p ON p.id = i.project
             WHERE i.token_hash = $1 AND i.expires_at > $2 AND p.deleted_at IS NULL
             """, tokenHash, at,
-            or: StoreError(
-                .notFound, "This invitation has been used or revoked, or has expired; ask for a new one."))
+            or: StoreError(.notFound, "This invitation has been used or revoked, or has expired; ask for a new one."))
     }
 
     /// Adds an existing user to the project of a redeemed invitation.

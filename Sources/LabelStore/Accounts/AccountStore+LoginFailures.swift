@@ -31,9 +31,8 @@ extension AccountStore {
             try db.run("DELETE FROM login_failure WHERE last_at <= $1", at.advanced(by: .zero - policy.window))
             if try db.one("SELECT COUNT(*) FROM login_failure").decode(Int.self) >= maxTrackedKeys {
                 try db.run(
-                    """
-                    DELETE FROM login_failure WHERE key IN (SELECT key FROM login_failure ORDER BY last_at LIMIT $1)
-                    """, maxTrackedKeys / 10)
+                    "DELETE FROM login_failure WHERE key IN (SELECT key FROM login_failure ORDER BY last_at LIMIT $1)",
+                    maxTrackedKeys / 10)
             }
             // The no-op update locks an existing row.
             let row = try db.one(

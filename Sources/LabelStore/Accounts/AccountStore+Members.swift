@@ -72,8 +72,7 @@ extension AccountStore {
 
     /// Removes a member from a project. Their answers remain.
     package func removeMember(
-        _ user: UserID, from project: ProjectID, manageableRoles: [ProjectRole], by actor: UserID,
-        at: Timestamp
+        _ user: UserID, from project: ProjectID, manageableRoles: [ProjectRole], by actor: UserID, at: Timestamp
     ) async throws(StoreError) {
         try await revoke { (db) throws(StoreError) in
             try db.requireManageable(user, of: project, manageableRoles)

@@ -67,8 +67,7 @@ extension ErasureStore {
 
     /// Calls `batch` in one transaction after another, until it deletes nothing or the task is cancelled.
     private func erase(
-        from project: ProjectID,
-        _ batch: @escaping @Sendable (Transaction, _ erasure: Int64) throws(StoreError) -> Int
+        from project: ProjectID, _ batch: @escaping @Sendable (Transaction, _ erasure: Int64) throws(StoreError) -> Int
     ) async throws(StoreError) {
         while !Task.isCancelled {
             let deleted = try await write(operation: "purge") { (db) throws(StoreError) in

@@ -126,8 +126,7 @@ extension ErasureStore.Transaction {
                 try run("UPDATE source SET media_erased_at = $2 WHERE id = $1", sourceID, at)
             }
             audit(
-                "source.expired", "source \(sourceID)", detail: "\(entry.scope.rawValue) erasure \(id)", by: nil,
-                at: at
+                "source.expired", "source \(sourceID)", detail: "\(entry.scope.rawValue) erasure \(id)", by: nil, at: at
             )
         }
         try run(

@@ -35,15 +35,12 @@ enum PersonalDataQueries {
         Query(
             "pause", "p.project p.reason p.created_at p.lifted_at",
             "FROM pause p WHERE p.annotator = $1 ORDER BY p.id"),
-        Query(
-            "upload", "s.project s.id s.filename s.created_at", "FROM source s WHERE s.uploader = $1 ORDER BY s.id"),
+        Query("upload", "s.project s.id s.filename s.created_at", "FROM source s WHERE s.uploader = $1 ORDER BY s.id"),
         Query(
             "unfinished upload", "u.project u.id u.filename u.group_name u.position u.length u.created_at u.expires_at",
             "FROM upload u WHERE u.uploader = $1 AND u.source IS NULL ORDER BY u.id"),
-        Query(
-            "assignment", "a.task a.state a.created_at", "FROM assignment a WHERE a.annotator = $1 ORDER BY a.id"),
-        Query(
-            "answer", "a.task a.answer a.submitted_at", "FROM annotation a WHERE a.annotator = $1 ORDER BY a.id"),
+        Query("assignment", "a.task a.state a.created_at", "FROM assignment a WHERE a.annotator = $1 ORDER BY a.id"),
+        Query("answer", "a.task a.answer a.submitted_at", "FROM annotation a WHERE a.annotator = $1 ORDER BY a.id"),
         Query(
             "uncounted answer", "u.task u.answer u.reason u.submitted_at",
             "FROM uncounted_answer u WHERE u.annotator = $1 ORDER BY u.id"),
@@ -52,10 +49,8 @@ enum PersonalDataQueries {
             "FROM answer_return r WHERE r.annotator = $1 OR r.reviewer = $1 ORDER BY r.id"),
         Query("flag", "f.task f.id f.reason f.created_at", "FROM flag f WHERE f.author = $1 ORDER BY f.id"),
         Query("comment", "m.flag m.text m.created_at", "FROM flag_comment m WHERE m.author = $1 ORDER BY m.id"),
-        Query(
-            "reading of answers", "r.task", "FROM answer_reader r WHERE r.account = $1 ORDER BY r.task"),
-        Query(
-            "reading of a version", "r.version", "FROM version_reader r WHERE r.account = $1 ORDER BY r.version"),
+        Query("reading of answers", "r.task", "FROM answer_reader r WHERE r.account = $1 ORDER BY r.task"),
+        Query("reading of a version", "r.version", "FROM version_reader r WHERE r.account = $1 ORDER BY r.version"),
         Query(
             "gold answer", "g.project g.annotation g.matches",
             "FROM gold_answer g WHERE g.annotator = $1 ORDER BY g.annotation"),
@@ -71,8 +66,7 @@ enum PersonalDataQueries {
         Query(
             "acceptance", "a.project a.id a.model a.threshold a.created_at",
             "FROM acceptance a WHERE a.manager = $1 ORDER BY a.id"),
-        Query(
-            "erasure", "e.project e.id e.kind e.created_at", "FROM erasure e WHERE e.actor = $1 ORDER BY e.id"),
+        Query("erasure", "e.project e.id e.kind e.created_at", "FROM erasure e WHERE e.actor = $1 ORDER BY e.id"),
         Query(
             "event", "e.sequence e.at e.action e.subject e.detail",
             "FROM audit_event e WHERE e.actor = $1 ORDER BY e.sequence"),

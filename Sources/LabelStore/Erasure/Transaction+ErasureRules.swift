@@ -35,7 +35,6 @@ extension RuleApplying {
     fileprivate func runRule(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [Row] {
         try query(sql, arguments.enumerated().filter { sql.contains("$\($0.offset + 1)") }.map(\.element))
     }
-
 }
 
 extension ErasureStore.Transaction {
@@ -125,7 +124,6 @@ extension ErasureStore.Transaction {
             audit("source.renamed", "source \(id)", by: nil, at: at)
         }
     }
-
 }
 
 extension String {

@@ -153,8 +153,7 @@ extension JobEnding {
 
 extension JobStore.Transaction {
     fileprivate func isDone(_ claim: JobClaim) throws(StoreError) -> Bool {
-        try exists(
-            "SELECT 1 FROM job WHERE id = $1 AND attempt = $2 AND state = 'done'", claim.job.id, claim.attempt)
+        try exists("SELECT 1 FROM job WHERE id = $1 AND attempt = $2 AND state = 'done'", claim.job.id, claim.attempt)
     }
 
     /// Locks and returns the oldest job that is due. Jobs that write the same export run one after the other.

@@ -117,9 +117,7 @@ extension Leasing {
     /// Frees one of a task's answer slots.
     ///
     /// - Parameter requeues: Whether the previous holder may be offered the task again.
-    func releaseLease(
-        _ task: LockedTask, requeues: Bool = false, at: Timestamp
-    ) throws(StoreError) {
+    func releaseLease(_ task: LockedTask, requeues: Bool = false, at: Timestamp) throws(StoreError) {
         guard !task.isGold else { return }
         guard task.answers + task.leases < task.maxAnswers else {
             // The answer limit may have been raised only to cover this lease, so decide the task again.
@@ -146,9 +144,7 @@ extension Leasing {
     /// Releases up to 50 expired leases, skipping tasks that another transaction has locked.
     ///
     /// - Returns: The number of released leases.
-    func expireLeases(
-        in project: ProjectID, at: Timestamp
-    ) throws(StoreError) -> Int {
+    func expireLeases(in project: ProjectID, at: Timestamp) throws(StoreError) -> Int {
         var freed: [TaskID] = []
         for row in try all(
             """

@@ -156,8 +156,7 @@ extension LabelingStore.Transaction {
 
     /// Counts an answer that was just added, and decides the task.
     private func decide(
-        _ locked: LockedAssignment, in project: Project, with annotation: Annotation,
-        at: Timestamp
+        _ locked: LockedAssignment, in project: Project, with annotation: Annotation, at: Timestamp
     ) throws(StoreError) -> TaskState {
         let task = locked.task
         guard task.state == .open else {

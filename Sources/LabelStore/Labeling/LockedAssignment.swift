@@ -22,8 +22,7 @@ struct LockedAssignment {
     fileprivate var closedError: StoreError {
         switch task.state {
         case .open:
-            StoreError(
-                .leaseExpired, "Your time for this task ran out and it was reassigned; take the next one.")
+            StoreError(.leaseExpired, "Your time for this task ran out and it was reassigned; take the next one.")
         case .settled, .contested, .discarded:
             StoreError(.taskClosed, "This task has been decided in the meantime; take the next one.")
         }

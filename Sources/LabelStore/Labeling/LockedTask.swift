@@ -81,9 +81,7 @@ extension TaskDeciding {
     ///
     /// - Parameter requeues: Whether to move the task even if it was already available, because it is now open
     ///   to someone who was excluded.
-    func set(
-        _ task: LockedTask, to counters: TaskCounters, requeues: Bool = false
-    ) throws(StoreError) {
+    func set(_ task: LockedTask, to counters: TaskCounters, requeues: Bool = false) throws(StoreError) {
         let isStarted = task.isStarted || counters.answers + counters.leases > 0
         let becomesStarted = isStarted && !task.isStarted
         let needsTurn = isStarted && counters.isAvailable && (!task.counters.isAvailable || requeues || becomesStarted)

@@ -154,9 +154,7 @@ extension TaskDeciding {
     }
 
     /// Adds the adjudications that are not undone to `records`.
-    private func readDecisions(
-        of tasks: [TaskID], into records: inout [TaskID: TaskRecord]
-    ) throws(StoreError) {
+    private func readDecisions(of tasks: [TaskID], into records: inout [TaskID: TaskRecord]) throws(StoreError) {
         let rows = try query(tasks) {
             """
             SELECT o.task, \(StoredDecision.columns) FROM adjudication o

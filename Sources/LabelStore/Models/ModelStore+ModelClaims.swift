@@ -94,9 +94,7 @@ extension ModelStore {
     }
 
     /// Records why the run is waiting, and until when.
-    package func report(
-        _ problem: ModelProblem, of claim: ModelRunClaim, retryAt: Timestamp
-    ) async throws(StoreError) {
+    package func report(_ problem: ModelProblem, of claim: ModelRunClaim, retryAt: Timestamp) async throws(StoreError) {
         try await write { (db) throws(StoreError) in try db.report(problem, of: claim, retryAt: retryAt) }
     }
 
@@ -110,9 +108,7 @@ extension ModelStore {
     /// Gives up the lease. An unfinished run can then be claimed again.
     ///
     /// - Parameter retryDelay: After an unexpected error, how long the run waits. It fails if that happens too often.
-    package func release(
-        _ claim: ModelRunClaim, retryDelay: Duration? = nil, at: Timestamp
-    ) async throws(StoreError) {
+    package func release(_ claim: ModelRunClaim, retryDelay: Duration? = nil, at: Timestamp) async throws(StoreError) {
         try await write { (db) throws(StoreError) in
             let row = try db.first(
                 """

@@ -186,9 +186,8 @@ extension ModelStore.Transaction {
             rows, into: "model_task",
             ["task", "model", "project", "run", "outcome", "problem", "problem_status", "problem_detail"])
         try run(
-            """
-            UPDATE model_run SET predicted = predicted + $2, empty = empty + $3, failed = failed + $4 WHERE id = $1
-            """, id, items.count, rows.count - items.count - failed, failed)
+            "UPDATE model_run SET predicted = predicted + $2, empty = empty + $3, failed = failed + $4 WHERE id = $1",
+            id, items.count, rows.count - items.count - failed, failed)
         // A response that was already on its way does not end the wait that another request was told to keep.
         try run("UPDATE model_run SET \(ModelRun.noProblem) WHERE id = $1 AND retry_at <= $2", id, at)
     }

@@ -148,7 +148,6 @@ extension ProjectStore.Transaction {
             JOIN source_column n ON n.source = k.original WHERE s.project = $1
             """, copy)
     }
-
 }
 
 extension TaskCopying {

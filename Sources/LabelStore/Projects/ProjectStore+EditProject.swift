@@ -83,9 +83,7 @@ extension ProjectStore.Transaction {
     }
 
     /// Applies changed settings to the tasks. All tasks are locked before the turn counter (see `nextTurn`).
-    fileprivate func apply(
-        _ new: Project, after old: Project, at: Timestamp
-    ) throws(StoreError) {
+    fileprivate func apply(_ new: Project, after old: Project, at: Timestamp) throws(StoreError) {
         let quorumChanged = new.policy != old.policy
         let needsDeciding = quorumChanged || new.adjudication.experts != old.adjudication.experts
         let ownUploadsChanged = new.dispatch.servesOwnUploads != old.dispatch.servesOwnUploads

@@ -57,9 +57,7 @@ extension ProjectStore.Transaction {
         try addMember(admin, to: id, as: .owner, by: admin, at: at)
         try setErrorKinds(new.adjudication.errorKinds, of: id)
         try setLabels(new.labels, of: id)
-        audit(
-            "project.created", "project \(id)", detail: "\(new.kind.rawValue) \(new.policy)", by: admin,
-            at: at)
+        audit("project.created", "project \(id)", detail: "\(new.kind.rawValue) \(new.policy)", by: admin, at: at)
         return id
     }
 
@@ -74,8 +72,7 @@ extension ProjectStore.Transaction {
     func setLabels(_ labels: [String], of project: ProjectID) throws(StoreError) {
         try run("DELETE FROM project_label WHERE project = $1", project)
         for (ordinal, label) in labels.enumerated() {
-            try run(
-                "INSERT INTO project_label (project, ordinal, label) VALUES ($1, $2, $3)", project, ordinal, label)
+            try run("INSERT INTO project_label (project, ordinal, label) VALUES ($1, $2, $3)", project, ordinal, label)
         }
         try run(
             """

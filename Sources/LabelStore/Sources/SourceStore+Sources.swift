@@ -103,8 +103,7 @@ extension SourceStore.Transaction {
         else { return nil }
         let (id, filename, state) = try existing.decode(SourceID.self, String.self, SourceState.self)
         guard state == .failed else {
-            throw StoreError(
-                .conflict, "The project already has this file as \"\(filename)\"; there is nothing to do.")
+            throw StoreError(.conflict, "The project already has this file as \"\(filename)\"; there is nothing to do.")
         }
         return id
     }

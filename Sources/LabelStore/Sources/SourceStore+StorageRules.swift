@@ -24,8 +24,7 @@ extension SourceStore {
             _ = try db.project(project)
             try db.run("INSERT INTO storage_rule (project) VALUES ($1) ON CONFLICT (project) DO NOTHING", project)
             guard try db.storageRules(of: project, locking: true) == before else {
-                throw StoreError(
-                    .stale, "Someone else changed the rules in the meantime; reload and try again.")
+                throw StoreError(.stale, "Someone else changed the rules in the meantime; reload and try again.")
             }
             guard after != before else { return }
             try db.run(

@@ -27,9 +27,7 @@ extension SourceStore {
     /// Returns a page of the audio chunks whose media still exists, with their storage keys.
     ///
     /// - Parameter after: The last chunk of the previous page.
-    package func recordings(
-        after: ChunkID?, limit: Int
-    ) async throws(StoreError) -> [(chunk: ChunkID, key: String)] {
+    package func recordings(after: ChunkID?, limit: Int) async throws(StoreError) -> [(chunk: ChunkID, key: String)] {
         try await read { (db) throws(StoreError) in
             try db.all(
                 """

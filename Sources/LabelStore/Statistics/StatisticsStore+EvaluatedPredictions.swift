@@ -12,9 +12,7 @@ package struct EvaluatedPrediction: Sendable, Hashable {
     /// The task's normalised label, or nil if it has no human label yet.
     package let label: String?
 
-    package init(
-        id: PredictionID, model: String, key: String, score: Double?, createdAt: Timestamp, label: String?
-    ) {
+    package init(id: PredictionID, model: String, key: String, score: Double?, createdAt: Timestamp, label: String?) {
         self.id = id
         self.model = model
         self.key = key

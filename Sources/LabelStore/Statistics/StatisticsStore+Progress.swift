@@ -48,9 +48,8 @@ extension StatisticsStore {
         try await read { (db) throws(StoreError) in
             _ = try db.project(project)
             return try db.fetchOne(
-                """
-                SELECT COUNT(*) FROM assignment WHERE annotator = $1 AND project = $2 AND state = 'answered'
-                """, annotator, project)
+                "SELECT COUNT(*) FROM assignment WHERE annotator = $1 AND project = $2 AND state = 'answered'",
+                annotator, project)
         }
     }
 
@@ -67,8 +66,7 @@ extension StatisticsStore {
             let policy = try db.project(project).policy
             let annotators = try db.annotators(of: project, by: policy)
             let annotations = annotators.reduce(0) { $0 + $1.annotations }
-            return ProjectProgress(
-                counts: try db.counts(of: project, annotations: annotations), annotators: annotators)
+            return ProjectProgress(counts: try db.counts(of: project, annotations: annotations), annotators: annotators)
         }
     }
 }

@@ -45,9 +45,7 @@ package struct RecentWork: Sendable {
 extension StatisticsStore {
     /// - Parameter dayStarts: The beginnings of consecutive days up to today, for `answersByDay`.
     /// - Complexity: O(*p*) for the *p* quarter hours in which somebody worked. Reads a bounded number of answers.
-    package func recentWork(
-        in project: ProjectID, dayStarts: [Timestamp] = []
-    ) async throws(StoreError) -> RecentWork {
+    package func recentWork(in project: ProjectID, dayStarts: [Timestamp] = []) async throws(StoreError) -> RecentWork {
         try await read { (db) throws(StoreError) in
             let totals = try db.all(
                 """

@@ -137,8 +137,7 @@ extension VersionStore.Transaction {
             .versionFrozen, in: request.project,
             WebhookEventData().with("version", name).with("digest", summary.digest)
                 .with("examples", Int64(summary.examples)), at: request.at)
-        audit(
-            "version.frozen", "version \(id)", detail: "\(name) \(summary.digest)", by: request.admin, at: request.at)
+        audit("version.frozen", "version \(id)", detail: "\(name) \(summary.digest)", by: request.admin, at: request.at)
         return try version(of: request.project, digest: summary.digest)
     }
 

@@ -2,9 +2,7 @@ package import QuorumCore
 
 extension VersionStore {
     /// Returns the adjudications behind a version's labels for the given tasks.
-    package func adjudications(
-        of version: VersionID, tasks: [TaskID]
-    ) async throws(StoreError) -> [Adjudication] {
+    package func adjudications(of version: VersionID, tasks: [TaskID]) async throws(StoreError) -> [Adjudication] {
         guard !tasks.isEmpty else { return [] }
         return try await read { (db) throws(StoreError) in
             let decisions = try Adjudication.all(

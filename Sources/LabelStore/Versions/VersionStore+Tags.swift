@@ -39,8 +39,7 @@ extension VersionStore {
                 throw StoreError(.notFound, "The project has no tag \"\(tag)\".")
             }
             try db.run("DELETE FROM version_tag WHERE project = $1 AND name = $2", project, tag)
-            db.audit(
-                "version.untagged", "version \(version.id)", detail: "\(version.name) \(tag)", by: actor, at: at)
+            db.audit("version.untagged", "version \(version.id)", detail: "\(version.name) \(tag)", by: actor, at: at)
             return version
         }
     }

@@ -102,9 +102,7 @@ extension WebhookStore {
     ///
     /// A failed delivery is retried with backoff, honouring `Retry-After`, for up to ten attempts. Test deliveries are
     /// not retried. A webhook is disabled if it responds with 410 or fails for five days.
-    package func record(
-        _ outcome: WebhookOutcome, of message: WebhookMessage, at: Timestamp
-    ) async throws(StoreError) {
+    package func record(_ outcome: WebhookOutcome, of message: WebhookMessage, at: Timestamp) async throws(StoreError) {
         try await write { (db) throws(StoreError) in
             let attempts = message.delivery.attempts
             let isLastAttempt = message.delivery.event == .test || attempts > WebhookRules.retryDelays.count
@@ -204,7 +202,6 @@ extension WebhookStore.Transaction {
         try run("UPDATE webhook SET disabled_at = $2, disabled_because = $3 WHERE id = $1", webhook, at, reason)
         try run("DELETE FROM webhook_outbox WHERE webhook = $1", webhook)
         try run("UPDATE webhook_delivery SET state = 'failed' WHERE webhook = $1 AND state = 'pending'", webhook)
-        audit(
-            "webhook.disabled", "project \(project)", detail: "webhook \(webhook)", by: nil, at: at)
+        audit("webhook.disabled", "project \(project)", detail: "webhook \(webhook)", by: nil, at: at)
     }
 }

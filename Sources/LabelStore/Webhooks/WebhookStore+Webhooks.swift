@@ -17,8 +17,7 @@ extension WebhookStore {
     }
 
     package func all(in project: ProjectID) async throws(StoreError) -> [Webhook] {
-        try await readAll(
-            "SELECT \(Webhook.columns) FROM webhook w WHERE w.project = $1 ORDER BY w.id", project)
+        try await readAll("SELECT \(Webhook.columns) FROM webhook w WHERE w.project = $1 ORDER BY w.id", project)
     }
 
     /// Deletes a webhook with its past and pending deliveries.
@@ -49,8 +48,7 @@ extension WebhookStore {
         return try await revoke { (db) throws(StoreError) in
             _ = try db.first("SELECT 1 FROM webhook WHERE id = $1 \(db.dialect.forUpdate)", id)
             guard try db.webhook(id, in: project) == before else {
-                throw StoreError(
-                    .stale, "Someone else changed the webhook in the meantime; reload and try again.")
+                throw StoreError(.stale, "Someone else changed the webhook in the meantime; reload and try again.")
             }
             if url != before.url || events != before.events {
                 try db.run(
@@ -108,8 +106,7 @@ extension WebhookStore {
                 UPDATE webhook_delivery SET state = 'pending', attempts = 0, due_at = $3 WHERE id = $1 AND webhook = $2
                 """, delivery, id, at)
             guard changed == 1 else { throw StoreError(.notFound, "The webhook has no delivery \(delivery).") }
-            db.audit(
-                "webhook.redelivered", "project \(project)", detail: "delivery \(delivery)", by: manager, at: at)
+            db.audit("webhook.redelivered", "project \(project)", detail: "delivery \(delivery)", by: manager, at: at)
             return try db.delivery(delivery)
         }
     }
@@ -142,9 +139,7 @@ extension WebhookStore.Transaction {
         }
     }
 
-    fileprivate func set(
-        _ webhook: Webhook, isActive: Bool, by manager: UserID, at: Timestamp
-    ) throws(StoreError) {
+    fileprivate func set(_ webhook: Webhook, isActive: Bool, by manager: UserID, at: Timestamp) throws(StoreError) {
         let pausedAt: Timestamp? = isActive ? nil : at
         try run(
             """

@@ -40,8 +40,7 @@ extension AccountStore {
             try db.run(
                 """
                 UPDATE idempotency_key SET claim = $3, due_at = $4, withdrawn = 0 WHERE account = $1 AND key_hash = $2
-                """,
-                request.user, request.keyHash, request.claim, at.advanced(by: lease))
+                """, request.user, request.keyHash, request.claim, at.advanced(by: lease))
             return .claimed
         }
     }

@@ -12,8 +12,7 @@ extension Store where Transaction: RevocationRecording {
     /// - Throws: `.unlisted` if the write was committed but publishing failed.
     @discardableResult
     func revoke<Value: Sendable>(
-        operation: StaticString = #function,
-        _ body: @escaping @Sendable (Transaction) throws(StoreError) -> Value
+        operation: StaticString = #function, _ body: @escaping @Sendable (Transaction) throws(StoreError) -> Value
     ) async throws(StoreError) -> Value {
         let value = try await write(operation: operation, body)
         guard let revocationLog = database.revocationLog else { return value }
@@ -49,9 +48,7 @@ extension ErasureStore {
         try await revocationEntries(where: "1 = 1", limit: Int.max)
     }
 
-    private func revocationEntries(
-        where condition: String, limit: Int
-    ) async throws(StoreError) -> [RevocationEntry] {
+    private func revocationEntries(where condition: String, limit: Int) async throws(StoreError) -> [RevocationEntry] {
         try await database.engine.read { (db) throws(StoreError) in
             try db.fetchAll(
                 "SELECT \(RevocationEntry.columns) FROM revocation WHERE \(condition) ORDER BY key LIMIT $1", limit)

@@ -46,8 +46,7 @@ extension LabelingStore {
                 throw StoreError.unchangeable
             }
             try db.recordSides(isSwapped: isSwapped, of: id, in: project)
-            try db.retract(
-                earlier, of: locked, as: .corrected, in: project, by: annotator, until: at, at: at)
+            try db.retract(earlier, of: locked, as: .corrected, in: project, by: annotator, until: at, at: at)
             let (annotation, _) = try db.add(
                 answer, to: db.lockAssignment(id, of: annotator), in: project, submittedAt: earlier.submittedAt, at: at)
             return annotation

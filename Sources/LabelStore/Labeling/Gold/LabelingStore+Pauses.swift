@@ -10,8 +10,7 @@ extension LabelingStore {
     /// - Throws: `.conflict` if already paused, `.forbidden` if the role is not in `manageableRoles`, or `.notFound`
     ///   for a non-member who never worked in the project.
     package func pause(
-        _ annotator: UserID, in project: ProjectID, manageableRoles: [ProjectRole], by manager: UserID,
-        at: Timestamp
+        _ annotator: UserID, in project: ProjectID, manageableRoles: [ProjectRole], by manager: UserID, at: Timestamp
     ) async throws(StoreError) {
         try await revoke { (db) throws(StoreError) in
             _ = try db.lockAnnotator(annotator, in: project)
@@ -19,8 +18,7 @@ extension LabelingStore {
             guard try !db.isPaused(annotator, in: project) else {
                 throw StoreError(.conflict, "This annotator is already paused.")
             }
-            try db.pause(
-                annotator, in: project, for: .manager, by: manager, at: at)
+            try db.pause(annotator, in: project, for: .manager, by: manager, at: at)
         }
     }
 
@@ -28,8 +26,7 @@ extension LabelingStore {
     ///
     /// - Throws: `.notFound` if they are not paused, or `.forbidden` if their role is not in `manageableRoles`.
     package func resume(
-        annotator: UserID, in project: ProjectID, manageableRoles: [ProjectRole], by manager: UserID,
-        at: Timestamp
+        annotator: UserID, in project: ProjectID, manageableRoles: [ProjectRole], by manager: UserID, at: Timestamp
     ) async throws(StoreError) {
         try await revoke { (db) throws(StoreError) in
             _ = try db.lockAnnotator(annotator, in: project)
@@ -54,8 +51,7 @@ extension LabelingStore {
 }
 
 extension StoreError {
-    static let paused = StoreError(
-        .forbidden, "Your work in this project is paused; contact a project manager.")
+    static let paused = StoreError(.forbidden, "Your work in this project is paused; contact a project manager.")
 }
 
 extension LabelingStore.Transaction {
@@ -95,13 +91,10 @@ extension LabelingStore.Transaction {
         let details = ["\(project)", "\(projectCreatedAt)", detail]
         try recordRevocations([Revocation(kind, annotator, createdAt: accountCreatedAt, details: details)], at: at)
     }
-
 }
 
 extension Pausing {
-    func liftPause(
-        of annotator: UserID, in project: ProjectID, by manager: UserID, at: Timestamp
-    ) throws(StoreError) {
+    func liftPause(of annotator: UserID, in project: ProjectID, by manager: UserID, at: Timestamp) throws(StoreError) {
         let id: PauseID = try fetchOne(
             "SELECT id FROM pause WHERE project = $1 AND annotator = $2 AND lifted_at IS NULL", project, annotator)
         let settings = try lockProjectSettings(project)
@@ -151,8 +144,7 @@ extension Pausing {
             """
             SELECT t.id FROM annotation a JOIN task t ON t.id = a.task
             WHERE a.pause = $1 AND \(LockedTask.isUndecided)
-            """,
-            pause)
+            """, pause)
     }
 }
 

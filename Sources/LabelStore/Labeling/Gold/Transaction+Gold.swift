@@ -29,9 +29,7 @@ extension TaskDeciding {
 
 extension LabelingStore.Transaction {
     /// Grades an answer to a gold task, and pauses the annotator if their accuracy since their last pause is too low.
-    func grade(
-        _ annotation: Annotation, in project: Project, at: Timestamp
-    ) throws(StoreError) {
+    func grade(_ annotation: Annotation, in project: Project, at: Timestamp) throws(StoreError) {
         try recordGrade(annotation, in: project)
         guard let minAccuracy = project.gold.minAccuracy else { return }
         let row = try one(

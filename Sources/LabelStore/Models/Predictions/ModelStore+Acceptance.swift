@@ -124,15 +124,12 @@ extension ModelStore.Transaction {
             let isSpotChecked = rule.checks(task)
             outcomes.append([id.sql, task.sql, prediction.sql, (isSpotChecked ? "checked" : "accepted").sql])
             guard !isSpotChecked else { continue }
-            labels.append([
-                task.sql, label.sql, key.sql, 0.sql, 0.sql, ConsensusLabel.predicted.sql, at.sql,
-            ])
+            labels.append([task.sql, label.sql, key.sql, 0.sql, 0.sql, ConsensusLabel.predicted.sql, at.sql])
             try run("UPDATE task SET state = 'settled', wanted = 0 WHERE id = $1", task)
         }
         try insert(outcomes, into: "acceptance_task", ["acceptance", "task", "prediction", "outcome"])
         try insert(
-            labels, into: "consensus",
-            ["task", "label", "answer_key", "support", "votes", "method", "decided_at"])
+            labels, into: "consensus", ["task", "label", "answer_key", "support", "votes", "method", "decided_at"])
         return page.count == pageSize ? last : nil
     }
 

@@ -85,9 +85,7 @@ extension ReviewStore.Transaction {
         return change
     }
 
-    fileprivate func split(
-        _ tasks: [TaskID], from group: TaskGroup, at: Timestamp
-    ) throws(StoreError) -> GroupChange {
+    fileprivate func split(_ tasks: [TaskID], from group: TaskGroup, at: Timestamp) throws(StoreError) -> GroupChange {
         let tasks = try properSubset(tasks, of: group)
         // The new group needs its own confirmation.
         let newGroup = try insertGroup(in: group.project, by: group.basis, .proposed, at: at)

@@ -43,10 +43,7 @@ extension ReviewStore {
     ) async throws(StoreError) -> (group: TaskGroup, tasks: [TaskDetail]) {
         try await read(for: viewer) { (db) throws(StoreError) in
             let group = try db.group(id, in: project)
-            return (
-                group,
-                try db.details("\(Self.isMember) AND t.id > $2", [id, after?.value ?? 0], limit: limit)
-            )
+            return (group, try db.details("\(Self.isMember) AND t.id > $2", [id, after?.value ?? 0], limit: limit))
         }
     }
 
@@ -72,9 +69,7 @@ extension ReviewStore.Transaction {
     }
 
     /// - Parameter condition: A `WHERE` clause on `task_group g`, including any ordering.
-    fileprivate func groups(
-        _ condition: String, _ arguments: [any SQLConvertible]
-    ) throws(StoreError) -> [TaskGroup] {
+    fileprivate func groups(_ condition: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [TaskGroup] {
         try query("SELECT \(TaskGroup.columns) FROM task_group g WHERE \(condition)", arguments).decodeAll()
     }
 

@@ -19,8 +19,7 @@ extension ReviewStore {
                 throw StoreError(.conflict, "This action has already been undone.")
             }
             if let later = try db.laterAction(than: id) {
-                throw StoreError(
-                    .conflict, "Action \(later) came after this one on the same group; undo it first.")
+                throw StoreError(.conflict, "Action \(later) came after this one on the same group; undo it first.")
             }
             try db.undoLabels(of: id, in: project, by: expert, at: at)
             for move in change.moves { try db.revert(move) }
@@ -83,7 +82,6 @@ extension ReviewStore.Transaction {
         }
         for task in ids where try latestCorrection(of: task) != nil { throw .correctedSince(task) }
         _ = try undoAdjudications("group_act = $1", action, by: expert, at: at)
-        try decide(
-            tasks.values, in: self.project(project), by: expert, detail: "act \(action)", at: at)
+        try decide(tasks.values, in: self.project(project), by: expert, detail: "act \(action)", at: at)
     }
 }

@@ -10,8 +10,7 @@ private struct NewAnswer {
 extension SourceStore.Transaction {
     /// Adds imported answers and decides their tasks.
     func addAnnotations(
-        of items: [ValidatedItem], in project: Project, _ counts: inout ImportCounts,
-        at: Timestamp
+        of items: [ValidatedItem], in project: Project, _ counts: inout ImportCounts, at: Timestamp
     ) throws(StoreError) {
         let annotatedItems = items.filter { !$0.annotations.isEmpty }
         guard !annotatedItems.isEmpty else { return }
@@ -61,9 +60,7 @@ extension SourceStore.Transaction {
 
     /// Inserts the answers, each with its own assignment. `knew_others` is set, because an imported answer's annotator
     /// may have seen the other answers.
-    private func insert(
-        _ answers: [TaskID: [NewAnswer]], in project: ProjectID, at: Timestamp
-    ) throws(StoreError) {
+    private func insert(_ answers: [TaskID: [NewAnswer]], in project: ProjectID, at: Timestamp) throws(StoreError) {
         let tasks = answers.keys.sorted()
         let assigned = try closeUnansweredAssignments(tasks, answers, at: at)
         try insert(

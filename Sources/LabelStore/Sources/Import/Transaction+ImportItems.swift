@@ -61,9 +61,7 @@ extension SourceStore.Transaction {
     }
 
     /// Creates an open task for each item's chunk.
-    private func insertTasks(
-        of items: [ValidatedItem], from source: SourceID, in project: Project
-    ) throws(StoreError) {
+    private func insertTasks(of items: [ValidatedItem], from source: SourceID, in project: Project) throws(StoreError) {
         let chunks = try chunks(of: source, rows: items.map(\.row))
         let tasks = try items.map { (item) throws(StoreError) -> (ChunkID, Int64, String?) in
             guard let chunk = chunks[item.row], case .item(let name) = item.reference else {

@@ -153,8 +153,7 @@ extension ValidatedItem {
         let key = project.key(of: canonical)
         guard !key.isEmpty else {
             throw StoreError(
-                .invalid, "The answer has no visible characters; fill it in or remove the row.", field: field,
-                row: row)
+                .invalid, "The answer has no visible characters; fill it in or remove the row.", field: field, row: row)
         }
         return (canonical, key)
     }

@@ -89,5 +89,4 @@ extension VersionStore.Transaction {
         guard digestPrefix.isDigestPrefix else { return [] }
         return try sources(in: project, where: "s.sha256 LIKE $2", digestPrefix + "%")
     }
-
 }

@@ -71,7 +71,6 @@ extension ExportTracing {
             }
         }
     }
-
 }
 
 extension VersionStore.Transaction {
