@@ -3,7 +3,7 @@
 // A store's own helpers extend its `Transaction`, where no other store can call them. Shared ones extend one of these
 // protocols, in the folder of the store that owns them. Each `Transaction` lists the protocols that it uses.
 
-/// Reading a project's settings, labels and roles, and locking them against changes.
+/// Reading a project's settings, labels, roles and sources, and locking them against changes.
 protocol ProjectReading: StoreTransaction {}
 
 /// Appending to the audit log and reading it.
@@ -27,8 +27,11 @@ protocol Leasing: TaskDeciding {}
 /// Beginning and ending an annotator's pause.
 protocol Pausing: Leasing {}
 
+/// Creating tasks in bulk.
+protocol TaskInserting: StoreTransaction {}
+
 /// Adding the tasks that a copied project is waiting for.
-protocol TaskCopying: ProjectReading {}
+protocol TaskCopying: ProjectReading, TaskInserting {}
 
 /// Removing a project's model.
 protocol ModelDisconnecting: StoreTransaction {}

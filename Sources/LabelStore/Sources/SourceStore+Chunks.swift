@@ -95,7 +95,7 @@ extension SourceStore.Transaction {
     }
 }
 
-extension ProjectReading {
+extension TaskInserting {
     /// Creates an open task for each of a text's chunks, in bulk.
     ///
     /// `wanted` is how many annotators may hold it at once, `position` its place in the serving order, and `barred` the

@@ -1,7 +1,7 @@
 /// Uploads and imported tables, their chunks, and the tasks that they create.
 package struct SourceStore: Store {
     struct Transaction: ChunkContextReading, JobEnding, Leasing, PredictionWriting, RevocationRecording, RuleApplying,
-        TaskReserving
+        TaskInserting, TaskReserving
     { let open: OpenTransaction }
 
     let database: StoreDatabase
