@@ -19,7 +19,8 @@ def catalogue(language):
     for key, text in json.loads((STATIC / "locales" / f"{language}.json").read_text()).items():
         name, _, form = key.rpartition("_")
         name, form = (name, form) if form in PLURAL_FORMS["ar"] else (key, None)
-        messages.setdefault(name, {})[form] = text
+        if not key.startswith("sent."):
+            messages.setdefault(name, {})[form] = text
     return messages
 
 
@@ -65,5 +66,16 @@ def test_every_translated_server_message_is_one_that_the_server_has():
     source = "\n".join(path.read_text() for path in (REPOSITORY / "Sources").rglob("*.swift"))
     # Join string literals that continue on the next line.
     source = re.sub(r'"\s*\+ "|\\\n\s*', "", source).replace('\\"', '"')
-    sentences = {key: texts[None] for key, texts in catalogue("en").items() if key.startswith("server.")}
+    english = json.loads((STATIC / "locales" / "en.json").read_text())
+    sentences = {key: english.get(f"sent.{key[7:]}", text) for key, text in english.items() if key.startswith("server.")}
     assert [key for key, text in sentences.items() if not all(part in source for part in literals(key, text))] == []
+
+
+@pytest.mark.parametrize("language, words", [
+    ("en", r"\b(drafts?|predict\w*|reviewers?|spammer)\b"),
+    ("de", r"entw[uü]rf|vorhersage|\bprüfer\b|\bprüfende(?! Anteil| Labels)|spammer"),
+    ("ar", "مسود|تنبؤ"),
+])
+def test_one_thing_has_one_name_and_no_message_names_a_command_line_flag(language, words):
+    texts = {key: PLACEHOLDER.sub("", " ".join(forms.values())) for key, forms in catalogue(language).items()}
+    assert [key for key, text in texts.items() if re.search(words + "|--[a-z]", text, re.IGNORECASE)] == []

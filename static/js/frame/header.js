@@ -3,6 +3,7 @@
 import { byId, element, svgElement } from "../dom.js";
 import { LANGUAGES, language, switchLanguage } from "../i18n/language.js";
 import { t } from "../i18n/messages.js";
+import { termsButton } from "../ui/term.js";
 
 /** Fills the page's `#header` with a skip link, the logo and the given parts. */
 export function showHeader(...parts) {
@@ -21,6 +22,7 @@ export function accountLinks(session) {
   return element(
     "div",
     { class: "account" },
+    termsButton(),
     element("a", { href: "/account", dir: "auto" }, session.isAdmin ? t("frame.admin", { name }) : name),
     element(
       "button",

@@ -3,6 +3,7 @@ import { API } from "../api.js";
 import { byId } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { Notice } from "../ui/notice.js";
+import { markTerms } from "../ui/term.js";
 import { showToast } from "../ui/toast.js";
 import { accountLinks, showHeader } from "./header.js";
 import { claimTab, clearLeftovers } from "./leftovers.js";
@@ -35,6 +36,7 @@ export class Session {
     claimTab(user);
     const session = new Session(api, user);
     showHeader(accountLinks(session));
+    markTerms();
     return session;
   }
 

@@ -73,7 +73,8 @@ export class JobList {
   #describe({ kind, source, version, format }) {
     if (kind === "measure") return t("jobs.report", { version });
     if (kind === "export") return t("jobs.export", { version, format });
-    return t("jobs.chunk", { name: this.#nameOfSource(source) ?? `#${source}` });
+    const name = this.#nameOfSource(source);
+    return name === undefined ? t("jobs.chunk-unnamed") : t("jobs.chunk", { name });
   }
 
   #cancelButton(jobs, name) {

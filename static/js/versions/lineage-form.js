@@ -1,6 +1,6 @@
 import { byId, element } from "../dom.js";
 import { formatList } from "../i18n/format.js";
-import { t, tNodes } from "../i18n/messages.js";
+import { t } from "../i18n/messages.js";
 import { Form } from "../ui/form.js";
 import { exportEntry } from "./export-history.js";
 
@@ -37,9 +37,8 @@ export class LineageForm {
   }
 }
 
-function sourceLine({ id, filename: name, sha256 }) {
-  const digest = element("code", { title: sha256 }, sha256.slice(0, 12));
-  return element("p", { class: "muted" }, tNodes("lineage.file", { id: String(id), name, digest }));
+function sourceLine({ filename: name }) {
+  return element("p", { class: "muted" }, t("lineage.file", { name }));
 }
 
 function versionEntry({ name, matches: count, splits, exports }) {

@@ -94,7 +94,7 @@ export class VersionDiff {
       {},
       element("p", { class: "excerpt" }, example.text ? said(example.text) : element("bdi", {}, example.filename)),
       element("p", {}, element("strong", {}, said(label))),
-      element("p", { class: "hint" }, split, " · ", element("code", {}, example.id)),
+      element("p", { class: "hint" }, split),
     );
   }
 }

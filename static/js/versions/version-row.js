@@ -1,6 +1,6 @@
 import { element, renderIfChanged } from "../dom.js";
 import { formatDate, formatDateTime, formatPercent } from "../i18n/format.js";
-import { t, tNodes } from "../i18n/messages.js";
+import { t } from "../i18n/messages.js";
 import { ExportHistory } from "./export-history.js";
 import { OutputList } from "./output-list.js";
 import { checkVerdict, verdictOfVersion } from "./verdict.js";
@@ -94,10 +94,9 @@ export class VersionRow {
 }
 
 /** An erasure is the only way in which a version's content can change. */
-function facts(page, { ratios, digest, created_at: time, erased, filter }) {
+function facts(page, { ratios, created_at: time, erased, filter }) {
   const shares = Object.fromEntries(Object.entries(ratios).map(([split, share]) => [split, formatPercent(share)]));
-  const shortDigest = element("code", { title: digest }, digest.slice(0, 12));
-  const summary = tNodes("versions.facts", { time: formatDateTime(time), ...shares, digest: shortDigest });
+  const summary = t("versions.facts", { time: formatDateTime(time), ...shares });
   return [
     element("p", { class: "muted" }, summary),
     filter && filterSentence(page, filter),
