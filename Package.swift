@@ -314,9 +314,9 @@ let package = Package(
         .target(
             name: "LabelServer",
             dependencies: [
-                "QuorumCore", "Consensus", "DurableFiles", "Exporter", "FileHashing", "LabelServices", "LabelStore",
-                "LabelWorker", "MediaStorage", "ModelClient", "OTLPTracing", "OutboundHTTP", "Publishing", "Statistics",
-                "TextSimilarity",
+                "QuorumCore", "Consensus", "CZlib", "DurableFiles", "Exporter", "FileHashing", "LabelServices",
+                "LabelStore", "LabelWorker", "MediaStorage", "ModelClient", "OTLPTracing", "OutboundHTTP", "Publishing",
+                "Statistics", "TextSimilarity",
                 .product(name: "Hummingbird", package: "hummingbird"),
                 .product(name: "AsyncHTTPClient", package: "async-http-client"),
                 .product(name: "Crypto", package: "swift-crypto"),

@@ -50,7 +50,7 @@ func buildRouter(
         TusMiddleware()
         ProblemMiddleware(endpoints: endpoints)
     }
-    PageController(folder: settings.pages, files: FileServer()).addRoutes(to: router)
+    PageController(files: settings.pages.map(PageFiles.init)).addRoutes(to: router)
     router.add(
         endpoints, authorizer: Authorizer(store: store), idempotency: Idempotency(store: store),
         proxies: settings.trustedProxies)

@@ -1,18 +1,19 @@
 import Foundation
+import HTTPTypes
 import Hummingbird
 import LabelServices
+import NIOCore
 
 /// Serves the HTML pages and static assets. They contain no data, so they need no authentication.
 struct PageController: Sendable {
     /// nil to serve the API only.
-    let folder: String?
-    let files: FileServer
+    let files: PageFiles?
 
     /// The file for each path.
     static let pages = [
         "/": "index.html", "/login": "login.html", "/login/callback": "callback.html", "/setup": "setup.html",
         "/invitation": "invitation.html", "/account": "account.html", "/audit": "audit.html",
-        "/password-reset": "password-reset.html",
+        "/password-reset": "password-reset.html", "/new": "new.html",
         "/projects/:project": "project/progress.html",
         "/annotate/:project": "annotate.html", "/adjudicate/:project": "adjudicate.html",
         "/groups/:project": "groups.html", "/storage/:project": "storage.html", "/webhooks/:project": "webhooks.html",
@@ -31,24 +32,36 @@ struct PageController: Sendable {
     }
 
     private func page(_ name: String) -> @Sendable (Request, BaseRequestContext) async throws -> Response {
-        { request, context in try await serve(name.components(separatedBy: "/"), request, context) }
+        { request, _ in try await serve(name, to: request) }
     }
 
     private func projectPage(_ request: Request, _ context: BaseRequestContext) async throws -> Response {
-        try await serve(["project", context.pathParameter("page") + ".html"], request, context)
+        try await serve("project/\(context.pathParameter("page")).html", to: request)
     }
 
     private func file(_ request: Request, _ context: BaseRequestContext) async throws -> Response {
-        try await serve(
-            context.parameters.getCatchAll().map { $0.removingPercentEncoding ?? "" }, request, context)
+        var parts = context.parameters.getCatchAll().map { $0.removingPercentEncoding ?? "" }
+        let folderName = parts.first?.hasPrefix("@") == true ? parts.removeFirst() : nil
+        return try await serve(parts.joined(separator: "/"), from: folderName, to: request)
     }
 
-    private func serve(_ parts: [String], _ request: Request, _ context: BaseRequestContext) async throws -> Response {
-        let missing = "There is nothing at this address."
-        guard let folder, !parts.isEmpty, parts.allSatisfy(\.isSafePathComponent) else {
-            throw DomainError.notFound(missing)
+    /// - Parameter folderName: The snapshot that the address names. A page that was loaded before an upgrade asks for
+    ///   one that is gone, and gets today's file which it must not keep.
+    private func serve(_ path: String, from folderName: String? = nil, to request: Request) async throws -> Response {
+        guard let snapshot = try await files?.snapshot(checking: folderName == nil), let file = snapshot.files[path]
+        else { throw DomainError.notFound("There is nothing at this address.") }
+        let gzipped = request.acceptsGzip ? file.gzipped : nil
+        let tag = EntityTag(snapshot.hash + (gzipped == nil ? "" : "-gzip"))
+        var headers: HTTPFields = [
+            .eTag: tag.text, .vary: "Accept-Encoding",
+            .cacheControl: folderName == snapshot.folderName ? "public, max-age=31536000, immutable" : "no-cache",
+        ]
+        if let cachedTags = request.headers[.ifNoneMatch], tag.isListed(in: cachedTags) {
+            return Response(status: .notModified, headers: headers)
         }
-        return try await files.response(
-            to: request, context, path: ([folder] + parts).joined(separator: "/"), missing: missing)
+        headers[.contentType] = FileServer.contentType(of: path)
+        headers[.contentEncoding] = gzipped == nil ? nil : "gzip"
+        return Response(
+            status: .ok, headers: headers, body: .init(byteBuffer: ByteBuffer(bytes: gzipped ?? file.content)))
     }
 }

@@ -1,0 +1,90 @@
+import Crypto
+import Foundation
+import LabelServices
+import QuorumCore
+
+/// The files of the web pages, in memory and compressed.
+///
+/// Pages refer to the other files under `/static/@HASH/`, where the hash covers all of them. Browsers can then keep
+/// those files for good, and still get new ones after an upgrade or an edit.
+actor PageFiles {
+    struct File: Sendable {
+        let content: [UInt8]
+        /// nil for a font, which is compressed already.
+        let gzipped: [UInt8]?
+    }
+
+    struct Snapshot: Sendable {
+        let hash: String
+        /// By their paths in the folder.
+        let files: [String: File]
+        fileprivate let listing: [Entry]
+
+        /// The path component that names this snapshot.
+        var folderName: String { "@\(hash)" }
+    }
+
+    fileprivate struct Entry: Sendable, Equatable {
+        let path: String
+        let size: Int
+        let changed: Double
+    }
+
+    private static let checkInterval = Duration.seconds(1)
+    private static let hashLength = 12
+
+    private let folder: String
+    private var latest: (loading: Task<Snapshot, any Error>, checkedAt: ContinuousClock.Instant)?
+
+    init(folder: String) { self.folder = folder }
+
+    /// - Parameter checking: Whether to look for changes on disk, which happens at most once a second.
+    func snapshot(checking: Bool) async throws -> Snapshot {
+        if let latest, !checking || latest.checkedAt.duration(to: .now) < Self.checkInterval {
+            return try await latest.loading.value
+        }
+        let loading = Task { [folder, earlier = latest?.loading] in
+            let previous = try? await earlier?.value
+            return try await blocking {
+                let listing = Self.list(folder)
+                return if let previous, previous.listing == listing { previous } else { try Self.read(listing, folder) }
+            }
+        }
+        latest = (loading, .now)
+        return try await loading.value
+    }
+
+    private static func list(_ folder: String) -> [Entry] {
+        let paths = (try? FileManager.default.subpathsOfDirectory(atPath: folder + "/")) ?? []
+        return paths.sorted().compactMap { path in
+            var info = stat()
+            guard path.split(separator: "/").allSatisfy({ String($0).isSafePathComponent }),
+                stat("\(folder)/\(path)", &info) == 0, info.st_mode & S_IFMT == S_IFREG
+            else { return nil }
+            let changed = Double(info.st_ctim.tv_sec) + Double(info.st_ctim.tv_nsec) / 1e9
+            return Entry(path: path, size: Int(info.st_size), changed: changed)
+        }
+    }
+
+    private static func read(_ listing: [Entry], _ folder: String) throws -> Snapshot {
+        var digest = SHA256()
+        let contents = try listing.map { entry in
+            let content = try Data(contentsOf: URL(fileURLWithPath: "\(folder)/\(entry.path)", isDirectory: false))
+            digest.update(data: Array("\(entry.path) \(content.count)\n".utf8))
+            digest.update(data: content)
+            return (entry.path, content)
+        }
+        let hash = String(digest.finalize().hexadecimal.prefix(hashLength))
+        var files: [String: File] = [:]
+        for (path, data) in contents {
+            var content = Array(data)
+            if path.hasSuffix(".html") {
+                let page = String(decoding: content, as: UTF8.self)
+                content = Array(page.replacingOccurrences(of: "=\"/static/", with: "=\"/static/@\(hash)/").utf8)
+            }
+            let gzipped = path.hasSuffix(".woff2") ? nil : content.gzipped()
+            files[path] = File(content: content, gzipped: gzipped)
+        }
+        return Snapshot(hash: hash, files: files, listing: listing)
+    }
+}
