@@ -845,6 +845,15 @@ CREATE TABLE source_copy (
 );
 CREATE INDEX source_copy_original ON source_copy (original);
 
+-- The columns of an imported table in their order, for downloading it with its labels.
+CREATE TABLE source_header (
+    source INTEGER NOT NULL REFERENCES source (id) ON DELETE CASCADE,
+    ordinal INTEGER NOT NULL,
+    name TEXT NOT NULL,
+    role TEXT CHECK (role IN ('text', 'a', 'b')),
+    PRIMARY KEY (source, ordinal)
+);
+
 -- A task of the random sample, with its lease and then its finding.
 CREATE TABLE spot_check (
     task INTEGER PRIMARY KEY REFERENCES task (id) ON DELETE CASCADE,

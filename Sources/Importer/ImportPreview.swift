@@ -9,6 +9,10 @@ package struct ImportPreview: Encodable, Sendable {
     private static let maxCellLength = 120
     /// With the longest cells, this keeps a preview within the 1 MiB that the server reads of a command's output.
     private static let maxNameBytes = 150_000
+    /// A column with more distinct values, or longer ones, is not a column of labels.
+    private static let maxValues = 100
+    private static let maxValueBytes = 100
+    private static let maxTotalValueBytes = 20_000
 
     /// The tool that exported the file, or nil for a plain table.
     let tool: String?
@@ -18,6 +22,8 @@ package struct ImportPreview: Encodable, Sendable {
     let roles: [String: String]
     /// The inputs whose answers the first tasks of a Label Studio export hold.
     let controls: [String]
+    /// For the columns that could hold labels, their distinct values at the start of the file.
+    private(set) var values: [String: [String]] = [:]
 
     /// Names cannot be shortened like cells, because they identify what to import.
     var hasOverlongNames: Bool {
@@ -39,6 +45,13 @@ package struct ImportPreview: Encodable, Sendable {
         rows = indices.map { row in shown.map { Self.shortened($0.cell(row) ?? "") } }
         roles = Dictionary(uniqueKeysWithValues: chosen.map { ($0.rawValue, $1) })
         controls = []
+        var room = Self.maxTotalValueBytes
+        for column in shown.filter({ $0.name == chosen[.label] }) + shown where values[column.name] == nil {
+            guard let distinct = Self.fewValues(of: column, rows: table.rowCount) else { continue }
+            room -= (distinct + [column.name]).reduce(0) { $0 + $1.utf8.count + 1 }
+            guard room >= 0 else { break }
+            values[column.name] = distinct
+        }
     }
 
     /// The columns of a Label Studio export are the members of its tasks' `data`.
@@ -69,6 +82,16 @@ package struct ImportPreview: Encodable, Sendable {
             return Array(members.keys)
         }
         return Set(keys).sorted().map { "\(column.name).\($0)" }
+    }
+
+    private static func fewValues(of column: Column, rows: Int) -> [String]? {
+        var distinct: Set<String> = []
+        for row in 0..<rows {
+            guard let cell = column.cell(row), !cell.isEmpty else { continue }
+            distinct.insert(cell)
+            guard cell.utf8.count <= maxValueBytes, distinct.count <= maxValues else { return nil }
+        }
+        return distinct.isEmpty ? nil : distinct.sorted()
     }
 
     private static func shortened(_ cell: String) -> String {

@@ -73,6 +73,9 @@ package struct ImportSettings: Sendable {
     /// Maps annotator names in the file to accounts.
     package let users: [String: String]
     package let tables: TableOptions
+    /// Whether to store a table of items so that it can be downloaded again: a repeated text gets a task of its own,
+    /// every column but the texts is kept as metadata, and the header is recorded.
+    package var keepsTable = false
 
     package init(
         _ subject: ImportSubject, columns: ImportColumns = ImportColumns(), model: String? = nil,

@@ -24,9 +24,17 @@ package struct Importer: Sendable {
     }
 
     /// Reads only the start of a file.
-    package func preview(_ path: String, _ format: ImportFormat? = nil) throws -> ImportPreview {
-        let preview = try Self.reader(of: path, named: path, Self.format(of: path, format), for: project, settings)
-            .preview()
+    ///
+    /// - Parameter project: nil to read it as single texts, before there is a project.
+    package static func preview(
+        _ path: String, _ format: ImportFormat? = nil, for project: Project?, _ settings: ImportSettings
+    ) throws -> ImportPreview {
+        let project =
+            try project
+            ?? Project(
+                id: ProjectID(0), name: "", kind: .classification, guidelines: "", labels: [],
+                policy: QuorumPolicy(agree: 1, max: 1), chunking: .default, createdAt: Timestamp(milliseconds: 0))
+        let preview = try reader(of: path, named: path, Self.format(of: path, format), for: project, settings).preview()
         guard !preview.hasOverlongNames else {
             throw ImportError(
                 "invalid", path,
@@ -41,7 +49,7 @@ package struct Importer: Sendable {
     package func check(_ path: String, _ format: ImportFormat? = nil, name: String? = nil) async throws -> ImportCheck {
         var rows = 0
         var seenItems = SeenItems()
-        let leftOut = try await forEachBatch(of: path, named: name ?? path, format) { items in
+        let (leftOut, header) = try await forEachBatch(of: path, named: name ?? path, format) { items in
             try await store.sources.check(items, into: project, &seenItems)
             rows += items.count
         }
@@ -49,7 +57,7 @@ package struct Importer: Sendable {
             throw ImportError(
                 "empty", path, (["there are no rows to import"] + leftOut.lines).joined(separator: "; "))
         }
-        return ImportCheck(rows: rows, leftOut: leftOut)
+        return ImportCheck(rows: rows, leftOut: leftOut, header: header)
     }
 
     /// Validates every row, then imports them.
@@ -67,7 +75,8 @@ package struct Importer: Sendable {
         let digest = try Self.digest(of: path)
         let baseName = String(path.split(separator: "/").last ?? "file")
         let file = ImportFile(
-            name: name ?? baseName, sha256: digest.hexadecimal, bytes: digest.byteCount, details: details)
+            name: name ?? baseName, sha256: digest.hexadecimal, bytes: digest.byteCount, details: details,
+            header: check.header)
         var counts = ImportCounts()
         var importedRows = 0
         do {
@@ -104,10 +113,10 @@ package struct Importer: Sendable {
         }
     }
 
-    /// - Returns: what the reader left out.
+    /// - Returns: what the reader left out, and the header to record.
     private func forEachBatch(
         of path: String, named name: String, _ format: ImportFormat?, _ body: ([ImportedItem]) async throws -> Void
-    ) async throws -> Omissions {
+    ) async throws -> (Omissions, [HeaderColumn]) {
         let format = try Self.format(of: path, format)
         var recordings: RecordingIndex?
         if case .labelStudio = format, project.kind.medium == .audio {
@@ -128,7 +137,7 @@ package struct Importer: Sendable {
             }
             batch = try await nextBatch
         }
-        return await batches.leftOut()
+        return await (batches.leftOut(), batches.header)
     }
 
     static func reader(
@@ -170,6 +179,7 @@ package struct Importer: Sendable {
 package struct ImportCheck: Sendable {
     package let rows: Int
     package let leftOut: Omissions
+    let header: [HeaderColumn]
 }
 
 /// The result of importing a file.
@@ -190,6 +200,8 @@ private actor ItemBatches {
         self.matcher = matcher
         self.batchSize = batchSize
     }
+
+    var header: [HeaderColumn] { reader.header }
 
     func leftOut() async -> Omissions { await reader.leftOut + matcher.leftOut }
 

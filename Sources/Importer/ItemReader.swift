@@ -13,8 +13,13 @@ protocol ItemReader {
 
     /// The records and answers skipped so far.
     var leftOut: Omissions { get }
+
+    /// The columns so far, if `ImportSettings.keepsTable` applies.
+    var header: [HeaderColumn] { get }
 }
 
 extension ItemReader {
     func takeSourcePredictions() -> [SourcePrediction] { [] }
+
+    var header: [HeaderColumn] { [] }
 }

@@ -171,6 +171,7 @@ import Testing
         POST /api/v1/reset-link: anybody
         POST /api/v1/session: anybody
         POST /api/v1/setup: anybody
+        POST /api/v1/table-previews: admin, manage
         POST /api/v1/tasks/:task/adjudication: adjudicate, annotate
         POST /api/v1/tasks/:task/corrections: adjudicate, annotate
         POST /api/v1/tasks/:task/cut: label, annotate

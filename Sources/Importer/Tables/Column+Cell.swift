@@ -1,6 +1,8 @@
 internal import TableIO
 
 extension Column {
+    var isBinary: Bool { if case .binary = storage { true } else { false } }
+
     /// The cell as text, or nil if it is null. Integral doubles are written without `.0`.
     func cell(_ row: Int) -> String? {
         guard !isNull(row) else { return nil }

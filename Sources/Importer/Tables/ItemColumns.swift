@@ -1,4 +1,6 @@
 internal import DatasetReader
+internal import LabelStore
+internal import QuorumCore
 internal import TableIO
 
 /// The columns that an import reads; nil for those the table lacks.
@@ -16,6 +18,13 @@ struct ItemColumns {
             case .gold: [label]
             }
         return Set(([id, task, text, a, b, group] + subjectColumns).compactMap { $0?.name })
+    }
+
+    /// Which of an item's texts a column holds, if any.
+    func contentRole(of name: String, in kind: TaskKind) -> HeaderColumn.Role? {
+        if name == text?.name { return .text }
+        guard kind.hasTextPair else { return nil }
+        return name == a?.name ? .a : name == b?.name ? .b : nil
     }
 
     var namesByRole: [ImportRole: String] {

@@ -7,10 +7,7 @@ struct ItemMetadata {
     private let columns: [Column]
 
     init(_ table: Table, without used: Set<String>) {
-        columns = table.columns.filter { column in
-            if case .binary = column.storage { return false }
-            return !used.contains(column.name)
-        }
+        columns = table.columns.filter { !$0.isBinary && !used.contains($0.name) }
     }
 
     /// Returns nil if every cell is empty.

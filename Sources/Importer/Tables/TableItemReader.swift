@@ -24,6 +24,9 @@ final class TableItemReader: ItemReader {
     private var row = 0
     private var batch: Batch?
     private var sourcePredictions: [SourcePrediction] = []
+    /// How often each content without an ID has occurred, by the hash of its reference.
+    private var occurrences: [Int: Int] = [:]
+    private(set) var header: [HeaderColumn] = []
 
     /// Tools with their own table layout.
     enum Tool: String {
@@ -63,6 +66,8 @@ final class TableItemReader: ItemReader {
 
     var leftOut: Omissions { converter.leftOut }
 
+    private var keepsTable: Bool { fields.settings.keepsTable && fields.settings.subject == .items && tool == nil }
+
     func next() throws(ImportError) -> [ImportedItem]? {
         guard var batch = try nextBatch() else { return nil }
         let rows = batch.rows.prefix(batchSize)
@@ -100,6 +105,7 @@ final class TableItemReader: ItemReader {
 
     private func item(_ batch: Batch, _ index: Int) throws(ImportError) -> ImportedItem? {
         switch tool {
+        case nil where keepsTable: return try tableRow(batch, index)
         case nil:
             let columns = batch.columns
             guard fields.settings.subject == .predictions, let file = columns.file(at: index) else {
@@ -129,6 +135,22 @@ final class TableItemReader: ItemReader {
         }
     }
 
+    /// The item for a row of a table that is kept whole.
+    private func tableRow(_ batch: Batch, _ index: Int) throws(ImportError) -> ImportedItem? {
+        let columns = batch.columns
+        guard fields.project.kind.hasTextPair || columns.text?.cell(index)?.allSatisfy(\.isWhitespace) == false else {
+            converter.leaveOut(.record, row: row, "no text")
+            return nil
+        }
+        let item = try item(columns, batch.metadata, index)
+        guard columns.id?.cell(index) == nil, case .item(let name) = item.reference else { return item }
+        occurrences[name.hashValue, default: 0] += 1
+        let count = occurrences[name.hashValue, default: 1]
+        guard count > 1 else { return item }
+        return ImportedItem(
+            row: row, reference: .item("\(name)-\(count)"), content: item.content, predictions: item.predictions)
+    }
+
     /// The rest of the current batch, or else the next batch.
     private func nextBatch() throws(ImportError) -> Batch? {
         if let batch, !batch.rows.isEmpty { return batch }
@@ -136,8 +158,15 @@ final class TableItemReader: ItemReader {
         if row == 0, tool == nil, fields.settings.subject == .items { tool = Tool(detectedIn: table) }
         let columns = ItemColumns(table, fields.settings.columns)
         if row == 0, tool == nil { try check(columns, table) }
+        if keepsTable {
+            let known = Set(header.map(\.name))
+            header += table.columns.filter { !known.contains($0.name) && !$0.isBinary }.map {
+                HeaderColumn(name: $0.name, role: columns.contentRole(of: $0.name, in: fields.project.kind))
+            }
+        }
         let usedColumns =
             switch tool {
+            case nil where keepsTable: Set(header.filter { $0.role != nil }.map(\.name))
             case nil: columns.names(of: fields.settings.subject)
             case .prodigy: ProdigyRecord.columns(of: table)
             case .doccano: DoccanoRecord.columns

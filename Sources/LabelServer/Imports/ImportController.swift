@@ -15,9 +15,10 @@ struct ImportController: Controller {
     private let columns = TableImport.Column.allCases.map { (role: $0, name: QueryParameter.string($0.field)) }
     /// Comma-separated roles that get no column, even if one has a matching name.
     private let ignore = QueryParameter.string("ignore")
+    private let keepTable = QueryParameter.choice("keep_table", of: TaskFilterParameters.Switch.self)
 
     private var options: [any QueryParameterProtocol] {
-        [filename, content, tool, model] + columns.map(\.name) + [ignore]
+        [filename, content, tool, model] + columns.map(\.name) + [ignore, keepTable]
     }
 
     var endpoints: [Endpoint] {
@@ -43,6 +44,18 @@ struct ImportController: Controller {
             let table = try TableImport(filename: request[filename], content: .items, tool: request[tool], model: nil)
             let (preview, file) = try await imports.preview(table, from: bytes, in: context.project, by: context.user)
             return ImportPreviewJSON(preview, file: file)
+        }
+
+        Endpoint(
+            .post, "table-previews", name: "preview_table",
+            summary: "Show a table's columns and first rows before there is a project for it",
+            access: .admin(scopes: [.manage]),
+            query: [filename, tool],
+            body: .bytes(),
+            response: .json(TablePreview.self)
+        ) { request, _, bytes in
+            let table = try TableImport(filename: request[filename], content: .items, tool: request[tool], model: nil)
+            return try await imports.preview(table, from: bytes)
         }
 
         Endpoint(
@@ -76,6 +89,7 @@ struct ImportController: Controller {
         table.ignoredRoles = try (request[ignore] ?? "").split(separator: ",").map {
             try FieldRules.choice(String($0), field: "ignore")
         }
+        table.keepsTable = try request[keepTable] == .true
         return table
     }
 }

@@ -1,12 +1,21 @@
 import LabelServices
 
 /// The start of a file, as `quorum import --preview` reports it.
-struct TablePreview: Decodable, Sendable {
+struct TablePreview: Codable, Sendable, NamedSchema {
+    static let schemaName = "TablePreview"
+
+    /// The tool that exported the file. Absent for a plain table.
     let tool: String?
+    /// The names of the columns, in their order.
     let columns: [String]
+    /// The first rows, with long cells shortened.
     let rows: [[String]]
+    /// The column that an import would use for each role.
     let roles: [String: String]
+    /// The inputs whose answers a Label Studio export holds.
     let controls: [String]
+    /// For the columns that could hold labels, their distinct values at the start of the file.
+    let values: [String: [String]]
 }
 
 /// The start of a file as the importer reads it.

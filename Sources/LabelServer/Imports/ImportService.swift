@@ -70,12 +70,22 @@ struct ImportService: Sendable {
         _ table: TableImport, from bytes: ByteStream, in project: ProjectID, by manager: User
     ) async throws -> (TablePreview, id: String) {
         try await withFile(of: table) { file in
-            _ = try await ReceivedFile(bytes, at: file.path, limit: limit, durably: false)
-            // Previews have their own queue, so that they do not wait for a long import.
-            let preview = try await lock.withLock("preview") {
-                try await run(["--preview"], on: file, in: project, as: TablePreview.self, crashAdvice: "Try again.")
-            }
+            let preview = try await preview(file, from: bytes, in: project)
             return (preview, try await staged.keep(file.path, for: .init(project: project, user: manager.id)))
+        }
+    }
+
+    /// Reads the start of a file that has no project yet, and does not keep it.
+    func preview(_ table: TableImport, from bytes: ByteStream) async throws -> TablePreview {
+        try await withFile(of: table) { try await preview($0, from: bytes, in: nil) }
+    }
+
+    private func preview(_ file: TableFile, from bytes: ByteStream, in project: ProjectID?) async throws -> TablePreview
+    {
+        _ = try await ReceivedFile(bytes, at: file.path, limit: limit, durably: false)
+        // Previews have their own queue, so that they do not wait for a long import.
+        return try await lock.withLock("preview") {
+            try await run(["--preview"], on: file, in: project, as: TablePreview.self, crashAdvice: "Try again.")
         }
     }
 
@@ -123,6 +133,7 @@ struct ImportService: Sendable {
 
     private func arguments(for table: TableImport) throws -> [String] {
         var arguments = ["--as=\(table.content.rawValue)"]
+        if table.keepsTable { arguments.append("--keep-table") }
         if let tool = table.tool { arguments.append("--format=\(tool.rawValue)") }
         if let model = try FieldRules.optionalName(table.model, field: "model", maxLength: Self.maxNameLength) {
             arguments.append("--model=\(model)")
@@ -138,12 +149,13 @@ struct ImportService: Sendable {
 
     /// - Parameter crashAdvice: What to do if the command ends without reporting why. It is also logged.
     private func run<Output: Decodable>(
-        _ options: [String], on file: TableFile, in project: ProjectID, as _: Output.Type, crashAdvice: String
+        _ options: [String], on file: TableFile, in project: ProjectID?, as _: Output.Type, crashAdvice: String
     ) async throws -> Output {
-        let command = [
-            "import", file.path, "--data=\(data.path)", "--project=\(project)", "--limit-memory=\(maxMemoryBytes)",
+        var command = [
+            "import", file.path, "--data=\(data.path)", "--limit-memory=\(maxMemoryBytes)",
             "--limit-cpu=\(maxCPUSeconds)", "--json",
         ]
+        if let project { command.append("--project=\(project)") }
         let secrets = secrets.merging([ChildEnvironment.filename: file.name]) { $1 }
         let result = try await runner.run(command + options + file.arguments, in: file.folder, secrets: secrets)
         let output = Data((result.output.split(separator: "\n").last ?? "").utf8)

@@ -30,4 +30,6 @@ struct TableImport: Sendable {
     var columnNames: [Column: String] = [:]
     /// The roles that get no column, even if one has a matching name.
     var ignoredRoles: [Column] = []
+    /// Whether to keep every row and column, so that the table can be downloaded with its labels.
+    var keepsTable = false
 }

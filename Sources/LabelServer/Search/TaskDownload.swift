@@ -8,13 +8,16 @@ import QuorumCore
 struct TaskDownload: Sendable {
     enum Format: String, CaseIterable, Sendable {
         case csv, jsonl
+        /// CSV in the layout of `LabeledTable`.
+        case table
 
-        var mediaType: String { self == .csv ? "text/csv; charset=utf-8" : "application/x-ndjson" }
+        var mediaType: String { self == .jsonl ? "application/x-ndjson" : "text/csv; charset=utf-8" }
     }
 
     let format: Format
     /// The imported columns, which follow the others in a CSV file.
     let columns: [String]
+    let table: LabeledTable
 
     private static let names = [
         "task", "item", "state", "file", "group", "start", "end", "text", "a", "b", "label", "support", "votes",
@@ -23,13 +26,23 @@ struct TaskDownload: Sendable {
 
     /// What precedes the first task. The byte order mark makes Excel read the file as UTF-8.
     var header: [UInt8] {
-        guard format == .csv else { return [] }
+        guard format != .jsonl else { return [] }
         let imported = columns.map { Self.names.contains($0) ? "metadata.\($0)" : $0 }
-        return Array("\u{FEFF}".utf8) + Self.csvLine((Self.names + imported).map(JSONValue.string))
+        let names = format == .table ? table.names : Self.names + imported
+        return Array("\u{FEFF}".utf8) + Self.csvLine(names.map(JSONValue.string))
     }
 
     func lines(of tasks: [FoundTask], names: UserNames) throws -> [UInt8] {
         let encoder = JSONEncoder.api
+        func line(_ cells: [JSONValue]) throws -> [UInt8] {
+            Self.csvLine(
+                try cells.map { value -> JSONValue in
+                    switch value {
+                    case .array, .object: .string(String(decoding: try encoder.encode(value), as: UTF8.self))
+                    default: value
+                    }
+                })
+        }
         var bytes: [UInt8] = []
         for task in tasks {
             let row = TaskRowJSON(task, names: names)
@@ -37,13 +50,10 @@ struct TaskDownload: Sendable {
             switch format {
             case .csv:
                 let metadata = row.chunk.metadata?.members ?? [:]
-                let cells = try (values + columns.map { metadata[$0] ?? .null }).map { value -> JSONValue in
-                    switch value {
-                    case .array, .object: .string(String(decoding: try encoder.encode(value), as: UTF8.self))
-                    default: value
-                    }
-                }
-                bytes += Self.csvLine(cells)
+                bytes += try line(values + columns.map { metadata[$0] ?? .null })
+            case .table:
+                let standard = Dictionary(uniqueKeysWithValues: zip(Self.names, values))
+                bytes += try line(table.cells(of: row, from: task.detail.source.id, standard: standard))
             case .jsonl:
                 var members = Dictionary(uniqueKeysWithValues: zip(Self.names, values))
                 members["metadata"] = row.chunk.metadata ?? .null

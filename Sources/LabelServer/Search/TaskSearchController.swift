@@ -60,7 +60,7 @@ struct TaskSearchController: Controller {
 
         Endpoint(
             .get, "projects/:project/task-search/download", name: "download_tasks",
-            summary: "Download the tasks that match a filter as CSV or JSON Lines",
+            summary: "Download the tasks that match a filter as CSV, JSON Lines or the imported table with its labels",
             access: .member(.results, scopes: [.read]),
             query: filters.all + [format, reveal],
             response: .file("*/*")
@@ -90,11 +90,17 @@ struct TaskSearchController: Controller {
     private func download(_ request: Request, _ context: MemberContext) async throws -> Response {
         let filter = try filters.filter(of: request).validated()
         let revealing = try request[reveal] == .true
-        let download = try await TaskDownload(
-            format: request[format] ?? .csv, columns: search.store.review.filterChoices(in: context.project).columns)
+        let store = search.store
+        let columns = try await store.review.filterChoices(in: context.project).columns
+        let table = try await LabeledTable(
+            store.sources.headers(in: context.project), imported: columns,
+            kind: store.projects.project(context.project).kind)
+        let download = try TaskDownload(format: request[format] ?? .csv, columns: columns, table: table)
+        // A page names the labeled table after its project, which it can only do if the header has no name.
+        let name = "; filename=\"tasks-\(context.project).\(download.format.rawValue)\""
         let headers: HTTPFields = [
             .contentType: download.format.mediaType, .cacheControl: "no-store",
-            .contentDisposition: "attachment; filename=\"tasks-\(context.project).\(download.format.rawValue)\"",
+            .contentDisposition: "attachment" + (download.format == .table ? "" : name),
         ]
         guard request.method != .head else { return Response(status: .ok, headers: headers) }
         let names = try await search.store.accounts.userNames()

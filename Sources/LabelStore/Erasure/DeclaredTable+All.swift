@@ -265,6 +265,9 @@ extension DeclaredTable {
                     inProjects { "project IN \($0)" }.filter { $0.key == .user }
                 }
             ]),
+        DeclaredTable(
+            "source_header", [.fileDetail: "name", .nothingPersonal: "role"],
+            .delete(with: .source, where: "source = $1")),
         DeclaredTable("source_column", [.fileDetail: "name"], .delete(with: .source, where: "source = $1")),
         DeclaredTable(
             "source",

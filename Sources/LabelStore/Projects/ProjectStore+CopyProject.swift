@@ -147,6 +147,12 @@ extension ProjectStore.Transaction {
             SELECT s.id, n.name FROM source s JOIN source_copy k ON k.source = s.id
             JOIN source_column n ON n.source = k.original WHERE s.project = $1
             """, copy)
+        try run(
+            """
+            INSERT INTO source_header (source, ordinal, name, role)
+            SELECT s.id, h.ordinal, h.name, h.role FROM source s JOIN source_copy k ON k.source = s.id
+            JOIN source_header h ON h.source = k.original WHERE s.project = $1
+            """, copy)
     }
 }
 

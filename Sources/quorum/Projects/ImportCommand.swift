@@ -42,8 +42,8 @@ struct ImportCommand: AsyncParsableCommand {
 
     @OptionGroup var location: DataFolderOptions
 
-    @Option(help: "Name or id of the project.")
-    var project: String
+    @Option(help: "Name or id of the project. Only --preview works without one.")
+    var project: String?
 
     @Option(
         name: .customLong("as"),
@@ -77,6 +77,9 @@ struct ImportCommand: AsyncParsableCommand {
     @Option(help: .hidden)
     var limitCPU: UInt64?
 
+    @Flag(help: "Keep every row and column of a table of items, so that it can be downloaded with its labels.")
+    var keepTable = false
+
     @Flag(help: "Validate all rows without importing them.")
     var dryRun = false
 
@@ -86,17 +89,25 @@ struct ImportCommand: AsyncParsableCommand {
     @Flag(help: "Print the result, or the error, as JSON.")
     var json = false
 
+    func validate() throws {
+        guard project != nil || preview else {
+            throw ValidationError("Missing expected argument '--project <project>'")
+        }
+    }
+
     func run() async throws {
         let progressLine = ProgressLine(json ? .none : .inPlace)
         do {
             try ResourceLimits(memory: limitMemory, processorSeconds: limitCPU).apply()
             let name = name ?? CurrentProcess.filename
-            let settings = ImportSettings(
+            var settings = ImportSettings(
                 subject, columns: columns.names, model: model, users: try users(), tables: tables.tables)
-            try await location.folder(isDryRun: dryRun || preview).withStore { store in
+            settings.keepsTable = keepTable
+            guard let project else { return try printPreviews(for: nil, settings) }
+            try await location.folder(isDryRun: dryRun || preview).withStore { [settings] store in
                 let project = try await store.projects.includingFormerLabels(store.project(idOrName: project))
-                let importer = Importer(into: project, of: store, settings)
-                try await run(importer, name, progressLine)
+                if preview { return try printPreviews(for: project, settings) }
+                try await run(Importer(into: project, of: store, settings), name, progressLine)
             }
         } catch {
             progressLine.clear()
@@ -105,13 +116,13 @@ struct ImportCommand: AsyncParsableCommand {
         }
     }
 
+    private func printPreviews(for project: Project?, _ settings: ImportSettings) throws {
+        for file in files { print(try CommandOutput.json(Importer.preview(file, format, for: project, settings))) }
+    }
+
     private func run(_ importer: Importer, _ name: String?, _ progressLine: ProgressLine) async throws {
         for file in files {
             progressLine.reset()
-            if preview {
-                print(try CommandOutput.json(importer.preview(file, format)))
-                continue
-            }
             if dryRun {
                 let check = try await importer.check(file, format, name: name)
                 let summary = check.leftOut.isEmpty ? "\(check.rows) rows, all valid" : "\(check.rows) rows are valid"

@@ -109,8 +109,13 @@ package struct ImportFile: Sendable {
     package let sha256: String
     package let bytes: Int64
     package let details: SourceDetails
+    let header: [HeaderColumn]
 
-    package init(name: String, sha256: String, bytes: Int64, details: SourceDetails = SourceDetails()) {
+    package init(
+        name: String, sha256: String, bytes: Int64, details: SourceDetails = SourceDetails(),
+        header: [HeaderColumn] = []
+    ) {
+        self.header = header
         self.name = name
         self.sha256 = sha256
         self.bytes = bytes

@@ -51,13 +51,17 @@ extension SourceStore.Transaction {
             return id
         }
         try storageRules(of: project).check(file.details)
-        return try fetchOne(
+        let id: SourceID = try fetchOne(
             """
             INSERT INTO source (project, filename, sha256, bytes, kind, state, language, licence, consent, created_at,
                                 uploader, origin)
             VALUES ($1, $2, $3, $4, 'text', 'ready', $5, $6, $7, $8, $9, 'import') RETURNING id
             """, project, file.name, file.sha256, file.bytes, file.details.language, file.details.licence,
             file.details.consent, at, actor)
+        try insert(
+            file.header.enumerated().map { [id.sql, $0.sql, $1.name.sql, ($1.role?.rawValue).sql] },
+            into: "source_header", ["source", "ordinal", "name", "role"])
+        return id
     }
 
     /// Creates an open task for each item's chunk.

@@ -1,0 +1,42 @@
+import LabelServices
+import LabelStore
+import QuorumCore
+
+/// The layout of tasks as the tables that they came from: the user's own columns in their order, and then the label.
+///
+/// Several tables share the columns that have the same name. A source without a recorded header has its file name,
+/// the times or texts of its tasks, and their metadata.
+struct LabeledTable: Sendable {
+    private let ownNames: [String]
+    private let headers: [SourceID: [HeaderColumn]]
+    private let labelName: String
+
+    var names: [String] { ownNames + [labelName] }
+
+    /// - Parameter imported: The names in the metadata of the project's items.
+    init(_ sources: [SourceHeader], imported: [String], kind: TaskKind) {
+        var known: Set<String> = []
+        ownNames = sources.flatMap { source -> [String] in
+            guard source.columns.isEmpty else { return source.columns.map(\.name) }
+            if source.kind == .audio { return ["file", "start", "end"] }
+            return ["file", "item", "text"] + (kind.hasTextPair ? ["a", "b"] : []) + imported
+        }.filter { known.insert($0).inserted }
+        headers = Dictionary(uniqueKeysWithValues: sources.map { ($0.source, $0.columns) })
+        var name = kind.answerShape == .text ? "transcript" : "label"
+        while known.contains(where: { $0.lowercased() == name }) { name = "new_" + name }
+        labelName = name
+    }
+
+    /// - Parameter standard: The task's values under the names of the usual download.
+    func cells(of row: TaskRowJSON, from source: SourceID, standard: [String: JSONValue]) -> [JSONValue] {
+        var values = row.chunk.metadata?.members ?? [:]
+        if let header = headers[source], !header.isEmpty {
+            for column in header { if let role = column.role { values[column.name] = standard[role.rawValue] } }
+        } else {
+            for name in ["file", "item", "start", "end", "text", "a", "b"] where standard[name] != .null {
+                values[name] = standard[name]
+            }
+        }
+        return ownNames.map { values[$0] ?? .null } + [standard["label"] ?? .null]
+    }
+}

@@ -1,0 +1,45 @@
+package import QuorumCore
+
+/// A column of an imported table, recorded so that the table can be downloaded as it came.
+package struct HeaderColumn: Sendable, Hashable {
+    package enum Role: String, Sendable { case text, a, b }
+
+    package let name: String
+    /// Which of an item's texts the column holds. nil if its cells are in the items' metadata.
+    package let role: Role?
+
+    package init(name: String, role: Role?) {
+        self.name = name
+        self.role = role
+    }
+}
+
+extension HeaderColumn.Role: ColumnValue {}
+
+package struct SourceHeader: Sendable {
+    package let source: SourceID
+    package let kind: MediaKind?
+    /// Empty for an upload, and for a table that was imported without its header.
+    package var columns: [HeaderColumn] = []
+}
+
+extension SourceStore {
+    /// The headers of a project's sources, oldest first.
+    package func headers(in project: ProjectID) async throws(StoreError) -> [SourceHeader] {
+        try await read { (db) throws(StoreError) in
+            var headers: [SourceHeader] = []
+            for row in try db.all(
+                """
+                SELECT s.id, s.kind, h.name, h.role FROM source s LEFT JOIN source_header h ON h.source = s.id
+                WHERE s.project = $1 AND s.state = 'ready' ORDER BY s.id, h.ordinal
+                """, project)
+            {
+                let (id, kind, name, role) = try row.decode(
+                    SourceID.self, MediaKind?.self, String?.self, HeaderColumn.Role?.self)
+                if headers.last?.source != id { headers.append(SourceHeader(source: id, kind: kind)) }
+                if let name { headers[headers.count - 1].columns.append(HeaderColumn(name: name, role: role)) }
+            }
+            return headers
+        }
+    }
+}
