@@ -10,7 +10,6 @@ struct NewSession: Sendable {
 
 /// Accounts and sessions.
 struct AccountService: Sendable {
-    static let maxNameLength = 64
     static let minPasswordLength = 8
     private static let maxPasswordBytes = 1024
     private static let resetLinkLifetime = Duration.seconds(3600)
@@ -31,7 +30,7 @@ struct AccountService: Sendable {
     }
 
     func createFirstAdmin(name: String, password: String) async throws -> NewSession {
-        let name = try FieldRules.name(name, field: "name", maxLength: Self.maxNameLength)
+        let name = try FieldRules.name(name, field: "name", maxLength: User.maxNameLength)
         let hash = try await hash(password)
         return try await createSession(for: store.accounts.createFirstAdmin(name: name, passwordHash: hash, at: .now))
     }
@@ -44,7 +43,7 @@ struct AccountService: Sendable {
         name: String, password: String, role: String, projects: [ProjectID]?, by admin: User
     ) async throws -> User {
         try checkPasswordsAllowed()
-        let name = try FieldRules.name(name, field: "name", maxLength: Self.maxNameLength)
+        let name = try FieldRules.name(name, field: "name", maxLength: User.maxNameLength)
         guard let projectRole = ProjectRole(rawValue: role) else {
             guard let serviceRole = ServiceRole(rawValue: role) else {
                 let allowed = (ServiceRole.allCases.map(\.rawValue) + ProjectRole.allCases.map(\.rawValue))
@@ -71,7 +70,7 @@ struct AccountService: Sendable {
     /// Accepts an invitation with a new account and logs the user in.
     func join(_ invitation: Secret, name: String, password: String) async throws -> (NewSession, ProjectID) {
         try checkPasswordsAllowed()
-        let name = try FieldRules.name(name, field: "name", maxLength: Self.maxNameLength)
+        let name = try FieldRules.name(name, field: "name", maxLength: User.maxNameLength)
         // Check the invitation first, so that an invalid one cannot trigger an expensive password hash.
         _ = try await store.accounts.invitation(tokenHash: invitation.hash, at: .now)
         let (user, project) = try await store.accounts.accept(
@@ -79,13 +78,11 @@ struct AccountService: Sendable {
         return (try await createSession(for: user), project)
     }
 
-    func users() async throws -> [User] { try await store.accounts.users() }
-
     /// - Throws: `DomainError`, the same for a wrong name as for a wrong password, or after too many failures.
     func logIn(name: String, password: String, from address: String) async throws -> NewSession {
         try checkPasswordsAllowed()
         let name = FieldRules.normalised(name)
-        let key = LoginThrottle.Key(name: String(name.prefix(Self.maxNameLength)), address: address)
+        let key = LoginThrottle.Key(name: String(name.prefix(User.maxNameLength)), address: address)
         try await throttle.begin(key, at: .now)
         // Names never contain NUL, and the databases reject it.
         let account = name.utf8.contains(0) ? nil : try await store.accounts.credentials(of: name)
@@ -99,8 +96,6 @@ struct AccountService: Sendable {
         try await throttle.succeeded(key)
         return try await createSession(for: account.user, provenBy: account.passwordHash)
     }
-
-    func hasPassword(_ user: User) async throws -> Bool { try await store.accounts.passwordHash(of: user.id) != nil }
 
     /// Changes a user's own password and ends all their sessions except `session`.
     ///
@@ -148,10 +143,6 @@ struct AccountService: Sendable {
         let hash = try await hash(password)
         let user = try await store.accounts.redeemResetLink(tokenHash: link.hash, passwordHash: hash, at: .now)
         return try await createSession(for: user, provenBy: hash)
-    }
-
-    func logOut(_ token: Secret, of user: User) async throws {
-        try await store.accounts.deleteSession(tokenHash: token.hash, of: user.id, at: .now)
     }
 
     /// Creates a session for a user who has already authenticated.

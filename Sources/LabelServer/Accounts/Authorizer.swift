@@ -75,9 +75,7 @@ struct Authorizer: Sendable {
             guard authorization.user.role == .admin else {
                 throw DomainError.forbidden("Only an admin may do this; ask one, or log in as one.")
             }
-            guard authorization.tokenProject == nil else {
-                throw DomainError.forbidden("This API token is restricted to one project; use an unrestricted token.")
-            }
+            guard authorization.tokenProject == nil else { throw DomainError.restrictedToken }
         case .member(let permission, _):
             guard let role = authorization.membership?.role, role.may(permission) else {
                 throw DomainError.forbidden(
@@ -140,4 +138,5 @@ struct Authorizer: Sendable {
 
 extension DomainError {
     static let loginRequired = unauthenticated("Log in first: POST /api/v1/session with name and password.")
+    static let restrictedToken = forbidden("This API token is restricted to one project; use an unrestricted token.")
 }

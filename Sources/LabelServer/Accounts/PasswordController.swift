@@ -1,11 +1,13 @@
 import HTTPTypes
 import Hummingbird
 import LabelServices
+import LabelStore
 import QuorumCore
 
 /// The caller's own password.
 struct PasswordController: Controller {
     let tag = APITag.accounts
+    let store: LabelStore
     let accounts: AccountService
 
     var endpoints: [Endpoint] {
@@ -15,7 +17,7 @@ struct PasswordController: Controller {
             access: .session,
             response: .json(Bool.self, under: "is_set")
         ) { _, context in
-            try await accounts.hasPassword(context.user)
+            try await store.accounts.passwordHash(of: context.user.id) != nil
         }
 
         Endpoint(

@@ -8,7 +8,7 @@ import QuorumCore
 struct ResetLinkController: Controller {
     let tag = APITag.accounts
     let accounts: AccountService
-    let memberships: MembershipService
+    let store: LabelStore
 
     var endpoints: [Endpoint] {
         Endpoint(
@@ -17,7 +17,7 @@ struct ResetLinkController: Controller {
             access: .member(.people, scopes: []),
             response: .json(ResetLinkJSON.self, status: .created)
         ) { _, context in
-            let member = try await memberships.member(context.id("user"), of: context.project)
+            let member = try await store.accounts.member(context.id("user"), of: context.project)
             let (link, secret) = try await accounts.createResetLink(for: member.user, by: context.user)
             return ResetLinkJSON(link, secret: secret)
         }

@@ -1,11 +1,13 @@
 import HTTPTypes
 import Hummingbird
 import LabelServices
+import LabelStore
 import QuorumCore
 
 /// Logging in with a password, and logging out.
 struct SessionController: Controller {
     let tag = APITag.accounts
+    let store: LabelStore
     let accounts: AccountService
 
     var endpoints: [Endpoint] {
@@ -36,7 +38,8 @@ struct SessionController: Controller {
             access: .session,
             response: .headersOnly(status: .noContent)
         ) { _, context in
-            try await accounts.logOut(context.principal.secret, of: context.user)
+            try await store.accounts.deleteSession(
+                tokenHash: context.principal.secret.hash, of: context.user.id, at: .now)
             return .setting(SessionCookie.cleared)
         }
     }

@@ -1,12 +1,13 @@
 import HTTPTypes
 import Hummingbird
 import LabelServices
+import LabelStore
 import QuorumCore
 
 /// The caller's API tokens.
 struct TokenController: Controller {
     let tag = APITag.accounts
-    let tokens: TokenService
+    let store: LabelStore
 
     var endpoints: [Endpoint] {
         Endpoint(
@@ -15,7 +16,7 @@ struct TokenController: Controller {
             access: .session,
             response: .json([APITokenJSON].self, under: "tokens")
         ) { _, context in
-            try await tokens.tokens(of: context.user).map { APITokenJSON($0) }
+            try await store.accounts.tokens(of: context.user.id).map { APITokenJSON($0) }
         }
 
         Endpoint(
@@ -25,7 +26,7 @@ struct TokenController: Controller {
             body: .json(TokenInput.self),
             response: .json(APITokenJSON.self, status: .created)
         ) { _, context, input in
-            let (token, secret) = try await tokens.create(
+            let (token, secret) = try await TokenService(store: store).create(
                 named: input.name, scopes: input.scopes, project: input.project, days: input.days, for: context.user,
                 by: context.user.id)
             return APITokenJSON(token, secret: secret)
@@ -37,7 +38,8 @@ struct TokenController: Controller {
             access: .session,
             response: .noContent
         ) { _, context in
-            try await tokens.revoke(context.id("token"), of: context.user)
+            try await store.accounts.revokeToken(
+                context.id("token"), of: context.user.id, by: context.user.id, at: .now)
         }
     }
 }

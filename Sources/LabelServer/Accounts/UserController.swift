@@ -1,11 +1,13 @@
 import HTTPTypes
 import Hummingbird
 import LabelServices
+import LabelStore
 import QuorumCore
 
 /// User accounts, for admins.
 struct UserController: Controller {
     let tag = APITag.accounts
+    let store: LabelStore
     let accounts: AccountService
 
     var endpoints: [Endpoint] {
@@ -15,7 +17,7 @@ struct UserController: Controller {
             access: .admin(scopes: [.read]),
             response: .json([UserJSON].self)
         ) { _, _ in
-            try await accounts.users().map(UserJSON.init)
+            try await store.accounts.users().map(UserJSON.init)
         }
 
         Endpoint(

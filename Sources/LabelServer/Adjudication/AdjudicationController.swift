@@ -1,11 +1,13 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
+import LabelStore
 import QuorumCore
 
 /// Expert review of contested tasks, and corrections of settled ones.
 struct AdjudicationController: Controller {
     let tag = APITag.adjudication
-    let adjudication: AdjudicationService
+    let store: LabelStore
 
     private let limit = QueryParameter.limit(max: 100, default: 20)
     private let after = QueryParameter.after(TaskID.self, noun: "task")
@@ -18,11 +20,14 @@ struct AdjudicationController: Controller {
             query: [after, limit],
             response: .json(AdjudicationQueueJSON.self)
         ) { request, context in
-            let limit = try request[limit]
-            let (project, tasks, remaining) = try await adjudication.queue(
-                in: context.project, for: context.user, after: request[after], limit: limit)
+            let (limit, after) = try (request[limit], request[after])
+            let project = try await store.projects.project(context.project)
+            // Having seen the answers, the expert can no longer answer these tasks as an annotator.
+            let tasks = try await store.review.contestedTasks(
+                in: project.id, for: context.user.viewer, after: after, limit: limit)
+            let remaining = try await store.review.contestedCount(in: project.id)
             return try await AdjudicationQueueJSON(
-                tasks, of: project, limit: limit, remaining: remaining, names: adjudication.userNames())
+                tasks, of: project, limit: limit, remaining: remaining, names: store.accounts.userNames())
         }
 
         Endpoint(
@@ -32,8 +37,11 @@ struct AdjudicationController: Controller {
             query: [limit],
             response: .json([AdjudicationJSON].self, under: "adjudications")
         ) { request, context in
-            let history = try await adjudication.history(in: context.project, of: context.user, limit: request[limit])
-            let names = try await adjudication.userNames()
+            let limit = try request[limit]
+            // Throws if the project does not exist.
+            let project = try await store.projects.project(context.project)
+            let history = try await store.review.adjudications(in: project.id, by: context.user.viewer, limit: limit)
+            let names = try await store.accounts.userNames()
             return history.map { AdjudicationJSON($0, names: names) }
         }
 
@@ -44,8 +52,8 @@ struct AdjudicationController: Controller {
             body: .json(AdjudicationDraft.self),
             response: .json(AdjudicationOutcomeJSON.self, status: .created)
         ) { _, context, draft in
-            let outcome = try await adjudication.adjudicate(context.id("task"), draft, by: context.user)
-            return AdjudicationOutcomeJSON(outcome, names: try await adjudication.userNames())
+            try await json(
+                store.review.adjudicate(context.id("task"), by: context.user.id, draft.validated(), at: .now))
         }
 
         Endpoint(
@@ -55,8 +63,10 @@ struct AdjudicationController: Controller {
             body: .json(CorrectionDraft.self),
             response: .json(AdjudicationOutcomeJSON.self, status: .created)
         ) { _, context, draft in
-            let outcome = try await adjudication.correct(context.id("task"), draft, by: context.user)
-            return AdjudicationOutcomeJSON(outcome, names: try await adjudication.userNames())
+            let correction = try DecisionRules.correction(draft.label, errors: draft.errors, note: draft.note)
+            return try await json(
+                store.review.correct(
+                    context.id("task"), from: draft.replaces.text, correction, by: context.user.id, at: .now))
         }
 
         Endpoint(
@@ -65,8 +75,9 @@ struct AdjudicationController: Controller {
             access: .member(.results, via: .task, scopes: [.read]),
             response: .json(LabelHistoryJSON.self)
         ) { _, context in
-            let history = try await adjudication.labelHistory(of: context.id("task"), for: context.user)
-            return LabelHistoryJSON(history, names: try await adjudication.userNames())
+            // The history shows labels, so the reader can no longer answer the task as an annotator.
+            let history = try await store.review.labelHistory(of: context.id("task"), for: context.user.viewer)
+            return LabelHistoryJSON(history, names: try await store.accounts.userNames())
         }
 
         Endpoint(
@@ -75,8 +86,11 @@ struct AdjudicationController: Controller {
             access: .member(.adjudicate, via: .adjudication, scopes: [.annotate]),
             response: .json(AdjudicationOutcomeJSON.self)
         ) { _, context in
-            let outcome = try await adjudication.undo(context.id("adjudication"), by: context.user)
-            return AdjudicationOutcomeJSON(outcome, names: try await adjudication.userNames())
+            try await json(store.review.undoAdjudication(context.id("adjudication"), by: context.user.id, at: .now))
         }
+    }
+
+    private func json(_ outcome: AdjudicationOutcome) async throws -> AdjudicationOutcomeJSON {
+        AdjudicationOutcomeJSON(outcome, names: try await store.accounts.userNames())
     }
 }

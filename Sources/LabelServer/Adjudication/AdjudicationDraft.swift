@@ -1,4 +1,5 @@
 import LabelServices
+import LabelStore
 import QuorumCore
 
 /// An expert's decision on a task, before validation.
@@ -19,4 +20,27 @@ struct AdjudicationDraft: Decodable, Sendable, ConstrainedSchema {
     /// The project's error categories that apply to the task.
     let errors: [String]?
     let note: String?
+
+    func validated() throws -> AdjudicationInput {
+        try AdjudicationInput(verdict(), errors: DecisionRules.errors(errors), note: DecisionRules.note(note))
+    }
+
+    private func verdict() throws -> AdjudicationInput.Verdict {
+        switch try FieldRules.choice(action, field: "action", of: Adjudication.Action.self) {
+        case .decide:
+            switch (annotation, label) {
+            case (let annotation?, nil): return .choose(annotation)
+            case (nil, let written?): return .write(try DecisionRules.label(written.text))
+            default:
+                throw DomainError.invalid(
+                    "label", "Give either \"annotation\", the ID of the correct answer, or a \"label\" of your own.")
+            }
+        case .moreVotes:
+            if let votes, votes < 1 {
+                throw DomainError.invalid("votes", "The field \"votes\" is \(votes); ask for at least 1 more.")
+            }
+            return .moreVotes(votes)
+        case .discard: return .discard
+        }
+    }
 }

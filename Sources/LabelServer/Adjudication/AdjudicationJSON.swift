@@ -35,7 +35,7 @@ struct AdjudicationQueueJSON: Codable, Sendable {
                 history: contested.history.map { AdjudicationJSON($0, names: names) },
                 labelBefore: contested.before?.consensus?.label, labelAfter: contested.after?.consensus?.label)
         }
-        next = tasks.count == limit ? tasks.last?.detail.task.id : nil
+        next = tasks.last(ifFull: limit)?.detail.task.id
         self.remaining = remaining
         experts = project.adjudication.experts
         errorKinds = project.adjudication.errorKinds

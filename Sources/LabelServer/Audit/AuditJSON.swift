@@ -38,7 +38,7 @@ struct AuditPageJSON: Codable, Sendable, ConstrainedSchema {
 
     init(_ events: [AuditEvent], limit: Int, names: UserNames) {
         self.events = events.map { Event($0, name: $0.actor.map { names[$0] }) }
-        next = events.count == limit ? events.last?.sequence : nil
+        next = events.last(ifFull: limit)?.sequence
     }
 }
 

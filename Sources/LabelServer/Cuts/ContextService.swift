@@ -9,12 +9,10 @@ struct ContextService: Sendable {
 
     let store: LabelStore
 
-    /// The task's chunk, and the neighbours that this member may hear or read.
-    func context(
-        of task: TaskID, for member: MemberContext
-    ) async throws -> (current: ChunkTask, before: ChunkTask?, after: ChunkTask?) {
-        try await store.requireAccess(to: task, for: member.user, as: member.role)
-        let context = try await store.sources.context(of: task)
+    /// The chunk of the request's task, and the neighbours that this member may hear or read.
+    func context(for member: MemberContext) async throws -> (current: ChunkTask, before: ChunkTask?, after: ChunkTask?)
+    {
+        let context = try await store.sources.context(of: store.accessibleTask(of: member))
         guard Self.hasNeighbours(context) else { return (context.current, nil, nil) }
         // An expert may have discarded a chunk for its private details.
         let isVisible = { (neighbour: ChunkTask) in member.role.may(.results) || !neighbour.isDiscarded }
@@ -24,8 +22,8 @@ struct ContextService: Sendable {
         )
     }
 
-    func recording(of chunk: ChunkID, nextTo task: TaskID, for member: MemberContext) async throws -> AudioSpan {
-        let (_, before, after) = try await context(of: task, for: member)
+    func recording(of chunk: ChunkID, for member: MemberContext) async throws -> AudioSpan {
+        let (_, before, after) = try await context(for: member)
         guard let neighbour = [before, after].first(where: { $0?.chunk.id == chunk }), let span = neighbour?.audio
         else {
             throw DomainError.notFound("This recording is not next to the task, or no longer; load the task again.")

@@ -18,7 +18,7 @@ struct CutController: Controller {
             access: .member(.see, via: .task, scopes: [.read, .annotate]),
             response: .json(ContextJSON.self)
         ) { _, context in
-            let (current, before, after) = try await contexts.context(of: context.id("task"), for: context)
+            let (current, before, after) = try await contexts.context(for: context)
             return ContextJSON(before: before, after: after, of: current.task)
         }
 
@@ -28,7 +28,7 @@ struct CutController: Controller {
             access: .member(.see, via: .task, scopes: [.read, .annotate]),
             response: .file("audio/flac")
         ) { request, context in
-            let span = try await contexts.recording(of: context.id("chunk"), nextTo: context.id("task"), for: context)
+            let span = try await contexts.recording(of: context.id("chunk"), for: context)
             return try await files.response(
                 to: request, context, key: MediaKey.chunk(span.mediaKey), redirectingBrowsers: true)
         }
@@ -39,7 +39,7 @@ struct CutController: Controller {
             access: .member(.see, via: .task, scopes: [.read, .annotate]),
             response: .file("application/json")
         ) { request, context in
-            let span = try await contexts.recording(of: context.id("chunk"), nextTo: context.id("task"), for: context)
+            let span = try await contexts.recording(of: context.id("chunk"), for: context)
             return try await files.response(to: request, context, key: MediaKey.chunk(span.peaksKey))
         }
 
@@ -50,7 +50,7 @@ struct CutController: Controller {
             body: .json(CutDraft.self),
             response: .json(CutJSON.self)
         ) { _, context, draft in
-            CutJSON(try await cuts.move(draft.edge, of: context.id("task"), to: draft.sample, by: context))
+            CutJSON(try await cuts.move(draft.edge, to: draft.sample, by: context))
         }
     }
 }

@@ -23,8 +23,8 @@ struct CutService: Sendable {
     let recutter: Recutter
 
     /// - Parameter sample: The first sample after the new cut, counted from the start of the source.
-    func move(_ edge: Edge, of task: TaskID, to sample: Int64, by member: MemberContext) async throws -> Outcome {
-        let (current, before, after) = try await contexts.context(of: task, for: member)
+    func move(_ edge: Edge, to sample: Int64, by member: MemberContext) async throws -> Outcome {
+        let (current, before, after) = try await contexts.context(for: member)
         if current.isReplaced { throw StoreError.chunkReplaced }
         let cut =
             edge == .start
@@ -46,7 +46,8 @@ struct CutService: Sendable {
             "Proposal: move the \(edge.rawValue) of this chunk \(String(format: "%.2f", abs(shift))) s "
             + "\(shift < 0 ? "earlier" : "later"), to sample \(sample)."
         return .proposed(
-            try await store.labeling.flag(task, as: .cut, note: note, in: member.project, by: mover.id, at: .now))
+            try await store.labeling.flag(
+                current.task, as: .cut, note: note, in: member.project, by: mover.id, at: .now))
     }
 
     /// Tells an expert why the cut stays. An annotator is not told, because that would give gold tasks away.

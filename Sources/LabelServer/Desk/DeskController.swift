@@ -23,10 +23,7 @@ struct DeskController: Controller {
             response: .json([PendingWorkJSON].self, under: "projects")
         ) { _, context in
             var work: [PendingWorkJSON] = []
-            let projects = ProjectService(store: store)
-            for (project, role) in try await projects.projects(
-                of: context.user, tokenProject: context.principal.tokenProject)
-            {
+            for (project, role) in try await store.projects(visibleTo: context.principal) {
                 let pending = try await store.labeling.pendingWork(
                     of: context.user.id, in: project.id, as: role, at: .now)
                 work.append(PendingWorkJSON(pending))

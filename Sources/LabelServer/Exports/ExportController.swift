@@ -7,6 +7,7 @@ import QuorumCore
 /// Starts exports, and lists their options.
 struct ExportController: Controller {
     let tag = APITag.versions
+    let store: LabelStore
     let versions: VersionService
 
     var endpoints: [Endpoint] {
@@ -16,8 +17,9 @@ struct ExportController: Controller {
             access: .member(.results, scopes: [.read]),
             response: .json(ExportOptionsJSON.self)
         ) { _, context in
-            let (kind, media) = try await versions.content(of: context.project)
-            let history = try await versions.store.models.modelHistory(of: context.project, until: .now)
+            let kind = try await store.projects.project(context.project).kind
+            let media = try await store.sources.mediaKinds(in: context.project)
+            let history = try await store.models.modelHistory(of: context.project, until: .now)
             return ExportOptionsJSON(kind: kind, media: media, models: history.models.map(\.name))
         }
 

@@ -10,8 +10,9 @@ struct FlagController: Controller {
     private enum Author: String, CaseIterable, Sendable { case me }
 
     let tag = APITag.labeling
-    let flags: FlagService
+    let store: LabelStore
 
+    private static let maxCommentLength = 2_000
     private let state = QueryParameter.choice("state", of: State.self)
     private let author = QueryParameter.choice("author", of: Author.self)
     private let before = QueryParameter.before
@@ -25,7 +26,15 @@ struct FlagController: Controller {
             body: .json(FlagDraft.self),
             response: .json(FlagJSON.self, status: .created)
         ) { _, context, draft in
-            try await json(flags.flag(context.id("task"), as: draft.reason, note: draft.note, by: context))
+            let task = try await store.accessibleTask(of: context)
+            let note = try Self.comment(draft.note ?? "", field: "note")
+            if note.isEmpty, draft.reason == .question || draft.reason == .other {
+                throw DomainError.invalid("note", "The note is empty; say what the matter is.")
+            }
+            return try await json(
+                store.labeling.flag(
+                    task, as: draft.reason, note: note.isEmpty ? nil : note, in: context.project, by: context.user.id,
+                    at: .now))
         }
 
         Endpoint(
@@ -34,9 +43,9 @@ struct FlagController: Controller {
             access: .member(.see, via: .task, scopes: [.read, .annotate]),
             response: .json([FlagJSON.Comment].self, under: "notes")
         ) { _, context in
-            let comments = try await flags.sharedComments(on: context.id("task"), for: context)
+            let comments = try await store.labeling.sharedComments(on: store.accessibleTask(of: context))
             guard !comments.isEmpty else { return [] }
-            let names = try await flags.userNames()
+            let names = try await store.accounts.userNames()
             return comments.map { FlagJSON.Comment($0, names: names) }
         }
 
@@ -47,11 +56,13 @@ struct FlagController: Controller {
             query: [state, author, before, limit],
             response: .json(FlagPageJSON.self)
         ) { request, context in
-            let limit = try request[limit]
-            let page = try await flags.flags(
-                isResolved: request[state].map { $0 == .resolved }, onlyOwn: request[author] == .me,
-                before: request[before], limit: limit, for: context)
-            return try await FlagPageJSON(page, limit: limit, names: flags.userNames())
+            let (limit, isResolved) = try (request[limit], request[state].map { $0 == .resolved })
+            let listsOnlyOwn = try request[author] == .me || !context.role.may(.adjudicate)
+            let flags = try await store.labeling.flags(
+                in: context.project, by: listsOnlyOwn ? context.user.id : nil, isResolved: isResolved,
+                before: request[before], limit: limit)
+            let names = try await store.accounts.userNames()
+            return FlagPageJSON(flags: flags.map { FlagJSON($0, names: names) }, next: flags.last(ifFull: limit)?.id)
         }
 
         Endpoint(
@@ -61,8 +72,19 @@ struct FlagController: Controller {
             body: .json(CommentDraft.self),
             response: .json(FlagJSON.self, status: .created)
         ) { _, context, draft in
-            try await json(
-                flags.comment(draft.text, on: context.id("flag"), isShared: draft.shared ?? false, by: context))
+            let id: FlagID = try context.id("flag")
+            let (isShared, isExpert) = (draft.shared ?? false, context.role.may(.adjudicate))
+            guard try await store.labeling.flag(id, in: context.project).author == context.user.id || isExpert else {
+                throw DomainError.notFound("There is no flag \(id).")
+            }
+            if isShared, !isExpert {
+                throw DomainError.invalid("shared", "Only reviewers and managers can share a comment with everybody.")
+            }
+            let text = try Self.comment(draft.text, field: "text")
+            guard !text.isEmpty else { throw DomainError.invalid("text", "The comment is empty; write one.") }
+            return try await json(
+                store.labeling.comment(
+                    text, on: id, isShared: isShared, in: context.project, by: context.user.id, at: .now))
         }
 
         Endpoint(
@@ -71,7 +93,7 @@ struct FlagController: Controller {
             access: .member(.adjudicate, scopes: [.annotate]),
             response: .json(FlagJSON.self)
         ) { _, context in
-            try await json(flags.setFlag(context.id("flag"), isResolved: true, by: context))
+            try await setFlag(isResolved: true, context)
         }
 
         Endpoint(
@@ -80,12 +102,22 @@ struct FlagController: Controller {
             access: .member(.adjudicate, scopes: [.annotate]),
             response: .json(FlagJSON.self)
         ) { _, context in
-            try await json(flags.setFlag(context.id("flag"), isResolved: false, by: context))
+            try await setFlag(isResolved: false, context)
         }
     }
 
+    private func setFlag(isResolved: Bool, _ context: MemberContext) async throws -> FlagJSON {
+        try await json(
+            store.labeling.setFlag(
+                context.id("flag"), isResolved: isResolved, in: context.project, by: context.user.id, at: .now))
+    }
+
     private func json(_ flag: TaskFlag) async throws -> FlagJSON {
-        FlagJSON(flag, names: try await flags.userNames())
+        FlagJSON(flag, names: try await store.accounts.userNames())
+    }
+
+    private static func comment(_ text: String, field: String) throws -> String {
+        try FieldRules.trimmed(FieldRules.text(text, field: field, maxLength: maxCommentLength))
     }
 }
 

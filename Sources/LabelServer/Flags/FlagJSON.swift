@@ -66,9 +66,4 @@ struct FlagPageJSON: Codable, Sendable {
     let flags: [FlagJSON]
     /// The `before` cursor of the next page, or null on the last page.
     @Nullable var next: FlagID?
-
-    init(_ flags: [TaskFlag], limit: Int, names: UserNames) {
-        self.flags = flags.map { FlagJSON($0, names: names) }
-        next = flags.count == limit ? flags.last?.id : nil
-    }
 }

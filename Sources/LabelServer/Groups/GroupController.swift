@@ -1,11 +1,14 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
+import LabelStore
 import QuorumCore
 
 /// Groups of similar tasks, which an expert can label together.
 struct GroupController: Controller {
     let tag = APITag.groups
-    let groups: GroupService
+    let store: LabelStore
+    let search: GroupSearch
 
     private let limit = QueryParameter.limit(max: 100, default: 20)
     private let state = QueryParameter.choice("state", of: TaskGroup.State.self).ignoringEmptyValue
@@ -21,9 +24,10 @@ struct GroupController: Controller {
             response: .json(GroupPageJSON.self)
         ) { request, context in
             let (state, after, limit) = try (request[state], request[afterGroup], request[limit])
-            let (project, page) = try await groups.groups(
-                in: context.project, state: state, after: after, limit: limit, for: context.user)
-            return try await GroupPageJSON(page, of: project, limit: limit, names: groups.userNames())
+            let page = try await store.review.groups(
+                in: context.project, state: state, after: after, limit: limit, for: context.user.viewer)
+            let project = try await store.projects.project(context.project)
+            return try await GroupPageJSON(page, of: project, limit: limit, names: store.accounts.userNames())
         }
 
         Endpoint(
@@ -33,8 +37,7 @@ struct GroupController: Controller {
             body: .json(GroupSearchDraft.self),
             response: .json(GroupSearchJSON.self, status: .created)
         ) { _, context, draft in
-            let result = try await groups.propose(in: context.project, draft, by: context.user)
-            return GroupSearchJSON(groups: result.groups, compared: result.compared, isPartial: result.isPartial)
+            try await search.propose(in: context.project, draft, by: context.user)
         }
 
         Endpoint(
@@ -44,11 +47,11 @@ struct GroupController: Controller {
             query: [afterTask, limit],
             response: .json(GroupDetailJSON.self)
         ) { request, context in
-            let id: TaskGroupID = try context.id("group")
-            let (after, limit) = try (request[afterTask], request[limit])
-            let (project, group, tasks) = try await groups.group(
-                id, in: context.project, after: after, limit: limit, for: context.user)
-            return try await GroupDetailJSON(group, tasks, of: project, limit: limit, names: groups.userNames())
+            let (id, after, limit): (TaskGroupID, _, _) = try (context.id("group"), request[afterTask], request[limit])
+            let (group, tasks) = try await store.review.group(
+                id, in: context.project, after: after, limit: limit, for: context.user.viewer)
+            let project = try await store.projects.project(context.project)
+            return try await GroupDetailJSON(group, tasks, of: project, limit: limit, names: store.accounts.userNames())
         }
 
         Endpoint(
@@ -58,8 +61,9 @@ struct GroupController: Controller {
             body: .json(GroupActionDraft.self),
             response: .json(GroupOutcomeJSON.self, status: .created)
         ) { _, context, draft in
-            let outcome = try await groups.apply(draft, to: context.id("group"), in: context.project, by: context.user)
-            return GroupOutcomeJSON(outcome, names: try await groups.userNames())
+            let outcome = try await store.review.applyGroupAction(
+                to: context.id("group"), in: context.project, by: context.user.id, draft.validated(), at: .now)
+            return GroupOutcomeJSON(outcome, names: try await store.accounts.userNames())
         }
 
         Endpoint(
@@ -69,8 +73,9 @@ struct GroupController: Controller {
             query: [limit],
             response: .json([GroupActionJSON].self, under: "acts")
         ) { request, context in
-            let history = try await groups.history(of: context.project, limit: request[limit], for: context.user)
-            let names = try await groups.userNames()
+            let history = try await store.review.groupActions(
+                in: context.project, for: context.user.viewer, limit: request[limit])
+            let names = try await store.accounts.userNames()
             return history.map { GroupActionJSON($0, names: names) }
         }
 
@@ -80,8 +85,9 @@ struct GroupController: Controller {
             access: .member(.adjudicate, scopes: [.annotate]),
             response: .json(GroupOutcomeJSON.self)
         ) { _, context in
-            let outcome = try await groups.undo(context.id("act"), in: context.project, by: context.user)
-            return GroupOutcomeJSON(outcome, names: try await groups.userNames())
+            let outcome = try await store.review.undoGroupAction(
+                context.id("act"), in: context.project, by: context.user.id, at: .now)
+            return GroupOutcomeJSON(outcome, names: try await store.accounts.userNames())
         }
     }
 }

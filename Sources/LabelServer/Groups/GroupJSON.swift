@@ -44,7 +44,7 @@ struct GroupPageJSON: Codable, Sendable {
                 group: GroupJSON($0.group), example: try TaskJSON($0.example, policy: project.policy, names: names),
                 waiting: $0.waiting)
         }
-        next = summaries.count == limit ? summaries.last?.group.id : nil
+        next = summaries.last(ifFull: limit)?.group.id
     }
 }
 
@@ -57,7 +57,7 @@ struct GroupDetailJSON: Codable, Sendable {
     init(_ group: TaskGroup, _ tasks: [TaskDetail], of project: Project, limit: Int, names: UserNames) throws {
         self.group = GroupJSON(group)
         self.tasks = try tasks.map { try TaskJSON($0, policy: project.policy, names: names) }
-        next = tasks.count == limit ? tasks.last?.task.id : nil
+        next = tasks.last(ifFull: limit)?.task.id
     }
 }
 

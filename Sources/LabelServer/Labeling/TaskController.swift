@@ -65,8 +65,7 @@ struct TaskController: Controller {
 
     /// The task's audio, for users who were assigned the task or may see results.
     private func recording(_ context: MemberContext) async throws -> AudioSpan {
-        let task: TaskID = try context.id("task")
-        try await store.requireAccess(to: task, for: context.user, as: context.role)
+        let task = try await store.accessibleTask(of: context)
         guard case .audio(let span) = try await store.labeling.chunk(of: task).content else {
             throw DomainError.notFound("This is a text task; it has no recording.")
         }

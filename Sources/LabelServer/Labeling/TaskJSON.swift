@@ -10,7 +10,7 @@ struct TaskPageJSON: Codable, Sendable {
 
     init(_ tasks: [TaskDetail], of project: Project, limit: Int, names: UserNames) throws {
         self.tasks = try tasks.map { try TaskJSON($0, policy: project.policy, names: names) }
-        next = tasks.count == limit ? tasks.last?.task.id : nil
+        next = tasks.last(ifFull: limit)?.task.id
     }
 }
 

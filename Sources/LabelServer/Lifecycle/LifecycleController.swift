@@ -2,12 +2,14 @@ import HTTPTypes
 import Hummingbird
 import LabelServices
 import LabelStore
+import LabelWorker
 import QuorumCore
 
 /// Archiving, deleting, restoring and copying projects.
 struct LifecycleController: Controller {
     let tag = APITag.projects
-    let lifecycle: LifecycleService
+    let store: LabelStore
+    let onJobQueued: @Sendable () -> Void
 
     var endpoints: [Endpoint] {
         Endpoint(
@@ -17,8 +19,14 @@ struct LifecycleController: Controller {
             body: .json(ArchivalDraft.self),
             response: .json(MemberProjectJSON.self)
         ) { _, context, draft in
-            let (project, archivedAt) = try await lifecycle.setArchived(
-                draft.archived, context.project, by: context.user)
+            var archivedAt: Timestamp?
+            if draft.archived {
+                archivedAt = try await store.projects.archive(context.project, by: context.user.id, at: .now)
+            } else {
+                try await store.projects.unarchive(context.project, by: context.user.id, at: .now)
+                onJobQueued()
+            }
+            let project = try await store.projects.project(context.project)
             return MemberProjectJSON(project, role: context.role, archivedAt: archivedAt)
         }
 
@@ -29,8 +37,14 @@ struct LifecycleController: Controller {
             body: .json(CopyDraft.self),
             response: .json(MemberProjectJSON.self, status: .created)
         ) { _, context, draft in
-            let copy = try await lifecycle.copy(
-                context.id("project"), as: draft.name, with: draft.options, by: context.user)
+            let copy = try await store.projects.copyProject(
+                context.id("project"), as: ProjectDraft.validName(draft.name), with: draft.options, by: context.user.id,
+                at: .now)
+            if draft.options.contains(.data) {
+                onJobQueued()
+                // The tasks of a large project keep arriving after the response.
+                try await BatchedWork.copies(in: store).advance(copy.id)
+            }
             return MemberProjectJSON(copy, role: .owner)
         }
 
@@ -41,9 +55,12 @@ struct LifecycleController: Controller {
             body: .json(NameConfirmation.self),
             response: .json(DeletedProjectJSON.self)
         ) { _, context, confirmation in
-            DeletedProjectJSON(
-                try await lifecycle.delete(
-                    context.project, named: confirmation.name, by: context.user, as: context.role))
+            guard context.role == .owner else {
+                throw DomainError.forbidden("Only an owner may delete a project; ask one.")
+            }
+            try await confirmation.check(against: store.projects.project(context.project).name)
+            return try await DeletedProjectJSON(
+                store.erasure.deleteProject(context.project, by: context.user.id, at: .now))
         }
 
         Endpoint(
@@ -52,7 +69,7 @@ struct LifecycleController: Controller {
             access: .user(scopes: [.read]),
             response: .json([DeletedProjectJSON].self, under: "projects")
         ) { _, context in
-            try await lifecycle.deletedProjects(of: context.principal).map(DeletedProjectJSON.init)
+            try await deletedProjects(of: context.principal).map(DeletedProjectJSON.init)
         }
 
         Endpoint(
@@ -62,8 +79,11 @@ struct LifecycleController: Controller {
             body: .json(RestorationDraft.self),
             response: .json(MemberProjectJSON.self)
         ) { _, context, draft in
-            let (project, archivedAt) = try await lifecycle.restore(
-                context.id("project"), as: draft.name, by: context.principal)
+            let id = try await deletedProject(context).id
+            let project = try await store.erasure.restoreProject(
+                id, as: draft.name.map(ProjectDraft.validName), by: context.user.id, at: .now)
+            onJobQueued()
+            let archivedAt = try await store.projects.archivalTime(of: id)
             return MemberProjectJSON(project, role: .owner, archivedAt: archivedAt)
         }
 
@@ -74,8 +94,27 @@ struct LifecycleController: Controller {
             body: .json(NameConfirmation.self),
             response: .noContent
         ) { _, context, confirmation in
-            try await lifecycle.purge(context.id("project"), named: confirmation.name, by: context.principal)
+            let project = try await deletedProject(context)
+            try confirmation.check(against: project.name)
+            try await store.erasure.beginPurge(of: project.id, by: context.user.id, at: .now)
         }
+    }
+
+    /// The deleted projects that the caller owned. A token that is restricted to one project sees none.
+    private func deletedProjects(of principal: Principal) async throws -> [DeletedProject] {
+        guard principal.tokenProject == nil else { return [] }
+        let projects = try await store.erasure.deletedProjects()
+        if principal.user.role == .admin { return projects }
+        let roles = try await store.accounts.memberships(of: principal.user.id)
+        return projects.filter { roles[$0.id] == .owner }
+    }
+
+    private func deletedProject(_ context: UserContext) async throws -> DeletedProject {
+        let id: ProjectID = try context.id("project")
+        guard let project = try await deletedProjects(of: context.principal).first(where: { $0.id == id }) else {
+            throw DomainError.notFound("There is no deleted project \(id).")
+        }
+        return project
     }
 }
 
@@ -100,6 +139,12 @@ private struct NameConfirmation: Decodable, Sendable, ConstrainedSchema {
 
     /// The project's name.
     let name: String
+
+    func check(against expected: String) throws {
+        guard FieldRules.normalised(name) == expected else {
+            throw DomainError.invalid("name", "This is not the project's name; enter \"\(expected)\" to confirm.")
+        }
+    }
 }
 
 private struct RestorationDraft: Decodable, Sendable, ConstrainedSchema {

@@ -8,6 +8,7 @@ import QuorumCore
 /// A project's model and its runs.
 struct ModelController: Controller {
     let tag = APITag.models
+    let store: ModelStore
     let models: ModelService
     let files: MediaServer
 
@@ -37,7 +38,7 @@ struct ModelController: Controller {
             body: .json(ModelDraft.self),
             response: .jsonWithETag(ModelStatusJSON.self)
         ) { request, context, draft in
-            let current = try await models.store.models.model(of: context.project)
+            let current = try await store.model(of: context.project)
             guard try etag(of: current, for: context).isListed(in: request.headers[.ifMatch] ?? "*") else {
                 throw StoreError.staleModel
             }
@@ -52,7 +53,7 @@ struct ModelController: Controller {
             access: .member(.curate, scopes: [.manage]),
             response: .noContent
         ) { _, context in
-            try await models.store.models.disconnectModel(of: context.project, by: context.user.id, at: .now)
+            try await store.disconnectModel(of: context.project, by: context.user.id, at: .now)
         }
 
         Endpoint(
@@ -75,9 +76,8 @@ struct ModelController: Controller {
             response: .json(ModelRunPageJSON.self)
         ) { request, context in
             let limit = try request[limit]
-            let runs = try await models.store.models.modelRuns(
-                in: context.project, before: request[before], limit: limit)
-            return ModelRunPageJSON(runs, limit: limit)
+            let runs = try await store.modelRuns(in: context.project, before: request[before], limit: limit)
+            return ModelRunPageJSON(runs: runs.map(ModelRunJSON.init), next: runs.last(ifFull: limit)?.id)
         }
 
         Endpoint(
@@ -86,7 +86,7 @@ struct ModelController: Controller {
             access: .member(.results, scopes: [.read]),
             response: .json(ModelRunJSON.self)
         ) { _, context in
-            ModelRunJSON(try await models.store.models.modelRun(context.id("run"), in: context.project))
+            ModelRunJSON(try await store.modelRun(context.id("run"), in: context.project))
         }
 
         Endpoint(
@@ -95,9 +95,8 @@ struct ModelController: Controller {
             access: .member(.curate, scopes: [.manage]),
             response: .json(ModelRunJSON.self)
         ) { _, context in
-            ModelRunJSON(
-                try await models.store.models.cancelModelRun(
-                    context.id("run"), in: context.project, by: context.user.id, at: .now))
+            try await ModelRunJSON(
+                store.cancelModelRun(context.id("run"), in: context.project, by: context.user.id, at: .now))
         }
 
         Endpoint(
@@ -108,7 +107,7 @@ struct ModelController: Controller {
             response: .json(ModelFailurePageJSON.self)
         ) { request, context in
             let limit = try request[limit]
-            let (failures, total) = try await models.store.models.modelFailures(
+            let (failures, total) = try await store.modelFailures(
                 in: context.project, after: request[after], limit: limit)
             return ModelFailurePageJSON(failures, total: total, limit: limit)
         }
@@ -121,7 +120,7 @@ struct ModelController: Controller {
             response: .file("audio/flac")
         ) { request, context in
             let hash = try Secret(request[token] ?? "").hash
-            guard let span = try await models.store.models.audio(of: context.id("task"), forModelWith: hash) else {
+            guard let span = try await store.audio(of: context.id("task"), forModelWith: hash) else {
                 throw DomainError.notFound("This link works only while the model is answering the task.")
             }
             return try await files.response(to: request, context, key: MediaKey.chunk(span.mediaKey))
@@ -129,8 +128,8 @@ struct ModelController: Controller {
     }
 
     private func status(for member: MemberContext) async throws -> (ModelStatusJSON, EntityTag) {
-        let model = try await models.store.models.model(of: member.project)
-        let spending = try await models.store.models.modelSpending(in: member.project)
+        let model = try await store.model(of: member.project)
+        let spending = try await store.modelSpending(in: member.project)
         let status = ModelStatusJSON(model.map { ModelJSON($0, for: member.role) }, spending: spending)
         return (status, try etag(of: model, for: member))
     }

@@ -47,11 +47,6 @@ struct ModelRunPageJSON: Codable, Sendable {
     let runs: [ModelRunJSON]
     /// The `before` cursor of the next page, or null on the last page.
     @Nullable var next: ModelRunID?
-
-    init(_ runs: [ModelRun], limit: Int) {
-        self.runs = runs.map(ModelRunJSON.init)
-        next = runs.count == limit ? runs.last?.id : nil
-    }
 }
 
 struct ModelProblemJSON: Codable, Sendable, NamedSchema {
@@ -87,6 +82,6 @@ struct ModelFailurePageJSON: Codable, Sendable {
     init(_ failures: [ModelFailure], total: Int, limit: Int) {
         self.failures = failures.map { Failure(task: $0.task, problem: ModelProblemJSON($0.problem)) }
         self.total = total
-        next = failures.count == limit ? failures.last?.task : nil
+        next = failures.last(ifFull: limit)?.task
     }
 }

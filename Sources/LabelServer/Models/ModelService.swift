@@ -5,11 +5,11 @@ import LabelWorker
 import OutboundHTTP
 import QuorumCore
 
-/// Connects a project to its model, and starts and cancels its runs.
+/// Connects a project to its model, and starts its runs.
 struct ModelService: Sendable {
     private static let maxKeyLength = 8192
 
-    let store: LabelStore
+    private let store: LabelStore
     private let keys: ModelKeys
     private let allowsPrivate: Bool
     private let publicURL: String?

@@ -47,7 +47,7 @@ struct OpenIDService: Sendable {
     func begin(
         _ purpose: LoginAttempt.Purpose, invitation: Secret?, name: String?, next: String?
     ) async throws -> (url: String, attempt: LoginAttempt) {
-        let name = try FieldRules.optionalName(name, field: "name", maxLength: AccountService.maxNameLength)
+        let name = try FieldRules.optionalName(name, field: "name", maxLength: User.maxNameLength)
         // Reject an expired invitation before the round trip to the provider.
         if let invitation { _ = try await store.accounts.invitation(tokenHash: invitation.hash, at: .now) }
         let attempt = LoginAttempt(
@@ -133,7 +133,7 @@ struct OpenIDService: Sendable {
     private static func name(of token: IDToken) -> String {
         let printable = (token.displayName ?? "").unicodeScalars.filter { !FieldRules.isControl($0) }
         let name = FieldRules.normalised(
-            String(String.UnicodeScalarView(printable.prefix(AccountService.maxNameLength))))
+            String(String.UnicodeScalarView(printable.prefix(User.maxNameLength))))
         return name.isEmpty ? "Somebody" : name
     }
 

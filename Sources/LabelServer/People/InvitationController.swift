@@ -7,7 +7,7 @@ import QuorumCore
 /// Invitations to a project. Managers create them, and anyone with the link can accept one.
 struct InvitationController: Controller {
     let tag = APITag.members
-    let memberships: MembershipService
+    let store: LabelStore
     let accounts: AccountService
 
     var endpoints: [Endpoint] {
@@ -17,7 +17,9 @@ struct InvitationController: Controller {
             access: .member(.people, scopes: [.read]),
             response: .json([InvitationJSON].self, under: "invitations")
         ) { _, context in
-            try await memberships.invitations(to: context.project).map { InvitationJSON($0.pending, by: $0.inviter) }
+            let names = try await store.accounts.userNames()
+            return try await store.accounts.invitations(to: context.project, at: .now)
+                .map { InvitationJSON($0, by: names[$0.invitation.createdBy]) }
         }
 
         Endpoint(
@@ -27,7 +29,7 @@ struct InvitationController: Controller {
             body: .json(InvitationInput.self),
             response: .json(InvitationJSON.self, status: .created)
         ) { _, context, input in
-            let (invitation, secret) = try await memberships.invite(
+            let (invitation, secret) = try await InvitationService(store: store).invite(
                 to: context.project, as: input.role, name: input.name, hours: input.hours, by: context.user,
                 actorRole: context.role)
             return InvitationJSON(invitation, by: context.user.name, secret: secret)
@@ -39,8 +41,9 @@ struct InvitationController: Controller {
             access: .member(.people, scopes: [.manage]),
             response: .noContent
         ) { _, context in
-            try await memberships.revoke(
-                context.id("invitation"), to: context.project, by: context.user, actorRole: context.role)
+            try await store.accounts.revokeInvitation(
+                context.id("invitation"), to: context.project, manageableRoles: context.role.assignableRoles,
+                by: context.user.id, at: .now)
         }
 
         Endpoint(
@@ -50,7 +53,7 @@ struct InvitationController: Controller {
             body: .json(TokenInput.self),
             response: .json(InvitationPreviewJSON.self)
         ) { _, _, input in
-            let (pending, project) = try await memberships.invitation(Secret(input.token))
+            let (pending, project) = try await store.accounts.invitation(tokenHash: Secret(input.token).hash, at: .now)
             return InvitationPreviewJSON(
                 project: project, role: pending.invitation.role, name: pending.invitee,
                 expiresAt: pending.invitation.expiresAt.dateTime)
@@ -75,7 +78,7 @@ struct InvitationController: Controller {
             body: .json(TokenInput.self),
             response: .json(ProjectID.self, under: "project")
         ) { _, context, input in
-            try await memberships.join(Secret(input.token), by: context.user)
+            try await store.accounts.accept(tokenHash: Secret(input.token).hash, by: context.user.id, at: .now)
         }
     }
 }
@@ -83,7 +86,7 @@ struct InvitationController: Controller {
 private struct InvitationInput: Decodable, ConstrainedSchema {
     static let constraints: [String: JSONSchema] = [
         "role": .cases(of: ProjectRole.self),
-        "hours": .range(MembershipService.invitationHours),
+        "hours": .range(InvitationService.lifetimeHours),
     ]
 
     let role: String

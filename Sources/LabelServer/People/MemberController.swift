@@ -1,13 +1,15 @@
 import HTTPTypes
 import Hummingbird
 import LabelServices
+import LabelStore
 import QuorumCore
 
 /// The members of a project.
 struct MemberController: Controller {
     let tag = APITag.members
-    let memberships: MembershipService
+    let store: LabelStore
 
+    private static let maxCandidates = 20
     private let text = QueryParameter.string("q")
 
     var endpoints: [Endpoint] {
@@ -18,7 +20,7 @@ struct MemberController: Controller {
             response: .json(MembersJSON.self)
         ) { _, context in
             MembersJSON(
-                try await memberships.members(of: context.project), assignableRoles: context.role.assignableRoles)
+                try await store.accounts.members(of: context.project), assignableRoles: context.role.assignableRoles)
         }
 
         Endpoint(
@@ -27,7 +29,7 @@ struct MemberController: Controller {
             access: .member(.people, scopes: [.read]),
             response: .jsonWithETag(MemberJSON.self)
         ) { _, context in
-            let member = try await memberships.member(context.id("user"), of: context.project)
+            let member = try await store.accounts.member(context.id("user"), of: context.project)
             return (MemberJSON(member), member.etag)
         }
 
@@ -38,8 +40,13 @@ struct MemberController: Controller {
             query: [text],
             response: .json([String].self, under: "names")
         ) { request, context in
-            try await memberships.candidates(for: context.project, matching: request[text] ?? "", by: context.principal)
-                .map(\.name)
+            let text = try FieldRules.text(
+                FieldRules.normalised(request[text] ?? ""), field: "q", maxLength: User.maxNameLength)
+            // A project's API token finds nobody, because it must not see other projects.
+            guard context.principal.tokenProject == nil else { return [] }
+            return try await store.accounts.candidates(
+                for: context.project, matching: text, knownTo: context.user, limit: Self.maxCandidates
+            ).map(\.name)
         }
 
         Endpoint(
@@ -49,10 +56,11 @@ struct MemberController: Controller {
             body: .json(MemberInput.self),
             response: .json(MemberJSON.self, status: .created)
         ) { _, context, input in
-            MemberJSON(
-                try await memberships.add(
-                    named: input.name, to: context.project, as: input.role, by: context.principal,
-                    actorRole: context.role))
+            guard context.principal.tokenProject == nil else { throw DomainError.restrictedToken }
+            let name = try FieldRules.name(input.name, field: "name", maxLength: User.maxNameLength)
+            let role = try context.role.grantableRole(named: input.role)
+            return try await MemberJSON(
+                store.accounts.addMember(named: name, to: context.project, as: role, by: context.user.id, at: .now))
         }
 
         Endpoint(
@@ -63,10 +71,11 @@ struct MemberController: Controller {
             body: .json(RoleInput.self),
             response: .noContent
         ) { request, context, input in
-            let member = try await memberships.member(context.id("user"), of: context.project)
+            let member = try await store.accounts.member(context.id("user"), of: context.project)
             try member.etag.checkIfMatch(in: request)
-            try await memberships.change(
-                member, of: context.project, to: input.role, by: context.user, actorRole: context.role)
+            try await store.accounts.changeMember(
+                member, of: context.project, to: context.role.grantableRole(named: input.role),
+                manageableRoles: context.role.assignableRoles, by: context.user.id, at: .now)
         }
 
         Endpoint(
@@ -75,8 +84,9 @@ struct MemberController: Controller {
             access: .member(.people, scopes: [.manage]),
             response: .noContent
         ) { _, context in
-            try await memberships.remove(
-                context.id("user"), from: context.project, by: context.user, actorRole: context.role)
+            try await store.accounts.removeMember(
+                context.id("user"), from: context.project, manageableRoles: context.role.assignableRoles,
+                by: context.user.id, at: .now)
         }
 
         Endpoint(
@@ -85,8 +95,9 @@ struct MemberController: Controller {
             access: .member(.people, scopes: [.manage]),
             response: .noContent
         ) { _, context in
-            try await memberships.pause(
-                context.id("user"), in: context.project, by: context.user, actorRole: context.role)
+            try await store.labeling.pause(
+                context.id("user"), in: context.project, manageableRoles: context.role.assignableRoles,
+                by: context.user.id, at: .now)
         }
 
         Endpoint(
@@ -95,8 +106,9 @@ struct MemberController: Controller {
             access: .member(.people, scopes: [.manage]),
             response: .noContent
         ) { _, context in
-            try await memberships.resume(
-                context.id("user"), in: context.project, by: context.user, actorRole: context.role)
+            try await store.labeling.resume(
+                annotator: context.id("user"), in: context.project, manageableRoles: context.role.assignableRoles,
+                by: context.user.id, at: .now)
         }
     }
 }

@@ -1,6 +1,5 @@
 import LabelServices
 import LabelStore
-import LabelWorker
 import QuorumCore
 
 /// What each person did by day, who needs a look, and what people disagree on.
@@ -17,6 +16,16 @@ struct ActivityJSON: Codable, Sendable, NamedSchema {
         let agreement: QualityJSON.Share
         @Nullable var medianSeconds: Double?
         let concerns: [Concern]
+
+        init(_ profile: WorkProfile, names: UserNames, concerns: [Concern]) {
+            id = profile.person.id
+            name = names[id]
+            answers = profile.person.answerCount
+            byDay = profile.person.answersByDay
+            agreement = QualityJSON.Share(profile.agreement)
+            self.concerns = concerns
+            medianSeconds = profile.medianSeconds
+        }
     }
 
     /// Consecutive days, up to today.
@@ -28,18 +37,4 @@ struct ActivityJSON: Codable, Sendable, NamedSchema {
     let disagreements: [Disagreements.Pair]
     /// The number of tasks examined for `disagreements`: the ones that were answered last.
     let examinedTasks: Int
-
-    init(_ activity: PlanningService.Activity) {
-        days = activity.days.map(CalendarDate.init(day:))
-        people = activity.profiles.map { profile in
-            let person = profile.person
-            return Person(
-                id: person.id, name: activity.names[person.id], answers: person.answerCount, byDay: person.answersByDay,
-                agreement: QualityJSON.Share(profile.agreement), medianSeconds: profile.medianSeconds,
-                concerns: activity.concerns[person.id] ?? [])
-        }.sorted { ($1.answers, $0.name) < ($0.answers, $1.name) }
-        peopleCount = activity.work.peopleCount
-        disagreements = activity.disagreements
-        examinedTasks = Set(activity.work.votes.map(\.task)).count
-    }
 }

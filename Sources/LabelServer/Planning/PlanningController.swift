@@ -1,13 +1,14 @@
+import Consensus
 import HTTPTypes
 import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
 
-/// Progress over time, and what each person did.
+/// Progress over time, and what each person did. Nothing here reads more than a sample of the answers.
 struct PlanningController: Controller {
     let tag = APITag.projects
-    let planning: PlanningService
+    let store: LabelStore
 
     private let timeZone = QueryParameter.string("time_zone")
     private let days = QueryParameter.integer("days", in: 1...31, default: 14)
@@ -21,7 +22,7 @@ struct PlanningController: Controller {
             response: .json(TimelineJSON.self)
         ) { request, context in
             let calendar = try LocalDays(timeZone: request[timeZone])
-            return TimelineJSON(try await planning.timeline(of: context.project), in: calendar, now: .now)
+            return TimelineJSON(try await store.statistics.timeline(of: context.project), in: calendar, now: .now)
         }
 
         Endpoint(
@@ -32,7 +33,31 @@ struct PlanningController: Controller {
             response: .json(ActivityJSON.self)
         ) { request, context in
             let calendar = try LocalDays(timeZone: request[timeZone])
-            return ActivityJSON(try await planning.activity(in: context.project, lastDays: request[days], of: calendar))
+            return try await activity(in: context.project, lastDays: request[days], of: calendar)
+        }
+    }
+
+    private func activity(in id: ProjectID, lastDays count: Int, of calendar: LocalDays) async throws -> ActivityJSON {
+        let project = try await store.projects.project(id)
+        let today = calendar.day(of: .now)
+        let days = (today - Int64(count) + 1)...today
+        let work = try await store.statistics.recentWork(in: id, dayStarts: days.map(calendar.start))
+        let roles = Dictionary(
+            uniqueKeysWithValues: try await store.accounts.members(of: id).map { ($0.user, $0.role) })
+        let pauses = Dictionary(
+            uniqueKeysWithValues: try await store.labeling.pauses(in: id).map { ($0.annotator, $0) })
+        let hasOpenTasks = try await store.statistics.hasOpenTasks(in: id)
+        let names = try await store.accounts.userNames()
+        return try await blocking {
+            let match = AnswerMatch(project.policy)
+            let profiles = work.people.map { WorkProfile($0, role: roles[$0.id], pause: pauses[$0.id], match: match) }
+            let concerns = ConcernFinder(project: project, profiles: profiles, hasOpenTasks: hasOpenTasks).concerns
+            let people = profiles.map { ActivityJSON.Person($0, names: names, concerns: concerns[$0.person.id] ?? []) }
+            return ActivityJSON(
+                days: days.map(CalendarDate.init(day:)),
+                people: people.sorted { ($1.answers, $0.name) < ($0.answers, $1.name) },
+                peopleCount: work.peopleCount, disagreements: Disagreements(project: project).pairs(in: work.votes),
+                examinedTasks: Set(work.votes.map(\.task)).count)
         }
     }
 }

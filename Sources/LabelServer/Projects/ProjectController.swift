@@ -9,7 +9,7 @@ struct ProjectController: Controller {
     private enum State: String, CaseIterable, Sendable { case active, archived }
 
     let tag = APITag.projects
-    let projects: ProjectService
+    let store: LabelStore
 
     private let state = QueryParameter.choice("state", of: State.self)
 
@@ -22,8 +22,8 @@ struct ProjectController: Controller {
             response: .json([MemberProjectJSON].self, under: "projects")
         ) { request, context in
             let listsArchived = try request[state] == .archived
-            let archivalTimes = try await projects.archivalTimes()
-            return try await projects.projects(of: context.user, tokenProject: context.principal.tokenProject)
+            let archivalTimes = try await store.projects.archivalTimes()
+            return try await store.projects(visibleTo: context.principal)
                 .filter { project, _ in (archivalTimes[project.id] != nil) == listsArchived }
                 .map { project, role in MemberProjectJSON(project, role: role, archivedAt: archivalTimes[project.id]) }
         }
@@ -35,7 +35,8 @@ struct ProjectController: Controller {
             body: .json(ProjectDraft.self),
             response: .json(MemberProjectJSON.self, status: .created)
         ) { _, context, draft in
-            MemberProjectJSON(try await projects.create(draft, by: context.user), role: .owner)
+            let project = try await store.projects.createProject(draft.validated(), by: context.user.id, at: .now)
+            return MemberProjectJSON(project, role: .owner)
         }
 
         Endpoint(
@@ -44,7 +45,7 @@ struct ProjectController: Controller {
             access: .member(.see, scopes: [.read, .annotate]),
             response: .jsonWithETag(MemberProjectJSON.self)
         ) { _, context in
-            let project = try await projects.project(context.project)
+            let project = try await store.projects.project(context.project)
             let archivedAt = context.principal.authorization.archivedAt
             return (MemberProjectJSON(project, role: context.role, archivedAt: archivedAt), try project.etag)
         }
@@ -57,12 +58,9 @@ struct ProjectController: Controller {
             body: .mergePatch(of: ProjectDraft.self, except: ["kind"]),
             response: .jsonWithETag(MemberProjectJSON.self)
         ) { request, context, patch in
-            let current = try await projects.project(context.project)
+            let current = try await store.projects.project(context.project)
             try current.etag.checkIfMatch(in: request)
-            let edit = try ProjectEdit(of: current, by: patch)
-            let project = try await projects.update(
-                current, to: edit.after, auditDetail: edit.auditDetail, by: context.user,
-                tokenProject: context.principal.tokenProject)
+            let project = try await apply(ProjectEdit(of: current, by: patch), to: current, by: context.principal)
             return (MemberProjectJSON(project, role: context.role), try project.etag)
         }
 
@@ -72,7 +70,7 @@ struct ProjectController: Controller {
             access: .member(.results, scopes: [.read]),
             response: .json(CountsJSON.self)
         ) { _, context in
-            CountsJSON(try await projects.totals(of: context.project))
+            CountsJSON(try await store.statistics.totals(of: context.project))
         }
 
         Endpoint(
@@ -81,10 +79,38 @@ struct ProjectController: Controller {
             access: .member(.see, scopes: [.read, .annotate]),
             response: .json(ProgressJSON.self)
         ) { _, context in
-            switch try await projects.progress(of: context.project, for: context.user, as: context.role) {
-            case .ownAnswers(let count): ProgressJSON(mine: count)
-            case .project(let progress): ProgressJSON(progress, for: context.user)
+            // Annotators could infer other annotators' answers by watching the project's counts.
+            guard context.role.may(.results) else {
+                return try await ProgressJSON(
+                    mine: store.statistics.annotationCount(in: context.project, by: context.user.id))
             }
+            return try await ProgressJSON(store.statistics.progress(of: context.project), for: context.user)
         }
+    }
+
+    /// Replaces a project's settings, unless they have changed since `current` was read.
+    private func apply(_ edit: ProjectEdit, to current: Project, by manager: Principal) async throws -> Project {
+        do {
+            return try await store.projects.editProject(
+                from: current, to: edit.after, detail: edit.auditDetail, by: manager.user.id, at: .now)
+        } catch {
+            guard error.code == .conflict, error.field != "labels" else { throw error }
+            let visibleNames = try await store.projects(visibleTo: manager).map(\.0.name)
+            // Do not reveal that the name belongs to a project that the caller cannot see.
+            guard visibleNames.contains(edit.after.name) else {
+                throw DomainError.invalid("name", "The project cannot have this name; choose another one.")
+            }
+            throw error
+        }
+    }
+}
+
+extension LabelStore {
+    /// The caller's projects with their role in each. Admins are owners of all projects.
+    func projects(visibleTo caller: Principal) async throws -> [(Project, role: ProjectRole)] {
+        let all = try await projects.all().filter { caller.tokenProject == nil || $0.id == caller.tokenProject }
+        if caller.user.role == .admin { return all.map { ($0, .owner) } }
+        let roles = try await accounts.memberships(of: caller.user.id)
+        return all.compactMap { project in roles[project.id].map { (project, $0) } }
     }
 }

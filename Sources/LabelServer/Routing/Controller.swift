@@ -1,7 +1,7 @@
 /// The endpoints of one resource.
 ///
-/// A controller translates between HTTP and the services: its handlers read the request, call a service with domain
-/// values, and wrap the result in a JSON type. The router and the OpenAPI document are both built from `endpoints`.
+/// Its handlers validate the request, call a store or a service with domain values, and wrap the result in a JSON type.
+/// The router and the OpenAPI document are both built from `endpoints`.
 protocol Controller: Sendable {
     var tag: APITag { get }
 

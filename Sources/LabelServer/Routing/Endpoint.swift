@@ -13,7 +13,7 @@ import QuorumCore
 ///     response: .json(VersionJSON.self, status: .created)
 /// ) { _, context, draft in
 ///     let version = try await versions.freeze(context.project, draft, by: context.user)
-///     return VersionJSON(version, in: try await versions.history(of: context.project))
+///     return VersionJSON(version, in: try await store.versions.versionHistory(of: context.project))
 /// }
 /// ```
 ///

@@ -63,7 +63,7 @@ struct SpotCheckController: Controller {
             response: .json(SpotCheckJSON.self, status: .created)
         ) { _, context, draft in
             let correction = try draft.correction.map {
-                try AdjudicationService.validatedCorrection($0.label, errors: $0.errors, note: $0.note)
+                try DecisionRules.correction($0.label, errors: $0.errors, note: $0.note)
             }
             let check = try await store.review.recordSpotCheck(
                 of: context.id("task"), seeing: draft.label.text, correction: correction, by: context.user.id, at: .now)

@@ -2,12 +2,14 @@ import HTTPTypes
 import Hummingbird
 import LabelServices
 import LabelStore
+import LabelWorker
 import QuorumCore
 
 /// Erasing a file or a speaker's data, on request or by retention rules.
 struct ErasureController: Controller {
     let tag = APITag.storage
-    let erasures: ErasureService
+    let store: LabelStore
+    let fileSweep: ErasedFileSweep
 
     private let limit = QueryParameter.limit(max: 200, default: 50)
     private let before = QueryParameter.before
@@ -21,8 +23,8 @@ struct ErasureController: Controller {
             response: .json(ErasurePageJSON.self)
         ) { request, context in
             let limit = try request[limit]
-            let page = try await erasures.tombstones(of: context.project, before: request[before], limit: limit)
-            return ErasurePageJSON(page, names: try await erasures.userNames(), isFull: page.count == limit)
+            let page = try await store.erasure.tombstones(of: context.project, before: request[before], limit: limit)
+            return ErasurePageJSON(page, limit: limit, names: try await store.accounts.userNames())
         }
 
         Endpoint(
@@ -32,7 +34,15 @@ struct ErasureController: Controller {
             body: .json(ErasureDraft.self),
             response: .json(ErasureJSON.self)
         ) { _, context, draft in
-            ErasureJSON(try await erasures.erase(draft, in: context.project, by: context.user))
+            let subject = try draft.subject()
+            guard draft.confirm ?? false else {
+                return ErasureJSON(try await store.erasure.previewErasure(of: subject, in: context.project))
+            }
+            let erasure = try await store.erasure.erase(subject, in: context.project, by: context.user.id, at: .now)
+            try await fileSweep.run()
+            // The first step empties the write-ahead log. Maintenance takes the others, and reports any failure.
+            try? await store.erasure.scrub(maxSteps: 1)
+            return ErasureJSON(erasure)
         }
 
         Endpoint(
@@ -41,7 +51,7 @@ struct ErasureController: Controller {
             access: .member(.results, scopes: [.read]),
             response: .json([ExpiredSourceJSON].self, under: "expired")
         ) { _, context in
-            try await erasures.expiredSources(in: context.project).map(ExpiredSourceJSON.init)
+            try await store.erasure.expiredSources(of: context.project, at: .now).map(ExpiredSourceJSON.init)
         }
     }
 }

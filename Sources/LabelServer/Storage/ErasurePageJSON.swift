@@ -37,8 +37,8 @@ struct ErasurePageJSON: Codable, Sendable, ConstrainedSchema {
     /// The `before` cursor of the next page, or null on the last page.
     @Nullable var next: Int64?
 
-    init(_ tombstones: [Tombstone], names: UserNames, isFull: Bool) {
+    init(_ tombstones: [Tombstone], limit: Int, names: UserNames) {
         erasures = tombstones.map { Item($0, name: $0.actor.map { names[$0] }) }
-        next = isFull ? tombstones.last?.id : nil
+        next = tombstones.last(ifFull: limit)?.id
     }
 }

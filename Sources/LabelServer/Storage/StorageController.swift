@@ -1,12 +1,13 @@
 import HTTPTypes
 import Hummingbird
 import LabelServices
+import LabelStore
 import QuorumCore
 
 /// A project's storage usage, quota, and upload and retention rules.
 struct StorageController: Controller {
     let tag = APITag.storage
-    let storage: StorageService
+    let store: LabelStore
 
     var endpoints: [Endpoint] {
         Endpoint(
@@ -15,8 +16,8 @@ struct StorageController: Controller {
             access: .member(.results, scopes: [.read]),
             response: .jsonWithETag(StorageJSON.self)
         ) { _, context in
-            let (rules, usage) = try await storage.storage(of: context.project)
-            return (StorageJSON(rules, usage), rules.etag)
+            let rules = try await store.sources.storageRules(of: context.project)
+            return (StorageJSON(rules, try await store.sources.storageUsage(of: context.project)), rules.etag)
         }
 
         Endpoint(
@@ -27,10 +28,11 @@ struct StorageController: Controller {
             body: .json(QuotaInput.self),
             response: .jsonWithETag(StorageJSON.self)
         ) { request, context, input in
-            let (rules, usage) = try await storage.setQuota(
-                input.bytes, of: context.id("project"), by: context.user,
-                precondition: { try $0.etag.checkIfMatch(in: request) })
-            return (StorageJSON(rules, usage), rules.etag)
+            let project: ProjectID = try context.id("project")
+            if let bytes = input.bytes, bytes < 0 {
+                throw DomainError.invalid("bytes", "The quota must be 0 or more bytes; null removes it.")
+            }
+            return try await changeRules(of: project, request, by: context.user) { $0.quota = input.bytes }
         }
 
         Endpoint(
@@ -41,10 +43,26 @@ struct StorageController: Controller {
             body: .json(StorageRulesDraft.self),
             response: .jsonWithETag(StorageJSON.self)
         ) { request, context, draft in
-            let (rules, usage) = try await storage.setRules(
-                draft, of: context.project, by: context.user, precondition: { try $0.etag.checkIfMatch(in: request) })
-            return (StorageJSON(rules, usage), rules.etag)
+            // Rules that the draft omits are turned off.
+            let types = try draft.validatedTypes()
+            let retention = try draft.retention?.validated() ?? RetentionRules.none
+            return try await changeRules(of: context.project, request, by: context.user) { rules in
+                rules = StorageRules(
+                    quota: rules.quota, types: types, needsConsent: draft.needsConsent ?? false,
+                    needsLicence: draft.needsLicence ?? false, retention: retention)
+            }
         }
+    }
+
+    private func changeRules(
+        of project: ProjectID, _ request: Request, by user: User, _ edit: (inout StorageRules) -> Void
+    ) async throws -> (StorageJSON, EntityTag) {
+        let before = try await store.sources.storageRules(of: project)
+        try before.etag.checkIfMatch(in: request)
+        var after = before
+        edit(&after)
+        try await store.sources.changeStorageRules(from: before, to: after, of: project, by: user.id, at: .now)
+        return (StorageJSON(after, try await store.sources.storageUsage(of: project)), after.etag)
     }
 }
 

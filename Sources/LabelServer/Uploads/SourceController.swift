@@ -1,10 +1,13 @@
 import HTTPTypes
 import Hummingbird
+import LabelServices
+import LabelStore
 import QuorumCore
 
 /// A project's uploaded files.
 struct SourceController: Controller {
     let tag = APITag.uploads
+    let store: LabelStore
     let uploads: UploadService
 
     private let filename = QueryParameter.filename
@@ -24,7 +27,7 @@ struct SourceController: Controller {
             access: .member(.results, scopes: [.read]),
             response: .json([SourceJSON].self, under: "sources")
         ) { _, context in
-            try await uploads.sources(in: context.project).map(SourceJSON.init)
+            try await store.sources.all(in: context.project).map(SourceJSON.init)
         }
 
         Endpoint(
@@ -34,10 +37,11 @@ struct SourceController: Controller {
             query: [text, state, before, limit],
             response: .json(SourcePageJSON.self)
         ) { request, context in
-            SourcePageJSON(
-                try await uploads.searchSources(
-                    in: context.project, matching: request[text] ?? "", state: request[state],
-                    before: request[before], limit: request[limit]))
+            let (state, before, limit) = try (request[state], request[before], request[limit])
+            let text = try FieldRules.text(FieldRules.normalised(request[text] ?? ""), field: "q", maxLength: 255)
+            return try await SourcePageJSON(
+                store.sources.searchSources(
+                    in: context.project, matching: text, state: state, before: before, limit: limit))
         }
 
         Endpoint(

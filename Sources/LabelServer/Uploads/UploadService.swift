@@ -13,16 +13,6 @@ struct UploadService: Sendable {
     let limit: UploadLimit
     let onJobQueued: @Sendable () -> Void
 
-    func sources(in project: ProjectID) async throws -> [Source] { try await store.sources.all(in: project) }
-
-    func searchSources(
-        in project: ProjectID, matching text: String, state: SourceState?, before: Int64, limit: Int
-    ) async throws -> SourcePage {
-        let text = try FieldRules.text(FieldRules.normalised(text), field: "q", maxLength: 255)
-        return try await store.sources.searchSources(
-            in: project, matching: text, state: state, before: before, limit: limit)
-    }
-
     /// Stores a file and queues its chunking job. If this throws, nothing of the upload is kept.
     func receive(
         _ bytes: ByteStream, _ metadata: UploadMetadata, into project: ProjectID, by user: User

@@ -5,9 +5,4 @@ struct JobPageJSON: Codable, Sendable {
     let jobs: [JobJSON]
     /// The `before` cursor of the next page, or null on the last page.
     @Nullable var next: JobID?
-
-    init(_ jobs: [JobJSON], isFull: Bool) {
-        self.jobs = jobs
-        next = isFull ? jobs.last?.id : nil
-    }
 }

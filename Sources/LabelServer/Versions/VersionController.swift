@@ -7,6 +7,7 @@ import QuorumCore
 /// Dataset versions and background jobs.
 struct VersionController: Controller {
     let tag = APITag.versions
+    let store: LabelStore
     let versions: VersionService
 
     private let limit = QueryParameter.limit(max: 1000, default: 200)
@@ -20,7 +21,7 @@ struct VersionController: Controller {
             access: .member(.results, scopes: [.read]),
             response: .json([VersionJSON].self, under: "versions")
         ) { _, context in
-            let history = try await versions.history(of: context.project)
+            let history = try await store.versions.versionHistory(of: context.project)
             return history.versions.map { VersionJSON($0, in: history) }
         }
 
@@ -32,7 +33,7 @@ struct VersionController: Controller {
             response: .json(VersionJSON.self, status: .created)
         ) { _, context, draft in
             let version = try await versions.freeze(context.project, draft, by: context.user)
-            return VersionJSON(version, in: try await versions.history(of: context.project))
+            return VersionJSON(version, in: try await store.versions.versionHistory(of: context.project))
         }
 
         Endpoint(
@@ -56,7 +57,7 @@ struct VersionController: Controller {
             let limit = try request[limit]
             let page = try await versions.jobs(
                 in: context.project, state: request[state], before: request[before], limit: limit)
-            return JobPageJSON(page.map(JobJSON.init), isFull: page.count == limit)
+            return JobPageJSON(jobs: page.map(JobJSON.init), next: page.last(ifFull: limit)?.0.id)
         }
 
         Endpoint(

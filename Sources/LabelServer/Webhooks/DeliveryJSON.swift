@@ -37,9 +37,4 @@ struct DeliveryPageJSON: Codable, Sendable {
     let deliveries: [DeliveryJSON]
     /// The `before` cursor of the next page, or null on the last page.
     @Nullable var next: WebhookDeliveryID?
-
-    init(_ deliveries: [WebhookDelivery], isFull: Bool) {
-        self.deliveries = deliveries.map(DeliveryJSON.init)
-        next = isFull ? deliveries.last?.id : nil
-    }
 }

@@ -1,13 +1,19 @@
 import HTTPTypes
 import Hummingbird
 import LabelServices
+import LabelStore
+import LabelWorker
+import OutboundHTTP
 import QuorumCore
 
 /// A project's webhooks and their deliveries.
 struct WebhookController: Controller {
     let tag = APITag.webhooks
-    let webhooks: WebhookService
+    let webhooks: WebhookStore
+    /// Whether plain HTTP and private addresses are allowed.
+    let allowsPrivate: Bool
 
+    private static let maxWebhooksPerProject = 20
     private let limit = QueryParameter.limit(max: 200, default: 50)
     private let before = QueryParameter.before
 
@@ -18,7 +24,7 @@ struct WebhookController: Controller {
             access: .member(.curate, scopes: [.manage]),
             response: .json([WebhookJSON].self, under: "webhooks")
         ) { _, context in
-            try await webhooks.webhooks(of: context.project).map { WebhookJSON($0) }
+            try await webhooks.all(in: context.project).map { WebhookJSON($0) }
         }
 
         Endpoint(
@@ -28,8 +34,15 @@ struct WebhookController: Controller {
             body: .json(WebhookInput.self),
             response: .json(WebhookJSON.self, status: .created)
         ) { _, context, input in
-            let (webhook, secret) = try await webhooks.create(
-                in: context.project, url: input.url, events: input.events, by: context.user)
+            let events = try Self.events(input.events)
+            let url = try await validatedURL(input.url)
+            guard try await webhooks.all(in: context.project).count < Self.maxWebhooksPerProject else {
+                throw DomainError.conflict(
+                    "The project has \(Self.maxWebhooksPerProject) webhooks; remove one that is not used.")
+            }
+            let secret = WebhookSignature.makeSecret()
+            let webhook = try await webhooks.createWebhook(
+                in: context.project, url: url, events: events, secret: secret, by: context.user.id, at: .now)
             return WebhookJSON(webhook, secret: secret)
         }
 
@@ -54,8 +67,10 @@ struct WebhookController: Controller {
             let current = try await webhooks.webhook(context.id("webhook"), of: context.project)
             try current.etag.checkIfMatch(in: request)
             let edit = try WebhookEdit(of: current, by: patch)
-            let webhook = try await webhooks.update(
-                current, url: edit.url, events: edit.events, isPaused: edit.paused, by: context.user)
+            let events = try Self.events(edit.events)
+            let url = edit.url == current.url ? edit.url : try await validatedURL(edit.url)
+            let webhook = try await webhooks.changeWebhook(
+                from: current, url: url, events: events, isActive: !edit.paused, by: context.user.id, at: .now)
             return (WebhookJSON(webhook), webhook.etag)
         }
 
@@ -65,7 +80,7 @@ struct WebhookController: Controller {
             access: .member(.curate, scopes: [.manage]),
             response: .noContent
         ) { _, context in
-            try await webhooks.remove(context.id("webhook"), of: context.project, by: context.user)
+            try await webhooks.removeWebhook(context.id("webhook"), of: context.project, by: context.user.id, at: .now)
         }
 
         Endpoint(
@@ -74,7 +89,8 @@ struct WebhookController: Controller {
             access: .member(.curate, scopes: [.manage]),
             response: .json(DeliveryJSON.self, status: .accepted)
         ) { _, context in
-            DeliveryJSON(try await webhooks.test(context.id("webhook"), of: context.project, by: context.user))
+            try await DeliveryJSON(
+                webhooks.testWebhook(context.id("webhook"), of: context.project, by: context.user.id, at: .now))
         }
 
         Endpoint(
@@ -87,7 +103,7 @@ struct WebhookController: Controller {
             let (limit, before) = try (request[limit], WebhookDeliveryID(request[before]))
             let page = try await webhooks.deliveries(
                 to: context.id("webhook"), of: context.project, before: before, limit: limit)
-            return DeliveryPageJSON(page, isFull: page.count == limit)
+            return DeliveryPageJSON(deliveries: page.map(DeliveryJSON.init), next: page.last(ifFull: limit)?.id)
         }
 
         Endpoint(
@@ -97,9 +113,24 @@ struct WebhookController: Controller {
             response: .json(DeliveryJSON.self, status: .accepted)
         ) { _, context in
             let delivery = try await webhooks.redeliver(
-                context.id("delivery"), to: context.id("webhook"), of: context.project, by: context.user)
+                context.id("delivery"), to: context.id("webhook"), of: context.project, by: context.user.id, at: .now)
             return DeliveryJSON(delivery)
         }
+    }
+
+    private static func events(_ names: [String]) throws -> Set<WebhookEvent> {
+        let events = try names.enumerated().map { offset, name in
+            try FieldRules.choice(name, field: "events.\(offset)", from: WebhookEvent.subscribable)
+        }
+        guard !events.isEmpty else {
+            throw DomainError.invalid("events", "A webhook needs at least one event.")
+        }
+        return Set(events)
+    }
+
+    /// Checks that the URL is well-formed and resolves to an allowed address.
+    private func validatedURL(_ url: String) async throws -> String {
+        try await OutboundURL.validated(url, for: .webhook, allowsPrivate: allowsPrivate).url
     }
 }
 

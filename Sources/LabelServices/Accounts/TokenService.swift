@@ -1,7 +1,7 @@
 package import LabelStore
 package import QuorumCore
 
-/// Creates, lists and revokes API tokens.
+/// Creates API tokens.
 package struct TokenService: Sendable {
     private static let maxNameLength = 64
     package static let lifetimeDays = 1...366
@@ -11,8 +11,6 @@ package struct TokenService: Sendable {
     let store: LabelStore
 
     package init(store: LabelStore) { self.store = store }
-
-    package func tokens(of user: User) async throws -> [APIToken] { try await store.accounts.tokens(of: user.id) }
 
     /// - Parameters:
     ///   - project: The project to restrict the token to, or nil for no restriction.
@@ -57,9 +55,5 @@ package struct TokenService: Sendable {
             throw DomainError.invalid(
                 "project", "\(user.name) is not a member of project \(project); choose one of their projects.")
         }
-    }
-
-    package func revoke(_ token: APITokenID, of user: User) async throws {
-        try await store.accounts.revokeToken(token, of: user.id, by: user.id, at: .now)
     }
 }

@@ -2,6 +2,8 @@ package import LabelStore
 package import QuorumCore
 
 extension User {
+    package static let maxNameLength = 64
+
     /// The user as somebody who is shown answers or labels now.
     package var viewer: Viewer { Viewer(id, at: .now) }
 }

@@ -7,7 +7,7 @@ extension VersionService {
         _ version: String, of project: ProjectID, _ draft: ExportRequest, by user: User
     ) async throws -> (Job, DatasetVersion) {
         var request = try await draft.validated(for: store.projects.project(project).kind, parseGate: parseGate)
-        let version = try await self.version(version, of: project)
+        let version = try await store.versions.version(named: version, of: project)
         try await request.resolveModel(for: version, in: store)
         let job = try await store.jobs.enqueue(
             .export, project: project, version: version.id, format: request.format,
@@ -15,10 +15,5 @@ extension VersionService {
             accepting: request.reason, by: user.id, at: .now)
         onJobQueued()
         return (job, version)
-    }
-
-    /// The project's kind of task and the media of its sources, which determine the export options that suit it.
-    package func content(of project: ProjectID) async throws -> (kind: TaskKind, media: Set<MediaKind>) {
-        try await (store.projects.project(project).kind, store.sources.mediaKinds(in: project))
     }
 }

@@ -18,7 +18,7 @@ package struct OperatorAccounts: Sendable {
     ) async throws -> (path: String, expiresAt: Timestamp) {
         try await asOperator {
             let (user, actorRole) = try await store.actor(named: actor, requiring: .people, in: project)
-            let (pending, secret) = try await MembershipService(store: store).invite(
+            let (pending, secret) = try await InvitationService(store: store).invite(
                 to: project, as: role, hours: hours, by: user, actorRole: actorRole)
             return ("/invitation#\(secret.text)", pending.invitation.expiresAt)
         }

@@ -28,7 +28,7 @@ package struct OperatorProjects: Sendable {
             guard owner.role == .admin else {
                 throw ServerError(.refused, "\"\(owner.name)\" may not create projects; name an admin.")
             }
-            return try await ProjectService(store: store).create(draft, by: owner)
+            return try await store.projects.createProject(draft.validated(), by: owner.id, at: .now)
         }
     }
 

@@ -8,22 +8,14 @@ package import QuorumCore
 /// Reports and exports reveal labels. To keep answers independent, looking one up (`reportPrefix`, `exportKey`) bars
 /// the reader from answering the version's tasks.
 package struct VersionService: Sendable {
-    package let store: LabelStore
+    let store: LabelStore
     let onJobQueued: @Sendable () -> Void
-    package var parseGate: GateRules.Parser?
+    let parseGate: GateRules.Parser?
 
     package init(store: LabelStore, onJobQueued: @escaping @Sendable () -> Void, parseGate: GateRules.Parser? = nil) {
         self.store = store
         self.onJobQueued = onJobQueued
         self.parseGate = parseGate
-    }
-
-    package func history(of project: ProjectID) async throws -> VersionHistory {
-        try await store.versions.versionHistory(of: project)
-    }
-
-    package func version(_ name: String, of project: ProjectID) async throws -> DatasetVersion {
-        try await store.versions.version(named: name, of: project)
     }
 
     package func freeze(_ project: ProjectID, _ draft: VersionDraft, by user: User) async throws -> DatasetVersion {
@@ -35,7 +27,7 @@ package struct VersionService: Sendable {
 
     package func measure(_ version: String, of project: ProjectID, by user: User) async throws -> (Job, DatasetVersion)
     {
-        let version = try await self.version(version, of: project)
+        let version = try await store.versions.version(named: version, of: project)
         let job = try await store.jobs.enqueue(
             .measure, project: project, version: version.id, format: nil, by: user.id, at: .now)
         onJobQueued()
@@ -70,7 +62,7 @@ package struct VersionService: Sendable {
     /// The storage prefix of a version's report, which may not exist yet.
     package func reportPrefix(ofVersion version: String, in project: ProjectID, for reader: User) async throws -> String
     {
-        let version = try await self.version(version, of: project)
+        let version = try await store.versions.version(named: version, of: project)
         try await store.review.recordViewing(of: version, by: reader.viewer)
         return MediaKey.report(version.digest)
     }
@@ -82,7 +74,7 @@ package struct VersionService: Sendable {
         of file: [String], as name: String, ofVersion version: String, in project: ProjectID, for reader: User
     ) async throws -> String {
         let name = try ExportName(parsing: name)
-        let version = try await self.version(version, of: project)
+        let version = try await store.versions.version(named: version, of: project)
         guard file.allSatisfy(\.isSafePathComponent) else {
             throw DomainError.notFound("The export has no such file; see its manifest for the files.")
         }

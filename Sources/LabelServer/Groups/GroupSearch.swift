@@ -1,0 +1,49 @@
+import Consensus
+import LabelServices
+import LabelStore
+import QuorumCore
+import TextSimilarity
+
+/// Finds similar tasks and proposes them as groups.
+struct GroupSearch: Sendable {
+    static let similarityRange = 0.5...1.0
+    /// Allows 15% of the bytes to differ.
+    static let defaultSimilarity = 0.85
+    private static let maxTasksPerSearch = 100_000
+
+    let store: LabelStore
+    private let lock = KeyedLock()
+
+    /// Searches for groups among the unlabeled tasks that are not in a group yet.
+    func propose(in id: ProjectID, _ draft: GroupSearchDraft, by expert: User) async throws -> GroupSearchJSON {
+        let basis = try FieldRules.choice(draft.basis, field: "basis", of: TaskGroup.Basis.self)
+        let similarity = draft.likeness ?? Self.defaultSimilarity
+        guard Self.similarityRange.contains(similarity) else {
+            throw DomainError.invalid(
+                "likeness",
+                "The field \"likeness\" is \(similarity); use 0.5 to 1, where 1 groups only identical texts.")
+        }
+        let project = try await store.projects.project(id)
+        // Fetch one extra task to detect whether the limit cuts the search short.
+        let candidates = try await store.review.groupCandidates(in: id, by: basis, limit: Self.maxTasksPerSearch + 1)
+        let compared = Array(candidates.prefix(Self.maxTasksPerSearch))
+        // Only free text can be similar without being equal.
+        let isText = basis == .text || project.kind.answerShape == .text
+        let normalisation = project.policy.normalisation
+        // Run one search at a time, because each keeps a core busy for seconds.
+        let clusters = try await lock.withLock("search") {
+            try await blocking {
+                let texts = compared.map {
+                    isText ? AnswerKey.key(for: $0.text, kind: .transcription, normalisation: normalisation) : $0.text
+                }
+                return SimilarTexts.groups(
+                    of: texts, minSimilarity: isText ? similarity : 1, maxGroupSize: maxGroupSize)
+            }
+        }
+        let taskGroups = clusters.groups.map { indices in indices.map { compared[$0].task } }
+        let created = try await store.review.propose(taskGroups, by: basis, in: id, requestedBy: expert.id, at: .now)
+        return GroupSearchJSON(
+            groups: created, compared: compared.count,
+            isPartial: clusters.isPartial || candidates.count > compared.count)
+    }
+}
