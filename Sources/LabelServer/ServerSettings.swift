@@ -24,7 +24,7 @@ package struct ServerSettings: Sendable {
     package var openID: OpenIDSettings?
     /// Whether password login and sign-up are enabled. Creating the first admin works either way.
     package var allowsPasswords = true
-    package var feedTiming = FeedTiming.default
+    var feedTiming = FeedTiming.default
     package var passwordCost = PasswordCost.default
 
     package init(work: WorkerSettings, pages: String?) {

@@ -5,7 +5,7 @@ import QuorumCore
 /// An allocation before validation.
 struct AllocationDraft: Decodable, Sendable {
     private static let maxNameLength = 200
-    private static let maxCount = 1_000_000_000
+    private static let counts = 1...1_000_000_000
 
     /// What the tasks have in common. The default is `any`.
     let basis: Allocation.Basis?
@@ -31,9 +31,10 @@ struct AllocationDraft: Decodable, Sendable {
         let terms = try Allocation.Terms(
             basis: basis, column: Self.name(column, field: "column", isNeeded: basis == .column),
             value: Self.name(value, field: "value", isNeeded: basis != .any),
-            maxTasks: Self.count(maxTasks, field: "max_tasks"), skill: skill.map { try Skill.name($0, field: "skill") },
-            quota: Self.count(quota, field: "quota"), dueAt: dueAt.map { try Self.future($0, now: now) },
-            isPermanent: permanent ?? false)
+            maxTasks: FieldRules.integer(maxTasks, field: "max_tasks", in: Self.counts),
+            skill: skill.map { try Skill.name($0, field: "skill") },
+            quota: FieldRules.integer(quota, field: "quota", in: Self.counts),
+            dueAt: dueAt.map { try Self.future($0, now: now) }, isPermanent: permanent ?? false)
         guard (terms.skill == nil) != (people ?? []).isEmpty else {
             throw DomainError.invalid("people", "Choose either people or a skill for the tasks.")
         }
@@ -51,11 +52,6 @@ struct AllocationDraft: Decodable, Sendable {
             throw DomainError.invalid(field, "The \(field) does not apply to this basis; leave it out.")
         }
         return nil
-    }
-
-    private static func count(_ number: Int?, field: String) throws -> Int? {
-        guard let number, !(1...maxCount).contains(number) else { return number }
-        throw DomainError.invalid(field, "\"\(field)\" must be a whole number from 1 to \(maxCount).")
     }
 
     private static func future(_ text: DateTime, now: Timestamp) throws -> Timestamp {

@@ -28,9 +28,9 @@ struct ImportController: Controller {
             access: .member(.curate, scopes: [.manage]),
             query: options,
             body: .bytes(),
-            response: .json(ImportJSON.self, status: .created)
+            response: .json(ImportResult.self, status: .created)
         ) { request, context, bytes in
-            ImportJSON(try await imports.add(table(in: request), from: bytes, to: context.project, by: context.user))
+            try await imports.add(table(in: request), from: bytes, to: context.project, by: context.user)
         }
 
         Endpoint(
@@ -63,12 +63,10 @@ struct ImportController: Controller {
             summary: "Import a previewed table without sending it again",
             access: .member(.curate, scopes: [.manage]),
             query: options,
-            response: .json(ImportJSON.self, status: .created)
+            response: .json(ImportResult.self, status: .created)
         ) { request, context in
-            ImportJSON(
-                try await imports.add(
-                    table(in: request), previewedAs: context.pathParameter("file"), to: context.project,
-                    by: context.user))
+            try await imports.add(
+                table(in: request), previewedAs: context.pathParameter("file"), to: context.project, by: context.user)
         }
 
         Endpoint(

@@ -1,6 +1,10 @@
-/// The result of an import, as `quorum import --json` reports it. The `…Present` fields count rows that already
-/// existed.
-struct ImportResult: Decodable, Sendable {
+import LabelServices
+
+/// The counts of what an import added, as `quorum import --json` and the API report them. The `…Present` fields count
+/// rows that already existed.
+struct ImportResult: Codable, Sendable, NamedSchema {
+    static let schemaName = "Imported"
+
     let items: Int
     let itemsPresent: Int
     let predictions: Int

@@ -6,7 +6,7 @@ struct DraftAccuracy: Sendable {
     private(set) var matches = MatchCounts()
     private var words = ErrorRate()
 
-    mutating func add(_ comparison: PredictionBatch.Comparison) {
+    mutating func add(_ comparison: LabelComparison) {
         matches.add(comparison.isMatch)
         if let counts = comparison.words { words.add(errors: counts.errors, words: counts.total) }
     }
@@ -40,7 +40,7 @@ struct GroupedAccuracy: Sendable {
             .prefix(Self.maxListed).map { ($0.key, $0.value) }
     }
 
-    mutating func add(_ comparison: PredictionBatch.Comparison, to group: String?) {
+    mutating func add(_ comparison: LabelComparison, to group: String?) {
         guard let group, groups.count < Self.maxTracked || groups[group] != nil else { return }
         groups[group, default: DraftAccuracy()].add(comparison)
     }

@@ -5,7 +5,7 @@ extension QualityJSON.Estimate {
     static let unknown = Self(nil, nil)
 
     init(_ value: Double?, _ interval: (low: Double, high: Double)?) {
-        self.init(ProjectQuality.Estimate(value: value, interval: interval))
+        self.init(value: value, interval: interval.map { Interval(low: $0.low, high: $0.high) })
     }
 
     /// The difference between independent estimates.

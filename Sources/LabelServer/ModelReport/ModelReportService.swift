@@ -12,10 +12,6 @@ struct ModelReportService: Sendable {
     let store: LabelStore
     private let cache = QualityCache<ModelReportJSON>(size: \.tasks)
 
-    init(store: LabelStore) {
-        self.store = store
-    }
-
     /// - Parameter allowsSample: Whether to measure a large project on a sample, whose size is bounded.
     /// - Complexity: O(*n* log *n*) for the *n* tasks and answers measured, in bounded memory.
     func report(of id: ProjectID, allowsSample: Bool) async throws -> ModelReportJSON {

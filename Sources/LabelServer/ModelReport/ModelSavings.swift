@@ -92,8 +92,8 @@ struct ProjectSavings: Sendable {
         return task.predictions.first { $0.id == first.shown ?? first.withheld }
     }
 
-    private func comparison(of prediction: Prediction, on task: PredictedTask) -> PredictionBatch.Comparison? {
-        task.label.map { PredictionBatch.Comparison(prediction.key, label: $0, by: match, hasWords: hasWords) }
+    private func comparison(of prediction: Prediction, on task: PredictedTask) -> LabelComparison? {
+        task.label.map { LabelComparison(prediction.key, label: $0, by: match, hasWords: hasWords) }
     }
 
     private func addAccuracy(of prediction: Prediction, on task: PredictedTask, to model: inout ModelSavings) {

@@ -84,23 +84,19 @@ extension ModelDraft {
 
 extension ModelDraft.Limits {
     fileprivate func validated() throws -> ModelLimits {
+        func checked(_ value: Int?, _ field: String, in range: ClosedRange<Int>) throws -> Int? {
+            try FieldRules.integer(value, field: "limits.\(field)", in: range)
+        }
         var limits = ModelLimits()
         limits.requestsPerMinute = try checked(
-            requestsPerMinute, "limits.requests_per_minute", in: ModelLimits.requestsPerMinuteRange)
+            requestsPerMinute, "requests_per_minute", in: ModelLimits.requestsPerMinuteRange)
         limits.concurrency =
-            try checked(concurrency, "limits.concurrency", in: ModelLimits.concurrencyRange) ?? limits.concurrency
-        limits.timeout = try checked(timeout, "limits.timeout", in: ModelLimits.timeoutRange) ?? limits.timeout
-        limits.batchSize =
-            try checked(batchSize, "limits.batch_size", in: ModelLimits.batchSizeRange) ?? limits.batchSize
-        limits.window = try checked(window, "limits.window", in: ModelLimits.windowRange) ?? limits.window
+            try checked(concurrency, "concurrency", in: ModelLimits.concurrencyRange) ?? limits.concurrency
+        limits.timeout = try checked(timeout, "timeout", in: ModelLimits.timeoutRange) ?? limits.timeout
+        limits.batchSize = try checked(batchSize, "batch_size", in: ModelLimits.batchSizeRange) ?? limits.batchSize
+        limits.window = try checked(window, "window", in: ModelLimits.windowRange) ?? limits.window
         limits.spending = try amount(spending, "limits.spending")
         return limits
-    }
-
-    private func checked(_ value: Int?, _ field: String, in range: ClosedRange<Int>) throws -> Int? {
-        guard let value, !range.contains(value) else { return value }
-        throw DomainError.invalid(
-            field, "\"\(field)\" must be a whole number from \(range.lowerBound) to \(range.upperBound).")
     }
 }
 

@@ -31,10 +31,6 @@ struct IDToken: JWTPayload {
     struct Audience: Codable, Sendable {
         let names: [String]
 
-        init(_ names: [String]) {
-            self.names = names
-        }
-
         init(from decoder: any Decoder) throws {
             let container = try decoder.singleValueContainer()
             if let name = try? container.decode(String.self) {

@@ -22,11 +22,9 @@ struct ProgressJSON: Codable, Sendable, NamedSchema {
     var tasks: [String: Int]?
     var annotations: Int?
     var annotators: [Annotator]?
+}
 
-    init(mine: Int) {
-        self.mine = mine
-    }
-
+extension ProgressJSON {
     init(_ progress: ProjectProgress, for user: User) {
         mine = progress.annotators.first { $0.user == user.id }?.annotations ?? 0
         sources = Self.counts(progress.sources)

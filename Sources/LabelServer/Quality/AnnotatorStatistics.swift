@@ -4,13 +4,6 @@ import QuorumCore
 
 /// Accumulates one annotator's accuracy and speed in a project.
 struct AnnotatorStatistics: Sendable {
-    /// How one answer compares with the label of its task.
-    private struct Comparison: Sendable {
-        let isMatch: Bool
-        var wordErrors = 0
-        var referenceWords = 0
-    }
-
     /// The number of answers that count as recent.
     static let recentCount = 50
 
@@ -21,7 +14,7 @@ struct AnnotatorStatistics: Sendable {
     private(set) var wordErrorRate = ErrorRate()
     /// Matches with the correct answers of gold tasks.
     private(set) var goldMatches = MatchCounts()
-    private var recent: [Comparison] = []
+    private var recent: [LabelComparison] = []
     private var secondsPerAnswer: [Float] = []
     private var timer = AnswerTimer()
 
@@ -31,16 +24,8 @@ struct AnnotatorStatistics: Sendable {
         if let seconds = timer.seconds(for: answer) { secondsPerAnswer.append(Float(seconds)) }
         if let isCorrect = answer.isCorrect { goldMatches.add(isCorrect) }
         guard let label = answer.label else { return }
-        var comparison = Comparison(isMatch: match.matches(answer.key, label: label))
-        if hasWords {
-            let reference = label.split(separator: " ")
-            let errors =
-                answer.key == label
-                ? 0 : WordErrors(reference: reference, hypothesis: answer.key.split(separator: " ")).errors
-            comparison.wordErrors = errors
-            comparison.referenceWords = reference.count
-            wordErrorRate.add(errors: errors, words: reference.count)
-        }
+        let comparison = LabelComparison(answer.key, label: label, by: match, hasWords: hasWords)
+        if let words = comparison.words { wordErrorRate.add(errors: words.errors, words: words.total) }
         labelMatches.add(comparison.isMatch)
         if answer.isAdjudicated { expertMatches.add(comparison.isMatch) }
         recent.append(comparison)
@@ -56,7 +41,7 @@ struct AnnotatorStatistics: Sendable {
         var (matches, words) = (MatchCounts(), ErrorRate())
         for comparison in recent.suffix(Self.recentCount) {
             matches.add(comparison.isMatch)
-            words.add(errors: comparison.wordErrors, words: comparison.referenceWords)
+            words.add(errors: comparison.words?.errors ?? 0, words: comparison.words?.total ?? 0)
         }
         return (matches, words)
     }

@@ -16,8 +16,8 @@ struct ModelStatistics: Sendable {
     ///   - match: The project's rule for when two answers agree.
     ///   - hasWords: Whether answers are text, so that word errors are counted.
     mutating func add(_ prediction: EvaluatedPrediction, by match: AnswerMatch, hasWords: Bool) {
-        let comparison = prediction.label.map { label in
-            PredictionBatch.Comparison(prediction.key, label: label, by: match, hasWords: hasWords)
+        let comparison = prediction.label.map {
+            LabelComparison(prediction.key, label: $0, by: match, hasWords: hasWords)
         }
         let day = prediction.createdAt.milliseconds / Self.millisecondsPerDay
         // Label distributions show drift between days, so the total needs none. Free text has none either.

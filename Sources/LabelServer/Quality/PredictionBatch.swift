@@ -4,27 +4,6 @@ import Statistics
 
 /// Statistics for a set of predictions by one model.
 struct PredictionBatch: Sendable {
-    /// How a prediction compares with the label of its task.
-    struct Comparison {
-        let isMatch: Bool
-        /// The number of word errors and of reference words. Only for text answers.
-        let words: (errors: Int, total: Int)?
-
-        /// - Parameters:
-        ///   - key: The normalised prediction.
-        ///   - hasWords: Whether answers are text, so that word errors are counted.
-        init(_ key: String, label: String, by match: AnswerMatch, hasWords: Bool) {
-            isMatch = match.matches(key, label: label)
-            guard hasWords else {
-                words = nil
-                return
-            }
-            let reference = label.split(separator: " ")
-            let errors = WordErrors(reference: reference, hypothesis: key.split(separator: " ")).errors
-            words = (errors, reference.count)
-        }
-    }
-
     private(set) var predictions = 0
     private(set) var labelMatches = MatchCounts()
     private(set) var wordErrorRate = ErrorRate()
@@ -33,7 +12,7 @@ struct PredictionBatch: Sendable {
     private var answerCounts: [String: Int] = [:]
 
     /// - Parameter tracksDistribution: Whether to track the label distribution, which is meaningless for free text.
-    mutating func add(_ prediction: EvaluatedPrediction, _ comparison: Comparison?, tracksDistribution: Bool) {
+    mutating func add(_ prediction: EvaluatedPrediction, _ comparison: LabelComparison?, tracksDistribution: Bool) {
         predictions += 1
         if let score = prediction.score { scores = (scores.sum + score, scores.count + 1) }
         if tracksDistribution { answerCounts[prediction.key, default: 0] += 1 }

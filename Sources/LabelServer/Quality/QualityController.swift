@@ -19,9 +19,7 @@ struct QualityController: Controller {
             query: [extent],
             response: .json(QualityJSON.self)
         ) { request, context in
-            let (quality, names, pauses) = try await service.quality(
-                of: context.project, allowsSample: request[extent] == .sample)
-            return QualityJSON(quality, names: names, pauses: pauses)
+            try await service.quality(of: context.project, allowsSample: request[extent] == .sample)
         }
     }
 }

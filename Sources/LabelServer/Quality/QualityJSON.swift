@@ -2,10 +2,11 @@ import LabelServices
 import LabelStore
 import QuorumCore
 
-/// The JSON form of `ProjectQuality`, which documents the fields.
+/// A project's inter-annotator agreement, and the accuracy of each annotator and model.
 struct QualityJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Quality"
 
+    /// A statistic with its 95% confidence interval. Either is nil if there is too little data.
     struct Estimate: Codable, Sendable, NamedSchema {
         static let schemaName = "Estimate"
 
@@ -16,11 +17,6 @@ struct QualityJSON: Codable, Sendable, NamedSchema {
 
         @Nullable var value: Double?
         @Nullable var interval: Interval?
-
-        init(_ estimate: ProjectQuality.Estimate) {
-            value = estimate.value
-            interval = estimate.interval.map { Interval(low: $0.low, high: $0.high) }
-        }
     }
 
     /// An accuracy: how many answers were compared with a reference label, and how many matched it.
@@ -30,32 +26,21 @@ struct QualityJSON: Codable, Sendable, NamedSchema {
         let compared: Int
         let matched: Int
         let share: Estimate
-
-        init(_ matches: MatchCounts) {
-            compared = matches.compared
-            matched = matches.matched
-            share = Estimate(ProjectQuality.Estimate(matches))
-        }
     }
 
     struct Agreement: Codable, Sendable {
+        /// The number of tasks with at least two answers.
         let tasks: Int
         let answers: Int
+        /// The observed agreement, not corrected for chance.
         let percent: Estimate
         let fleissKappa: Estimate
+        /// Krippendorff's alpha, comparing whole answers.
         let nominalAlpha: Estimate
+        /// Krippendorff's alpha with word edit distance. Only for text answers.
         @Nullable var wordErrorAlpha: Estimate?
+        /// Krippendorff's alpha with ordinal distance. Only for numeric answers.
         @Nullable var ordinalAlpha: Estimate?
-
-        init(_ agreement: ProjectQuality.Agreement) {
-            tasks = agreement.tasks
-            answers = agreement.answers
-            percent = Estimate(agreement.percent)
-            fleissKappa = Estimate(agreement.fleissKappa)
-            nominalAlpha = Estimate(agreement.nominalAlpha)
-            wordErrorAlpha = agreement.wordErrorAlpha.map(Estimate.init)
-            ordinalAlpha = agreement.ordinalAlpha.map(Estimate.init)
-        }
     }
 
     struct Annotator: Codable, Sendable {
@@ -65,80 +50,62 @@ struct QualityJSON: Codable, Sendable, NamedSchema {
         }
 
         let id: UserID
-        let name: String
+        var name = ""
         let answers: Int
         /// The accuracy against all final labels, against experts' labels only, and on gold tasks.
         let labels: Share
         let experts: Share
         let gold: Share
+        /// Covers the last `AnnotatorStatistics.recentCount` answers to labeled tasks.
         let recent: Recent
+        /// Only for text answers.
         @Nullable var wordErrorRate: Estimate?
         @Nullable var paused: Pause.Reason?
         @Nullable var medianSeconds: Double?
+        /// From 0 (answers are independent of the task) to 1 (answers distinguish all labels). Only for single labels
+        /// and numbers.
         @Nullable var spammerScore: Double?
-
-        init(_ annotator: ProjectQuality.Annotator, name: String, paused: Pause.Reason?) {
-            id = annotator.id
-            self.name = name
-            answers = annotator.answers
-            labels = Share(annotator.overall.labels)
-            experts = Share(annotator.experts)
-            gold = Share(annotator.gold)
-            recent = Recent(
-                labels: Share(annotator.recent.labels), wordErrorRate: annotator.recent.wordErrorRate.map(Estimate.init)
-            )
-            wordErrorRate = annotator.overall.wordErrorRate.map(Estimate.init)
-            self.paused = paused
-            medianSeconds = annotator.medianSeconds
-            spammerScore = annotator.spammerScore
-        }
     }
 
     struct Model: Codable, Sendable {
         let model: String
         let predictions: Int
+        /// Compares with human labels only, not with accepted predictions.
         let labels: Share
+        /// The first day with predictions, followed by the most recent ones.
         let days: [Day]
         @Nullable var wordErrorRate: Estimate?
-
-        init(_ model: ProjectQuality.Model) {
-            self.model = model.name
-            predictions = model.predictions
-            labels = Share(model.accuracy.labels)
-            days = model.days.map(Day.init)
-            wordErrorRate = model.accuracy.wordErrorRate.map(Estimate.init)
-        }
     }
 
     struct Day: Codable, Sendable {
+        /// Midnight UTC.
         let day: DateTime
         let predictions: Int
         let labels: Share
         @Nullable var meanScore: Double?
+        /// The distance of the predicted label distribution from the first day's, from 0 (identical) to 1 (disjoint).
+        /// null for text and spans.
         @Nullable var labelShift: Double?
         @Nullable var wordErrorRate: Estimate?
+    }
 
-        init(_ day: ProjectQuality.Day) {
-            self.day = day.start.dateTime
-            predictions = day.predictions
-            labels = Share(day.accuracy.labels)
-            meanScore = day.meanScore
-            labelShift = day.labelShift
-            wordErrorRate = day.accuracy.wordErrorRate.map(Estimate.init)
-        }
+    /// The extent of the sample that a large project was measured on.
+    struct Sample: Codable, Sendable {
+        /// Agreement covers this many tasks, the ones that were answered last.
+        let tasks: Int
+        /// Each annotator's statistics cover at most this many answers, their latest.
+        let answersPerPerson: Int
+        /// The number of people who have answered. Only those who did so most recently are listed.
+        let people: Int
     }
 
     let agreement: Agreement
-    let annotators: [Annotator]
+    /// Sorted by ID.
+    var annotators: [Annotator]
+    /// Sorted by name.
     let models: [Model]
     /// Only if the statistics come from a sample.
-    let sample: ProjectQuality.Sample?
+    var sample: Sample?
 
-    init(_ quality: ProjectQuality, names: UserNames, pauses: [Pause]) {
-        let reasons = Dictionary(uniqueKeysWithValues: pauses.map { ($0.annotator, $0.reason) })
-        agreement = Agreement(quality.agreement)
-        annotators = quality.annotators.map { Annotator($0, name: names[$0.id], paused: reasons[$0.id]) }
-        models = quality.models.map(Model.init)
-        sample = quality.sample
-    }
+    var answerCount: Int { annotators.reduce(0) { $0 + $1.answers } }
 }

@@ -11,42 +11,41 @@ struct QualityService: Sendable {
     private static let predictionSample = (runs: 30, tasksPerRun: 100)
 
     let store: LabelStore
-    private let cache = QualityCache<ProjectQuality>(size: \.answerCount)
-
-    init(store: LabelStore) {
-        self.store = store
-    }
+    private let cache = QualityCache<QualityJSON>(size: \.answerCount)
 
     /// The project's statistics, which may be cached, with the current user names and paused annotators.
     ///
     /// - Parameter allowsSample: Whether to measure a large project on a sample, whose size is bounded.
     /// - Complexity: O(*n*) for the *n* answers measured, with a fixed number of resamples for the intervals.
-    func quality(of id: ProjectID, allowsSample: Bool) async throws -> (ProjectQuality, UserNames, [Pause]) {
+    func quality(of id: ProjectID, allowsSample: Bool) async throws -> QualityJSON {
         let project = try await store.projects.project(id)
-        let quality: ProjectQuality
-        if allowsSample, try await isLarge(id) {
+        var quality: QualityJSON
+        if allowsSample, try await store.statistics.hasMore(than: Self.maxUnsampled, tasksOrAnswersIn: id) {
             quality = try await measureSample(of: project)
         } else {
             let fingerprint = try await store.statistics.labelingFingerprint(of: id)
             quality = try await cache.quality(of: id, at: fingerprint) { try await measure(project) }
         }
-        return (quality, try await store.accounts.userNames(), try await store.labeling.pauses(in: id))
+        let names = try await store.accounts.userNames()
+        let pauses = try await store.labeling.pauses(in: id)
+        let reasons = Dictionary(uniqueKeysWithValues: pauses.map { ($0.annotator, $0.reason) })
+        for (index, annotator) in quality.annotators.enumerated() {
+            quality.annotators[index].name = names[annotator.id]
+            quality.annotators[index].paused = reasons[annotator.id]
+        }
+        return quality
     }
 
-    private func isLarge(_ project: ProjectID) async throws -> Bool {
-        try await store.statistics.hasMore(than: Self.maxUnsampled, tasksOrAnswersIn: project)
-    }
-
-    private func measureSample(of project: Project) async throws -> ProjectQuality {
+    private func measureSample(of project: Project) async throws -> QualityJSON {
         async let predictions = store.statistics.sampledPredictions(
             in: project.id, runs: Self.predictionSample.runs, tasksPerRun: Self.predictionSample.tasksPerRun)
         let work = try await store.statistics.recentWork(in: project.id)
         var models: [String: ModelStatistics] = [:]
         Self.add(try await predictions, of: project, to: &models)
         return try await blocking { [models] in
-            var quality = ProjectQuality(
+            var quality = QualityJSON(
                 ProjectVotes(project, sample: work), models: models, shape: project.kind.answerShape)
-            quality.sample = ProjectQuality.Sample(
+            quality.sample = QualityJSON.Sample(
                 tasks: Set(work.votes.map(\.task)).count,
                 answersPerPerson: work.people.map(\.latest.count).max() ?? 0, people: work.peopleCount)
             return quality
@@ -63,7 +62,7 @@ struct QualityService: Sendable {
         }
     }
 
-    private func measure(_ project: Project) async throws -> ProjectQuality {
+    private func measure(_ project: Project) async throws -> QualityJSON {
         var votes = ProjectVotes(project)
         for annotator in try await store.statistics.annotators(in: project.id) {
             var cursor: AssignmentID?
@@ -75,7 +74,7 @@ struct QualityService: Sendable {
             } while cursor != nil
         }
         let models = try await models(of: project)
-        return try await blocking { [votes] in ProjectQuality(votes, models: models, shape: project.kind.answerShape) }
+        return try await blocking { [votes] in QualityJSON(votes, models: models, shape: project.kind.answerShape) }
     }
 
     private func models(of project: Project) async throws -> [String: ModelStatistics] {

@@ -38,10 +38,7 @@ struct RetrainingController: Controller {
 }
 
 private struct RetrainingDraft: Decodable, Sendable, ConstrainedSchema {
-    static let constraints: [String: JSONSchema] = [
-        "threshold": .integer(
-            minimum: Retraining.thresholdRange.lowerBound, maximum: Retraining.thresholdRange.upperBound)
-    ]
+    static let constraints: [String: JSONSchema] = ["threshold": .range(Retraining.thresholdRange)]
 
     let threshold: Int
 }

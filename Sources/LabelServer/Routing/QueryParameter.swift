@@ -92,10 +92,7 @@ extension QueryParameter<String> {
 }
 
 private func parseInteger(_ text: String, named name: String, in range: ClosedRange<Int>) throws -> Int {
-    guard let number = Int(text), range.contains(number) else {
-        throw DomainError.invalid(
-            name, "\"\(name)\" must be a whole number from \(range.lowerBound) to \(range.upperBound).")
-    }
+    guard let number = Int(text), range.contains(number) else { throw DomainError.notInteger(name, in: range) }
     return number
 }
 

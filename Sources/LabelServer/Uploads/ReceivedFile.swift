@@ -15,10 +15,11 @@ struct ReceivedFile: Sendable {
     /// - Parameter durably: Whether to flush the file to disk.
     /// - Throws: `DomainError` if the stream exceeds `limit`, is empty, or is shorter than declared.
     init(_ stream: ByteStream, at path: String, limit: UploadLimit, durably: Bool) async throws {
+        self.path = path
         let declaredLength = stream.declaredLength
         if let declaredLength { try limit.check(declaredLength) }
         do {
-            self = try await FileSystem.shared.withFileHandle(
+            (sha256, bytes) = try await FileSystem.shared.withFileHandle(
                 forWritingAt: FilePath(path),
                 options: .newFile(replaceExisting: false, permissions: [.ownerReadWrite])
             ) { file in
@@ -38,17 +39,11 @@ struct ReceivedFile: Sendable {
                 }
                 guard bytes > 0 else { throw UploadLimit.empty("body") }
                 if durably { try await file.synchronize() }
-                return ReceivedFile(path: path, sha256: hasher.finalize().hexadecimal, bytes: bytes)
+                return (hasher.finalize().hexadecimal, bytes)
             }
         } catch {
             _ = try? await FileSystem.shared.removeItem(at: FilePath(path))
             throw error
         }
-    }
-
-    private init(path: String, sha256: String, bytes: Int64) {
-        self.path = path
-        self.sha256 = sha256
-        self.bytes = bytes
     }
 }

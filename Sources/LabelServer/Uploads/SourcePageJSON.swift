@@ -14,7 +14,7 @@ struct SourcePageJSON: Codable, Sendable {
     init(_ page: SourcePage) {
         sources = page.sources.map(SourceJSON.init)
         next = page.hasMore ? page.sources.last?.id : nil
-        counts = Dictionary(uniqueKeysWithValues: SourceState.allCases.map { ($0.rawValue, page.counts[$0] ?? 0) })
+        counts = ProgressJSON.counts(page.counts)
         bytes = page.bytes
         duration = page.duration
     }

@@ -48,6 +48,10 @@ package struct DomainError: Error {
     package static func conflict(_ message: String) -> Self { Self(.conflict, message) }
     package static func unavailable(_ message: String) -> Self { Self(.unavailable, message, retryAfter: .seconds(5)) }
 
+    package static func notInteger(_ field: String, in range: ClosedRange<Int>) -> Self {
+        invalid(field, "\"\(field)\" must be a whole number from \(range.lowerBound) to \(range.upperBound).")
+    }
+
     package static let diskFull = Self(.diskFull, "The server's disk is full; free some space there, then try again.")
     package static let diskUnwritable = unavailable(
         "The server cannot write to its disk just now; ask the operator to check the log, then try again.")

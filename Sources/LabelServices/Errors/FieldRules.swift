@@ -6,10 +6,7 @@ package enum FieldRules {
     package static func name(_ text: String, field: String, maxLength: Int) throws -> String {
         let name = normalised(text)
         guard !name.isEmpty else { throw DomainError.invalid(field, "The \(field) is empty; enter one.") }
-        guard name.unicodeScalars.count <= maxLength else {
-            throw DomainError.invalid(
-                field, "The \(field) has \(name.unicodeScalars.count) characters; use at most \(maxLength).")
-        }
+        try checkLength(of: name, field: field, max: maxLength)
         guard !name.unicodeScalars.contains(where: isControl) else {
             throw DomainError.invalid(field, "The \(field) contains a line break or control character; remove it.")
         }
@@ -23,14 +20,23 @@ package enum FieldRules {
 
     /// Validates free text, which may span lines.
     package static func text(_ text: String, field: String, maxLength: Int) throws -> String {
-        guard text.unicodeScalars.count <= maxLength else {
-            throw DomainError.invalid(
-                field, "The \(field) has \(text.unicodeScalars.count) characters; use at most \(maxLength).")
-        }
+        try checkLength(of: text, field: field, max: maxLength)
         guard !text.unicodeScalars.contains("\0") else {
             throw DomainError.invalid(field, "The \(field) contains a NUL character; remove it.")
         }
         return text
+    }
+
+    private static func checkLength(of text: String, field: String, max: Int) throws {
+        let length = text.unicodeScalars.count
+        guard length > max else { return }
+        throw DomainError.invalid(field, "The \(field) has \(length) characters; use at most \(max).")
+    }
+
+    /// Validates a whole number, if there is one.
+    package static func integer(_ number: Int?, field: String, in range: ClosedRange<Int>) throws -> Int? {
+        guard let number, !range.contains(number) else { return number }
+        throw DomainError.notInteger(field, in: range)
     }
 
     /// Parses a case of an enumeration.

@@ -48,15 +48,19 @@ extension ProjectDraft {
 
     /// Validates the names of labels, which must be distinct.
     package static func validLabels(_ input: [String]) throws -> [String] {
-        var labels: [String] = []
-        for (index, label) in input.enumerated() {
-            let label = try FieldRules.name(label, field: "labels.\(index)", maxLength: maxLabelLength)
-            guard !labels.contains(label) else {
-                throw DomainError.invalid("labels.\(index)", "The label \"\(label)\" is listed twice; remove one.")
+        try distinctNames(input, field: "labels", noun: "label")
+    }
+
+    private static func distinctNames(_ input: [String], field: String, noun: String) throws -> [String] {
+        var names: [String] = []
+        for (index, text) in input.enumerated() {
+            let name = try FieldRules.name(text, field: "\(field).\(index)", maxLength: maxLabelLength)
+            guard !names.contains(name) else {
+                throw DomainError.invalid("\(field).\(index)", "The \(noun) \"\(name)\" is listed twice; remove one.")
             }
-            labels.append(label)
+            names.append(name)
         }
-        return labels
+        return names
     }
 
     private static func scale(_ draft: Scale?, for kind: TaskKind) throws -> RatingScale? {
@@ -181,15 +185,7 @@ extension ProjectDraft {
                 "adjudication.error_kinds",
                 "There are \(input.count) error kinds; list at most \(maxErrorKinds).")
         }
-        var kinds: [String] = []
-        for (index, name) in input.enumerated() {
-            let field = "adjudication.error_kinds.\(index)"
-            let name = try FieldRules.name(name, field: field, maxLength: maxLabelLength)
-            guard !kinds.contains(name) else {
-                throw DomainError.invalid(field, "The error kind \"\(name)\" is listed twice; remove one.")
-            }
-            kinds.append(name)
-        }
+        let kinds = try distinctNames(input, field: "adjudication.error_kinds", noun: "error kind")
         return AdjudicationPolicy(experts: experts, errorKinds: kinds)
     }
 

@@ -47,8 +47,8 @@ package struct TaskFilterJSON: Codable, Sendable, Equatable, NamedSchema, Constr
         filter.source = source
         filter.group = try Self.text(group, field: "group")
         filter.annotator = annotator
-        filter.minAgreement = try Self.percentage(minAgreement, field: "min_agreement")
-        filter.maxAgreement = try Self.percentage(maxAgreement, field: "max_agreement")
+        filter.minAgreement = try FieldRules.integer(minAgreement, field: "min_agreement", in: Self.percentages)
+        filter.maxAgreement = try FieldRules.integer(maxAgreement, field: "max_agreement", in: Self.percentages)
         filter.answeredSince = try Self.time(since, field: "since")
         filter.answeredBefore = try Self.time(before, field: "before")
         filter.isFlagged = flagged
@@ -82,13 +82,6 @@ package struct TaskFilterJSON: Codable, Sendable, Equatable, NamedSchema, Constr
     /// An empty text counts as absent.
     private static func text(_ text: String?, field: String, maxLength: Int = maxValueLength) throws -> String? {
         try text.flatMap { $0.isEmpty ? nil : try FieldRules.text($0, field: field, maxLength: maxLength) }
-    }
-
-    private static func percentage(_ number: Int?, field: String) throws -> Int? {
-        guard number.map(percentages.contains) ?? true else {
-            throw DomainError.invalid(field, "\"\(field)\" must be a whole number from 0 to 100.")
-        }
-        return number
     }
 
     private static func time(_ text: String?, field: String) throws -> Timestamp? {

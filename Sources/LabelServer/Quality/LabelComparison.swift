@@ -1,0 +1,19 @@
+import Consensus
+
+/// How an answer or a prediction compares with the label of its task.
+struct LabelComparison: Sendable {
+    let isMatch: Bool
+    /// The number of word errors and of reference words. Only for text answers.
+    private(set) var words: (errors: Int, total: Int)?
+
+    /// - Parameters:
+    ///   - key: The normalised answer or prediction.
+    ///   - hasWords: Whether answers are text, so that word errors are counted.
+    init(_ key: String, label: String, by match: AnswerMatch, hasWords: Bool) {
+        isMatch = match.matches(key, label: label)
+        guard hasWords else { return }
+        let reference = label.split(separator: " ")
+        let errors = key == label ? 0 : WordErrors(reference: reference, hypothesis: key.split(separator: " ")).errors
+        words = (errors, reference.count)
+    }
+}

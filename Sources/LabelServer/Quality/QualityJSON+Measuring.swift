@@ -1,0 +1,95 @@
+import Consensus
+import LabelServices
+import LabelStore
+import QuorumCore
+import Statistics
+
+extension QualityJSON {
+    private static let maxRecentDays = 30
+
+    /// Leaves out the annotators' names and pauses, which may change while the result is cached.
+    init(_ votes: ProjectVotes, models: [String: ModelStatistics], shape: AnswerShape) {
+        let coded = votes.coded
+        agreement = Agreement(coded, answerKeys: votes.answerKeys, shape: shape)
+        let scores = Self.spammerScores(coded, annotators: votes.annotators, shape: shape)
+        let hasWords = shape == .text
+        annotators = votes.annotatorStatistics.sorted { $0.key < $1.key }.map { id, statistics in
+            let recent = statistics.recentAccuracy
+            return Annotator(
+                id: id, answers: statistics.answerCount, labels: Share(statistics.labelMatches),
+                experts: Share(statistics.expertMatches), gold: Share(statistics.goldMatches),
+                recent: Annotator.Recent(
+                    labels: Share(recent.matches), wordErrorRate: hasWords ? Estimate(recent.words) : nil),
+                wordErrorRate: hasWords ? Estimate(statistics.wordErrorRate) : nil,
+                medianSeconds: statistics.medianSeconds, spammerScore: scores[id])
+        }
+        self.models = models.sorted { $0.key < $1.key }.map { name, statistics in
+            Model(
+                model: name, predictions: statistics.total.predictions, labels: Share(statistics.total.labelMatches),
+                days: Self.days(of: statistics, shape: shape),
+                wordErrorRate: hasWords ? Estimate(statistics.total.wordErrorRate) : nil)
+        }
+    }
+
+    private static func days(of statistics: ModelStatistics, shape: AnswerShape) -> [Day] {
+        let days = statistics.days.sorted { $0.key < $1.key }
+        guard let first = days.first else { return [] }
+        return ([first] + days.dropFirst().suffix(maxRecentDays)).map { day, batch in
+            Day(
+                day: ModelStatistics.start(ofDay: day).dateTime, predictions: batch.predictions,
+                labels: Share(batch.labelMatches), meanScore: batch.meanScore,
+                labelShift: shape == .spans ? nil : batch.labelShift(from: first.value),
+                wordErrorRate: shape == .text ? Estimate(batch.wordErrorRate) : nil)
+        }
+    }
+
+    private static func spammerScores(
+        _ votes: CodedVotes, annotators: [UserID], shape: AnswerShape
+    ) -> [UserID: Double] {
+        switch shape {
+        // The score needs a small set of classes, and almost all answers of these shapes are distinct.
+        case .text, .labels, .spans: return [:]
+        case .label, .number: break
+        }
+        // Estimate the true labels with one-coin Dawid–Skene, then score each annotator against them.
+        guard let model = try? VotingMethod.oneCoin.aggregate(votes) else { return [:] }
+        return Dictionary(
+            uniqueKeysWithValues: WorkerReliability.all(votes, model.posteriors).compactMap { reliability in
+                reliability.spammerScore.map { (annotators[Int(reliability.worker)], $0) }
+            })
+    }
+}
+
+extension QualityJSON.Agreement {
+    fileprivate init(_ votes: CodedVotes, answerKeys: [String], shape: AnswerShape) {
+        typealias Estimate = QualityJSON.Estimate
+        let numbers = shape == .number ? answerKeys.map { Double($0) ?? 0 } : nil
+        let agreement = Consensus.Agreement(votes)
+        let intervals = AgreementIntervals(votes, values: numbers)
+        tasks = agreement.comparedItems
+        answers = agreement.comparedVotes
+        percent = Estimate(agreement.observed, within: intervals.observed)
+        fleissKappa = Estimate(agreement.fleissKappa, within: intervals.fleissKappa)
+        nominalAlpha = Estimate(agreement.nominalAlpha, within: intervals.nominalAlpha)
+        let transcriptAlpha = shape == .text ? TranscriptAlpha(votes, texts: answerKeys) : nil
+        wordErrorAlpha = transcriptAlpha.map { Estimate($0.value, within: $0.interval) }
+        ordinalAlpha = numbers.map { Estimate(MetricAlpha(votes, values: $0).ordinal, within: intervals.ordinalAlpha) }
+    }
+}
+
+extension QualityJSON.Share {
+    init(_ matches: MatchCounts) {
+        let share = QualityJSON.Estimate(matches.share, matches.interval.map { ($0.low, $0.high) })
+        self.init(compared: matches.compared, matched: matches.matched, share: share)
+    }
+}
+
+extension QualityJSON.Estimate {
+    fileprivate init(_ value: Double?, within interval: AgreementIntervals.Interval?) {
+        self.init(value, interval.map { ($0.low, $0.high) })
+    }
+
+    fileprivate init(_ rate: ErrorRate) {
+        self.init(rate.rate, rate.interval.map { ($0.lowerBound, $0.upperBound) })
+    }
+}
