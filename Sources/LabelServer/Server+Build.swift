@@ -84,7 +84,7 @@ func buildControllers(
     let openID = settings.openID.map {
         OpenIDService(provider: OpenIDProvider($0), store: store, accounts: accounts, logger: logger)
     }
-    let erasedFiles = ErasedFileSweep(store: store, media: media, blobs: blobs, data: data)
+    let erasedFiles = ErasedFileSweep(blobs)
 
     let controllers: [any Controller] = [
         HealthController(store: store),

@@ -4,11 +4,8 @@ import LabelServices
 import LabelStore
 import LabelWorker
 package import Logging
-import MediaStorage
 import NIOCore
 package import OTLPTracing
-import ServiceLifecycle
-import UnixSignals
 
 /// A server process: its data folder, database, jobs and HTTP service, started and stopped together.
 package enum Server {
@@ -26,46 +23,27 @@ package enum Server {
         try prepare(settings)
         let lock = try DataLock(data, as: settings.work.database == nil ? .soleServer : .server)
         defer { withExtendedLifetime(lock) {} }
-        let database = try await LabelStore.open(settings.work.location)
-        let media = settings.work.openMedia()
-        let revocations = RevocationFiles(media, data)
-        let store = database.publishingRevocations(to: revocations)
-        do {
-            try await settings.work.validateMedia(with: store, media: media)
-            try await RevocationSync(store: store, files: revocations, logger: logger).reconcileAtStartup()
-            await media.logIfInaccessible(to: logger)
-            try await serve(
-                settings, data: data, store: store, media: media, spans: spans, logger: logger, announce: announce)
-        } catch {
-            await media.close()
-            await store.close()
-            throw ServerError(error, settings: settings)
+        try await LabelStore.open(settings.work.location).closing { database in
+            do {
+                try await settings.work.withMedia(of: database, logger: logger) { store, media in
+                    let setUp = SetupService(store: store, data: data)
+                    let token = try await setUp.tokenIfNeeded()
+                    let application = buildApplication(
+                        settings, store: store, media: media, setUp: setUp, spans: spans, logger: logger
+                    ) { port in
+                        announce(ServerAddress(host: settings.host, port: port, setUpToken: token))
+                    }
+                    try await settings.work.run([application], logger: logger)
+                }
+            } catch {
+                throw ServerError(error, settings: settings)
+            }
         }
-        await media.close()
-        await store.close()
     }
 
     /// Creates the data folder.
     package static func prepare(_ settings: ServerSettings) throws {
         try DataDirectory(path: settings.work.data).prepare()
-    }
-
-    private static func serve(
-        _ settings: ServerSettings, data: DataDirectory, store: LabelStore, media: any MediaStore,
-        spans: SpanQueue?, logger: Logger, announce: @escaping @Sendable (ServerAddress) -> Void
-    ) async throws {
-        let setUp = SetupService(store: store, data: data)
-        let token = try await setUp.tokenIfNeeded()
-        let application = buildApplication(
-            settings, store: store, media: media, setUp: setUp, spans: spans, logger: logger
-        ) { port in
-            announce(ServerAddress(host: settings.host, port: port, setUpToken: token))
-        }
-        var configuration = ServiceGroupConfiguration(
-            services: [application], gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)
-        configuration.maximumGracefulShutdownDuration = settings.work.shutdownDeadline
-        configuration.maximumCancellationDuration = .seconds(10)
-        try await ServiceGroup(configuration: configuration).run()
     }
 }
 

@@ -10,14 +10,13 @@ package struct BackgroundWork: Sendable {
     private let modelRuns: ModelRunner
 
     package init(_ settings: WorkerSettings, store: LabelStore, media: any MediaStore, logger: Logger) {
-        let data = DataDirectory(path: settings.data)
-        let blobs = BlobStore(data: data, media: media, store: store)
-        jobs = JobRunner(settings: settings, data: data, media: media, blobs: blobs, store: store, logger: logger)
+        let blobs = BlobStore(data: DataDirectory(path: settings.data), media: media, store: store)
+        jobs = JobRunner(settings: settings, blobs: blobs, logger: logger)
         modelRuns = ModelRunner(settings: settings, store: store, media: media, logger: logger)
         let webhooks = WebhookSender(
             store: store, client: WebhookClient(allowsPrivate: settings.allowsPrivateWebhooks), logger: logger)
         let maintenance: [any Service] = [
-            Self.housekeeping(settings, store: store, data: data, media: media, blobs: blobs, logger: logger),
+            Self.housekeeping(settings, blobs: blobs, logger: logger),
             // Apart from the other maintenance tasks, which a large project would hold up for minutes.
             Housekeeping(
                 tasks: [BatchedWork.relabelings(in: store), BatchedWork.copies(in: store)],
@@ -34,10 +33,8 @@ package struct BackgroundWork: Sendable {
 
     /// Assembles the maintenance tasks. A server without workers only maintains its data folder, the revocation log and the
     /// ownership marker.
-    private static func housekeeping(
-        _ settings: WorkerSettings, store: LabelStore, data: DataDirectory, media: any MediaStore, blobs: BlobStore,
-        logger: Logger
-    ) -> Housekeeping {
+    private static func housekeeping(_ settings: WorkerSettings, blobs: BlobStore, logger: Logger) -> Housekeeping {
+        let (store, data, media) = (blobs.store, blobs.data, blobs.media)
         let isWorker = settings.workers > 0
         // Every process runs these, because it may be the only one that uses its data folder.
         var tasks: [any MaintenanceTask] = [
@@ -46,17 +43,15 @@ package struct BackgroundWork: Sendable {
         ]
         if isWorker {
             tasks += [
-                ExpiredLinkSweep(store: store),
-                RetentionSweep(store: store), UnfinishedVersionSweep(store: store), ProjectPurge(store: store),
-                ErasedFileSweep(store: store, media: media, blobs: blobs, data: data),
-                MultipartUploadSweep(media: media),
+                Chore.removeExpiredLinks(in: store), Chore.applyRetention(in: store),
+                Chore.removeUnfinishedVersions(in: store), Chore.purgeProjects(in: store), ErasedFileSweep(blobs),
+                Chore.abortTransfers(to: media),
             ]
         }
-        tasks.append(DatabaseScrub(store: store))
+        tasks.append(Chore.scrub(store))
         tasks.append(
             OrphanedFileSweep(
-                store: store, media: media, blobs: blobs,
-                owner: settings.owner(store: store, media: media, data: data, blobs: blobs),
+                blobs: blobs, owner: MediaOwner(blobs, location: settings.media.name),
                 age: isWorker ? settings.orphanGracePeriod : nil, logger: logger))
         return Housekeeping(tasks: tasks, interval: settings.housekeepingInterval, logger: logger)
     }

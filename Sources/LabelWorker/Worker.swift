@@ -1,8 +1,7 @@
 import LabelServices
 import LabelStore
 package import Logging
-import MediaStorage
-import ServiceLifecycle
+package import ServiceLifecycle
 import UnixSignals
 
 /// A process that runs background jobs without serving HTTP.
@@ -19,28 +18,15 @@ package enum Worker {
         let data = DataDirectory(path: settings.data)
         if settings.isStateless { try data.prepare() }
         do {
-            let store = try await openStore(settings, data: data, logger: logger)
-            do {
+            try await openStore(settings, data: data, logger: logger).closing { database in
                 let lock = try DataLock(data, as: .worker)
                 defer { withExtendedLifetime(lock) {} }
-                let media = settings.openMedia()
-                let revocations = RevocationFiles(media, data)
-                let store = store.publishingRevocations(to: revocations)
-                do {
-                    try await settings.validateMedia(with: store, media: media)
-                    try await RevocationSync(store: store, files: revocations, logger: logger).reconcileAtStartup()
-                    try await runServices(
-                        settings, store: store, media: media, logger: logger, announce: announce)
-                } catch {
-                    await media.close()
-                    throw error
+                try await settings.withMedia(of: database, logger: logger) { store, media in
+                    let work = BackgroundWork(settings, store: store, media: media, logger: logger)
+                    announce()
+                    try await settings.run(work.services, logger: logger)
                 }
-                await media.close()
-            } catch {
-                await store.close()
-                throw error
             }
-            await store.close()
         } catch {
             throw ServerError(error)
         }
@@ -65,19 +51,15 @@ package enum Worker {
             }
         }
     }
+}
 
-    private static func runServices(
-        _ settings: WorkerSettings, store: LabelStore, media: any MediaStore, logger: Logger,
-        announce: @Sendable () -> Void
-    ) async throws {
-        await media.logIfInaccessible(to: logger)
-        let work = BackgroundWork(settings, store: store, media: media, logger: logger)
+extension WorkerSettings {
+    /// Runs the services until the process receives SIGTERM or SIGINT.
+    package func run(_ services: [any Service], logger: Logger) async throws {
         var configuration = ServiceGroupConfiguration(
-            services: work.services, gracefulShutdownSignals: [.sigterm, .sigint],
-            logger: logger)
-        configuration.maximumGracefulShutdownDuration = settings.shutdownDeadline
+            services: services, gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)
+        configuration.maximumGracefulShutdownDuration = shutdownDeadline
         configuration.maximumCancellationDuration = .seconds(10)
-        announce()
         try await ServiceGroup(configuration: configuration).run()
     }
 }

@@ -26,8 +26,9 @@ struct MediaOwnerTests {
             media = FolderMediaStore(path: root.appending(path: mediaPath).path)
         }
 
+        var blobs: BlobStore { BlobStore(data: DataDirectory(path: folder), media: media, store: store) }
         /// A new instance on each access, as after a restart.
-        var owner: MediaOwner { MediaOwner(store: store, media: media, dataFolder: folder, location: "s3://files") }
+        var owner: MediaOwner { MediaOwner(blobs, location: "s3://files") }
 
         func put(_ key: String) async throws {
             let file = "\(folder)/tmp/file"
@@ -37,10 +38,7 @@ struct MediaOwnerTests {
 
         /// The server's periodic sweep, driven by fake clocks.
         func periodicSweep(age: Duration?, _ clocks: FakeClocks) -> OrphanedFileSweep {
-            let data = DataDirectory(path: folder)
-            var periodicSweep = OrphanedFileSweep(
-                store: store, media: media, blobs: BlobStore(data: data, media: media, store: store), owner: owner,
-                age: age, logger: Logger(label: "test"))
+            var periodicSweep = OrphanedFileSweep(blobs: blobs, owner: owner, age: age, logger: Logger(label: "test"))
             periodicSweep.now = { clocks.wall.withLock { $0 } }
             periodicSweep.clock = { clocks.monotonic.withLock { $0 } }
             return periodicSweep
@@ -49,8 +47,7 @@ struct MediaOwnerTests {
         var marker: Data { get throws { try Data(contentsOf: URL(filePath: media.path + "/owner.json")) } }
 
         func sweep(after seconds: Int64) async throws -> Int {
-            try await OrphanedFiles(store: store, media: media, dataFolder: folder).remove(
-                before: .now.advanced(by: .seconds(seconds)))
+            try await OrphanedFiles(blobs).remove(before: .now.advanced(by: .seconds(seconds)))
         }
     }
 

@@ -53,7 +53,11 @@ package struct Backup: Codable, Sendable {
             // The checks need the current schema, but the release that wrote the database must be able to restore it.
             let isOlder = try await PendingMigration(at: .sqlite(path: copy)) != nil
             if isOlder { try await LabelStore.copy(.sqlite(path: copy), to: unmigrated) }
-            if try await mediaLocation(of: copy) == SourceStore.mediaFolder {
+            // Opening the copy migrates it.
+            let location = try await LabelStore.open(.sqlite(path: copy)).closing {
+                try await $0.sources.mediaLocation()
+            }
+            if location == SourceStore.mediaFolder {
                 for folder in folders where FileManager.default.fileExists(atPath: "\(data)/\(folder)") {
                     try copyFolder("\(data)/\(folder)", to: "\(stagingFolder)/\(folder)")
                 }
@@ -111,15 +115,10 @@ package struct Backup: Codable, Sendable {
         _ replay: RevocationReplay, _ onMissingLog: (MissingRevocationLog) throws -> Void
     ) async throws -> AppliedRevocations? {
         try replay.data.prepare()
-        let store = try await LabelStore.open(.sqlite(path: replay.data.database))
-        do {
+        return try await LabelStore.open(.sqlite(path: replay.data.database)).closing { store in
             let applied = try await replay.apply(to: store, onMissingLog: onMissingLog)
             try await replay.writeLog(of: store)
-            await store.close()
             return applied
-        } catch {
-            await store.close()
-            throw error
         }
     }
 
@@ -161,19 +160,6 @@ package struct Backup: Codable, Sendable {
         }
     }
 
-    /// The media location recorded in a copied database, which this migrates.
-    private static func mediaLocation(of copy: String) async throws -> String {
-        let store = try await LabelStore.open(.sqlite(path: copy))
-        do {
-            let mediaLocation = try await store.sources.mediaLocation()
-            await store.close()
-            return mediaLocation
-        } catch {
-            await store.close()
-            throw error
-        }
-    }
-
     private static func copy(_ file: File, from backupPath: String, to stagingFolder: String) throws {
         let parts = file.path.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
         guard parts.allSatisfy(\.isSafePathComponent) else {
@@ -202,7 +188,9 @@ package struct Backup: Codable, Sendable {
         do {
             let integrityErrors = try await store.checkIntegrity()
             let audit = try await store.audit.verifyAudit()
-            let missing = try await MediaSurvey.missing(of: store, dataFolder: folder, environment: environment)
+            let missing = try await store.withMedia(dataFolder: folder, environment: environment) {
+                try await MediaSurvey(store, $0).missing
+            }
             // The copy must not claim remote files, which still belong to the original deployment.
             try await store.sources.resetOwnership()
             await store.close(intoOneFile: true)

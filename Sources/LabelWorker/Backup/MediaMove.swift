@@ -27,23 +27,19 @@ package struct MediaMove: Sendable {
         }
         let lock = try DataLock(data, as: .soleServer)
         defer { withExtendedLifetime(lock) {} }
-        let destination = target.open(dataFolder: data.path) { .now }
-        do {
+        let copied = try await target.withStore(dataFolder: data.path) { destination in
             var entries: [MediaEntry] = []
             for prefix in MediaKey.dataPrefixes + [MediaKey.revocations] {
                 try await source.list(prefix) { entries += $0 }
             }
-            let owner = MediaOwner(store: store, media: destination, dataFolder: data.path, location: target.name)
+            let owner = MediaOwner(BlobStore(data: data, media: destination, store: store), location: target.name)
             try await check(destination, try await owner.inspect(), for: entries)
             let copied = try await copy(entries, to: destination)
             try await owner.forceClaim()
-            await destination.close()
-            try await store.sources.moveMedia(to: target.name, at: .now)
             return copied
-        } catch {
-            await destination.close()
-            throw error
         }
+        try await store.sources.moveMedia(to: target.name, at: .now)
+        return copied
     }
 
     /// Throws if the destination may hold someone else's files. Files from an interrupted move are accepted.

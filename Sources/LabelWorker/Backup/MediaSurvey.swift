@@ -1,4 +1,3 @@
-import LabelServices
 package import LabelStore
 package import MediaStorage
 import QuorumCore
@@ -36,25 +35,5 @@ package struct MediaSurvey: Sendable {
             if try await media.entry(key) == nil { missing.append(key) }
         }
         self.missing = missing
-    }
-
-    /// Returns the referenced keys that have no file.
-    ///
-    /// - Parameters:
-    ///   - dataFolder: Used if the files are stored locally.
-    ///   - environment: Supplies the credentials if they are stored remotely.
-    package static func missing(
-        of store: LabelStore, dataFolder: String, environment: [String: String]
-    ) async throws -> [String] {
-        let settings = try MediaSettings(location: try await store.sources.mediaLocation(), environment: environment)
-        let media = settings.open(dataFolder: dataFolder) { .now }
-        do {
-            let missing = try await MediaSurvey(store, media).missing
-            await media.close()
-            return missing
-        } catch {
-            await media.close()
-            throw error
-        }
     }
 }

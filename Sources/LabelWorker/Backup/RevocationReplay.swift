@@ -27,7 +27,10 @@ struct RevocationReplay {
         -> AppliedRevocations?
     {
         let isLocal = try await store.sources.mediaLocation() == SourceStore.mediaFolder
-        guard let entries = try await entries(for: store) else {
+        let entries = try await store.withMedia(dataFolder: original ?? data.path, environment: environment) {
+            try await RevocationFiles($0, data).entries()
+        }
+        guard let entries else {
             try onMissingLog(MissingRevocationLog(reason: missingLogError(isLocal: isLocal), logExisted: logExisted))
             // Without the log, any session in the backup may have been revoked since.
             try await store.accounts.endSessions()
@@ -41,20 +44,6 @@ struct RevocationReplay {
         return applied
     }
 
-    /// Returns nil if the log is missing.
-    private func entries(for store: LabelStore) async throws -> [RevocationEntry]? {
-        let settings = try MediaSettings(location: try await store.sources.mediaLocation(), environment: environment)
-        let media = settings.open(dataFolder: original ?? data.path) { .now }
-        do {
-            let entries = try await RevocationFiles(media, data).entries()
-            await media.close()
-            return entries
-        } catch {
-            await media.close()
-            throw error
-        }
-    }
-
     /// Writes the log into the restored folder, for future restores.
     func writeLog(of store: LabelStore) async throws {
         guard try await store.sources.mediaLocation() == SourceStore.mediaFolder else { return }
@@ -64,9 +53,7 @@ struct RevocationReplay {
     }
 
     private func removeFiles(of store: LabelStore) async throws {
-        let media = FolderMediaStore(path: data.path)
-        let blobs = BlobStore(data: data, media: media, store: store)
-        try await ErasedFileSweep(store: store, media: media, blobs: blobs, data: data).run()
+        try await ErasedFileSweep(BlobStore(data: data, media: FolderMediaStore(path: data.path), store: store)).run()
     }
 
     private func missingLogError(isLocal: Bool) -> ServerError {

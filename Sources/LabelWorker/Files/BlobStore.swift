@@ -10,9 +10,9 @@ import QuorumCore
 package struct BlobStore: Sendable {
     private static let lockPollInterval: Duration = .milliseconds(10)
 
-    private let data: DataDirectory
-    private let media: any MediaStore
-    private let store: LabelStore
+    let data: DataDirectory
+    let media: any MediaStore
+    let store: LabelStore
     /// Serializes the tasks of this process before they contend for the file lock.
     private let processLock = KeyedLock()
 
@@ -52,17 +52,10 @@ package struct BlobStore: Sendable {
         guard try await blocking({ link(path, linkPath) == 0 }) else {
             return try await media.put(path, as: key, sha256: nil)
         }
-        do {
-            try await media.put(linkPath, as: key, sha256: nil)
-        } catch {
-            await removeLink(linkPath)
-            throw error
-        }
         // The link remains if the blob was already a link to the same file, because `rename` then does nothing.
-        await removeLink(linkPath)
+        try await withCleanUp(
+            { try await media.put(linkPath, as: key, sha256: nil) }, cleanUp: { await removeLink(linkPath) })
     }
-
-    private func removeLink(_ path: String) async { _ = try? await blocking { unlink(path) } }
 
     /// Calls `record`, and removes the blob if the store rejects it. Otherwise it would be orphaned.
     private func recordOrRemove<Value: Sendable>(
@@ -84,16 +77,6 @@ package struct BlobStore: Sendable {
     private func removeIfUnusedWhileLocked(_ sha256: String) async throws {
         guard try await !store.sources.isInUse(sha256: sha256) else { return }
         try await media.remove(MediaKey.blob(sha256))
-    }
-
-    /// Returns a local path with the contents of a blob, downloading it to `destination` if the storage is remote.
-    package func fetch(_ sha256: String, to destination: String) async throws -> String {
-        switch try await media.content(of: MediaKey.blob(sha256)) {
-        case .file(let path): return path
-        case .stream(let stream):
-            try await stream.write(to: destination)
-            return destination
-        }
     }
 
     /// Calls `body` with exclusive access, across all processes, to the storage's ownership marker.
@@ -121,3 +104,6 @@ package struct BlobStore: Sendable {
         }
     }
 }
+
+/// Unlinks a file, ignoring any failure.
+func removeLink(_ path: String) async { _ = try? await blocking { unlink(path) } }

@@ -48,9 +48,6 @@ extension DataDirectory {
     }
 
     private func use<Value>(_ folder: ScratchFolder, _ body: (String) async throws -> Value) async throws -> Value {
-        let outcome: Result<Value, any Error>
-        do { outcome = .success(try await body(folder.path)) } catch { outcome = .failure(error) }
-        try? await blocking { folder.remove() }
-        return try outcome.get()
+        try await withCleanUp({ try await body(folder.path) }, cleanUp: { try? await blocking { folder.remove() } })
     }
 }

@@ -2,9 +2,14 @@ package import MediaStorage
 package import QuorumCore
 
 extension MediaStore {
-    /// The path of a chunk's FLAC file on this machine. A remote store's file is downloaded first.
+    /// The path of a chunk's FLAC file on this machine.
     package func localPath(of span: AudioSpan, downloadingTo destination: String) async throws -> String {
-        switch try await content(of: MediaKey.chunk(span.mediaKey)) {
+        try await localPath(of: MediaKey.chunk(span.mediaKey), downloadingTo: destination)
+    }
+
+    /// The path of a file on this machine. A remote store's file is downloaded first.
+    func localPath(of key: String, downloadingTo destination: String) async throws -> String {
+        switch try await content(of: key) {
         case .file(let path): return path
         case .stream(let stream):
             try await stream.write(to: destination)

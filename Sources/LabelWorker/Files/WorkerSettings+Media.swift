@@ -5,21 +5,34 @@ package import MediaStorage
 import QuorumCore
 
 extension WorkerSettings {
-    /// Opens the media store, which the caller must close.
-    package func openMedia() -> any MediaStore { media.open(dataFolder: data) { .now } }
-
     /// Whether all state is in PostgreSQL and remote storage, so that a worker does not need the server's data folder.
     var isStateless: Bool { database != nil && media != .folder }
 
-    package func owner(store: LabelStore, media: any MediaStore, data: DataDirectory, blobs: BlobStore) -> MediaOwner {
-        MediaOwner(store: store, media: media, data: data, blobs: blobs, location: self.media.name)
+    /// Calls `body` with a database that logs its revocations and with the media store, once both are fit for use.
+    package func withMedia(
+        of database: LabelStore, logger: Logger, _ body: (LabelStore, any MediaStore) async throws -> Void
+    ) async throws {
+        try await media.withStore(dataFolder: data) { media in
+            let revocations = RevocationFiles(media, DataDirectory(path: data))
+            let store = database.publishingRevocations(to: revocations)
+            try await validateMedia(with: store, media: media)
+            try await RevocationSync(store: store, files: revocations, logger: logger).reconcileAtStartup()
+            do {
+                try await media.check()
+            } catch {
+                // Startup continues, because much of the service needs no files.
+                logger.error(
+                    "The media storage is not accessible", metadata: ["media": "\(media.name)", "error": "\(error)"])
+            }
+            try await body(store, media)
+        }
     }
 
     /// Checks that the configured media store is the one that belongs to this database.
     ///
     /// - Throws: `ServerError` if the database records another location or another deployment owns the files;
     ///   `StoreError`.
-    package func validateMedia(with store: LabelStore, media mediaStore: any MediaStore) async throws {
+    private func validateMedia(with store: LabelStore, media mediaStore: any MediaStore) async throws {
         // Claim the storage before recording its location, so that a rejected location is never saved.
         let expectedLocation = try await store.sources.mediaLocation(orNew: media.name)
         if expectedLocation == media.name { try await claim(mediaStore, of: store) }
@@ -37,27 +50,14 @@ extension WorkerSettings {
     /// Two deployments in one location would overwrite each other's files. An unreachable store does not prevent
     /// startup; maintenance checks it later.
     private func claim(_ mediaStore: any MediaStore, of store: LabelStore) async throws {
-        let data = DataDirectory(path: data)
-        let blobs = BlobStore(data: data, media: mediaStore, store: store)
+        let blobs = BlobStore(data: DataDirectory(path: data), media: mediaStore, store: store)
         let ownership: MediaOwner.Ownership
         do {
-            ownership = try await owner(store: store, media: mediaStore, data: data, blobs: blobs).renewOrClaim(
-                surveying: false)
+            ownership = try await MediaOwner(blobs, location: media.name).renewOrClaim(surveying: false)
         } catch is MediaError {
             return
         }
         if let error = ownership.ownershipError(at: mediaStore.name) { throw error }
-    }
-}
-
-extension MediaStore {
-    /// Logs an error if the store is not accessible. Startup continues, because much of the service needs no files.
-    package func logIfInaccessible(to logger: Logger) async {
-        do {
-            try await check()
-        } catch {
-            logger.error("The media storage is not accessible", metadata: ["media": "\(name)", "error": "\(error)"])
-        }
     }
 }
 

@@ -1,32 +1,17 @@
 import AudioChunker
 import LabelServices
-package import LabelStore
-package import MediaStorage
+import LabelStore
+import MediaStorage
 import QuorumCore
 
 /// Deletes the files of erased records, including any that an interrupted erasure left behind.
 package struct ErasedFileSweep: MaintenanceTask {
     package let name = "remove erased files"
-    package let store: LabelStore
-    package let media: any MediaStore
-    let blobs: BlobStore
-    /// Cleans up partial uploads in this data folder. Other data folders are cleaned by their own processes.
-    private let uploadSweep: UploadSweep
+    private let blobs: BlobStore
+    private var store: LabelStore { blobs.store }
+    private var media: any MediaStore { blobs.media }
 
-    package init(store: LabelStore, media: any MediaStore, blobs: BlobStore, data: DataDirectory) {
-        self.store = store
-        self.media = media
-        self.blobs = blobs
-        uploadSweep = UploadSweep(store: store, data: data)
-    }
-
-    /// - Parameter dataFolder: The data folder that belongs to `store`. Its server may be running.
-    package init(store: LabelStore, media: any MediaStore, dataFolder: String) {
-        let data = DataDirectory(path: dataFolder)
-        self.init(
-            store: store, media: media, blobs: BlobStore(data: data, media: media, store: store),
-            data: data)
-    }
+    package init(_ blobs: BlobStore) { self.blobs = blobs }
 
     package func run() async throws {
         while true {
@@ -37,7 +22,8 @@ package struct ErasedFileSweep: MaintenanceTask {
                 try await store.erasure.confirmDeletion(file)
             }
         }
-        try await uploadSweep.removeOrphanedFiles()
+        // Only in this data folder. Other data folders are cleaned by their own processes.
+        try await UploadSweep(store: store, data: blobs.data).removeOrphanedFiles()
     }
 
     private func remove(_ file: ErasedFile) async throws {

@@ -13,10 +13,8 @@ struct OrphanedFileSweep: MaintenanceTask {
     private static let sweepInterval: Duration = .seconds(86_400)
 
     let name = "sweep orphaned files"
-    let store: LabelStore
-    let media: any MediaStore
+    let blobs: BlobStore
     let owner: MediaOwner
-    let orphans: OrphanedFiles
     /// The minimum age of a file to remove; nil to renew only the marker and leave removal to workers.
     let age: Duration?
     let logger: Logger
@@ -24,21 +22,12 @@ struct OrphanedFileSweep: MaintenanceTask {
     /// Monotonic, so that setting the system clock back does not stop renewals.
     var clock: @Sendable () -> ContinuousClock.Instant = { .now }
     private let lastRenewal = LastRenewal()
+    private var store: LabelStore { blobs.store }
+    private var media: any MediaStore { blobs.media }
 
     /// A reference box, because a copyable struct cannot hold a `Mutex`.
     private final class LastRenewal: Sendable {
         let at = Mutex<ContinuousClock.Instant?>(nil)
-    }
-
-    init(
-        store: LabelStore, media: any MediaStore, blobs: BlobStore, owner: MediaOwner, age: Duration?, logger: Logger
-    ) {
-        self.store = store
-        self.media = media
-        self.owner = owner
-        orphans = OrphanedFiles(store: store, media: media, blobs: blobs)
-        self.age = age
-        self.logger = logger
     }
 
     func run() async throws {
@@ -50,7 +39,7 @@ struct OrphanedFileSweep: MaintenanceTask {
         guard let age else { return }
         let now = now()
         guard try await store.sources.beginOrphanSweep(every: Self.sweepInterval, at: now) else { return }
-        let removed = try await orphans.remove(before: now.advanced(by: .zero - age))
+        let removed = try await OrphanedFiles(blobs).remove(before: now.advanced(by: .zero - age))
         guard removed > 0 else { return }
         try await store.sources.recordOrphanSweep(files: removed, at: now)
         logger.notice("Removed orphaned files", metadata: ["media": "\(media.name)", "files": "\(removed)"])

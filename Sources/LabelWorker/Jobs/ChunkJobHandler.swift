@@ -10,12 +10,8 @@ struct ChunkJobHandler: Sendable {
     let store: LabelStore
     let data: DataDirectory
     let media: any MediaStore
-    let blobs: BlobStore
     let runner: ChildProcessRunner
-    /// Resource limits for the child process.
-    let maxMemoryBytes: Int64
-    let maxCPUSeconds: Int
-    let maxFileBytes: Int64
+    let settings: WorkerSettings
 
     func perform(_ claim: JobClaim, onProgress: @escaping JobProgressHandler, logger: Logger) async throws {
         let job = claim.job
@@ -27,7 +23,7 @@ struct ChunkJobHandler: Sendable {
         let project = try await store.projects.project(source.project)
         try await data.withScratchFolder(for: "job-\(job.id)") { folder in
             let outputFolder = folder + "/out"
-            let input = try await blobs.fetch(source.sha256, to: folder + "/source")
+            let input = try await media.localPath(of: MediaKey.blob(source.sha256), downloadingTo: folder + "/source")
             let result = try await runner.run(
                 arguments(for: input, source, of: project, outputFolder: outputFolder), in: folder,
                 secrets: [ChildEnvironment.filename: source.filename]
@@ -80,12 +76,11 @@ struct ChunkJobHandler: Sendable {
     /// Values are attached with `=` so that none can be mistaken for an option.
     private func arguments(for input: String, _ source: Source, of project: Project, outputFolder: String) -> [String] {
         var arguments = [
-            "chunk", input, "--out=\(outputFolder)", "--json", "--progress",
-            "--jobs=1",
+            "chunk", input, "--out=\(outputFolder)", "--json", "--progress", "--jobs=1",
             "--min=\(project.chunking.minimum)", "--max=\(project.chunking.maximum)",
-            "--pause=\(project.chunking.pause)", "--limit-memory=\(maxMemoryBytes)", "--limit-cpu=\(maxCPUSeconds)",
-            "--limit-file-size=\(maxFileBytes)",
+            "--pause=\(project.chunking.pause)",
         ]
+        arguments += settings.childLimits + ["--limit-file-size=\(settings.jobFileSize)"]
         if let medium = project.kind.medium { arguments.append("--kind=\(medium.rawValue)") }
         if project.kind.hasTextPair { arguments.append("--pairs") }
         if let language = source.details.language { arguments.append("--language=\(language)") }

@@ -11,23 +11,17 @@ import Tracing
 ///
 /// Any number of runners can share a database. Shutdown returns the running jobs to the queue. If a runner dies,
 /// another takes over its jobs when their leases expire.
-final class JobRunner: Service {
-    private let store: LabelStore
-    private let dispatcher: JobDispatcher
-    private let lease: Duration
-    private let retryDelay: Duration
+struct JobRunner: Service {
+    private let settings: WorkerSettings
+    private let blobs: BlobStore
     private let logger: Logger
     private let poller: WorkPoller
+    private var store: LabelStore { blobs.store }
 
-    init(
-        settings: WorkerSettings, data: DataDirectory, media: any MediaStore, blobs: BlobStore, store: LabelStore,
-        logger: Logger
-    ) {
-        self.store = store
+    init(settings: WorkerSettings, blobs: BlobStore, logger: Logger) {
+        self.settings = settings
+        self.blobs = blobs
         self.logger = logger
-        lease = settings.jobLease
-        retryDelay = settings.jobRetryDelay
-        dispatcher = JobDispatcher(settings: settings, data: data, media: media, blobs: blobs, store: store)
         poller = WorkPoller(maxConcurrent: settings.workers)
     }
 
@@ -36,9 +30,9 @@ final class JobRunner: Service {
 
     func run() async throws {
         await poller.run(logger: logger) {
-            try await self.store.jobs.claimJob(by: Self.name, for: self.lease, at: .now)
+            try await store.jobs.claimJob(by: Self.name, for: settings.jobLease, at: .now)
         } perform: {
-            await self.perform($0)
+            await perform($0)
         }
     }
 
@@ -62,14 +56,12 @@ final class JobRunner: Service {
     private func runAndRecord(_ claim: JobClaim) async -> JobLease.Outcome {
         var logger = logger
         logger[metadataKey: "job"] = "\(claim.job.id)"
-        let jobLease = JobLease(duration: lease, logger: logger) { [store, lease] stage, progress in
-            try await store.jobs.renew(claim, stage: stage, progress: progress, for: lease, at: .now)
-        } isValid: { [store] in
+        let lease = JobLease(duration: settings.jobLease, logger: logger) { stage, progress in
+            try await store.jobs.renew(claim, stage: stage, progress: progress, for: settings.jobLease, at: .now)
+        } isValid: {
             try await store.jobs.isValid(claim)
         }
-        let outcome = await jobLease.hold { [dispatcher, logger] onProgress in
-            try await dispatcher.perform(claim, onProgress: onProgress, logger: logger)
-        }
+        let outcome = await lease.hold { [logger] in try await dispatch(claim, onProgress: $0, logger: logger) }
         do {
             try await record(outcome, of: claim, logger: logger)
         } catch {
@@ -77,6 +69,21 @@ final class JobRunner: Service {
             logger.error("The outcome of a job cannot be recorded", metadata: ["error": "\(error)"])
         }
         return outcome
+    }
+
+    /// - Throws: `JobFailure` for a permanent failure. Any other error leads to a retry.
+    private func dispatch(_ claim: JobClaim, onProgress: @escaping JobProgressHandler, logger: Logger) async throws {
+        let (data, media) = (blobs.data, blobs.media)
+        let runner = ChildProcessRunner(executable: settings.executable, data: data)
+        let chunkHandler = ChunkJobHandler(store: store, data: data, media: media, runner: runner, settings: settings)
+        let versionHandler = VersionJobHandler(
+            store: store, data: data, media: media, runner: runner, secrets: settings.secrets,
+            openLineage: settings.openLineage)
+        switch claim.job.kind {
+        case .chunk: try await chunkHandler.perform(claim, onProgress: onProgress, logger: logger)
+        case .measure: try await versionHandler.measure(claim, onProgress: onProgress, logger: logger)
+        case .export: try await versionHandler.export(claim, onProgress: onProgress, logger: logger)
+        }
     }
 
     private func record(_ outcome: JobLease.Outcome, of claim: JobClaim, logger: Logger) async throws {
@@ -98,8 +105,19 @@ final class JobRunner: Service {
             logger.error("Job interrupted by an error", metadata: metadata.merging(["error": "\(error)"]) { $1 })
             try await store.jobs.failAttempt(
                 claim, reason: "The job failed on the server; see its log for job \(claim.job.id). Try again.",
-                retryDelay: retryDelay, at: .now)
+                retryDelay: settings.jobRetryDelay, at: .now)
         }
-        try await dispatcher.removeUnusedUpload(claim.job)
+        try await removeUnusedUpload(claim.job)
+    }
+
+    /// Deletes the upload of a failed job unless something still references it.
+    private func removeUnusedUpload(_ job: Job) async throws {
+        guard let id = job.source else { return }
+        do {
+            try await blobs.removeIfUnused(sha256: store.sources.source(id).sha256)
+        } catch let error as StoreError {
+            // The source may have been removed in the meantime.
+            guard error.code == .notFound else { throw error }
+        }
     }
 }

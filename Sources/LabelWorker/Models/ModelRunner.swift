@@ -11,23 +11,16 @@ import Tracing
 /// Claims model runs from the database and performs them. Any number of runners can share a database.
 ///
 /// Runs mostly wait for the network, for hours at times, so they do not take the slots of `JobRunner`.
-final class ModelRunner: Service {
+struct ModelRunner: Service {
     private static let maxConcurrentRuns = 16
     /// How long a run waits for a server that is unreachable or busy.
     private static let retryPolicy = RetryPolicy(patience: .seconds(3600))
 
-    private let settings: WorkerSettings
-    private let store: LabelStore
-    private let media: any MediaStore
-    private let logger: Logger
+    let settings: WorkerSettings
+    let store: LabelStore
+    let media: any MediaStore
+    let logger: Logger
     private let poller = WorkPoller(maxConcurrent: ModelRunner.maxConcurrentRuns)
-
-    init(settings: WorkerSettings, store: LabelStore, media: any MediaStore, logger: Logger) {
-        self.settings = settings
-        self.store = store
-        self.media = media
-        self.logger = logger
-    }
 
     /// Looks for queued runs now.
     @Sendable func wake() { poller.wake() }

@@ -1,7 +1,7 @@
 import Foundation
 import LabelServices
-package import LabelStore
-package import MediaStorage
+import LabelStore
+import MediaStorage
 import QuorumCore
 import Synchronization
 
@@ -22,10 +22,9 @@ package struct MediaOwner: Sendable {
         case unreadable
     }
 
-    private let store: LabelStore
-    private let media: any MediaStore
-    private let data: DataDirectory
     private let blobs: BlobStore
+    private var store: LabelStore { blobs.store }
+    private var media: any MediaStore { blobs.media }
     /// The store's location as recorded in the database.
     private let location: String
     private let state = State()
@@ -36,22 +35,9 @@ package struct MediaOwner: Sendable {
         let hasOwned = Mutex(false)
     }
 
-    package init(store: LabelStore, media: any MediaStore, data: DataDirectory, blobs: BlobStore, location: String) {
-        self.store = store
-        self.media = media
-        self.data = data
+    package init(_ blobs: BlobStore, location: String) {
         self.blobs = blobs
         self.location = location
-    }
-
-    /// - Parameters:
-    ///   - dataFolder: The data folder that belongs to `store`. Its server may be running.
-    ///   - location: The media location as recorded in the database.
-    package init(store: LabelStore, media: any MediaStore, dataFolder: String, location: String) {
-        let data = DataDirectory(path: dataFolder)
-        self.init(
-            store: store, media: media, data: data, blobs: BlobStore(data: data, media: media, store: store),
-            location: location)
     }
 
     /// Reads the ownership status without changing it.
@@ -125,11 +111,11 @@ package struct MediaOwner: Sendable {
     }
 
     private func put(_ marker: OwnershipMarker) async throws {
-        let file = "\(data.temporary)/owner-\(Secret().text)"
+        let file = "\(blobs.data.temporary)/owner-\(Secret().text)"
         let json = try marker.text
         try await blocking { try json.write(to: URL(fileURLWithPath: file)) }
         try await media.put(file, as: MediaKey.owner)
-        _ = try? await blocking { unlink(file) }
+        await removeLink(file)
     }
 
     private func readMarkerFile() async throws -> Data? {

@@ -1,26 +1,16 @@
 import LabelServices
-package import LabelStore
-package import MediaStorage
+import LabelStore
+import MediaStorage
 package import QuorumCore
 
 /// Removes stored files that the database does not reference. They are left by processes that were killed before
 /// recording them and by erasures that could not delete them.
 package struct OrphanedFiles: Sendable {
-    private let store: LabelStore
-    private let media: any MediaStore
     private let blobs: BlobStore
+    private var store: LabelStore { blobs.store }
+    private var media: any MediaStore { blobs.media }
 
-    package init(store: LabelStore, media: any MediaStore, blobs: BlobStore) {
-        self.store = store
-        self.media = media
-        self.blobs = blobs
-    }
-
-    /// - Parameter dataFolder: The data folder that belongs to `store`. Its server may be running.
-    package init(store: LabelStore, media: any MediaStore, dataFolder: String) {
-        let data = DataDirectory(path: dataFolder)
-        self.init(store: store, media: media, blobs: BlobStore(data: data, media: media, store: store))
-    }
+    package init(_ blobs: BlobStore) { self.blobs = blobs }
 
     /// Removes orphaned files last modified before the given time; newer ones may be about to be recorded. Keys that
     /// Quorum would never write are left alone.

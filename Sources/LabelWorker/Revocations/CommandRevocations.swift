@@ -25,13 +25,6 @@ package struct CommandRevocations: RevocationLog {
     }
 
     package func add(_ entry: RevocationEntry) async throws {
-        let media = settings.open(dataFolder: data.path) { .now }
-        do {
-            try await RevocationFiles(media, data).add(entry)
-        } catch {
-            await media.close()
-            throw error
-        }
-        await media.close()
+        try await settings.withStore(dataFolder: data.path) { try await RevocationFiles($0, data).add(entry) }
     }
 }

@@ -83,12 +83,6 @@ package struct RevocationFiles: RevocationLog {
             // The entry must be durable before the erasure is acknowledged.
             try file.synchronize()
         }
-        do {
-            try await media.put(path, as: key)
-        } catch {
-            _ = try? await blocking { unlink(path) }
-            throw error
-        }
-        _ = try? await blocking { unlink(path) }
+        try await withCleanUp({ try await media.put(path, as: key) }, cleanUp: { await removeLink(path) })
     }
 }

@@ -7,21 +7,15 @@ import Tracing
 
 /// Delivers pending webhook messages. Any number of processes can run it: each message is leased in the database, and
 /// another process takes it over if its holder dies.
-final class WebhookSender: Service {
+struct WebhookSender: Service {
     private static let pollInterval: Duration = .seconds(1)
     /// Longer than a delivery can take.
     private static let lease: Duration = .seconds(60)
     private static let maxConcurrentDeliveries = 16
 
-    private let store: LabelStore
-    private let client: WebhookClient
-    private let logger: Logger
-
-    init(store: LabelStore, client: WebhookClient, logger: Logger) {
-        self.store = store
-        self.client = client
-        self.logger = logger
-    }
+    let store: LabelStore
+    let client: WebhookClient
+    let logger: Logger
 
     func run() async throws {
         await cancelWhenGracefulShutdown {

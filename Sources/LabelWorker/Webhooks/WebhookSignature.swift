@@ -32,6 +32,6 @@ extension WebhookDelivery {
     package var messageID: String {
         let parts = ["\(id)", "\(createdAt.milliseconds)", payload]
         let digest = SHA256.hash(data: Data(parts.joined(separator: "\n").utf8))
-        return "msg_" + digest.prefix(16).map { String(format: "%02x", $0) }.joined()
+        return "msg_" + digest.hexadecimal.prefix(32)
     }
 }

@@ -25,16 +25,12 @@ struct BackupCommand: AsyncParsableCommand {
     var json = false
 
     func run() async throws {
-        do {
-            let backup = try await Backup.make(
-                of: data, at: out, environment: ProcessInfo.processInfo.environment)
+        try await CommandFailure.reporting(json: json) {
+            let backup = try await Backup.make(of: data, at: out, environment: ProcessInfo.processInfo.environment)
             print(
                 json
                     ? try CommandOutput.json(Summary(backup))
                     : "Backed up \(backup.files.count) files, \(backup.bytes) bytes, to \(out)")
-        } catch {
-            guard let failure = CommandFailure(error) else { throw error }
-            try failure.report(json: json)
         }
     }
 }
@@ -68,16 +64,13 @@ struct RestoreCommand: AsyncParsableCommand {
     var json = false
 
     func run() async throws {
-        do {
+        try await CommandFailure.reporting(json: json) {
             let (backup, applied) = try await Backup.restore(
                 from: from, to: data, original: oldData, environment: ProcessInfo.processInfo.environment,
                 onMissingLog: confirmRestore)
             if json { return print(try CommandOutput.json(Summary(backup, applied))) }
             print("Restored \(backup.files.count) files, \(backup.bytes) bytes, to \(data)")
             if let applied { print("Erased or revoked again: \(applied)") }
-        } catch {
-            guard let failure = CommandFailure(error) else { throw error }
-            try failure.report(json: json)
         }
     }
 

@@ -26,6 +26,8 @@ struct DataFolder {
         ProcessInfo.processInfo.environment[StoreLocation.environmentVariable].flatMap { $0.isEmpty ? nil : $0 }
     }
 
+    var absolutePath: String { URL(fileURLWithPath: path).standardizedFileURL.path }
+
     /// Calls `body` with the database. Its server can keep running. An older SQLite database is migrated if no other
     /// process uses it.
     ///
@@ -33,18 +35,12 @@ struct DataFolder {
     ///   newer, or any error from `body`.
     func withStore<Result>(_ body: (LabelStore) async throws -> Result) async throws -> Result {
         let store = try await openStore()
-        do {
+        return try await store.closing { store in
             // Erasures and revocations are also logged in the media store, so that restoring a backup can repeat them.
             let revocations = CommandRevocations(
-                location: try await store.sources.mediaLocation(),
-                dataFolder: URL(fileURLWithPath: path).standardizedFileURL.path,
+                location: try await store.sources.mediaLocation(), dataFolder: absolutePath,
                 environment: ProcessInfo.processInfo.environment)
-            let result = try await body(revocations.map { store.publishingRevocations(to: $0) } ?? store)
-            await store.close()
-            return result
-        } catch {
-            await store.close()
-            throw error
+            return try await body(revocations.map { store.publishingRevocations(to: $0) } ?? store)
         }
     }
 
@@ -53,16 +49,8 @@ struct DataFolder {
     /// - Throws: Also `MediaError` if the environment lacks the storage credentials.
     func withStoreAndMedia<Result>(_ body: (LabelStore, any MediaStore) async throws -> Result) async throws -> Result {
         try await withStore { store in
-            let settings = try MediaSettings(
-                location: try await store.sources.mediaLocation(), environment: ProcessInfo.processInfo.environment)
-            let media = settings.open(dataFolder: URL(fileURLWithPath: path).standardizedFileURL.path) { .now }
-            do {
-                let result = try await body(store, media)
-                await media.close()
-                return result
-            } catch {
-                await media.close()
-                throw error
+            try await store.withMedia(dataFolder: absolutePath, environment: ProcessInfo.processInfo.environment) {
+                try await body(store, $0)
             }
         }
     }

@@ -1,5 +1,7 @@
 import ArgumentParser
 import LabelStore
+import LabelWorker
+import MediaStorage
 
 /// Options that locate a server's data folder and database.
 struct DataFolderOptions: ParsableArguments {
@@ -17,11 +19,21 @@ struct DataFolderOptions: ParsableArguments {
 
     /// Calls `body` with the database. If that fails, prints the error and ends the command.
     func withStore(json: Bool, _ body: (LabelStore) async throws -> Void) async throws {
-        do {
-            try await folder.withStore(body)
-        } catch {
-            guard let failure = CommandFailure(error) else { throw error }
-            try failure.report(json: json)
-        }
+        try await CommandFailure.reporting(json: json) { try await folder.withStore(body) }
+    }
+
+    /// Calls `body` with the database and the media store. If that fails, prints the error and ends the command.
+    func withStoreAndMedia(
+        json: Bool, isDryRun: Bool, _ body: (LabelStore, any MediaStore) async throws -> Void
+    ) async throws {
+        try await CommandFailure.reporting(json: json) { try await folder(isDryRun: isDryRun).withStoreAndMedia(body) }
+    }
+
+    func blobs(_ store: LabelStore, _ media: any MediaStore) -> BlobStore {
+        BlobStore(data: DataDirectory(path: folder.absolutePath), media: media, store: store)
+    }
+
+    func owner(_ store: LabelStore, _ media: any MediaStore) async throws -> MediaOwner {
+        MediaOwner(blobs(store, media), location: try await store.sources.mediaLocation())
     }
 }

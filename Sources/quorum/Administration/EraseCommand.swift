@@ -1,5 +1,4 @@
 import ArgumentParser
-import Foundation
 import LabelServices
 import LabelStore
 import LabelWorker
@@ -50,23 +49,18 @@ struct EraseCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        do {
-            try await location.folder(isDryRun: !yes).withStoreAndMedia { store, media in
-                if let user {
-                    guard yes else { return try show(await store.erasure.previewErasure(ofUser: user), of: user) }
-                    let erasure = try await store.erasure.erase(userNamed: user, at: .now)
-                    // Storage that is out of reach must not keep a user from being erased. A worker then cleans it.
-                    var isOwnStorage = false
-                    do { isOwnStorage = try await refusal(of: store, media) == nil } catch is MediaError {}
-                    try await removeRemains(in: store, isOwnStorage ? media : nil)
-                    try show(erasure, of: user)
-                } else if let project, let subject {
-                    try await erase(subject, in: store.project(idOrName: project).id, of: store, media)
-                }
+        try await location.withStoreAndMedia(json: json, isDryRun: !yes) { store, media in
+            if let user {
+                guard yes else { return try show(await store.erasure.previewErasure(ofUser: user), of: user) }
+                let erasure = try await store.erasure.erase(userNamed: user, at: .now)
+                // Storage that is out of reach must not keep a user from being erased. A worker then cleans it.
+                var isOwnStorage = false
+                do { isOwnStorage = try await refusal(of: store, media) == nil } catch is MediaError {}
+                try await removeRemains(in: store, isOwnStorage ? media : nil)
+                try show(erasure, of: user)
+            } else if let project, let subject {
+                try await erase(subject, in: store.project(idOrName: project).id, of: store, media)
             }
-        } catch {
-            guard let failure = CommandFailure(error) else { throw error }
-            try failure.report(json: json)
         }
     }
 
@@ -82,18 +76,14 @@ struct EraseCommand: AsyncParsableCommand {
         try show(erasure)
     }
 
-    private var folder: String { URL(fileURLWithPath: location.data).standardizedFileURL.path }
-
     /// Why no file may be deleted, if the storage belongs to another deployment.
     private func refusal(of store: LabelStore, _ media: any MediaStore) async throws -> (any Error)? {
-        let owner = MediaOwner(
-            store: store, media: media, dataFolder: folder, location: try await store.sources.mediaLocation())
-        return try await owner.inspect().ownershipError(at: media.name)
+        try await location.owner(store, media).inspect().ownershipError(at: media.name)
     }
 
     /// Does at once what a server's maintenance would do, because none may be running.
     private func removeRemains(in store: LabelStore, _ media: (any MediaStore)?) async throws {
-        if let media { try await ErasedFileSweep(store: store, media: media, dataFolder: folder).run() }
+        if let media { try await ErasedFileSweep(location.blobs(store, media)).run() }
         try await store.erasure.scrub()
     }
 

@@ -20,8 +20,8 @@ struct MediaClaimCommand: AsyncParsableCommand {
     var yes = false
 
     func run() async throws {
-        try await options.run(isDryRun: !yes) { store, media in
-            let owner = try await options.owner(store, media)
+        try await options.location.withStoreAndMedia(json: options.json, isDryRun: !yes) { store, media in
+            let owner = try await options.location.owner(store, media)
             let ownership = try await owner.inspect()
             let strays = try await MediaSurvey(store, media).orphans.count
             let isDone = yes && ownership != .own

@@ -18,23 +18,6 @@ struct MediaCommand: AsyncParsableCommand {
 
         @Flag(help: "Print the result, or the error, as JSON.")
         var json = false
-
-        /// Calls `body` with the database and the media store. If that fails, prints the error and ends the command.
-        func run(isDryRun: Bool = false, _ body: (LabelStore, any MediaStore) async throws -> Void) async throws {
-            do {
-                try await location.folder(isDryRun: isDryRun).withStoreAndMedia(body)
-            } catch {
-                guard let failure = CommandFailure(error) else { throw error }
-                try failure.report(json: json)
-            }
-        }
-
-        var dataFolder: String { URL(fileURLWithPath: location.data).standardizedFileURL.path }
-
-        func owner(_ store: LabelStore, _ media: any MediaStore) async throws -> MediaOwner {
-            MediaOwner(
-                store: store, media: media, dataFolder: dataFolder, location: try await store.sources.mediaLocation())
-        }
     }
 }
 
@@ -61,11 +44,11 @@ struct MediaVerifyCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        try await options.run { store, media in
+        try await options.location.withStoreAndMedia(json: options.json, isDryRun: false) { store, media in
             let survey = try await MediaSurvey(store, media)
             var removed = 0
             if let removeStrays {
-                let ownership = try await options.owner(store, media).inspect()
+                let ownership = try await options.location.owner(store, media).inspect()
                 if let refusal = ownership.ownershipError(at: media.name) { throw refusal }
                 guard ownership == .own else {
                     throw CommandFailure(
@@ -74,8 +57,7 @@ struct MediaVerifyCommand: AsyncParsableCommand {
                             + "this location, run quorum media claim and try again.")
                 }
                 let before = Timestamp.now.advanced(by: .seconds(-3600 * removeStrays))
-                let strays = OrphanedFiles(store: store, media: media, dataFolder: options.dataFolder)
-                removed = try await strays.remove(before: before)
+                removed = try await OrphanedFiles(options.location.blobs(store, media)).remove(before: before)
                 try await media.abortMultipartUploads("", before: before)
             }
             try show(survey, in: media.name, removed: removed)
@@ -133,9 +115,10 @@ struct MediaMoveCommand: AsyncParsableCommand {
     var to: String
 
     func run() async throws {
-        try await options.run { store, media in
+        try await options.location.withStoreAndMedia(json: options.json, isDryRun: false) { store, media in
             let settings = try MediaSettings(location: to, environment: ProcessInfo.processInfo.environment)
-            let move = MediaMove(store: store, from: media, to: settings, dataFolder: options.dataFolder)
+            let move = MediaMove(
+                store: store, from: media, to: settings, dataFolder: options.location.folder.absolutePath)
             let copied = try await move.run()
             print(
                 options.json

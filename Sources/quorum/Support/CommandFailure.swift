@@ -83,4 +83,14 @@ struct CommandFailure: Error, CustomStringConvertible {
         print(lines.output, terminator: "")
         throw ExitCode(exitCode)
     }
+
+    /// Runs a command's work. If that fails, prints the error and ends the command.
+    static func reporting(json: Bool, _ body: () async throws -> Void) async throws {
+        do {
+            try await body()
+        } catch {
+            guard let failure = CommandFailure(error) else { throw error }
+            try failure.report(json: json)
+        }
+    }
 }
