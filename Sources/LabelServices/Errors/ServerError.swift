@@ -41,3 +41,12 @@ package struct ServerError: Error, CustomStringConvertible {
         }
     }
 }
+
+/// Runs `body` and converts a `DomainError` to a `ServerError` with the code `refused`.
+package func asOperator<Value>(_ body: () async throws -> Value) async throws -> Value {
+    do {
+        return try await body()
+    } catch let error as DomainError {
+        throw ServerError(.refused, (error.field.map { "\($0): " } ?? "") + error.message)
+    }
+}

@@ -6,13 +6,7 @@ package import QuorumCore
 package struct OperatorProjects: Sendable {
     private let store: LabelStore
 
-    package init(store: LabelStore) {
-        self.store = store
-    }
-
-    package func show(_ project: Project) throws -> OperatorResponse {
-        try OperatorResponse(ProjectJSON(project, for: .owner))
-    }
+    package init(store: LabelStore) { self.store = store }
 
     /// - Parameters:
     ///   - draft: A JSON body for `POST /api/v1/projects`.
@@ -30,10 +24,6 @@ package struct OperatorProjects: Sendable {
             }
             return try await store.projects.createProject(draft.validated(), by: owner.id, at: .now)
         }
-    }
-
-    package func show(_ version: DatasetVersion, in history: VersionHistory) throws -> OperatorResponse {
-        try OperatorResponse(VersionJSON(version, in: history))
     }
 
     /// - Parameters:

@@ -15,7 +15,7 @@ extension StoreOptions {
     /// Calls `body` with the database and prints the jobs that it returns.
     fileprivate func printJobs(_ body: (LabelStore) async throws -> [Job]) async throws {
         try await withStore { store in
-            for job in try await body(store) { print(json ? try CommandOutput.json(JobLine(job)) : JobLine(job).text) }
+            for line in try await body(store).map(JobLine.init) { try show(line, text: line.text) }
         }
     }
 

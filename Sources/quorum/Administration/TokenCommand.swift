@@ -1,5 +1,4 @@
 public import ArgumentParser
-import Foundation
 import LabelServices
 import LabelStore
 public import QuorumCore
@@ -42,9 +41,14 @@ struct TokenCreateCommand: AsyncParsableCommand {
     func run() async throws {
         try await options.withStore { store in
             let projectID: ProjectID? = if let project { try await store.project(idOrName: project).id } else { nil }
-            let (token, secret) = try await OperatorTokens(store: store).create(
-                named: name, scopes: scope, project: projectID, days: days, forUserNamed: user)
-            print(options.json ? try CommandOutput.json(TokenLine(token, of: user, secret: secret)) : secret)
+            let owner = try await store.actor(named: user)
+            do {
+                let (token, secret) = try await TokenService(store: store).create(
+                    named: name, scopes: scope.map(\.rawValue), project: projectID, days: days, for: owner, by: nil)
+                try options.show(TokenLine(token, of: user, secret: secret.text), text: secret.text)
+            } catch let error as DomainError {
+                throw ServerError(.token, error.message)
+            }
         }
     }
 }
@@ -60,10 +64,12 @@ struct TokenListCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await options.withStore { store in
-            for (owner, token) in try await OperatorTokens(store: store).tokens(ofUserNamed: user) {
-                let line = TokenLine(token, of: owner.name)
-                print(options.json ? try CommandOutput.json(line) : line.text)
+            let owners = if let user { [try await store.user(named: user)] } else { try await store.accounts.users() }
+            var lines: [TokenLine] = []
+            for owner in owners {
+                lines += try await store.accounts.tokens(of: owner.id).map { TokenLine($0, of: owner.name) }
             }
+            for line in lines { try options.show(line, text: line.text) }
         }
     }
 }
@@ -78,8 +84,8 @@ struct TokenRevokeCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await options.withStore { store in
-            try await OperatorTokens(store: store).revoke(APITokenID(token))
-            print(options.json ? try CommandOutput.json(["revoked": token]) : "Token \(token) is revoked.")
+            try await store.accounts.revokeToken(APITokenID(token), of: nil, by: nil, at: .now)
+            try options.show(["revoked": token], text: "Token \(token) is revoked.")
         }
     }
 }
@@ -102,11 +108,6 @@ private struct TokenLine: Encodable {
         project = token.project?.value
         expiresAt = token.expiresAt.iso8601
         self.token = secret
-    }
-
-    enum CodingKeys: String, CodingKey {
-        case id, user, name, scopes, project, token
-        case expiresAt = "expires_at"
     }
 
     var text: String {

@@ -23,9 +23,9 @@ struct UserListCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await options.withStore { store in
-            for (user, canLogIn) in try await OperatorAccounts(store: store).users() {
+            for (user, canLogIn) in try await store.accounts.usersWithAccess() {
                 let line = UserLine(user, canLogIn: canLogIn)
-                print(options.json ? try CommandOutput.json(line) : line.text)
+                try options.show(line, text: line.text)
             }
         }
     }
@@ -43,12 +43,6 @@ struct UserListCommand: AsyncParsableCommand {
             role = user.role.rawValue
             self.canLogIn = canLogIn
             createdAt = user.createdAt.iso8601
-        }
-
-        enum CodingKeys: String, CodingKey {
-            case id, name, role
-            case canLogIn = "can_log_in"
-            case createdAt = "created_at"
         }
 
         var text: String {
@@ -82,11 +76,15 @@ struct UserInviteCommand: AsyncParsableCommand {
     func run() async throws {
         try await options.withStore { store in
             let project = try await store.project(idOrName: project).id
-            let (path, expiresAt) = try await OperatorAccounts(store: store).invite(
-                to: project, as: role, hours: hours, by: by)
+            let (pending, secret) = try await asOperator {
+                let (user, actorRole) = try await store.actor(named: by, requiring: .people, in: project)
+                return try await InvitationService(store: store).invite(
+                    to: project, as: role, hours: hours, by: user, actorRole: actorRole)
+            }
+            let (path, expiresAt) = ("/invitation#\(secret.text)", pending.invitation.expiresAt)
             let url = publicURL?.url(of: path)
             let fields = ["expires_at": expiresAt.iso8601, "path": path, "url": url].compactMapValues { $0 }
-            print(options.json ? try CommandOutput.json(fields) : url ?? path)
+            try options.show(fields, text: url ?? path)
         }
     }
 }
@@ -106,8 +104,8 @@ struct UserDisableCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await options.withStore { store in
-            try await OperatorAccounts(store: store).disable(userNamed: user)
-            print(options.json ? try CommandOutput.json(["disabled": user]) : "\"\(user)\" can no longer log in.")
+            try await store.accounts.disable(store.user(named: user).id, at: .now)
+            try options.show(["disabled": user], text: "\"\(user)\" can no longer log in.")
         }
     }
 }

@@ -6,12 +6,15 @@ import QuorumCore
 
 /// `quorum user reset`: unlocks an account and revokes access from anyone who compromised it.
 struct UserResetCommand: AsyncParsableCommand {
+    /// How far back the audit log is searched for access grants.
+    fileprivate static let lookbackDays = 30
+
     static let configuration = CommandConfiguration(
         commandName: "reset", abstract: "Reset a user's password and print the new one.",
         discussion: """
             Also revokes the user's sessions, API tokens, linked identities and pending invitations, clears login \
             throttling, and re-enables a disabled account. Standard error lists what was revoked and any access that \
-            the account granted to others in the last \(PasswordReset.lookbackDays) days.
+            the account granted to others in the last \(lookbackDays) days.
             """)
 
     @Option(help: ArgumentHelp("The user's name.", valueName: "name"))
@@ -24,20 +27,29 @@ struct UserResetCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await options.withStore { store in
-            let reset = try await OperatorAccounts(store: store).resetPassword(
-                ofUserNamed: user, keepsAccess: keepAccess)
-            let summary = ResetSummary(reset, keptAccess: keepAccess)
+            let user = try await store.user(named: user)
+            let password = String(Secret().text.prefix(24))
+            let hash = try await PasswordHasher(cost: .default).hash(password)
+            let now = Timestamp.now
+            let credentials = try await store.accounts.resetPassword(
+                of: user.id, to: hash, keepsAccess: keepAccess, at: now)
+            let events = try await store.accounts.accessGrants(
+                by: user.id, since: now.advanced(by: .seconds(-86_400 * Self.lookbackDays)))
+            let names = try await store.accounts.userNames()
+            let summary = ResetSummary(
+                user: user, password: password, keptAccess: keepAccess, credentials: credentials,
+                accessGrants: events.map { ResetSummary.AccessGrant($0, names: names) })
             if options.json {
                 print(try CommandOutput.json(summary))
             } else {
                 FileHandle.standardError.write(Data(summary.text.utf8))
-                print(reset.password)
+                print(password)
             }
         }
     }
 }
 
-/// The output of a reset.
+/// The new password, and what the operator should review in case the account was compromised.
 private struct ResetSummary: Encodable {
     struct Token: Encodable {
         let id: Int64
@@ -55,13 +67,27 @@ private struct ResetSummary: Encodable {
         let role: String
     }
 
+    /// A recent action of the account that gave others access to a project or its events.
     struct AccessGrant: Encodable {
         let at: String
-        /// The user who gained access.
+        /// The user who gained access, if the event concerns one.
         let person: String?
         let action: String
         let subject: String
         let detail: String
+
+        init(_ event: AuditEvent, names: UserNames) {
+            at = event.at.iso8601
+            action = event.action
+            subject = event.subject
+            detail = event.detail
+            // The audit log refers to users by id: "user 7", "user 7 annotator".
+            let words = "\(event.subject) \(event.detail)".split(separator: " ")
+            let idText = words.firstIndex(of: "user").flatMap { words.dropFirst($0 + 1).first }
+            let mentionedUser = idText.flatMap { UserID(String($0)) }
+            let user = event.action == "invitation.accepted" ? event.actor : mentionedUser
+            person = user.map { names[$0] }
+        }
     }
 
     let user: String
@@ -74,21 +100,17 @@ private struct ResetSummary: Encodable {
     let invitations: [Invitation]
     let accessGrants: [AccessGrant]
 
-    init(_ reset: PasswordReset, keptAccess: Bool) {
-        user = reset.user.name
-        password = reset.password
+    /// - Parameter credentials: Those that the account had before the reset.
+    init(user: User, password: String, keptAccess: Bool, credentials: UserCredentials, accessGrants: [AccessGrant]) {
+        self.user = user.name
+        self.password = password
         self.keptAccess = keptAccess
-        sessions = reset.credentials.sessions
-        tokens = reset.credentials.tokens.map { Token(id: $0.id.value, name: $0.name) }
-        identities = reset.credentials.identities.map { Identity(id: $0.id.value, issuer: $0.issuer) }
-        invitations = reset.credentials.invitations.map {
+        self.accessGrants = accessGrants
+        sessions = credentials.sessions
+        tokens = credentials.tokens.map { Token(id: $0.id.value, name: $0.name) }
+        identities = credentials.identities.map { Identity(id: $0.id.value, issuer: $0.issuer) }
+        invitations = credentials.invitations.map {
             Invitation(id: $0.id.value, project: $0.project.value, role: $0.role.rawValue)
-        }
-        accessGrants = reset.accessGrants.map { grant in
-            let event = grant.event
-            return AccessGrant(
-                at: event.at.iso8601, person: grant.person, action: event.action, subject: event.subject,
-                detail: event.detail)
         }
     }
 
@@ -107,7 +129,7 @@ private struct ResetSummary: Encodable {
         lines += descriptions.map { "\(keptAccess ? "Still valid" : "Revoked"): \($0)" }
         if !accessGrants.isEmpty {
             lines.append(
-                "In the last \(PasswordReset.lookbackDays) days the account gave others access; was that \(user)?")
+                "In the last \(UserResetCommand.lookbackDays) days the account gave others access; was that \(user)?")
             lines += accessGrants.map { grant in
                 let person = grant.person.map { ", \"\($0)\"" } ?? ""
                 return "  \(grant.at) \(grant.action)\(person): \(grant.subject), \(grant.detail)"

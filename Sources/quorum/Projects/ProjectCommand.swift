@@ -22,7 +22,7 @@ struct ProjectListCommand: AsyncParsableCommand {
         try await options.withStore { store in
             for project in try await store.projects.all() {
                 let line = ProjectLine(project, try await store.statistics.counts(of: project.id))
-                print(options.json ? try CommandOutput.json(line) : line.text)
+                try options.show(line, text: line.text)
             }
         }
     }
@@ -61,7 +61,8 @@ struct ProjectShowCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await options.withStore { store in
-            print(try OperatorProjects(store: store).show(try await store.project(idOrName: project)).json)
+            let settings = ProjectJSON(try await store.project(idOrName: project), for: .owner)
+            print(try CommandOutput.json(settings, keys: .convertToSnakeCase))
         }
     }
 }
@@ -84,11 +85,9 @@ struct ProjectCreateCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await options.withStore { store in
-            let projects = OperatorProjects(store: store)
-            let project = try await projects.create(try content(), ownedBy: owner)
-            print(
-                options.json
-                    ? try projects.show(project).json : "Created project \(project.id), \"\(project.name)\".")
+            let project = try await OperatorProjects(store: store).create(try content(), ownedBy: owner)
+            try options.show(
+                ProjectJSON(project, for: .owner), text: "Created project \(project.id), \"\(project.name)\".")
         }
     }
 

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Foundation
 import LabelServices
 import LabelStore
 import QuorumCore
@@ -33,7 +34,7 @@ struct LineageCommand: AsyncParsableCommand {
         try await options.withStore { store in
             for (project, lineage) in try await trace(subject(), in: store) {
                 if options.json {
-                    print(try OperatorVersions.show(lineage, in: project.id).json)
+                    print(try CommandOutput.json(LineageJSON(lineage, in: project.id), keys: .convertToSnakeCase))
                 } else {
                     show(lineage, in: project)
                 }

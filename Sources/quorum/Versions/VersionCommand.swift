@@ -33,11 +33,7 @@ struct VersionOptions: ParsableArguments {
         guard let first = versions.first else { return }
         let history = try await store.versions.versionHistory(of: first.project)
         for version in versions {
-            if options.json {
-                Swift.print(try OperatorProjects(store: store).show(version, in: history).json)
-            } else {
-                Swift.print(summary(of: version, in: history))
-            }
+            try options.show(VersionJSON(version, in: history), text: summary(of: version, in: history))
         }
     }
 

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Exporter
+import Foundation
 import LabelServices
 import LabelStore
 import QuorumCore
@@ -28,7 +29,8 @@ struct VersionDiffCommand: AsyncParsableCommand {
         try await subject.options.withStore { store in
             let (base, version) = try await comparedVersions(in: store)
             let diff = try await store.versions.diff(from: base, to: version, maxExamples: limit, for: nil)
-            if subject.options.json { print(try OperatorVersions.show(diff).json) } else { show(diff) }
+            guard subject.options.json else { return show(diff) }
+            print(try CommandOutput.json(VersionDiffJSON(diff), keys: .convertToSnakeCase))
         }
     }
 

@@ -16,7 +16,7 @@ struct VersionExportsCommand: AsyncParsableCommand {
         try await subject.options.withStore { store in
             let frozen = try await store.version(version, ofProject: subject.project)
             for export in try await store.versions.exports(of: frozen.id) {
-                print(subject.options.json ? try OperatorVersions.show(export).json : export.summary())
+                try subject.options.show(FinishedExportJSON(export), text: export.summary())
             }
         }
     }

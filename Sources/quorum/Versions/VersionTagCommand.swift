@@ -25,7 +25,8 @@ struct VersionTagCommand: AsyncParsableCommand {
     func run() async throws {
         try await subject.options.withStore { store in
             let frozen = try await store.version(version, ofProject: subject.project)
-            try await OperatorVersions(store: store).addTag(tag, to: frozen, moving: move, by: by)
+            let (user, _) = try await store.actor(named: by, requiring: .curate, in: frozen.project)
+            try await store.versions.addTag(tag, to: frozen, moving: move, by: user.id, at: .now)
             try await subject.print([frozen], of: store)
         }
     }
@@ -45,7 +46,8 @@ struct VersionUntagCommand: AsyncParsableCommand {
     func run() async throws {
         try await subject.options.withStore { store in
             let project = try await store.project(idOrName: subject.project)
-            let version = try await OperatorVersions(store: store).removeTag(tag, in: project.id, by: by)
+            let (user, _) = try await store.actor(named: by, requiring: .curate, in: project.id)
+            let version = try await store.versions.removeTag(tag, in: project.id, by: user.id, at: .now)
             try await subject.print([version], of: store)
         }
     }
