@@ -14,7 +14,9 @@ package struct GateResult: Sendable, Hashable, Codable {
         package static let singleSplit = Check(
             id: "leakage.exact_overlap", verdict: .skipped, summary: "there is only one split")
 
+        /// The check's id, such as `leakage.audio`.
         package let id: String
+        /// What it found.
         package let verdict: Verdict
         /// The finding with its counts.
         package let summary: String
@@ -28,7 +30,9 @@ package struct GateResult: Sendable, Hashable, Codable {
 
     /// A finding that stops the export unless it is accepted.
     package struct Failure: Sendable, Hashable, Codable {
+        /// The id of the check that failed.
         package let check: String
+        /// The finding with its counts.
         package let summary: String
         /// The ids of the first affected examples.
         package let examples: [String]
@@ -49,7 +53,7 @@ package struct GateResult: Sendable, Hashable, Codable {
     package let verdict: Verdict
     /// The rules, in the syntax of `--fail-on`.
     package let failOn: String
-    /// The checks that ran, and `Check.singleSplit` if leaks could not be looked for.
+    /// The checks that ran. With only one split, a skipped one says that leaks could not be looked for.
     package let checks: [Check]
     package let failures: [Failure]
     /// Why the failures were accepted; nil if there are none or they were not accepted.

@@ -37,6 +37,7 @@ struct PasswordController: Controller {
 private struct PasswordInput: Decodable, ConstrainedSchema {
     static let constraints: [String: JSONSchema] = ["password": .newPassword]
 
+    /// The password so far.
     let currentPassword: String
     /// The new password.
     let password: String

@@ -60,6 +60,7 @@ private struct ResetLinkJSON: Codable, Sendable, NamedSchema {
 
     /// The name of the account.
     let name: String
+    /// When the link stops working.
     let expiresAt: DateTime
     /// The secret of the link. Only present when the link is created.
     let token: String?
@@ -72,12 +73,15 @@ private struct ResetLinkJSON: Codable, Sendable, NamedSchema {
 }
 
 private struct LinkInput: Decodable {
+    /// The secret of the reset link.
     let token: String
 }
 
 private struct ResetInput: Decodable, ConstrainedSchema {
     static let constraints: [String: JSONSchema] = ["password": .newPassword]
 
+    /// The secret of the reset link.
     let token: String
+    /// The new password.
     let password: String
 }

@@ -46,6 +46,8 @@ struct SessionController: Controller {
 }
 
 private struct LoginInput: Decodable {
+    /// The account's name.
     let name: String
+    /// The account's password.
     let password: String
 }

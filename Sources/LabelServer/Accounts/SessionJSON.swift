@@ -4,8 +4,9 @@ import QuorumCore
 struct SessionJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Session"
 
+    /// Who is logged in.
     let user: UserJSON
-    /// Only present when the session is created. Browsers use the cookie instead.
+    /// The session's bearer token. Only present when the session is created. Browsers use the cookie instead.
     var token: String?
     /// The project that the user joined, if the session began with an invitation.
     var project: ProjectID?

@@ -36,7 +36,10 @@ struct SetupController: Controller {
 private struct SetupInput: Decodable, ConstrainedSchema {
     static let constraints: [String: JSONSchema] = ["name": .nonEmptyString, "password": .newPassword]
 
+    /// The secret of the setup link that the server printed.
     let token: String
+    /// The name of the first admin.
     let name: String
+    /// The password of the first admin.
     let password: String
 }

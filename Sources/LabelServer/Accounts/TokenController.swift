@@ -51,8 +51,12 @@ private struct TokenInput: Decodable, ConstrainedSchema {
         "days": .range(TokenService.lifetimeDays),
     ]
 
+    /// What you call the token.
     let name: String
+    /// What the token may be used for.
     let scopes: [String]
+    /// The only project that the token is valid for. The default is all.
     let project: ProjectID?
+    /// How long the token is valid. The default is 90.
     let days: Int?
 }

@@ -42,8 +42,12 @@ private struct UserInput: Decodable, ConstrainedSchema {
         "role": .enumeration(ServiceRole.allCases.map(\.rawValue) + ProjectRole.allCases.map(\.rawValue)),
     ]
 
+    /// The name to log in with.
     let name: String
+    /// The password to log in with.
     let password: String
+    /// `admin`, `member`, or the user's role in `projects`.
     let role: String
+    /// The projects to join. Without it, annotators and viewers join all existing projects.
     let projects: [ProjectID]?
 }

@@ -5,7 +5,9 @@ struct UserJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "User"
 
     let id: UserID
+    /// The name that the user logs in with.
     let name: String
+    /// The user's role on the server. Each project gives a role of its own.
     let role: ServiceRole
     let createdAt: DateTime
 

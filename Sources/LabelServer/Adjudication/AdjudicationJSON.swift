@@ -10,11 +10,13 @@ struct AdjudicationQueueJSON: Codable, Sendable {
         let opinions: Int
         /// Earlier adjudications of the task, oldest first.
         let history: [AdjudicationJSON]
-        /// The labels of the adjacent chunks of the same recording, if they are settled.
+        /// The label of the previous chunk of the same recording, if it is settled.
         @Nullable var labelBefore: String?
+        /// The label of the next chunk of the same recording, if it is settled.
         @Nullable var labelAfter: String?
     }
 
+    /// The contested tasks, each with its history.
     let tasks: [Contested]
     /// The `after` cursor of the next page, or null on the last page.
     @Nullable var next: TaskID?
@@ -46,14 +48,19 @@ struct AdjudicationJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Adjudication"
 
     let id: AdjudicationID
+    /// The decided task.
     let task: TaskID
+    /// The expert's name.
     let expert: String
+    /// What the expert does with the task.
     let action: Adjudication.Action
+    /// The label that the expert gave, if any.
     @Nullable var label: String?
     /// The number of additional answers that the expert requested.
     @Nullable var votes: Int?
     /// The error categories that the expert chose.
     let errors: [String]
+    /// The expert's explanation.
     let note: String
     let createdAt: DateTime
     @Nullable var undoneAt: DateTime?
@@ -78,7 +85,9 @@ struct AdjudicationJSON: Codable, Sendable, NamedSchema {
 struct AdjudicationOutcomeJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Outcome"
 
+    /// The recorded decision.
     let adjudication: AdjudicationJSON
+    /// The task's state after it.
     let taskState: TaskState
 
     init(_ outcome: AdjudicationOutcome, names: UserNames) {

@@ -9,8 +9,11 @@ struct LabelHistoryJSON: Codable, Sendable, NamedSchema {
     struct Label: Codable, Sendable, NamedSchema {
         static let schemaName = "HistoricLabel"
 
+        /// The label in canonical form.
         let label: String
+        /// Where it came from.
         let origin: LabelOrigin
+        /// When the task got it.
         let decidedAt: DateTime
 
         init(_ label: LabelHistory.Label) {
@@ -21,9 +24,11 @@ struct LabelHistoryJSON: Codable, Sendable, NamedSchema {
     }
 
     struct Decision: Codable, Sendable {
+        /// What the expert decided.
         let decision: AdjudicationJSON
         /// The earlier label, if this is a correction.
         @Nullable var replaces: Label?
+        /// The name of the person who undid it.
         @Nullable var undoneBy: String?
         /// False if it is undone, is part of a group action, or a later change depends on it.
         let canUndo: Bool
@@ -31,8 +36,9 @@ struct LabelHistoryJSON: Codable, Sendable, NamedSchema {
 
     /// The current label.
     @Nullable var label: Label?
-    /// Oldest first. If two experts must agree, those of others are left out until the task is decided.
+    /// Experts' decisions, oldest first. If two must agree, those of others are left out until the task is decided.
     let decisions: [Decision]
+    /// The spot check of the label, if there was one.
     @Nullable var spotCheck: SpotCheckJSON?
 
     init(_ history: LabelHistory, names: UserNames) {

@@ -83,5 +83,6 @@ struct AllocationController: Controller {
 }
 
 private struct SkillsInput: Decodable, Sendable {
+    /// All of the member's skills. They replace the earlier ones.
     let skills: [String]
 }

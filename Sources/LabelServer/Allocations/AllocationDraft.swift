@@ -15,8 +15,9 @@ struct AllocationDraft: Decodable, Sendable {
     let value: String?
     /// Reserves only this many of the matching tasks.
     let maxTasks: Int?
-    /// Either the members who get the tasks, or the skill that members need for them.
+    /// The members who get the tasks. Give either these or `skill`.
     let people: [UserID]?
+    /// The skill that members need for the tasks.
     let skill: String?
     /// The number of answers that each person gives.
     let quota: Int?

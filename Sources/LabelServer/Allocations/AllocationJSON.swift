@@ -8,13 +8,16 @@ struct AllocationJSON: Codable, Sendable, NamedSchema {
 
     struct Person: Codable, Sendable {
         let id: UserID
+        /// The member's name.
         let name: String
         /// Their answers to the reserved tasks since the allocation began.
         let answers: Int
+        /// Whether they still work on the allocation.
         let state: AllocationProgress.Person.State
     }
 
     let id: AllocationID
+    /// Whether the tasks are still reserved and can be worked on.
     let state: AllocationProgress.State
     let basis: Allocation.Basis
     @Nullable var column: String?
@@ -27,6 +30,7 @@ struct AllocationJSON: Codable, Sendable, NamedSchema {
     @Nullable var dueAt: DateTime?
     let permanent: Bool
     let createdAt: DateTime
+    /// When it was ended.
     @Nullable var endedAt: DateTime?
     /// The reserved tasks by state, without gold tasks.
     let tasks: [String: Int]
@@ -57,7 +61,9 @@ struct SkilledMemberJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "SkilledMember"
 
     let id: UserID
+    /// The member's name.
     let name: String
+    /// The skills that allocations can ask for.
     let skills: [String]
 
     init(_ member: SkilledMember) {

@@ -9,15 +9,21 @@ struct AuditPageJSON: Codable, Sendable, ConstrainedSchema {
         static let schemaName = "AuditEvent"
         static let constraints: [String: JSONSchema] = ["sequence": .id]
 
+        /// The event's position in the log: 1, 2, 3 and so on, without gaps.
         let sequence: Int64
+        /// When it happened.
         let at: DateTime
-        /// null for actions of the server itself.
+        /// The user who did it. null for actions of the server itself.
         @Nullable var actor: UserID?
         /// The actor's name.
         @Nullable var name: String?
+        /// What was done, such as `annotation.submitted`.
         let action: String
+        /// The affected object, such as `task 17`.
         let subject: String
+        /// Further facts, which depend on the action.
         let detail: String
+        /// The SHA-256 of the previous event's hash and all fields of this one.
         let hash: String
 
         init(_ event: AuditEvent, name: String?) {
@@ -32,6 +38,7 @@ struct AuditPageJSON: Codable, Sendable, ConstrainedSchema {
         }
     }
 
+    /// The events, newest first.
     let events: [Event]
     /// The `before` cursor of the next page, or null on the last page.
     @Nullable var next: Int64?
@@ -43,6 +50,7 @@ struct AuditPageJSON: Codable, Sendable, ConstrainedSchema {
 }
 
 struct AuditVerificationJSON: Codable, Sendable {
+    /// Whether no fault was found.
     let isIntact: Bool
     /// The number of events checked.
     let events: Int64

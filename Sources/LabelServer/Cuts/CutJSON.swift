@@ -6,19 +6,25 @@ import QuorumCore
 struct ContextJSON: Codable, Sendable {
     /// A passage has `text`, and a recording has the other fields.
     struct Neighbour: Codable, Sendable {
+        /// The text of a passage.
         var text: String?
-        /// The URLs of the recording and of its waveform.
+        /// The URL of a recording.
         var audio: String?
+        /// The URL of its waveform.
         var peaks: String?
-        /// In seconds.
+        /// Its length in seconds.
         var duration: Double?
+        /// Its samples per second.
         var sampleRate: Int?
-        /// The chunk holds the source's samples from `start_sample` up to, but not including, `end_sample`.
+        /// Its first sample, counted from the start of the source.
         var startSample: Int64?
+        /// The first sample of the source after it.
         var endSample: Int64?
     }
 
+    /// The previous chunk. null at the start of the source, and for the rows of a table.
     @Nullable var before: Neighbour?
+    /// The next chunk. null at the end of the source, and for the rows of a table.
     @Nullable var after: Neighbour?
 
     init(before: ChunkTask?, after: ChunkTask?, of task: TaskID) {
@@ -51,9 +57,11 @@ struct CutDraft: Decodable, Sendable {
 struct CutJSON: Codable, Sendable {
     /// False if the cut stays where it is, and the request went to the experts as a flag.
     let moved: Bool
-    /// The two discarded tasks and the two that replace them, in time order. Both are empty unless the cut was moved.
+    /// The two discarded tasks, in time order. Empty unless the cut was moved.
     let oldTasks: [TaskID]
+    /// The two tasks that replace them.
     let newTasks: [TaskID]
+    /// The flag that the request became, if the cut was not moved.
     @Nullable var flag: FlagID?
 
     init(_ outcome: CutService.Outcome) {

@@ -91,5 +91,6 @@ struct DeskController: Controller {
 private struct ReturnDraft: Decodable, Sendable, ConstrainedSchema {
     static let constraints: [String: JSONSchema] = ["remark": .nonEmptyString]
 
+    /// What to tell the answer's author.
     let remark: String
 }

@@ -7,9 +7,13 @@ struct DeskJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Desk"
 
     struct Answer: Codable, Sendable {
+        /// The assignment through which to correct or withdraw the answer.
         let assignment: AssignmentID
+        /// The answered task.
         let task: ServedTaskJSON.Task
+        /// The answer in canonical form.
         let answer: String
+        /// When it was submitted.
         let submittedAt: DateTime
         /// False if the answer came too late and was only kept.
         let counted: Bool
@@ -19,13 +23,17 @@ struct DeskJSON: Codable, Sendable, NamedSchema {
 
     struct Remark: Codable, Sendable {
         let id: AnswerReturn.ID
+        /// The answered task.
         let task: ServedTaskJSON.Task
+        /// The answer that the remark is about.
         let answer: String
+        /// What the expert wrote.
         let remark: String
     }
 
+    /// The number of answers that the caller gave today.
     let answersToday: Int
-    /// Newest first.
+    /// The caller's recent answers, newest first.
     let answers: [Answer]
     /// Unread remarks. A remark on a task that is to be answered again comes with that task instead.
     let remarks: [Remark]
@@ -50,12 +58,15 @@ struct DeskJSON: Codable, Sendable, NamedSchema {
 struct PendingWorkJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "PendingWork"
 
+    /// The project that the counts are for.
     let project: ProjectID
-    /// null if the caller may not label.
+    /// Whether there is something to label. null if the caller may not label.
     @Nullable var labeling: PendingWork.Labeling?
     /// The tasks that the caller can answer now. null if there are some, but their number is withheld.
     @Nullable var tasks: Int?
+    /// The number of the caller's answers that were sent back.
     let returned: Int
+    /// The number of contested tasks that the caller can decide.
     let contested: Int
 
     init(_ work: PendingWork) {
@@ -72,9 +83,13 @@ struct AnswerRecordJSON: Codable, Sendable {
     struct Answer: Codable, Sendable, NamedSchema {
         static let schemaName = "UncountedAnswer"
 
+        /// The name of its author.
         let annotator: String
+        /// The answer in canonical form.
         let answer: String
+        /// Why it is not a vote: it came too late, its author replaced it or took it back, or an expert sent it back.
         let reason: UncountedAnswer.Reason
+        /// When it was submitted.
         let submittedAt: DateTime
         /// When the answer was refused or stopped counting.
         let recordedAt: DateTime
@@ -84,9 +99,13 @@ struct AnswerRecordJSON: Codable, Sendable {
         static let schemaName = "AnswerReturn"
 
         let id: AnswerReturn.ID
+        /// The name of the answer's author.
         let annotator: String
+        /// The name of the expert who sent it back.
         let reviewer: String
+        /// The answer in canonical form.
         let answer: String
+        /// What the expert wrote to its author.
         let remark: String
         /// Whether the answer stopped counting and its author answers again. Otherwise they only get the remark.
         let reopened: Bool
@@ -103,7 +122,9 @@ struct AnswerRecordJSON: Codable, Sendable {
         }
     }
 
+    /// The answers that are not votes.
     let answers: [Answer]
+    /// The answers that experts sent back, with their remarks.
     let returns: [Return]
 
     init(_ answers: [UncountedAnswer], returns: [AnswerReturn], names: UserNames) {

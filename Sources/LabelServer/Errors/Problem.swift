@@ -39,10 +39,15 @@ struct Problem: HTTPResponseError, Equatable {
         static let schemaName = "Problem"
         static let constraints: [String: JSONSchema] = ["status": .range(400...599)]
 
+        /// Always `about:blank`.
         let type: String
+        /// The name of the HTTP status.
         let title: String
+        /// The HTTP status.
         let status: Int
+        /// What is wrong, and what to do about it.
         let detail: String
+        /// The invalid field of the request, if there is one.
         let field: String?
     }
 }

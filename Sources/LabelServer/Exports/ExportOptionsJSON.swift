@@ -7,22 +7,32 @@ struct ExportOptionsJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "ExportOptions"
 
     struct Format: Codable, Sendable {
+        /// The value for `format`.
         let name: String
+        /// Its name for people.
         let title: String
+        /// What it holds and what reads it.
         let summary: String
+        /// Whether it can hold audio features.
         let storesFeatures: Bool
+        /// Whether it can hold extra columns.
         let storesExtraColumns: Bool
     }
 
     struct Column: Codable, Sendable {
+        /// The value for `columns`.
         let name: ExtraColumn
+        /// What it holds.
         let summary: String
     }
 
+    /// The formats that suit the project.
     let formats: [Format]
-    /// Empty unless the project's examples are recordings.
+    /// The audio features that can be precomputed. Empty unless the project's examples are recordings.
     let features: [FeatureKind]
+    /// The precisions in which features can be stored.
     let dtypes: [FeatureDType]
+    /// The extra columns that suit the project.
     let columns: [Column]
     /// The models that have made predictions, newest first.
     let models: [String]

@@ -130,6 +130,7 @@ private struct FlagDraft: Decodable, Sendable {
 private struct CommentDraft: Decodable, Sendable, ConstrainedSchema {
     static let constraints: [String: JSONSchema] = ["text": .nonEmptyString]
 
+    /// The comment.
     let text: String
     /// Whether to show the comment to everybody who answers the task. The default is false.
     let shared: Bool?

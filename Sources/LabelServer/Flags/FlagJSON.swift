@@ -10,7 +10,9 @@ struct FlagJSON: Codable, Sendable, NamedSchema {
         static let schemaName = "FlagComment"
 
         let id: Identifier<TaskFlag.Comment>
+        /// The name of its author.
         let author: String
+        /// The comment.
         let text: String
         /// Whether everybody who answers the task sees it.
         let shared: Bool
@@ -30,8 +32,9 @@ struct FlagJSON: Codable, Sendable, NamedSchema {
 
         let id: TaskID
         let chunk: ChunkJSON
-        /// The URLs of the audio and its waveform. null for text.
+        /// The URL of the recording. null for text.
         @Nullable var audio: String?
+        /// The URL of its waveform. null for text.
         @Nullable var peaks: String?
 
         init(_ id: TaskID, content: ChunkContent) {
@@ -44,11 +47,16 @@ struct FlagJSON: Codable, Sendable, NamedSchema {
     }
 
     let id: FlagID
+    /// The flagged task.
     let task: Task
+    /// The name of the person who flagged it.
     let author: String
+    /// What is wrong with the task.
     let reason: TaskFlag.Reason
     let createdAt: DateTime
+    /// When the flag was resolved, or null.
     @Nullable var resolvedAt: DateTime?
+    /// The discussion, oldest first.
     let comments: [Comment]
 
     init(_ flag: TaskFlag, names: UserNames) {

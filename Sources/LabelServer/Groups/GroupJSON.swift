@@ -9,9 +9,11 @@ struct GroupJSON: Codable, Sendable, NamedSchema {
     let id: TaskGroupID
     /// What was compared to find the tasks.
     let basis: TaskGroup.Basis
+    /// How far the work on the group is.
     let state: TaskGroup.State
-    /// An action must send this back, so that it fails if the group has changed.
+    /// Counts the group's changes. An action must send it back, and fails if the group has changed.
     let revision: Int
+    /// The number of tasks in it.
     let tasks: Int
     let createdAt: DateTime
 
@@ -34,6 +36,7 @@ struct GroupPageJSON: Codable, Sendable {
         let waiting: Int
     }
 
+    /// The groups, each with an example.
     let groups: [Summary]
     /// The `after` cursor of the next page, or null on the last page.
     @Nullable var next: TaskGroupID?
@@ -74,12 +77,17 @@ struct GroupActionJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "GroupAct"
 
     let id: GroupActionID
+    /// The group that was acted on.
     let group: TaskGroupID
+    /// The expert's name.
     let expert: String
+    /// What the expert does with the group.
     let action: GroupActionRecord.Action
+    /// The label that its tasks got, if any.
     @Nullable var label: String?
     /// The number of tasks moved or labeled.
     let tasks: Int
+    /// The expert's explanation.
     let note: String
     let createdAt: DateTime
     @Nullable var undoneAt: DateTime?
@@ -98,6 +106,7 @@ struct GroupActionJSON: Codable, Sendable, NamedSchema {
 }
 
 struct GroupOutcomeJSON: Codable, Sendable {
+    /// The recorded action.
     let act: GroupActionJSON
     let group: GroupJSON
     /// The new group, if the action was a split.

@@ -4,7 +4,9 @@ import LabelStore
 import QuorumCore
 
 struct HealthJSON: Codable, Sendable {
+    /// `ok` if the server passes the probe.
     let status: String
+    /// The release of Quorum.
     let version: String
 }
 

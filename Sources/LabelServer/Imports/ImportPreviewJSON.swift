@@ -26,6 +26,7 @@ struct ImportPreviewJSON: Codable, Sendable, NamedSchema {
     let file: String
     /// The tool that exported the file, or null for a plain table.
     @Nullable var format: String?
+    /// The names of the columns, in order.
     let columns: [String]
     /// The first rows, with long cells shortened.
     let rows: [[String]]

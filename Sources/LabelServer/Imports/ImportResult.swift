@@ -5,13 +5,21 @@ import LabelServices
 struct ImportResult: Codable, Sendable, NamedSchema {
     static let schemaName = "Imported"
 
+    /// The number of new tasks.
     let items: Int
+    /// The number of items that existed already.
     let itemsPresent: Int
+    /// The number of new predictions.
     let predictions: Int
+    /// The number of predictions that existed already.
     let predictionsPresent: Int
+    /// The number of new answers.
     let annotations: Int
+    /// The number of answers that existed already.
     let annotationsPresent: Int
+    /// The number of new gold answers.
     let gold: Int
+    /// The number of gold answers that existed already.
     let goldPresent: Int
     /// The number of accounts created for unknown annotators.
     let people: Int

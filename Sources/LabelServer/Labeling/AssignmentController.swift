@@ -124,6 +124,7 @@ struct AssignmentController: Controller {
 private struct AnswerInput: Decodable, ConstrainedSchema {
     static let constraints: [String: JSONSchema] = ["take": .range(0...ServeOptions.maxTasks)]
 
+    /// The answer, in the shape that the project's `answer_shape` names.
     let answer: AnswerText
     /// The task that the answer is for. If the assignment is for another one, the answer is refused.
     let task: TaskID?
@@ -134,6 +135,7 @@ private struct AnswerInput: Decodable, ConstrainedSchema {
 }
 
 private struct CorrectionInput: Decodable {
+    /// The answer that replaces the earlier one.
     let answer: AnswerText
     /// The task that the answer is for. If the assignment is for another one, the answer is refused.
     let task: TaskID?

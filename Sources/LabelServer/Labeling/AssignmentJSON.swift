@@ -7,6 +7,7 @@ struct AssignmentJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Assignment"
 
     let id: AssignmentID
+    /// When the lease ends, unless a heartbeat renews it.
     let expiresAt: DateTime
 
     init(_ assignment: Assignment) {
@@ -19,7 +20,9 @@ struct AssignmentJSON: Codable, Sendable, NamedSchema {
 struct ServedTaskJSON: Codable, Sendable {
     /// The annotator's own earlier answer, with the remark of the expert who sent it back.
     struct Returned: Codable, Sendable {
+        /// The earlier answer.
         let answer: String
+        /// What the expert wrote.
         let remark: String
     }
 
@@ -27,11 +30,14 @@ struct ServedTaskJSON: Codable, Sendable {
         static let schemaName = "ServedTask"
 
         let id: TaskID
+        /// The project's kind of question.
         let kind: TaskKind
+        /// The form that the answer must have.
         let answerShape: AnswerShape
         let chunk: ChunkJSON
-        /// The URLs of the audio and its waveform. null for text.
+        /// The URL of the recording. null for text.
         @Nullable var audio: String?
+        /// The URL of its waveform. null for text.
         @Nullable var peaks: String?
         /// A model's prediction to prefill the answer with. Omitted unless the project enables prefilling.
         let suggestion: String?
@@ -62,8 +68,9 @@ struct ServedTaskJSON: Codable, Sendable {
     }
 
     let assignment: AssignmentJSON
+    /// The task to answer.
     let task: Task
-    /// Omitted unless the answer was sent back.
+    /// The earlier answer with the expert's remark. Omitted unless the answer was sent back.
     let returned: Returned?
 
     init(_ served: ServedTask) {
@@ -82,8 +89,9 @@ struct ServedTaskJSON: Codable, Sendable {
 struct LateSuggestionJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "LateSuggestion"
 
-    /// As in a served task.
+    /// A model's prediction to prefill the answer with. Omitted if there is none.
     let suggestion: String?
+    /// The model's confidence in each word of a suggested transcript. Omitted if it gave none.
     let suggestionWords: [WordConfidence]?
     /// Whether the model may still write one, so that it is worth asking again.
     let pending: Bool
@@ -104,9 +112,10 @@ struct ServedJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Served"
 
     let assignment: AssignmentJSON
+    /// The task to answer now.
     let task: ServedTaskJSON.Task
     let returned: ServedTaskJSON.Returned?
-    /// Omitted if only one task was requested.
+    /// The task after it, or null if none is left. Omitted if only one task was requested.
     let next: Nullable<ServedTaskJSON>?
     /// All tasks after the first, starting with `next`. Omitted unless more than two were requested.
     let upcoming: [ServedTaskJSON]?
@@ -124,14 +133,17 @@ struct ServedJSON: Codable, Sendable, NamedSchema {
 
 /// The audio segment or text that a task asks about.
 struct ChunkJSON: Codable, Sendable {
-    /// For audio, in seconds.
+    /// The length of a recording, in seconds.
     var duration: Double?
+    /// Where a recording starts in its source, in seconds.
     var start: Double?
+    /// Where it ends.
     var end: Double?
     /// The text, or the prompt that both texts of a pair respond to.
     var text: String?
-    /// The two texts of a pair.
+    /// The first text of a pair.
     var a: String?
+    /// The second text of a pair.
     var b: String?
 
     init(_ content: ChunkContent) {
@@ -162,10 +174,11 @@ struct SubmissionJSON: Codable, Sendable, NamedSchema {
         let answer: String
     }
 
+    /// The stored answer.
     let annotation: Annotation
-    /// Only for roles that may see results, because it would reveal what other annotators answered.
+    /// The task's state now. Only for roles that may see results, because it reveals what others answered.
     let taskState: TaskState?
-    /// Only for gold tasks in projects that give feedback.
+    /// How the answer compares with the known one. Only for gold tasks in projects that give feedback.
     let feedback: Feedback?
     /// The next tasks. Omitted if none were requested.
     let served: Nullable<ServedJSON>?

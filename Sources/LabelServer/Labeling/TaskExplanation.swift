@@ -8,11 +8,13 @@ struct TaskExplanation: Sendable {
         struct Candidate: Codable, Sendable {
             /// The most common spelling among its voters. Empty for a vote to omit the word.
             let text: String
+            /// The number of answers that have this word here.
             let votes: Int
         }
 
+        /// Whether one candidate has enough votes.
         let settled: Bool
-        /// Sorted by votes, highest first.
+        /// The words that answers have at this position, those with the most votes first.
         let candidates: [Candidate]
     }
 

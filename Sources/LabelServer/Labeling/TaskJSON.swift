@@ -22,20 +22,27 @@ struct TaskJSON: Codable, Sendable, NamedSchema {
         static let schemaName = "Chunk"
         static let constraints: [String: JSONSchema] = ["metadata": .dictionary(.any)]
 
+        /// The file or table that it comes from.
         let source: SourceID
+        /// The name of that source.
         let filename: String
         /// The chunk's position within its source.
         let ordinal: Int
-        /// For audio, in seconds.
+        /// The length of a recording, in seconds.
         @Nullable var duration: Double?
+        /// Where a recording starts in its source, in seconds.
         @Nullable var start: Double?
+        /// Where it ends.
         @Nullable var end: Double?
-        /// How the end of an audio chunk was chosen, and the confidence in that cut from 0 to 1.
+        /// How the end of a recording was chosen.
         @Nullable var cut: String?
+        /// The confidence in that cut, from 0 to 1.
         @Nullable var confidence: Double?
+        /// The text, or the prompt that both texts of a pair respond to.
         @Nullable var text: String?
-        /// The two texts of a pairwise comparison.
+        /// The first text of a pair.
         @Nullable var a: String?
+        /// The second text of a pair.
         @Nullable var b: String?
         /// The remaining columns of the imported row.
         @Nullable var metadata: JSONValue?
@@ -44,20 +51,28 @@ struct TaskJSON: Codable, Sendable, NamedSchema {
     struct Consensus: Codable, Sendable, NamedSchema {
         static let schemaName = "Consensus"
 
+        /// The task's label, in canonical form.
         let label: String
         /// How many of the `votes` match the label.
         let support: Int
+        /// The number of answers that the task had when it was decided.
         let votes: Int
+        /// `support` divided by `votes`.
         let agreement: Double
+        /// How the label was decided: `quorum` for whole answers; `word-quorum`, `label-quorum`, `span-quorum` or
+        /// `median-quorum` for their parts; or `adjudicated`, `prediction` or `gold`.
         let method: String
     }
 
     struct Annotation: Codable, Sendable {
         let id: AnnotationID
+        /// The name of its author.
         let annotator: String
+        /// The answer in canonical form.
         let answer: String
         /// The answer as the quorum compares it. Equal answers have the same key.
         let key: String
+        /// When it was submitted.
         let submittedAt: DateTime
         /// Whether the annotator kept or changed the prefilled prediction. null if there was none.
         @Nullable var suggestion: Suggestion?
@@ -78,13 +93,17 @@ struct TaskJSON: Codable, Sendable, NamedSchema {
     }
 
     let id: TaskID
+    /// Whether it needs answers, has its label, needs an expert or was discarded.
     let state: TaskState
+    /// The recording or text that it asks about.
     let chunk: Chunk
+    /// The label and its support. null unless the task is settled.
     @Nullable var consensus: Consensus?
     /// An explanation of the task's state.
     let reason: String
     /// The votes at each word position, up to the answer that decided the task. null unless it is decided word by word.
     @Nullable var words: [TaskExplanation.Word]?
+    /// The answers.
     let annotations: [Annotation]
 
     init(_ detail: TaskDetail, policy: QuorumPolicy, names: UserNames) throws {

@@ -9,7 +9,9 @@ struct LabelChangeDraft: Decodable, Sendable, ConstrainedSchema {
 
     static let constraints: [String: JSONSchema] = ["to": .nonEmptyString]
 
+    /// What to do with the labels.
     let action: Action
+    /// The labels to act on, or for `reorder` the labels in their new order.
     let labels: [String]
     /// The new name for `rename`, or the label that remains after `merge`.
     let to: String?

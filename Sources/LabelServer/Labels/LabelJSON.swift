@@ -2,15 +2,19 @@ import LabelStore
 
 struct LabelListJSON: Codable, Sendable {
     struct Label: Codable, Sendable {
+        /// The label.
         let name: String
+        /// Whether new answers can no longer use it.
         let retired: Bool
         /// Earlier names, which answers and imports may still use.
         let formerNames: [String]
+        /// The number of answers that use it.
         let answers: Int
-        /// Settled tasks.
+        /// The number of settled tasks that have it.
         let tasks: Int
     }
 
+    /// The project's labels, with how often each is used.
     let labels: [Label]
     /// Whether the counts come from a sample of a large project.
     let estimated: Bool
@@ -40,11 +44,15 @@ struct LabelChangeJSON: Codable, Sendable {
         case done
     }
 
+    /// Whether the change was only previewed, is being applied to the stored answers, or is done.
     let state: State
+    /// The number of affected answers.
     let answers: Int
-    /// The labels of settled tasks.
+    /// The number of affected labels of settled tasks.
     let labels: Int
+    /// The number of affected predictions.
     let predictions: Int
+    /// The number of affected gold answers.
     let gold: Int
     /// The open or contested tasks that a merge settles.
     let settling: Int

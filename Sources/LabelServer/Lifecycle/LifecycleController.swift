@@ -119,12 +119,14 @@ struct LifecycleController: Controller {
 }
 
 private struct ArchivalDraft: Decodable, Sendable {
+    /// True archives the project, and false makes it active again.
     let archived: Bool
 }
 
 private struct CopyDraft: Decodable, Sendable, ConstrainedSchema {
     static let constraints: [String: JSONSchema] = ["name": .nonEmptyString]
 
+    /// The name of the copy.
     let name: String
     /// Whether the members get the same roles in the copy. The default is false.
     let members: Bool?
@@ -156,8 +158,11 @@ private struct RestorationDraft: Decodable, Sendable, ConstrainedSchema {
 
 private struct DeletedProjectJSON: Codable, Sendable {
     let id: ProjectID
+    /// The project's name.
     let name: String
+    /// When it was deleted.
     let deletedAt: DateTime
+    /// When it will be erased for good.
     let restorableUntil: DateTime
 
     init(_ project: DeletedProject) {

@@ -8,14 +8,17 @@ struct ModelAcceptanceJSON: Codable, Sendable, NamedSchema {
     struct Recommendation: Codable, Sendable {
         /// The limit that the error rate's whole interval stays within.
         let maxErrorRate: Double
+        /// The minimum confidence score to accept.
         let threshold: Double
-        /// The number of waiting tasks that reach the threshold, and their fraction of `waiting`.
+        /// The number of waiting tasks that reach the threshold.
         let tasks: Int
+        /// Their fraction of `waiting`.
         let share: Double
         /// The number of labels that reach the threshold.
         let labels: Int
-        /// The expected fraction and number of those tasks whose prediction differs from what people would decide.
+        /// The expected fraction of those tasks whose prediction differs from what people would decide.
         let errorRate: QualityJSON.Estimate
+        /// The expected number of such tasks.
         let errors: QualityJSON.Estimate
     }
 
@@ -23,6 +26,7 @@ struct ModelAcceptanceJSON: Codable, Sendable, NamedSchema {
     @Nullable var basis: ModelEvidence?
     /// The number of labels in that basis whose prediction has a score, or else of all such labels.
     let labels: Int
+    /// The number of labels that a recommendation needs.
     let minLabels: Int
     /// The number of tasks with a prediction that have not been served yet.
     let waiting: Int

@@ -11,6 +11,7 @@ struct ModelHoldoutJSON: Codable, Sendable, NamedSchema {
 
         /// The number of tasks with an answer.
         let tasks: Int
+        /// How well the predictions match the labels of these tasks.
         let accuracy: ModelAccuracyJSON
         /// How often a task's first two answers match.
         let agreement: QualityJSON.Share
@@ -24,15 +25,19 @@ struct ModelHoldoutJSON: Codable, Sendable, NamedSchema {
 
     /// Suggested minus held out.
     struct Difference: Codable, Sendable {
+        /// The difference in the share of predictions that match the label.
         let accuracy: QualityJSON.Estimate
-        /// null unless both arms have transcripts.
+        /// The difference in word error rate. null unless both arms have transcripts.
         @Nullable var wordErrorRate: QualityJSON.Estimate?
+        /// The difference in how often a task's first two answers match.
         let agreement: QualityJSON.Estimate
     }
 
     /// The holdout share that these tasks were drawn with.
     let share: Double
+    /// The tasks that were served with their prediction.
     let suggested: Arm
+    /// The tasks that were served without it.
     let heldOut: Arm
     let difference: Difference
 

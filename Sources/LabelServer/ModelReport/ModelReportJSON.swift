@@ -10,7 +10,7 @@ struct ModelReportJSON: Codable, Sendable, NamedSchema {
     let tasks: Int
     /// Whether they are only a sample of the project's tasks.
     let isSample: Bool
-    /// The model with the latest prediction comes first.
+    /// Each model's results. The model with the latest prediction comes first.
     var models: [ModelSavingsJSON]
 
     init(_ project: ProjectSavings, isSample: Bool) {
@@ -30,14 +30,19 @@ struct ModelSavingsJSON: Codable, Sendable, NamedSchema {
         struct Words: Codable, Sendable {
             /// The number of words in the drafts.
             let total: Int
+            /// The number of words that annotators replaced.
             let replaced: Int
+            /// The number of words that they deleted.
             let deleted: Int
+            /// The number of words that they inserted.
             let inserted: Int
         }
 
+        /// The number of answers that began with a draft.
         let shown: Int
+        /// How many of them left it unchanged.
         let kept: Int
-        /// null unless answers are transcripts.
+        /// The edits that turn the drafts into the answers, after normalisation. null unless answers are transcripts.
         @Nullable var words: Words?
     }
 
@@ -45,7 +50,9 @@ struct ModelSavingsJSON: Codable, Sendable, NamedSchema {
         static let schemaName = "ModelAccuracyGroups"
 
         struct Group: Codable, Sendable {
+            /// The language or the speaker.
             let name: String
+            /// How well the predictions match this group's labels.
             let accuracy: ModelAccuracyJSON
         }
 
@@ -60,19 +67,23 @@ struct ModelSavingsJSON: Codable, Sendable, NamedSchema {
         }
     }
 
+    /// The name of its predictions, such as `whisper@2`.
     let model: String
+    /// The number of its predictions.
     let predictions: Int
     /// What its runs cost per prediction. null if its predictions were imported.
     @Nullable var costPerTask: Double?
     let drafts: Drafts
     let time: ModelTimeJSON
-    /// Against all labels that people gave.
+    /// How well its predictions match all labels that people gave.
     let accuracy: ModelAccuracyJSON
+    /// The accuracy by language.
     let languages: Groups
+    /// The accuracy by speaker.
     let speakers: Groups
-    /// null until a task that could have been held out is answered.
+    /// The randomised comparison. null until a task that could have been held out is answered.
     @Nullable var holdout: ModelHoldoutJSON?
-    /// null for a sample.
+    /// From which confidence on its predictions can be accepted as labels. null for a sample.
     @Nullable var acceptance: ModelAcceptanceJSON?
 
     init(_ savings: ModelSavings, named name: String, in project: ProjectSavings, isSample: Bool) {
@@ -95,8 +106,9 @@ struct ModelSavingsJSON: Codable, Sendable, NamedSchema {
 struct ModelAccuracyJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "ModelAccuracy"
 
+    /// How many predictions match the label.
     let labels: QualityJSON.Share
-    /// null unless transcripts were compared.
+    /// The word error rate of the predictions. null unless transcripts were compared.
     @Nullable var wordErrorRate: QualityJSON.Estimate?
 
     init(_ accuracy: DraftAccuracy) {

@@ -7,7 +7,9 @@ struct ModelTimeJSON: Codable, Sendable, NamedSchema {
     struct Pace: Codable, Sendable, NamedSchema {
         static let schemaName = "ModelPace"
 
+        /// The number of tasks that were timed.
         let tasks: Int
+        /// The number of answers that were timed.
         let answers: Int
         /// The mean time of an answer.
         @Nullable var seconds: Double?
@@ -25,8 +27,11 @@ struct ModelTimeJSON: Codable, Sendable, NamedSchema {
     /// `holdout` for the randomised comparison. `all` compares with all answers that had no draft, whose tasks and
     /// annotators may differ in other ways too.
     let basis: ModelEvidence
+    /// Whether `pace` is per second of audio, rather than per answer.
     let isPerAudioSecond: Bool
+    /// The answers that began with a draft.
     let withDraft: Pace
+    /// The answers that did not.
     let withoutDraft: Pace
     /// The seconds that a draft saves per answer. Negative if it costs time.
     let saved: QualityJSON.Estimate

@@ -34,7 +34,7 @@ struct ModelDraft: Decodable, Sendable, ConstrainedSchema {
     let url: String
     let name: String
     let version: String?
-    /// Omit it to keep the stored key, or send an empty one to remove it.
+    /// The key for the model's server. Omit it to keep the stored key, or send an empty one to remove it.
     let key: String?
     let keyVariable: String?
     let prompt: String?

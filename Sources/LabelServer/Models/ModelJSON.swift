@@ -7,34 +7,56 @@ struct ModelJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Model"
 
     struct Limits: Codable, Sendable {
+        /// The maximum rate of requests, or null for no limit.
         @Nullable var requestsPerMinute: Int?
+        /// The number of requests that may be in flight at once.
         let concurrency: Int
+        /// How long to wait for a response, in seconds.
         let timeout: Int
+        /// The number of tasks in one request to a Label Studio backend.
         let batchSize: Int
+        /// The seconds of adjacent chunks in one transcription request. 0 sends each chunk alone.
         let window: Int
+        /// The most that all of the project's runs may cost together, or null for no limit.
         @Nullable var spending: Double?
     }
 
     struct Prices: Codable, Sendable {
+        /// A code of three letters, such as EUR.
         let currency: String
+        /// The price of a request.
         let request: Double
+        /// The price of a minute of audio.
         let audioMinute: Double
+        /// The price of a million input tokens.
         let millionInputTokens: Double
+        /// The price of a million output tokens.
         let millionOutputTokens: Double
     }
 
+    /// The protocol that the model's server speaks.
     let api: ModelAPI
+    /// The address of that server.
     let url: String
+    /// The name by which the server knows the model.
     let name: String
+    /// Tells apart models that are served under one name. Predictions are stored as `name@version`.
     @Nullable var version: String?
     /// Whether an encrypted key is stored.
     let hasKey: Bool
+    /// The environment variable of the workers that holds the key, instead of a stored one.
     @Nullable var keyVariable: String?
+    /// Whisper's prompt, or instructions for a chat model in addition to the guidelines.
     @Nullable var prompt: String?
+    /// The labeling configuration for a Label Studio backend, or null to derive it from the question.
     @Nullable var labelConfig: String?
+    /// The address at which a Label Studio backend downloads audio from Quorum.
     @Nullable var quorumUrl: String?
+    /// Whether new tasks are sent to the model as they arrive.
     let automatic: Bool
+    /// How much the model may be asked.
     let limits: Limits
+    /// What the model costs.
     let prices: Prices
 
     init(_ model: ConnectedModel, for role: ProjectRole) {
@@ -64,10 +86,11 @@ struct ModelJSON: Codable, Sendable, NamedSchema {
 struct ModelStatusJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "ModelStatus"
 
-    /// null if the project has no model.
+    /// The connected model, or null if the project has none.
     @Nullable var model: ModelJSON?
     /// The totals of all runs, including those of earlier models.
     let usage: ModelUsageJSON
+    /// The number of predictions that the runs have written.
     let predictions: Int
 
     init(_ model: ModelJSON?, spending: ModelSpending) {
@@ -82,10 +105,13 @@ struct ModelUsageJSON: Codable, Sendable, NamedSchema {
 
     /// The requests that the model answered, or may have answered.
     let requests: Int
+    /// The length of the audio that was sent.
     let audioSeconds: Double
+    /// The number of tokens that were sent.
     let inputTokens: Int
+    /// The number of tokens that the model wrote.
     let outputTokens: Int
-    /// By the prices at the time of each request.
+    /// What the requests cost, by the prices at the time of each.
     let cost: Double
 
     init(_ usage: ModelUsage, cost: Double) {

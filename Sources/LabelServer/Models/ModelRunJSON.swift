@@ -6,23 +6,30 @@ struct ModelRunJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "ModelRun"
 
     let id: ModelRunID
+    /// Whether it waits, runs or has ended.
     let state: JobState
     /// Whether new tasks started the run, rather than a person.
     let automatic: Bool
-    /// null if the run was not limited to a number of tasks.
+    /// The number of tasks that the run is limited to, or null.
     @Nullable var maxTasks: Int?
-    /// The name of its predictions. null until the run has started, like `tasks`.
+    /// The name of its predictions. null until the run has started.
     @Nullable var model: String?
+    /// The number of tasks to send. null until the run has started.
     @Nullable var tasks: Int?
+    /// The number of tasks that got a prediction.
     let predicted: Int
     /// Tasks for which the model had nothing to suggest, such as silence.
     let empty: Int
+    /// The number of tasks on which the model failed.
     let failed: Int
+    /// What it has used and cost so far.
     let usage: ModelUsageJSON
     /// Why the run failed, or why it is waiting until `retry_at`.
     @Nullable var problem: ModelProblemJSON?
+    /// When a waiting run tries again.
     @Nullable var retryAt: DateTime?
     let createdAt: DateTime
+    /// When it ended.
     @Nullable var finishedAt: DateTime?
 
     init(_ run: ModelRun) {
@@ -44,6 +51,7 @@ struct ModelRunJSON: Codable, Sendable, NamedSchema {
 }
 
 struct ModelRunPageJSON: Codable, Sendable {
+    /// The runs, newest first.
     let runs: [ModelRunJSON]
     /// The `before` cursor of the next page, or null on the last page.
     @Nullable var next: ModelRunID?
@@ -52,10 +60,13 @@ struct ModelRunPageJSON: Codable, Sendable {
 struct ModelProblemJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "ModelProblem"
 
+    /// The kind of problem.
     let code: ModelProblem.Code
+    /// The problem in words.
     let message: String
-    /// The HTTP status and the words of the model's server, if any.
+    /// The HTTP status from the model's server, if any.
     @Nullable var status: Int?
+    /// What the model's server said, if anything.
     @Nullable var detail: String?
 
     init(_ problem: ModelProblem) {
@@ -70,11 +81,15 @@ struct ModelFailurePageJSON: Codable, Sendable {
     struct Failure: Codable, Sendable, NamedSchema {
         static let schemaName = "ModelFailure"
 
+        /// The task that got no prediction.
         let task: TaskID
+        /// Why it got none.
         let problem: ModelProblemJSON
     }
 
+    /// The tasks on which the model failed.
     let failures: [Failure]
+    /// Their number on all pages.
     let total: Int
     /// The `after` cursor of the next page, or null on the last page.
     @Nullable var next: TaskID?

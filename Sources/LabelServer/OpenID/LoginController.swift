@@ -122,18 +122,23 @@ private struct BeginInput: Decodable {
 private struct CallbackInput: Decodable, ConstrainedSchema {
     static let constraints: [String: JSONSchema] = ["code": .nonEmptyString, "state": .nonEmptyString]
 
+    /// The parameter `code` of the provider's redirect.
     let code: String
+    /// Its parameter `state`.
     let state: String
+    /// Its parameter `iss`, if it has one.
     let iss: String?
 
     var response: OpenIDService.AuthorizationResponse { .init(code: code, state: state, issuer: iss) }
 }
 
 private struct AuthorizationURLJSON: Codable, Sendable {
+    /// The provider's page to send the browser to.
     let url: String
 }
 
 private struct LoginMethodsJSON: Codable, Sendable {
+    /// Whether passwords are accepted.
     let password: Bool
     /// The label of the single sign-on button.
     @Nullable var provider: String?
@@ -141,7 +146,9 @@ private struct LoginMethodsJSON: Codable, Sendable {
 
 private struct ConnectedIdentityJSON: Codable, Sendable {
     let id: ConnectedIdentityID
+    /// The provider's issuer URL.
     let issuer: String
+    /// When it was connected to the account.
     let connectedAt: DateTime
 
     init(_ identity: ConnectedIdentity) {

@@ -89,20 +89,26 @@ private struct InvitationInput: Decodable, ConstrainedSchema {
         "hours": .range(InvitationService.lifetimeHours),
     ]
 
+    /// The role that the invited person gets in the project.
     let role: String
     /// The name of the person that it is for.
     let name: String?
+    /// How long the link is valid. The default is a week.
     let hours: Int?
 }
 
 private struct TokenInput: Decodable {
+    /// The secret of the invitation link.
     let token: String
 }
 
 private struct AccountInput: Decodable, ConstrainedSchema {
     static let constraints: [String: JSONSchema] = ["name": .nonEmptyString, "password": .newPassword]
 
+    /// The secret of the invitation link.
     let token: String
+    /// The name of the new account.
     let name: String
+    /// The password of the new account.
     let password: String
 }

@@ -6,12 +6,14 @@ struct InvitationJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Invitation"
 
     let id: InvitationID
+    /// The role that the invited person gets in the project.
     let role: ProjectRole
     /// The name of the person that it is for.
     @Nullable var name: String?
     /// The inviter's name.
     let createdBy: String
     let createdAt: DateTime
+    /// When the link stops working.
     let expiresAt: DateTime
     /// The secret of the invitation link. Only present when the invitation is created.
     let token: String?
@@ -32,8 +34,10 @@ struct InvitationJSON: Codable, Sendable, NamedSchema {
 struct InvitationPreviewJSON: Codable, Sendable {
     /// The project's name.
     let project: String
+    /// The role that the invited person gets in it.
     let role: ProjectRole
     /// The name of the person that it is for.
     @Nullable var name: String?
+    /// When the link stops working.
     let expiresAt: DateTime
 }

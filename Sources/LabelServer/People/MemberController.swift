@@ -123,5 +123,6 @@ private struct MemberInput: Decodable, ConstrainedSchema {
 private struct RoleInput: Decodable, ConstrainedSchema {
     static let constraints: [String: JSONSchema] = ["role": .cases(of: ProjectRole.self)]
 
+    /// The member's new role.
     let role: String
 }

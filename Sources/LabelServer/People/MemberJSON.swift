@@ -4,9 +4,13 @@ import QuorumCore
 struct MemberJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Member"
 
+    /// The user's number.
     let id: UserID
+    /// The name of the user's account.
     let name: String
+    /// The user's role in the project.
     let role: ProjectRole
+    /// When the user joined the project.
     let since: DateTime
     /// The value to send in `If-Match` when updating the member.
     let etag: String
@@ -21,6 +25,7 @@ struct MemberJSON: Codable, Sendable, NamedSchema {
 }
 
 struct MembersJSON: Codable, Sendable {
+    /// The project's members.
     let members: [MemberJSON]
     /// The roles that the caller may grant and revoke.
     let governs: [ProjectRole]

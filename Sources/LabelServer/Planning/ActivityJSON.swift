@@ -8,13 +8,17 @@ struct ActivityJSON: Codable, Sendable, NamedSchema {
 
     struct Person: Codable, Sendable {
         let id: UserID
+        /// The person's name.
         let name: String
+        /// The number of their answers.
         let answers: Int
         /// The number of answers on each of `days`.
         let byDay: [Int]
         /// How their latest answers match the labels of the tasks that are settled.
         let agreement: QualityJSON.Share
+        /// The median time that they take for an answer.
         @Nullable var medianSeconds: Double?
+        /// The reasons to look at their work.
         let concerns: [Concern]
 
         init(_ profile: WorkProfile, names: UserNames, concerns: [Concern]) {
@@ -34,6 +38,7 @@ struct ActivityJSON: Codable, Sendable, NamedSchema {
     let people: [Person]
     /// The number of people who have answered.
     let peopleCount: Int
+    /// The words or labels that people most often disagree on.
     let disagreements: [Disagreements.Pair]
     /// The number of tasks examined for `disagreements`: the ones that were answered last.
     let examinedTasks: Int

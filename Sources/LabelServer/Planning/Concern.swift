@@ -16,10 +16,13 @@ struct Concern: Codable, Sendable, NamedSchema {
     }
 
     struct Range: Codable, Sendable {
+        /// The lowest value.
         let low: Double
+        /// The highest value.
         let high: Double
     }
 
+    /// What stands out.
     let code: Code
     /// The share of matching answers, or the median seconds per answer. Absent for `paused` and `stopped`.
     var value: Double?

@@ -5,7 +5,9 @@ import QuorumCore
 /// Counts the pairs of words or labels between which people's answers to the same task differ.
 struct Disagreements {
     struct Pair: Codable, Sendable {
+        /// A word or label.
         let first: String
+        /// The word or label that others chose instead.
         let second: String
         /// The number of tasks on which some chose the one and some the other.
         let tasks: Int

@@ -7,26 +7,32 @@ struct TimelineJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Timeline"
 
     struct Day: Codable, Sendable {
+        /// The day.
         let date: CalendarDate
+        /// The number of tasks that got their label on it.
         let settled: Int
     }
 
     struct Finish: Codable, Sendable {
+        /// The last day at the current pace.
         let expected: CalendarDate
+        /// The earliest likely day.
         let earliest: CalendarDate
-        /// null if the pace is too uneven to say.
+        /// The latest likely day. null if the pace is too uneven to say.
         @Nullable var latest: CalendarDate?
     }
 
+    /// The current day in the requested time zone.
     let today: CalendarDate
-    /// By state, without gold tasks.
+    /// The number of tasks by state, without gold tasks.
     let tasks: [String: Int]
     /// The days on which the tasks that are now settled got their labels, oldest first.
     let days: [Day]
-    /// The tasks that people settled per day in the last seven days, and in the seven before.
+    /// The tasks that people settled per day in the last seven days.
     @Nullable var pace: Double?
+    /// The same for the seven days before.
     @Nullable var previousPace: Double?
-    /// null if everything is settled, or if there is too little to go on.
+    /// When all tasks will be settled. null if they are, or if there is too little to go on.
     @Nullable var finish: Finish?
     /// The annotators, and the other members who have answered, unless they are paused.
     let workers: Int

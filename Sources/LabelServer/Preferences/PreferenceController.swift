@@ -37,6 +37,7 @@ private struct PreferencesJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Preferences"
     private static let maxNameLength = 40
 
+    /// The user's settings of the pages, by name.
     let preferences: [String: JSONValue]
 
     /// A value that an earlier version stored beyond the depth limit is returned as its JSON text.

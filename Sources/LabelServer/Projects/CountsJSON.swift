@@ -4,12 +4,15 @@ import LabelStore
 struct CountsJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Counts"
 
-    /// By state, without gold tasks.
+    /// The number of tasks by state, without gold tasks.
     let tasks: [String: Int]
+    /// The number of files and tables.
     let sources: Int
+    /// The number of frozen versions.
     let versions: Int
+    /// The number of members.
     let members: Int
-    /// The flags that are not resolved.
+    /// The number of flags that are not resolved.
     let flags: Int
 
     init(_ totals: ProjectTotals) {

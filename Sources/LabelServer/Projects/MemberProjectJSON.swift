@@ -6,8 +6,11 @@ struct MemberProjectJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Project"
 
     private let project: ProjectJSON
+    /// The caller's role in the project.
     private let role: ProjectRole
+    /// What that role may do.
     private let permissions: [Permission]
+    /// When the project was archived, or null.
     private let archivedAt: Nullable<DateTime>
 
     init(_ project: Project, role: ProjectRole, archivedAt: Timestamp? = nil) {

@@ -7,7 +7,9 @@ struct ProgressJSON: Codable, Sendable, NamedSchema {
 
     struct Annotator: Codable, Sendable {
         let id: UserID
+        /// The person's name.
         let name: String
+        /// The number of their answers.
         let annotations: Int
         /// How many of their answers to settled tasks match the consensus.
         let agreed: Int
@@ -17,10 +19,13 @@ struct ProgressJSON: Codable, Sendable, NamedSchema {
 
     /// The number of answers by the caller.
     let mine: Int
-    /// This and the following fields are only for roles that may see results.
+    /// The number of sources by state. Like the following fields, it is only for roles that may see results.
     var sources: [String: Int]?
+    /// The number of tasks by state.
     var tasks: [String: Int]?
+    /// The number of answers.
     var annotations: Int?
+    /// The counts of each person who has answered.
     var annotators: [Annotator]?
 }
 

@@ -7,6 +7,7 @@ struct AcceptanceJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Acceptance"
 
     let id: AcceptanceID
+    /// The model whose predictions become labels.
     let model: String
     /// The minimum confidence score.
     let threshold: Double
@@ -14,8 +15,9 @@ struct AcceptanceJSON: Codable, Sendable, NamedSchema {
     let checkedShare: Double
     let createdAt: DateTime
     @Nullable var undoneAt: DateTime?
-    /// The numbers of tasks that the batch labeled and that it held out.
+    /// The number of tasks that the batch labeled.
     let accepted: Int
+    /// The number of tasks that it held out.
     let checked: Int
     /// How often the model matched the human label on the spot-checked tasks.
     let labels: QualityJSON.Share

@@ -11,11 +11,15 @@ struct QualityJSON: Codable, Sendable, NamedSchema {
         static let schemaName = "Estimate"
 
         struct Interval: Codable, Sendable {
+            /// The lower bound.
             let low: Double
+            /// The upper bound.
             let high: Double
         }
 
+        /// The statistic, or null if there is too little data.
         @Nullable var value: Double?
+        /// Its 95% confidence interval, or null if there is too little data.
         @Nullable var interval: Interval?
     }
 
@@ -23,17 +27,22 @@ struct QualityJSON: Codable, Sendable, NamedSchema {
     struct Share: Codable, Sendable, NamedSchema {
         static let schemaName = "Share"
 
+        /// The number of answers or predictions that were compared.
         let compared: Int
+        /// How many of them matched.
         let matched: Int
+        /// `matched` divided by `compared`.
         let share: Estimate
     }
 
     struct Agreement: Codable, Sendable {
         /// The number of tasks with at least two answers.
         let tasks: Int
+        /// The number of answers to them.
         let answers: Int
         /// The observed agreement, not corrected for chance.
         let percent: Estimate
+        /// Fleiss' kappa.
         let fleissKappa: Estimate
         /// Krippendorff's alpha, comparing whole answers.
         let nominalAlpha: Estimate
@@ -45,47 +54,62 @@ struct QualityJSON: Codable, Sendable, NamedSchema {
 
     struct Annotator: Codable, Sendable {
         struct Recent: Codable, Sendable {
+            /// How many of those answers match the final label.
             let labels: Share
+            /// Their word error rate. Only for text answers.
             @Nullable var wordErrorRate: Estimate?
         }
 
         let id: UserID
+        /// The annotator's name.
         var name = ""
+        /// The number of their answers.
         let answers: Int
-        /// The accuracy against all final labels, against experts' labels only, and on gold tasks.
+        /// How many of their answers match the final label.
         let labels: Share
+        /// The same on the tasks that an expert decided.
         let experts: Share
+        /// The same on gold tasks.
         let gold: Share
-        /// Covers the last `AnnotatorStatistics.recentCount` answers to labeled tasks.
+        /// The accuracy of their last 50 answers to labeled tasks.
         let recent: Recent
-        /// Only for text answers.
+        /// Their word error rate against the final labels. Only for text answers.
         @Nullable var wordErrorRate: Estimate?
+        /// Why they are paused, or null.
         @Nullable var paused: Pause.Reason?
+        /// The median time that they take for an answer.
         @Nullable var medianSeconds: Double?
-        /// From 0 (answers are independent of the task) to 1 (answers distinguish all labels). Only for single labels
-        /// and numbers.
+        /// From 0 (answers are independent of the task) to 1 (answers distinguish all labels), so higher is better.
+        /// Only for single labels and numbers.
         @Nullable var spammerScore: Double?
     }
 
     struct Model: Codable, Sendable {
+        /// The name of its predictions.
         let model: String
+        /// The number of its predictions.
         let predictions: Int
-        /// Compares with human labels only, not with accepted predictions.
+        /// How many of them match the label that people gave.
         let labels: Share
         /// The first day with predictions, followed by the most recent ones.
         let days: [Day]
+        /// Their word error rate. Only for text answers.
         @Nullable var wordErrorRate: Estimate?
     }
 
     struct Day: Codable, Sendable {
-        /// Midnight UTC.
+        /// Midnight UTC at the start of the day.
         let day: DateTime
+        /// The number of that day's predictions.
         let predictions: Int
+        /// How many of them match the label that people gave.
         let labels: Share
+        /// Their mean confidence score.
         @Nullable var meanScore: Double?
-        /// The distance of the predicted label distribution from the first day's, from 0 (identical) to 1 (disjoint).
-        /// null for text and spans.
+        /// The distance of their labels from the first day's, from 0 (identical) to 1 (disjoint). null for text and
+        /// spans.
         @Nullable var labelShift: Double?
+        /// Their word error rate. Only for text answers.
         @Nullable var wordErrorRate: Estimate?
     }
 
@@ -99,12 +123,13 @@ struct QualityJSON: Codable, Sendable, NamedSchema {
         let people: Int
     }
 
+    /// How well annotators agree with each other.
     let agreement: Agreement
-    /// Sorted by ID.
+    /// The accuracy of each annotator.
     var annotators: [Annotator]
-    /// Sorted by name.
+    /// The accuracy of each model.
     let models: [Model]
-    /// Only if the statistics come from a sample.
+    /// The extent of the sample. Only if the statistics come from one.
     var sample: Sample?
 
     var answerCount: Int { annotators.reduce(0) { $0 + $1.answers } }

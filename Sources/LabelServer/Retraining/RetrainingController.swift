@@ -40,19 +40,22 @@ struct RetrainingController: Controller {
 private struct RetrainingDraft: Decodable, Sendable, ConstrainedSchema {
     static let constraints: [String: JSONSchema] = ["threshold": .range(Retraining.thresholdRange)]
 
+    /// The number of new labels at which the event `training.ready` is sent.
     let threshold: Int
 }
 
 private struct RetrainingJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Retraining"
 
-    /// The latest model and the time of its first prediction.
+    /// The latest model.
     @Nullable var model: String?
+    /// The time of its first prediction.
     @Nullable var since: DateTime?
     /// The labels that people gave or changed since then.
     let labels: Int
     /// Those of them that no event has announced yet.
     let newLabels: Int
+    /// The number of new labels at which the event `training.ready` is sent.
     let threshold: Int
     /// Whether an active webhook subscribes to `training.ready`.
     let hasWebhook: Bool

@@ -43,6 +43,7 @@ struct LookupController: Controller {
 private struct TextLookupDraft: Decodable, Sendable, ConstrainedSchema {
     static let constraints: [String: JSONSchema] = ["text": .nonEmptyString]
 
+    /// The text to look for.
     let text: String
 }
 
@@ -50,7 +51,9 @@ private struct LookupJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Lookup"
 
     struct Placement: Codable, Sendable {
+        /// The version's name.
         let version: String
+        /// The task's split in it.
         let split: Split
     }
 
@@ -60,10 +63,11 @@ private struct LookupJSON: Codable, Sendable, NamedSchema {
         let similarity: Double
         /// The share of the text that the task contains. null for a recording.
         @Nullable var containment: Double?
+        /// The versions that contain the task.
         let versions: [Placement]
     }
 
-    /// The best first.
+    /// The similar tasks, the best first.
     let matches: [Match]
     /// Whether there are more matches than those listed.
     let more: Bool

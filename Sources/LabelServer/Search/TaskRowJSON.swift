@@ -8,27 +8,36 @@ struct TaskRowJSON: Codable, Sendable, NamedSchema {
 
     /// The answer that was given most often, and by how many.
     struct Leading: Codable, Sendable {
+        /// The answer in canonical form.
         let answer: String
+        /// How many people gave it.
         let support: Int
     }
 
     let id: TaskID
+    /// The ID of its row in the imported table.
     @Nullable var item: String?
+    /// Whether it needs answers, has its label, needs an expert or was discarded.
     let state: TaskState
     /// Whether the task was discarded because a cut of its chunk was moved.
     let replaced: Bool
+    /// The recording or text that it asks about.
     let chunk: TaskJSON.Chunk
+    /// The speaker or other group of the item or its source.
     @Nullable var group: String?
     /// The number of answers that count.
     let answers: Int
+    /// The most answers that the task may get.
     let maxAnswers: Int
     /// Those who answered, by the age of their accounts.
     let annotators: [String]
+    /// The time of the last answer.
     @Nullable var answeredAt: DateTime?
     /// The number of flags that are not resolved.
     let flags: Int
+    /// The label and its support. null unless the task is settled.
     @Nullable var consensus: TaskJSON.Consensus?
-    /// null for a settled task, and if there are no answers or they are hidden.
+    /// The most frequent answer. null for a settled task, and if there are no answers or they are hidden.
     @Nullable var leading: Leading?
     /// Whether the task has answers or a gold label that the caller has not seen and did not ask for.
     let hidden: Bool
@@ -70,12 +79,15 @@ struct TaskRowPageJSON: Codable, Sendable {
 struct TaskFilterChoicesJSON: Codable, Sendable {
     struct Choice: Codable, Sendable {
         let id: Int64
+        /// What to show for it.
         let name: String
     }
 
     /// The names of the imported columns.
     let columns: [String]
+    /// The values for the filter's `source`.
     let sources: [Choice]
+    /// The values for the filter's `annotator`.
     let annotators: [Choice]
 
     init(_ choices: TaskFilterChoices) {

@@ -100,14 +100,16 @@ private struct LeaseDraft: Decodable, Sendable {
 /// A reviewer's finding, before validation.
 private struct SpotCheckDraft: Decodable, Sendable {
     struct Correction: Decodable, Sendable {
+        /// The correct label.
         let label: AnswerText
         /// The project's error categories that apply.
         let errors: [String]?
+        /// The reviewer's explanation.
         let note: String?
     }
 
     /// The label that the reviewer saw. The request fails if the task has another one by now.
     let label: AnswerText
-    /// Omitted if the label is right.
+    /// What the label should be. Omitted if it is right.
     let correction: Correction?
 }

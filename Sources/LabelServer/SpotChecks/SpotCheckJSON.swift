@@ -7,8 +7,11 @@ import Statistics
 struct SpotCheckJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "SpotCheck"
 
+    /// The checked task.
     let task: TaskID
+    /// The name of the person who checked it.
     let reviewer: String
+    /// When it was checked.
     let checkedAt: DateTime
     /// Where the checked label came from.
     let origin: LabelOrigin
@@ -28,6 +31,7 @@ struct LeasedSpotCheckJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "LeasedSpotCheck"
 
     let task: TaskJSON
+    /// Where the label came from.
     let origin: LabelOrigin
     /// Whether the reviewer answered or decided the task, which only happens if all reviewers did.
     let isOwnWork: Bool
@@ -45,11 +49,15 @@ struct SpotCheckResultsJSON: Codable, Sendable, NamedSchema {
     struct ErrorRate: Codable, Sendable, NamedSchema {
         static let schemaName = "ErrorRate"
 
+        /// The number of checked labels.
         let checked: Int
+        /// How many of them were wrong.
         let errors: Int
+        /// `errors` divided by `checked`.
         let rate: Double
-        /// The bounds of the 95% Wilson interval.
+        /// The lower bound of the rate's 95% Wilson interval.
         let low: Double
+        /// Its upper bound.
         let high: Double
 
         /// Fails if nothing was checked.
@@ -69,9 +77,9 @@ struct SpotCheckResultsJSON: Codable, Sendable, NamedSchema {
     let share: Double
     /// The number of settled tasks in the sample that are not checked yet. Counting stops at 10,000.
     let waiting: Int
-    /// null until a label is checked.
+    /// The error rate of all checked labels. null until one is checked.
     @Nullable var total: ErrorRate?
-    /// By where the checked label came from: `quorum`, `expert` or `prediction`.
+    /// The error rates by where the checked label came from: `quorum`, `expert` or `prediction`.
     let byOrigin: [String: ErrorRate]
     /// The last ten errors, newest first.
     let recentErrors: [SpotCheckJSON]

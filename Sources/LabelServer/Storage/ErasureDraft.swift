@@ -7,7 +7,9 @@ struct ErasureDraft: Decodable, Sendable, ConstrainedSchema {
     static let constraints: [String: JSONSchema] = ["speaker": .nonEmptyString]
     private static let maxNameLength = 200
 
+    /// The file to erase. Give either this or `speaker`.
     let source: SourceID?
+    /// The speaker group whose data to erase.
     let speaker: String?
     /// Unless this is true, the request only previews what would be erased.
     let confirm: Bool?

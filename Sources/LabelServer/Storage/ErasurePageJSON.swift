@@ -10,14 +10,21 @@ struct ErasurePageJSON: Codable, Sendable, ConstrainedSchema {
         static let constraints: [String: JSONSchema] = ["id": .id, "kind": .cases(of: Tombstone.Kind.self)]
 
         let id: Int64
+        /// What was erased.
         let kind: String
+        /// The number of erased files.
         let sources: Int
+        /// The number of erased chunks.
         let chunks: Int
+        /// The number of erased answers.
         let answers: Int
+        /// The number of erased predictions.
         let predictions: Int
+        /// The number of erased examples in frozen versions.
         let examples: Int
         /// The user who erased the data. null if the server or its operator did.
         @Nullable var name: String?
+        /// When the data was erased.
         let at: DateTime
 
         init(_ tombstone: Tombstone, name: String?) {

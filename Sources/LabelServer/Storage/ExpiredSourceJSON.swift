@@ -6,7 +6,9 @@ import QuorumCore
 struct ExpiredSourceJSON: Codable, Sendable, ConstrainedSchema {
     static let constraints: [String: JSONSchema] = ["erases": .enumeration(["media", "draft"])]
 
+    /// The expired file.
     let source: SourceID
+    /// Its name.
     let filename: String
     /// `media` erases the upload and its recordings but keeps texts and labels. `draft` erases all of a file that
     /// failed to process.

@@ -69,5 +69,6 @@ struct StorageController: Controller {
 private struct QuotaInput: Decodable, ConstrainedSchema {
     static let constraints: [String: JSONSchema] = ["bytes": .range(0...Int.max)]
 
+    /// The most that the project's uploads may take, or null for no limit.
     let bytes: Int64?
 }

@@ -4,18 +4,23 @@ import QuorumCore
 struct StorageJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Storage"
 
-    /// In bytes, or null for no limit.
+    /// The most that the project's uploads may take, in bytes, or null for no limit.
     @Nullable var quota: Int64?
+    /// The number of uploaded files.
     let files: Int
+    /// Their total size.
     let bytes: Int64
-    /// The number of uploads in progress, and their declared total size.
+    /// The number of uploads in progress.
     let pendingFiles: Int
+    /// Their declared total size.
     let pendingBytes: Int64
     /// The allowed file extensions. An empty list allows all.
     let types: [String]
-    /// Whether each upload must state its basis of consent, and its licence.
+    /// Whether each upload must state its basis of consent.
     let needsConsent: Bool
+    /// Whether each upload must state its licence.
     let needsLicence: Bool
+    /// How long files are kept.
     let retention: RetentionJSON
 
     init(_ rules: StorageRules, _ usage: StorageUsage) {

@@ -9,8 +9,11 @@ struct StorageRulesDraft: Decodable, Sendable, ConstrainedSchema {
 
     /// The allowed file extensions.
     let types: [String]?
+    /// Whether each upload must state its basis of consent.
     let needsConsent: Bool?
+    /// Whether each upload must state its licence.
     let needsLicence: Bool?
+    /// How long files are kept.
     let retention: RetentionDraft?
 
     /// Validates file extensions, and returns them in lowercase without the leading dot.

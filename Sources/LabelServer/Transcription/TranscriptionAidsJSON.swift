@@ -8,10 +8,13 @@ struct TranscriptionAidsJSON: Codable, Sendable, NamedSchema {
     private static let maxTerms = 5_000
     private static let maxTermLength = 60
 
-    /// Each is one word in square brackets, such as `[noise]`.
+    /// Tags for sounds and events. Each is one word in square brackets, such as `[noise]`.
     let tags: [String]
+    /// Tags that say who speaks, such as `[S1]`.
     let speakerTags: [String]
+    /// Names and terms in the spelling that the project wants.
     let glossary: [String]
+    /// Whether frequent words of settled labels are suggested too.
     let suggestsSettledWords: Bool
 
     init(_ aids: TranscriptionAids) {

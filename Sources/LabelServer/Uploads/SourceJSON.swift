@@ -7,17 +7,27 @@ struct SourceJSON: Codable, Sendable, ConstrainedSchema, NamedSchema {
     static let constraints: [String: JSONSchema] = ["kind": .enumeration(["audio", "text"])]
 
     let id: SourceID
+    /// The name that it was uploaded under.
     let filename: String
+    /// The SHA-256 of its content.
     let sha256: String
+    /// Its size.
     let bytes: Int64
+    /// What it holds, once that is known.
     @Nullable var kind: String?
+    /// How far it has been processed.
     let state: SourceState
+    /// Why it could not be processed.
     @Nullable var failure: String?
+    /// The length of a recording, in seconds.
     @Nullable var duration: Double?
     /// The speaker, or any other group that must stay within one split.
     @Nullable var group: String?
+    /// Its language, as the uploader stated it.
     @Nullable var language: String?
+    /// Its licence, as the uploader stated it.
     @Nullable var licence: String?
+    /// The basis of consent, as the uploader stated it.
     @Nullable var consent: String?
     let createdAt: DateTime
 

@@ -8,7 +8,9 @@ struct SourcePageJSON: Codable, Sendable {
     @Nullable var next: SourceID?
     /// The number of files in each state. Like `bytes` and `duration`, it covers the whole project.
     let counts: [String: Int]
+    /// The total size of the files.
     let bytes: Int64
+    /// The total length of the recordings, in seconds.
     let duration: Double
 
     init(_ page: SourcePage) {

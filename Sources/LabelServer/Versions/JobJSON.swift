@@ -7,15 +7,23 @@ struct JobJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Job"
 
     let id: JobID
+    /// What the job does.
     let kind: JobKind
+    /// The file that a `chunk` job cuts.
     @Nullable var source: SourceID?
     /// The version's name.
     @Nullable var version: String?
+    /// The format of an export.
     @Nullable var format: String?
+    /// Whether it waits, runs or has ended.
     let state: JobState
+    /// Why it failed, was cancelled or was retried.
     @Nullable var failure: String?
+    /// The number of times that it has been started.
     let attempt: Int
+    /// The current step, or null if the job is not running.
     @Nullable var stage: JobStage?
+    /// The completed fraction from 0 to 1, or 0 if it is unknown.
     let progress: Double
     let createdAt: DateTime
     /// The URL of the result, once the job is done.

@@ -66,6 +66,8 @@ struct VersionHistoryController: Controller {
 }
 
 private struct TagInput: Decodable {
+    /// A name for the version, such as `release`.
     let tag: String
+    /// Whether to take the tag from another version that has it.
     let move: Bool?
 }

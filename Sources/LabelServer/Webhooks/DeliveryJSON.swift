@@ -8,12 +8,17 @@ struct DeliveryJSON: Codable, Sendable, NamedSchema {
     let id: WebhookDeliveryID
     /// The value of the `webhook-id` header.
     let message: String
+    /// The kind of event.
     let event: WebhookEvent
+    /// The JSON that is sent.
     let payload: String
+    /// Whether it has been delivered.
     let state: WebhookDelivery.State
+    /// The number of times that it was sent.
     let attempts: Int
     /// The HTTP status of the receiver's last response.
     @Nullable var status: Int?
+    /// Why the last attempt failed.
     @Nullable var failure: String?
     let createdAt: DateTime
     /// The time of the next attempt, or of the last one if there are no more.
@@ -34,6 +39,7 @@ struct DeliveryJSON: Codable, Sendable, NamedSchema {
 }
 
 struct DeliveryPageJSON: Codable, Sendable {
+    /// The deliveries, newest first.
     let deliveries: [DeliveryJSON]
     /// The `before` cursor of the next page, or null on the last page.
     @Nullable var next: WebhookDeliveryID?

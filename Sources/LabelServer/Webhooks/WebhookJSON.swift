@@ -6,12 +6,16 @@ struct WebhookJSON: Codable, Sendable, ConstrainedSchema, NamedSchema {
     static let constraints: [String: JSONSchema] = ["events": .webhookEvents]
 
     let id: WebhookID
+    /// Where events are sent.
     let url: String
+    /// The kinds of event that are sent.
     let events: [WebhookEvent]
     let createdAt: DateTime
     /// Whether delivery is off, either because a user paused it or because the server disabled it.
     let paused: Bool
+    /// When the server disabled it, or null.
     @Nullable var disabledAt: DateTime?
+    /// Why the server disabled it.
     @Nullable var disabledBecause: String?
     /// The value to send in `If-Match` when updating the webhook.
     let etag: String

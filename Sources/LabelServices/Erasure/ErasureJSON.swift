@@ -4,9 +4,13 @@ package import LabelStore
 package struct ErasureJSON: Codable, Sendable {
     /// False for a preview.
     let erased: Bool
+    /// The number of files.
     let sources: Int
+    /// The number of chunks.
     let chunks: Int
+    /// The number of answers.
     let answers: Int
+    /// The number of predictions.
     let predictions: Int
     /// Examples in frozen versions.
     let examples: Int

@@ -12,6 +12,7 @@ package struct ExportRequest: Codable, Sendable, Equatable, NamedSchema, Constra
         "min_support": .integer(minimum: 0),
     ]
 
+    /// The format of the files.
     package var format: String
     /// Why the export should be written even if it fails the quality gate.
     package var reason: String?
@@ -19,16 +20,21 @@ package struct ExportRequest: Codable, Sendable, Equatable, NamedSchema, Constra
     var failOn: String?
     /// The audio features to precompute, such as `whisper-80`.
     var features: String?
+    /// The precision of the features. The default is `float32`.
     var dtype: String?
     /// The extra columns to include.
     package var columns: [String]?
-    /// The minimum number of votes for an example's label. This and the following fields filter the examples.
+    /// Keeps examples whose label has at least this many votes.
     var minSupport: Int?
+    /// Keeps examples with at least this agreement, from 0 to 1.
     var minAgreement: Double?
+    /// Keeps examples in these languages.
     package var languages: [String]?
+    /// Keeps examples of these speakers or other groups.
     package var groups: [String]?
-    /// A model's name, or `latest`.
+    /// Keeps examples that people labeled since this model began to predict: a model's name, or `latest`.
     package var sinceModel: String?
+    /// Keeps examples whose label from people differs from the task's prediction.
     var corrected: Bool?
 
     package init(format: String) { self.format = format }

@@ -7,12 +7,19 @@ package struct FinishedExportJSON: Codable, Sendable, NamedSchema {
     package static let schemaName = "FinishedExport"
 
     let id: Identifier<FinishedExport>
+    /// The format of the files.
     let format: String
+    /// Its options. null after an erasure in the version, and for exports that predate these records.
     @Nullable var options: [String: JSONValue]?
+    /// An absolute path, a URL, or a key prefix in the server's media storage.
     let destination: String
+    /// The SHA-256 of its manifest. null for exports that predate these records.
     @Nullable var manifestSha256: String?
+    /// The quality gate's verdict, if it ran.
     @Nullable var verdict: String?
+    /// Why a failed gate was accepted.
     @Nullable var reason: String?
+    /// The number of exported examples.
     let examples: Int
     /// How many of the examples have been erased from the database since the export.
     let erased: Int

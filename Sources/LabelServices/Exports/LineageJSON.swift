@@ -9,32 +9,41 @@ package struct LineageJSON: Codable, Sendable, NamedSchema {
         static let schemaName = "SourceMatch"
 
         let id: SourceID
+        /// The name that it was uploaded under.
         let filename: String
+        /// The SHA-256 of its content.
         let sha256: String
     }
 
     struct Version: Codable, Sendable, NamedSchema {
         static let schemaName = "VersionMatch"
 
+        /// The version's name.
         let name: String
+        /// The hash of the version's content.
         let digest: String
         /// The number of matching examples.
         let matches: Int
         /// The number of matching examples in each split.
         let splits: [String: Int]
+        /// The version's exports.
         let exports: [Export]
     }
 
     struct Export: Codable, Sendable, NamedSchema {
         static let schemaName = "ExportMatch"
 
+        /// The record of the export.
         let export: FinishedExportJSON
+        /// The number of matching examples in it.
         let matches: Int
     }
 
+    /// The project that was searched.
     let project: ProjectID
     /// The files that a traced file or example refers to. Empty for a group or an annotator.
     let sources: [File]
+    /// The versions that contain matching examples.
     let versions: [Version]
 
     package init(_ lineage: Lineage, in project: ProjectID) throws {

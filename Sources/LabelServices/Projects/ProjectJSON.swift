@@ -4,15 +4,19 @@ package import QuorumCore
 package struct ProjectJSON: Codable, Sendable {
     /// The minimum and maximum length of an audio chunk and the shortest pause to cut at, in seconds.
     struct Chunking: Codable, Sendable {
+        /// The minimum length of a chunk.
         let min: Double
+        /// The maximum length of a chunk.
         let max: Double
+        /// The shortest pause to cut at.
         let pause: Double
     }
 
     /// How tasks are served to annotators.
     struct Dispatch: Codable, Sendable {
+        /// The order of unstarted tasks. `entropy` and `margin` serve the most uncertain prediction first.
         let order: DispatchPolicy.Order
-        /// Only for roles that may see results.
+        /// The seed of the random order. Only for roles that may see results.
         let seed: UInt64?
         /// Whether annotators may label their own uploads.
         let ownUploads: Bool
@@ -50,19 +54,26 @@ package struct ProjectJSON: Codable, Sendable {
     }
 
     struct Scale: Codable, Sendable {
+        /// The lowest rating.
         let lowest: Int
+        /// The highest rating.
         let highest: Int
     }
 
     let id: ProjectID
+    /// Unique on the server.
     let name: String
+    /// The kind of question that annotators answer.
     let kind: TaskKind
+    /// The form that answers must have.
     let answerShape: AnswerShape
-    /// Markdown.
+    /// Instructions for annotators, in Markdown.
     let guidelines: String
     /// The guidelines as safe HTML.
     let guidelinesHTML: String
+    /// The labels that annotators choose from.
     let labels: [String]
+    /// The range of ratings. null for other kinds.
     @Nullable var scale: Scale?
     /// The quorum policy. With `2/3`, two matching answers settle a task, and it gets at most three.
     let policy: String
@@ -74,10 +85,12 @@ package struct ProjectJSON: Codable, Sendable {
     let overlap: Double
     /// The rules applied to text answers before they are compared.
     let normalisation: [String]
+    /// How recordings are cut, in seconds.
     let chunking: Chunking
     let dispatch: Dispatch
+    /// How experts decide contested tasks.
     let adjudication: Adjudication
-    /// Only for roles that may see results. Annotators who knew about gold tasks could watch for them.
+    /// How gold tasks are used. Only for roles that may see results, because annotators could watch for them.
     let gold: Gold?
     let createdAt: DateTime
 

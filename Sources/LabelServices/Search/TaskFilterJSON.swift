@@ -15,24 +15,39 @@ package struct TaskFilterJSON: Codable, Sendable, Equatable, NamedSchema, Constr
 
     /// Conditions on an imported column. `min` and `max` are inclusive.
     package struct Column: Codable, Sendable, Equatable {
+        /// The name of the column.
         let name: String
+        /// The value that the cell must have.
         let equals: String?
+        /// A text that the cell must contain.
         let contains: String?
+        /// The lowest value. A number is compared with numbers, and any other text with texts.
         let min: String?
+        /// The highest value.
         let max: String?
     }
 
+    /// Words and "quoted phrases" that must all occur in the text or transcript; or a task's number or item ID.
     package var q: String?
+    /// The label of a settled task, or one of its labels.
     package var label: String?
+    /// The state of the task.
     package var state: TaskState?
+    /// The file or table that the task comes from.
     package var source: SourceID?
+    /// The speaker or other group of the item or its source.
     package var group: String?
+    /// Somebody who answered the task.
     package var annotator: UserID?
+    /// The lowest percentage of votes that support the label of a settled task.
     package var minAgreement: Int?
+    /// The highest such percentage.
     package var maxAgreement: Int?
-    /// ISO 8601 dates or times.
+    /// The earliest time of the last answer, or of the answer by `annotator`, as an ISO 8601 date or time.
     package var since: String?
+    /// The date or time before which that answer was given.
     package var before: String?
+    /// Whether the task has a flag that is not resolved.
     package var flagged: Bool?
     package var columns: [Column]?
 

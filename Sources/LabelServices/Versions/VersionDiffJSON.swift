@@ -9,6 +9,7 @@ package struct VersionDiffJSON: Codable, Sendable, NamedSchema {
     struct Changes: Codable, Sendable, NamedSchema {
         static let schemaName = "Changes"
 
+        /// The number of examples that changed in this way.
         let count: Int
         /// The first of the `count` examples, up to the requested limit.
         let examples: [Example]
@@ -19,36 +20,51 @@ package struct VersionDiffJSON: Codable, Sendable, NamedSchema {
 
         /// The ID that it has in exports.
         let id: String
+        /// The task that it comes from.
         let task: TaskID
+        /// The name of its source.
         let filename: String
-        /// nil for a recording.
+        /// Its text. null for a recording.
         @Nullable var text: String?
-        /// `before` is null for an added example, and `after` for a removed one.
+        /// Its label and split in `base`. null for an added example.
         @Nullable var before: State?
+        /// Its label and split in `version`. null for a removed example.
         @Nullable var after: State?
     }
 
     struct State: Codable, Sendable, NamedSchema {
         static let schemaName = "ExampleState"
 
+        /// The example's label.
         let label: String
+        /// The example's split.
         let split: Split
     }
 
     struct Move: Codable, Sendable, NamedSchema {
         static let schemaName = "SplitMove"
 
+        /// The split in `base`.
         let before: Split
+        /// The split in `version`.
         let after: Split
+        /// The number of examples that moved so.
         let count: Int
     }
 
+    /// The name of the version to compare with.
     let base: String
+    /// The name of the compared version.
     let version: String
+    /// The number of examples with the same label and split in both.
     let unchanged: Int
+    /// The examples that only `version` has.
     let added: Changes
+    /// The examples that only `base` has.
     let removed: Changes
+    /// The examples whose label differs.
     let relabeled: Changes
+    /// The examples whose split differs.
     let moved: Changes
     /// The number of moved examples for each pair of splits.
     let moves: [Move]

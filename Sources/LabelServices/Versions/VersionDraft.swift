@@ -8,6 +8,7 @@ package struct VersionDraft: Decodable, Sendable {
 
     let ratios: Ratios?
     package let seed: Seed?
+    /// Whether gold tasks become examples too. The default is false.
     let includeGold: Bool?
     /// Freezes only the settled tasks that match.
     package var filter: TaskFilterJSON?

@@ -7,23 +7,32 @@ package struct VersionJSON: Codable, Sendable, NamedSchema {
     struct Ratios: Codable, Sendable, NamedSchema {
         static let schemaName = "Ratios"
 
+        /// The share of the training split.
         let train: Double
+        /// The share of the validation split.
         let validation: Double
+        /// The share of the test split.
         let test: Double
     }
 
     let id: VersionID
+    /// `v1`, `v2` and so on.
     let name: String
+    /// The hash of its content.
     let digest: String
     /// The name of the latest version with the same filter or none, at the time when this one was frozen.
     @Nullable var parent: String?
+    /// Its other names, such as `release`.
     let tags: [String]
     /// The filter that selected the tasks, or null if the version has all. An erasure empties it.
     @Nullable var filter: TaskFilterJSON?
+    /// The number of examples.
     let examples: Int
     /// How many of the examples have been erased since the version was frozen.
     let erased: Int
+    /// The shares of the splits.
     let ratios: Ratios
+    /// The seed that assigns groups to splits.
     let seed: UInt64
     let createdAt: DateTime
 
