@@ -118,6 +118,7 @@ func buildControllers(
         LookupController(lookups: LookupService(settings.work, search: search, data: data, logger: logger)),
         FlagController(store: store),
         AdjudicationController(store: store),
+        TaskActionController(store: store),
         SpotCheckController(store: store),
         GroupController(store: store, search: GroupSearch(store: store)),
         AcceptanceController(store: store),

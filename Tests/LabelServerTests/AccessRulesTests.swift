@@ -27,6 +27,7 @@ import Testing
         DELETE /api/v1/projects/:project/remarks/:remark: label, annotate
         DELETE /api/v1/projects/:project/sources/:source: curate, manage
         DELETE /api/v1/projects/:project/tags/:tag: curate, manage
+        DELETE /api/v1/projects/:project/task-actions/:action: adjudicate, annotate
         DELETE /api/v1/projects/:project/uploads/:upload: curate, manage
         DELETE /api/v1/projects/:project/webhooks/:webhook: curate, manage
         DELETE /api/v1/session: user
@@ -76,6 +77,8 @@ import Testing
         GET /api/v1/projects/:project/spot-checks: results, annotate read
         GET /api/v1/projects/:project/storage/retention: results, read
         GET /api/v1/projects/:project/storage: results, read
+        GET /api/v1/projects/:project/task-actions/:action: adjudicate, annotate read
+        GET /api/v1/projects/:project/task-actions: adjudicate, annotate read
         GET /api/v1/projects/:project/task-search/choices: results, read
         GET /api/v1/projects/:project/task-search/counts: results, read
         GET /api/v1/projects/:project/task-search/download: results, read
@@ -158,6 +161,7 @@ import Testing
         POST /api/v1/projects/:project/model/runs: curate, manage
         POST /api/v1/projects/:project/sources: curate, manage
         POST /api/v1/projects/:project/spot-checks/leases: adjudicate, annotate
+        POST /api/v1/projects/:project/task-actions: adjudicate, annotate
         POST /api/v1/projects/:project/uploads: curate, manage
         POST /api/v1/projects/:project/versions/:version/exports: curate, manage
         POST /api/v1/projects/:project/versions/:version/report: curate, manage

@@ -47,7 +47,7 @@ struct AdjudicationController: Controller {
 
         Endpoint(
             .post, "tasks/:task/adjudication", name: "adjudicate_task",
-            summary: "Decide or discard a contested task, or request more answers",
+            summary: "Decide a contested task or request more answers to it, or discard any task",
             access: .member(.adjudicate, via: .task, scopes: [.annotate]),
             body: .json(AdjudicationDraft.self),
             response: .json(AdjudicationOutcomeJSON.self, status: .created)

@@ -26,7 +26,7 @@ struct LabelHistoryJSON: Codable, Sendable, NamedSchema {
     struct Decision: Codable, Sendable {
         /// What the expert decided.
         let decision: AdjudicationJSON
-        /// The earlier label, if this is a correction.
+        /// The earlier label, if the task was settled.
         @Nullable var replaces: Label?
         /// The name of the person who undid it.
         @Nullable var undoneBy: String?

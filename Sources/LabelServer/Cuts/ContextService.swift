@@ -15,7 +15,9 @@ struct ContextService: Sendable {
         let context = try await store.sources.context(of: store.accessibleTask(of: member))
         guard Self.hasNeighbours(context) else { return (context.current, nil, nil) }
         // An expert may have discarded a chunk for its private details.
-        let isVisible = { (neighbour: ChunkTask) in member.role.may(.results) || !neighbour.isDiscarded }
+        let isVisible = { (neighbour: ChunkTask) in
+            member.role.may(.results) || !(neighbour.isDiscarded || neighbour.isWithheld)
+        }
         return (
             context.current, context.before.flatMap { isVisible($0) ? $0 : nil },
             context.after.flatMap { isVisible($0) ? $0 : nil }

@@ -68,11 +68,14 @@ struct PendingWorkJSON: Codable, Sendable, NamedSchema {
     let returned: Int
     /// The number of contested tasks that the caller can decide.
     let contested: Int
+    /// Open tasks that are flagged as private, and are served to nobody until an expert decides.
+    let withheld: Int
 
     init(_ work: PendingWork) {
         project = work.project
         returned = work.returned
         contested = work.contested
+        withheld = work.withheld
         labeling = work.labeling
         tasks = work.tasks
     }

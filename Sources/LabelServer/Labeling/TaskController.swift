@@ -66,6 +66,9 @@ struct TaskController: Controller {
     /// The task's audio, for users who were assigned the task or may see results.
     private func recording(_ context: MemberContext) async throws -> AudioSpan {
         let task = try await store.accessibleTask(of: context)
+        if !context.role.may(.results), try await store.labeling.isPrivate(task, from: context.user.id) {
+            throw DomainError.forbidden("This task is flagged as private; take the next one.")
+        }
         guard case .audio(let span) = try await store.labeling.chunk(of: task).content else {
             throw DomainError.notFound("This is a text task; it has no recording.")
         }

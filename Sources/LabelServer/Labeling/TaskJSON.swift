@@ -114,7 +114,8 @@ struct TaskJSON: Codable, Sendable, NamedSchema {
             Consensus(
                 label: $0.label, support: $0.support, votes: $0.votes, agreement: $0.agreement, method: $0.method)
         }
-        let explanation = TaskExplanation(detail, policy: try policy.allowing(detail.task.maxAnswers))
+        let explanation = TaskExplanation(
+            detail, policy: try policy.allowing(detail.task.maxAnswers, extraAgree: detail.extraAgree))
         reason = explanation.reason
         words = explanation.words
         annotations = detail.annotations.map {

@@ -14,6 +14,8 @@ struct CountsJSON: Codable, Sendable, NamedSchema {
     let members: Int
     /// The number of flags that are not resolved.
     let flags: Int
+    /// The tasks that are flagged as private, and are served to nobody until an expert decides.
+    let withheld: Int
 
     init(_ totals: ProjectTotals) {
         tasks = ProgressJSON.counts(totals.tasks)
@@ -21,5 +23,6 @@ struct CountsJSON: Codable, Sendable, NamedSchema {
         versions = totals.versions
         members = totals.members
         flags = totals.openFlags
+        withheld = totals.withheld
     }
 }

@@ -16,11 +16,18 @@ struct TaskFilterParameters: Sendable {
     private let since = QueryParameter.string("since")
     private let before = QueryParameter.string("before")
     private let flagged = QueryParameter.choice("flagged", of: Switch.self).ignoringEmptyValue
+    private let skipped = QueryParameter.choice("skipped", of: Switch.self).ignoringEmptyValue
+    private let differsFromModel = QueryParameter.string("differs_from_model")
+    private let differsFromAnnotator = QueryParameter.optionalInteger("differs_from_annotator", in: 1...Int.max)
+    private let tasks = QueryParameter.string("tasks")
     /// A JSON list of `TaskFilterJSON.Column`.
     private let columns = QueryParameter.string("columns")
 
     var all: [any QueryParameterProtocol] {
-        [q, label, state, source, group, annotator, minAgreement, maxAgreement, since, before, flagged, columns]
+        [
+            q, label, state, source, group, annotator, minAgreement, maxAgreement, since, before, flagged, columns,
+            skipped, differsFromModel, differsFromAnnotator, tasks,
+        ]
     }
 
     func filter(of request: Request) throws -> TaskFilterJSON {
@@ -32,7 +39,21 @@ struct TaskFilterParameters: Sendable {
         filter.annotator = try request[annotator].map { UserID(Int64($0)) }
         filter.flagged = try request[flagged].map { $0 == .true }
         filter.columns = try request[columns].map(Self.parseColumns)
+        filter.skipped = try request[skipped].map { $0 == .true }
+        filter.differsFromModel = try request[differsFromModel]
+        filter.differsFromAnnotator = try request[differsFromAnnotator].map { UserID(Int64($0)) }
+        filter.tasks = try request[tasks].map(Self.parseTasks)
         return filter
+    }
+
+    private static func parseTasks(_ text: String) throws -> [TaskID] {
+        try text.split(separator: ",").map { number in
+            guard let task = TaskID(FieldRules.trimmed(String(number))) else {
+                throw DomainError.invalid(
+                    "tasks", "\"tasks\" must be task numbers with commas between them, such as 3,17.")
+            }
+            return task
+        }
     }
 
     private static func parseColumns(_ text: String) throws -> [TaskFilterJSON.Column] {

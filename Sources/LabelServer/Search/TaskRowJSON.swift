@@ -14,6 +14,15 @@ struct TaskRowJSON: Codable, Sendable, NamedSchema {
         let support: Int
     }
 
+    /// An answer or a prediction beside the task's label.
+    struct Compared: Codable, Sendable, NamedSchema {
+        static let schemaName = "ComparedAnswer"
+
+        let answer: String
+        /// False while the task has no label to show.
+        let differs: Bool
+    }
+
     let id: TaskID
     /// The ID of its row in the imported table.
     @Nullable var item: String?
@@ -39,10 +48,24 @@ struct TaskRowJSON: Codable, Sendable, NamedSchema {
     @Nullable var consensus: TaskJSON.Consensus?
     /// The most frequent answer. null for a settled task, and if there are no answers or they are hidden.
     @Nullable var leading: Leading?
-    /// Whether the task has answers or a gold label that the caller has not seen and did not ask for.
+    /// Whether the task has others' answers or a gold label that the caller has not seen and did not ask for.
     let hidden: Bool
+    /// The caller's answer, which is never hidden.
+    @Nullable var ownAnswer: String?
+    /// The answer of `show_annotator`. null if there is none, or it is hidden.
+    @Nullable var answer: Compared?
+    /// The latest prediction of `show_model`.
+    @Nullable var prediction: Compared?
+    /// Whether the task is flagged as private, and is served to nobody until an expert decides.
+    let withheld: Bool
+    /// The number of people who skipped the task.
+    let skips: Int
+    /// How many more answers must match than the project's quorum asks, because the task was sent back.
+    let extraAgree: Int
+    /// Whether the task waits for the expert who sent it back, because nobody else could answer it.
+    let secondLook: Bool
 
-    init(_ found: FoundTask, names: UserNames) {
+    init(_ found: FoundTask, names: UserNames, for reader: UserID? = nil, showing annotator: UserID? = nil) {
         let detail = found.detail
         let counted = detail.annotations.filter { !$0.isSetAside }
         id = detail.task.id
@@ -57,6 +80,18 @@ struct TaskRowJSON: Codable, Sendable, NamedSchema {
         answeredAt = detail.annotations.map(\.submittedAt).max()?.dateTime
         flags = found.openFlags
         hidden = detail.isHidden
+        withheld = found.isWithheld
+        skips = found.skips
+        extraAgree = detail.extraAgree
+        secondLook = found.awaitsSecondLook
+        func compared(_ answer: String, key: String) -> Compared {
+            Compared(answer: answer, differs: detail.consensus.map { $0.key != key } ?? false)
+        }
+        ownAnswer = detail.annotations.first { $0.annotator == reader }?.answer
+        prediction = found.prediction.map { compared($0.label, key: $0.key) }
+        if !hidden || annotator == reader {
+            answer = detail.annotations.first { $0.annotator == annotator }.map { compared($0.answer, key: $0.key) }
+        }
         guard !hidden else { return }
         if let label = detail.consensus {
             consensus = TaskJSON.Consensus(
@@ -89,9 +124,12 @@ struct TaskFilterChoicesJSON: Codable, Sendable {
     let sources: [Choice]
     /// The values for the filter's `annotator`.
     let annotators: [Choice]
+    /// The models that have made predictions, newest first.
+    let models: [String]
 
     init(_ choices: TaskFilterChoices) {
         columns = choices.columns
+        models = choices.models
         sources = choices.sources.map { Choice(id: $0.id.value, name: $0.name) }
         annotators = choices.annotators.map { Choice(id: $0.id.value, name: $0.name) }
     }

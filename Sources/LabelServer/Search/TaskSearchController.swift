@@ -19,6 +19,8 @@ struct TaskSearchController: Controller {
     private let sortColumn = QueryParameter.string("sort_column")
     private let direction = QueryParameter.choice("order", of: Direction.self).ignoringEmptyValue
     private let reveal = QueryParameter.choice("reveal", of: TaskFilterParameters.Switch.self)
+    private let showModel = QueryParameter.string("show_model")
+    private let showAnnotator = QueryParameter.optionalInteger("show_annotator", in: 1...Int.max)
     private let after = QueryParameter.string("after")
     private let limit = QueryParameter.limit(max: 500, default: 100)
     private let format = QueryParameter.choice("format", of: TaskDownload.Format.self)
@@ -28,15 +30,19 @@ struct TaskSearchController: Controller {
             .get, "projects/:project/task-search", name: "search_tasks",
             summary: "Filter and sort a project's tasks",
             access: .member(.results, scopes: [.read]),
-            query: filters.all + [sort, sortColumn, direction, reveal, after, limit],
+            query: filters.all + [sort, sortColumn, direction, reveal, after, limit, showModel, showAnnotator],
             response: .json(TaskRowPageJSON.self)
         ) { request, context in
             let page = try await search.search(
                 filters.filter(of: request).validated(), order: order(of: request), after: cursor(of: request),
-                limit: request[limit], revealing: request[reveal] == .true, for: context)
+                limit: request[limit], revealing: request[reveal] == .true,
+                model: request[showModel].map { try FieldRules.text($0, field: "show_model", maxLength: 1000) },
+                for: context)
+            let annotator = try request[showAnnotator].map { UserID(Int64($0)) }
             let names = try await search.store.accounts.userNames()
             return TaskRowPageJSON(
-                tasks: page.tasks.map { TaskRowJSON($0, names: names) }, next: page.next?.description)
+                tasks: page.tasks.map { TaskRowJSON($0, names: names, for: context.user.id, showing: annotator) },
+                next: page.next?.description)
         }
 
         Endpoint(
@@ -51,7 +57,7 @@ struct TaskSearchController: Controller {
 
         Endpoint(
             .get, "projects/:project/task-search/choices", name: "list_task_filter_choices",
-            summary: "List the imported columns, sources and annotators that tasks can be filtered by",
+            summary: "List the imported columns, sources, annotators and models that tasks can be filtered by",
             access: .member(.results, scopes: [.read]),
             response: .json(TaskFilterChoicesJSON.self)
         ) { _, context in

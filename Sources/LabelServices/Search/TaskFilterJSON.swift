@@ -12,6 +12,7 @@ package struct TaskFilterJSON: Codable, Sendable, Equatable, NamedSchema, Constr
     private static let maxTextLength = 200
     private static let maxValueLength = 1000
     private static let maxColumns = 10
+    private static let maxTasks = 1000
 
     /// Conditions on an imported column. `min` and `max` are inclusive.
     package struct Column: Codable, Sendable, Equatable {
@@ -49,6 +50,14 @@ package struct TaskFilterJSON: Codable, Sendable, Equatable, NamedSchema, Constr
     package var before: String?
     /// Whether the task has a flag that is not resolved.
     package var flagged: Bool?
+    /// Whether the task is open and somebody has skipped it.
+    package var skipped: Bool?
+    /// Settled tasks whose label is not this model's latest prediction.
+    package var differsFromModel: String?
+    /// Settled tasks whose label is not this person's answer.
+    package var differsFromAnnotator: UserID?
+    /// At most 1,000 task numbers. In a query, they are separated by commas.
+    package var tasks: [TaskID]?
     package var columns: [Column]?
 
     package init() {}
@@ -67,6 +76,13 @@ package struct TaskFilterJSON: Codable, Sendable, Equatable, NamedSchema, Constr
         filter.answeredSince = try Self.time(since, field: "since")
         filter.answeredBefore = try Self.time(before, field: "before")
         filter.isFlagged = flagged
+        filter.isSkipped = skipped
+        filter.differingModel = try Self.text(differsFromModel, field: "differs_from_model")
+        filter.differingAnnotator = differsFromAnnotator
+        guard tasks?.count ?? 0 <= Self.maxTasks else {
+            throw DomainError.invalid("tasks", "A filter can list at most \(Self.maxTasks) tasks.")
+        }
+        filter.tasks = tasks.map(Set.init)
         guard columns?.count ?? 0 <= Self.maxColumns else {
             throw DomainError.invalid("columns", "A filter can use at most \(Self.maxColumns) imported columns.")
         }

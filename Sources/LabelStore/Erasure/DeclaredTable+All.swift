@@ -176,6 +176,15 @@ extension DeclaredTable {
                     task_group IN (SELECT g.id FROM task_group g JOIN task_group_member m ON m.task_group = g.id
                                    WHERE g.state = 'dissolved' AND m.\(ofTasks))
                     """), deleteWithTasks),
+        // An action keeps its label and note only while it runs.
+        DeclaredTable(
+            "task_action", [.item: "label", .note: "note", .nothingPersonal: "action state"],
+            .set(
+                "label = '', note = ''", with: .tasks,
+                where: "id IN (SELECT i.task_action FROM task_action_item i WHERE i.\(ofTasks))"),
+            .set("note = ''", with: .user, where: "expert = $1 AND note <> ''")),
+        DeclaredTable("task_action_item", [.nothingPersonal: "outcome"], deleteWithTasks),
+        DeclaredTable("task_action_skip", [:], deleteWithTasks),
         DeclaredTable("spot_check", [.nothingPersonal: "method"], deleteWithTasks),
         DeclaredTable("replaced_label", [.item: "label answer_key", .nothingPersonal: "method"], deleteWithTasks),
         DeclaredTable("adjudication_error", [.setting: "name"], deleteWithTasks(through: "adjudication")),

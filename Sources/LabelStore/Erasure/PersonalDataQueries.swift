@@ -64,6 +64,9 @@ enum PersonalDataQueries {
             "group act", "g.project g.id g.task_group g.action g.label g.note g.created_at",
             "FROM group_act g WHERE g.expert = $1 ORDER BY g.id"),
         Query(
+            "action on tasks", "x.project x.id x.action x.created_at",
+            "FROM task_action x WHERE x.expert = $1 ORDER BY x.id"),
+        Query(
             "acceptance", "a.project a.id a.model a.threshold a.created_at",
             "FROM acceptance a WHERE a.manager = $1 ORDER BY a.id"),
         Query("erasure", "e.project e.id e.kind e.created_at", "FROM erasure e WHERE e.actor = $1 ORDER BY e.id"),

@@ -8,6 +8,8 @@ enum Eligibility {
     /// Why a person may not answer a task.
     enum Obstacle: String, ColumnValue {
         case archived, paused, ownUpload, sawAnswers, lacksSkill, noContent
+        /// The task is flagged as private, and no expert has decided yet.
+        case withheld
         /// The gold answer has a label that can no longer be chosen.
         case outdatedGold
         case allocatedToOthers
@@ -19,6 +21,16 @@ enum Eligibility {
     static let userMayTake = "\(isNew(to: "$2")) AND \(admitsUser)"
     /// SQL condition: the member `m` may be served the task.
     static let memberMayTake = "\(isNew(to: "m.account")) AND (\(obstacle(for: "m.account"))) IS NULL"
+    /// Like `memberMayTake`, for the time after any flags that withhold the task are resolved.
+    static let memberMayTakeOnceReleased = """
+        \(isNew(to: "m.account")) AND COALESCE(\(obstacle(for: "m.account")), '\(Obstacle.withheld)')
+            = '\(Obstacle.withheld)'
+        """
+
+    /// SQL condition: the task has an open flag for private details.
+    static let isWithheld = """
+        EXISTS (SELECT 1 FROM flag f WHERE f.task = t.id AND f.reason = 'private' AND f.resolved_at IS NULL)
+        """
 
     /// SQL condition: the task's text or recording has not expired.
     static let hasContent = """
@@ -35,6 +47,11 @@ enum Eligibility {
         """
     }
 
+    /// SQL condition: the account knows too much to vote on the task, and has not asked for a second look at it.
+    static func isInformed(_ account: String) -> String {
+        "(\(hasSeenAnswers(account)) AND COALESCE(t.second_look, 0) <> \(account))"
+    }
+
     /// SQL condition: the task permanently requires a skill that the account lacks.
     static func lacksSkill(_ account: String) -> String {
         """
@@ -49,9 +66,10 @@ enum Eligibility {
     private static func obstacle(for account: String) -> String {
         """
         CASE WHEN t.barred = \(account) THEN '\(Obstacle.ownUpload)'
-             WHEN \(hasSeenAnswers(account)) THEN '\(Obstacle.sawAnswers)'
+             WHEN \(isInformed(account)) THEN '\(Obstacle.sawAnswers)'
              WHEN \(lacksSkill(account)) THEN '\(Obstacle.lacksSkill)'
-             WHEN NOT \(hasContent) THEN '\(Obstacle.noContent)' END
+             WHEN NOT \(hasContent) THEN '\(Obstacle.noContent)'
+             WHEN \(isWithheld) THEN '\(Obstacle.withheld)' END
         """
     }
 
@@ -92,6 +110,9 @@ extension Eligibility.Obstacle {
                 "This task requires a skill that you are not listed with, so your answer cannot count; take the next one."
         case .noContent:
             message = "The recording of this task has expired, so your answer cannot count; take the next one."
+        case .withheld:
+            message =
+                "This task is flagged as private, so your answer cannot count; take the next one."
         case .outdatedGold:
             message =
                 "The labels have changed since this task was served, so your answer cannot count; take the next one."

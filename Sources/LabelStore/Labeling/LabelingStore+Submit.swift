@@ -32,7 +32,9 @@ extension LabelingStore {
             let (annotation, state) =
                 try locked.state == .answered
                 ? db.replay(answer, to: locked)
-                : db.add(answer, to: locked, in: project, submittedAt: at, at: at)
+                : locked.isSecondLook
+                    ? db.addSecondAnswer(answer, to: locked, in: project, at: at)
+                    : db.add(answer, to: locked, in: project, submittedAt: at, at: at)
             var served: [ServedTask] = []
             // A wrong answer to a gold task may have paused the annotator.
             if locked.task.isGold { lockedAnnotator = try db.lockAnnotator(annotator, ofAssignment: id) }
@@ -63,13 +65,30 @@ extension Project {
         AnswerKey.key(for: answer, kind: kind, normalisation: policy.normalisation)
     }
 
-    /// Returns the project's policy with a different answer limit, capped at `QuorumPolicy.answerLimit`.
-    func policy(allowing answers: Int) throws(StoreError) -> QuorumPolicy {
+    /// Returns the project's policy for one task (see `QuorumPolicy.allowing(_:extraAgree:)`).
+    func policy(allowing answers: Int, extraAgree: Int) throws(StoreError) -> QuorumPolicy {
         do {
-            return try policy.allowing(min(answers, QuorumPolicy.answerLimit))
+            return try policy.allowing(answers, extraAgree: extraAgree)
         } catch {
             throw StoreError(.corrupt, "The stored policy of project \(id) is invalid: \(error)")
         }
+    }
+
+    /// - Throws: `.invalid` if nothing is left of the label once it is normalised.
+    func key(ofLabel label: String) throws(StoreError) -> String {
+        let key = key(of: label)
+        guard !key.isEmpty else { throw StoreError(.invalid, "The label has no visible characters; enter it again.") }
+        return key
+    }
+}
+
+extension QuorumPolicy {
+    /// Returns the policy with a task's own answer limit and quorum, both capped at `answerLimit`.
+    package func allowing(_ answers: Int, extraAgree: Int) throws(QuorumPolicyError) -> QuorumPolicy {
+        let agree = Swift.min(agree + extraAgree, Self.answerLimit)
+        return try QuorumPolicy(
+            agree: agree, max: Swift.max(agree, Swift.min(answers, Self.answerLimit)), match: match,
+            normalisation: normalisation, tolerance: tolerance, overlap: overlap)
     }
 }
 
@@ -100,6 +119,9 @@ extension LabelingStore.Transaction {
         let row = try one(
             "SELECT \(Annotation.columns) FROM annotation a WHERE a.assignment = $1", locked.assignment.id)
         let annotation = try row.decode(Annotation.self)
+        if try secondAnswer(to: locked.task, by: annotation.annotator)?.answer == answer {
+            return (annotation.saying(answer), locked.task.state)
+        }
         guard annotation.answer == answer else {
             throw StoreError(
                 .conflict, "You already have a different answer to this task, so this one is kept but does not count.")
@@ -159,7 +181,7 @@ extension LabelingStore.Transaction {
         _ locked: LockedAssignment, in project: Project, with annotation: Annotation, at: Timestamp
     ) throws(StoreError) -> TaskState {
         let task = locked.task
-        guard task.state == .open else {
+        guard task.state == .open, task.secondLook == nil else {
             if locked.state == .live { try endLease(of: task.id) }
             return try decide([task], in: project, at: at)[task.id] ?? task.state
         }
@@ -170,7 +192,8 @@ extension LabelingStore.Transaction {
         // The earlier answers are known to have left the task open.
         history.openPrefixLength = task.answers
         let verdict = TaskVerdict(
-            history, policy: try project.policy(allowing: task.maxAnswers), experts: project.adjudication.experts)
+            history, policy: try project.policy(allowing: task.maxAnswers, extraAgree: task.extraAgree),
+            experts: project.adjudication.experts)
         var counters = task.counters
         counters.answers += 1
         if locked.state == .live { counters.leases -= 1 }

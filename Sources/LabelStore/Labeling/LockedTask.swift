@@ -14,6 +14,10 @@ struct LockedTask {
     let isStarted: Bool
     /// Gold tasks are outside normal dispatch, and their answers only serve to grade annotators.
     let isGold: Bool
+    /// How many more answers must match than the project's quorum asks, because experts sent the task back.
+    let extraAgree: Int
+    /// The expert who sent the task back to themselves (see `allowsSecondLook`).
+    let secondLook: UserID?
 
     var counters: TaskCounters {
         TaskCounters(state: state, answers: answers, leases: leases, wanted: wanted, maxAnswers: maxAnswers)
@@ -36,13 +40,15 @@ struct LockedTask {
 extension LockedTask: RowRecord {
     /// Columns of `task t`.
     static let columns: ColumnList = """
-        t.id, t.project, \(LabelingTask.stateColumn), t.answers, t.leases, t.wanted, t.max_answers, t.turn, t.gold
+        t.id, t.project, \(LabelingTask.stateColumn), t.answers, t.leases, t.wanted, t.max_answers, t.turn, t.gold,
+        t.extra_agree, t.second_look
         """
 
     init(row: inout Row) throws(StoreError) {
         try self.init(
             id: row.next(), project: row.next(), state: row.next(), answers: row.next(), leases: row.next(),
-            wanted: row.next(), maxAnswers: row.next(), isStarted: row.next(Int64?.self) != nil, isGold: row.next())
+            wanted: row.next(), maxAnswers: row.next(), isStarted: row.next(Int64?.self) != nil, isGold: row.next(),
+            extraAgree: row.next(), secondLook: row.next())
     }
 }
 

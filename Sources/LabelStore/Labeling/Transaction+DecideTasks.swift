@@ -53,10 +53,17 @@ extension TaskDeciding {
         }
         counters.maxAnswers = max(counters.maxAnswers, counters.answers)
         let verdict = TaskVerdict(
-            record.history, policy: try project.policy(allowing: counters.maxAnswers),
+            record.history, policy: try project.policy(allowing: counters.maxAnswers, extraAgree: task.extraAgree),
             experts: project.adjudication.experts)
         counters.state = verdict.state
         counters.wanted = verdict.wanted
+        if let expert = task.secondLook {
+            if verdict.state == .open {
+                try offerSecondLook(at: task.id, to: expert)
+            } else {
+                counters.leases = max(counters.leases - (try endSecondLook(at: task.id)), 0)
+            }
+        }
         try endLeases(of: task.id, &counters)
         try set(task, to: counters, requeues: true)
         try insertLabel(verdict.label, of: task.id, at: at)

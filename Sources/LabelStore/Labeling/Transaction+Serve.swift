@@ -67,8 +67,37 @@ extension LabelingStore.Transaction {
     private func assign(
         _ task: LockedTask, to annotator: LockedAnnotator, slot: Int, until expiresAt: Timestamp, at: Timestamp
     ) throws(StoreError) -> Assignment {
+        let id =
+            if let id = try reassign(task, to: annotator.id, slot: slot, until: expiresAt) { id } else {
+                try insertAssignment(task, to: annotator, slot: slot, until: expiresAt, at: at)
+            }
+        // Any number of annotators may hold a gold task, so its leases are not counted.
+        if !task.isGold {
+            var counters = task.counters
+            counters.leases += 1
+            try set(task, to: counters)
+        }
+        return Assignment(id: id, task: task.id, annotator: annotator.id, expiresAt: expiresAt)
+    }
+
+    /// Leases an answered task for a second look. The assignment keeps the time and suggestion of the first answer.
+    private func reassign(
+        _ task: LockedTask, to annotator: UserID, slot: Int, until expiresAt: Timestamp
+    ) throws(StoreError) -> AssignmentID? {
+        guard task.secondLook == annotator else { return nil }
+        return try first(
+            """
+            UPDATE assignment SET state = 'live', expires_at = $3, place = $4
+            WHERE id = (SELECT a.assignment FROM annotation a WHERE a.task = $1 AND a.annotator = $2) RETURNING id
+            """, task.id, annotator, expiresAt, slot
+        )?.decode(AssignmentID.self)
+    }
+
+    private func insertAssignment(
+        _ task: LockedTask, to annotator: LockedAnnotator, slot: Int, until expiresAt: Timestamp, at: Timestamp
+    ) throws(StoreError) -> AssignmentID {
         let draw = try drawHoldout(of: task, for: annotator)
-        let id: AssignmentID = try fetchOne(
+        return try fetchOne(
             """
             INSERT INTO assignment (project, task, annotator, state, created_at, expires_at, place, prediction,
                 withheld, holdout)
@@ -79,13 +108,6 @@ extension LabelingStore.Transaction {
             RETURNING id
             """, annotator.project, task.id, annotator.id, at, expiresAt, slot, draw?.shown, draw?.withheld,
             draw?.share)
-        // Any number of annotators may hold a gold task, so its leases are not counted.
-        if !task.isGold {
-            var counters = task.counters
-            counters.leases += 1
-            try set(task, to: counters)
-        }
-        return Assignment(id: id, task: task.id, annotator: annotator.id, expiresAt: expiresAt)
     }
 
     private func served(

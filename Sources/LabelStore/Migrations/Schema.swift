@@ -17,7 +17,7 @@ enum Schema {
         sql(v38Corrections), sql(v39SpotChecks), sql(v40Lifecycle), sql(v41LabelChanges), sql(v42Models),
         sql(v43Retraining), sql(v44Holdout),
         Migration { (db) throws(StoreError) in try v45NumberMarks(db) },
-        sql(v46ServedReturns), sql(v47DeclaredErasure), sql(v48TableHeaders),
+        sql(v46ServedReturns), sql(v47DeclaredErasure), sql(v48TableHeaders), sql(v49TaskActions),
     ]
 
     /// A migration that only runs statements.

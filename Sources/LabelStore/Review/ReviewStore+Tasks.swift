@@ -57,26 +57,28 @@ extension ReviewStore.Transaction {
         let rows = try query(
             "SELECT \(Annotation.columns) FROM annotation a WHERE a.task IN (\(page)) ORDER BY a.id", arguments)
         let annotations = Dictionary(grouping: try rows.decodeAll(Annotation.self), by: \.task)
-        var details: [TaskDetail] = []
+        var (details, shown): ([TaskDetail], [TaskID]) = ([], [])
         for var row in try query(
             """
-            SELECT \(Chunk.isReplaced), \(LabelingTask.columns), \(Chunk.columns), \(Source.columns),
+            SELECT \(Chunk.isReplaced), t.extra_agree, \(LabelingTask.columns), \(Chunk.columns), \(Source.columns),
                 \(StoredLabel.columns)
             FROM task t JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source
             LEFT JOIN consensus d ON d.task = t.id
             WHERE t.id IN (\(page)) ORDER BY t.id
             """, arguments)
         {
-            let isReplaced: Bool = try row.next()
+            let (isReplaced, extraAgree): (Bool, Int) = try (row.next(), row.next())
             let (task, chunk, source, label) = try row.decode(
                 LabelingTask.self, Chunk.self, Source.self, StoredLabel?.self)
             let answers = annotations[task.id] ?? []
             let detail = TaskDetail(
                 task: task, chunk: chunk, source: source, annotations: answers,
-                consensus: label?.consensus(among: answers), isReplaced: isReplaced)
-            details.append(detail.showsAnswers && hides(detail) ? detail.hidden : detail)
+                consensus: label?.consensus(among: answers), isReplaced: isReplaced, extraAgree: extraAgree)
+            let isConcealed = detail.showsAnswers && hides(detail)
+            if detail.showsAnswers, !isConcealed { shown.append(task.id) }
+            details.append(isConcealed ? detail.hidden(from: viewing?.viewer) : detail)
         }
-        try show(details.filter(\.showsAnswers).map(\.task.id))
+        try show(shown)
         guard details.contains(where: \.chunk.isPair) else { return details }
         let swapped = try swappedAnswers(ofTasks: page, arguments)
         for index in details.indices where details[index].chunk.isPair {

@@ -12,20 +12,24 @@ package struct TaskDetail: Sendable, Hashable {
     package internal(set) var swappedAnswers: Set<AnnotationID>?
     /// Whether the task was discarded because a cut of its chunk was moved.
     package var isReplaced = false
-    /// Whether it has answers or a label that the viewer is not shown. The answers' texts are then empty.
+    /// How many more answers must match than the project's quorum asks.
+    package var extraAgree = 0
+    /// Whether it has a label or others' answers that the viewer is not shown. Those answers' texts are then empty.
     package var isHidden = false
 
-    var showsAnswers: Bool { !isHidden && (!annotations.isEmpty || consensus != nil) }
+    var showsAnswers: Bool { !annotations.isEmpty || consensus != nil }
 
-    /// A copy that says who answered and when, but not what.
-    var hidden: TaskDetail {
+    /// A copy that says who answered and when, but not what. The viewer's own answer stays.
+    func hidden(from viewer: UserID?) -> TaskDetail {
         let blanks = annotations.map {
-            Annotation(
-                id: $0.id, task: $0.task, annotator: $0.annotator, answer: "", key: "", submittedAt: $0.submittedAt,
-                isSetAside: $0.isSetAside)
+            $0.annotator == viewer
+                ? $0
+                : Annotation(
+                    id: $0.id, task: $0.task, annotator: $0.annotator, answer: "", key: "", submittedAt: $0.submittedAt,
+                    isSetAside: $0.isSetAside)
         }
         return TaskDetail(
             task: task, chunk: chunk, source: source, annotations: blanks, consensus: nil, isReplaced: isReplaced,
-            isHidden: true)
+            extraAgree: extraAgree, isHidden: consensus != nil || annotations.contains { $0.annotator != viewer })
     }
 }

@@ -117,7 +117,7 @@ extension ReviewStore.Transaction {
         for row in try all(
             """
             SELECT a.id FROM assignment a JOIN task t ON t.id = a.task
-            WHERE a.project = $1 AND a.annotator = $2 AND a.state = 'live' AND \(Eligibility.hasSeenAnswers("$2"))
+            WHERE a.project = $1 AND a.annotator = $2 AND a.state = 'live' AND \(Eligibility.isInformed("$2"))
             """, project, reader)
         {
             try release(row.decode(), of: reader, as: .skipped, at: at)

@@ -56,9 +56,10 @@ extension StatisticsStore {
                 stuckTasks += try db.one(
                     """
                     SELECT COUNT(*) FROM (
-                        SELECT id, chunk, barred, allocation, leases FROM task WHERE project = $1 AND \(waiting) LIMIT $2
+                        SELECT id, chunk, barred, allocation, leases, second_look FROM task
+                        WHERE project = $1 AND \(waiting) LIMIT $2
                     ) t WHERE t.leases = 0 AND NOT EXISTS (
-                        SELECT 1 FROM membership m WHERE \(isWorker) AND \(Eligibility.memberMayTake))
+                        SELECT 1 FROM membership m WHERE \(isWorker) AND \(Eligibility.memberMayTakeOnceReleased))
                     """, project, ProjectTimeline.maxExaminedTasks - stuckTasks
                 ).decode(Int.self)
             }

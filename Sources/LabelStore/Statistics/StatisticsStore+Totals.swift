@@ -8,6 +8,8 @@ package struct ProjectTotals: Sendable, Hashable {
     package let versions: Int
     package let members: Int
     package let openFlags: Int
+    /// The tasks that are flagged as private and wait for an expert.
+    package let withheld: Int
 }
 
 extension StatisticsStore {
@@ -23,7 +25,9 @@ extension StatisticsStore {
             ).decode(Int.self, Int.self, Int.self, Int.self)
             return ProjectTotals(
                 tasks: try db.taskCounts(in: project), sources: sources, versions: versions, members: members,
-                openFlags: openFlags)
+                openFlags: openFlags,
+                withheld: try db.one("SELECT COUNT(DISTINCT task) FROM (\(TaskFlag.withheldTasks)) w", project).decode()
+            )
         }
     }
 }

@@ -27,6 +27,13 @@ package struct BatchedWork: MaintenanceTask {
             runBatch: { try await store.projects.relabelNextTasks(in: $0, at: .now) })
     }
 
+    /// - Parameter action: nil for all of them, oldest first.
+    package static func taskActions(in store: LabelStore, only action: TaskActionID? = nil) -> Self {
+        Self(
+            name: "act on tasks", unfinishedProjects: { try await store.review.projectsWithUnfinishedActions() },
+            runBatch: { try await store.review.runNextBatch(of: action, in: $0, at: .now) })
+    }
+
     /// Runs a project's next few batches.
     ///
     /// - Returns: Whether the work is done.

@@ -11,8 +11,11 @@ extension LabelingStore {
             let author = try db.lockAnnotator(annotator, ofAssignment: id)
             try author.requireAtWork()
             let locked = try db.lockAssignment(id, of: annotator)
-            guard let annotation = try db.annotation(of: id) else { return }
+            guard locked.state == .answered, let annotation = try db.annotation(of: id) else { return }
             let project = try db.project(locked.task.project)
+            if let second = try db.secondAnswer(to: locked.task, by: annotator) {
+                return try db.withdraw(second, to: locked, in: project, until: at.advanced(by: lease), at: at)
+            }
             guard try db.isChangeable(annotation, to: locked.task, by: author, in: project, at: at) else {
                 throw StoreError.unchangeable
             }
@@ -41,6 +44,13 @@ extension LabelingStore {
             guard let earlier = try db.annotation(of: id) else {
                 throw StoreError(.conflict, "You have no answer to this task that could be corrected.")
             }
+            if let second = try db.secondAnswer(to: locked.task, by: annotator) {
+                guard second.answer != answer else { return earlier.saying(answer) }
+                try db.withdraw(second, to: locked, in: project, until: at, at: at)
+                let again = try db.lockAssignment(id, of: annotator)
+                guard again.isSecondLook else { throw StoreError.unchangeable }
+                return try db.addSecondAnswer(answer, to: again, in: project, at: at).0
+            }
             guard earlier.answer != answer else { return earlier }
             guard try db.isChangeable(earlier, to: locked.task, by: author, in: project, at: at) else {
                 throw StoreError.unchangeable
@@ -56,6 +66,6 @@ extension LabelingStore {
 
 extension StoreError {
     /// The same for every cause, because the cause would reveal something about the task or its other answers.
-    fileprivate static let unchangeable = StoreError(
+    static let unchangeable = StoreError(
         .taskClosed, "This answer can no longer be changed. If it is wrong, flag the task.")
 }

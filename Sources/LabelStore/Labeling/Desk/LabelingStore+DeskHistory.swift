@@ -73,11 +73,13 @@ extension LabelingStore.Transaction {
         {
             let (assignment, annotation, locked) = try row.decode(AssignmentID.self, Annotation.self, LockedTask.self)
             let (task, chunk) = try content(of: annotation.task)
+            let second = try secondAnswer(to: locked, by: annotator)
+            let isChangeable = try isChangeable(annotation, to: locked, by: author, in: project, at: at)
             answers.append(
                 DeskHistory.Answer(
-                    assignment: assignment, task: task, chunk: chunk, answer: annotation.answer,
-                    submittedAt: annotation.submittedAt, isCounted: true,
-                    isChangeable: try isChangeable(annotation, to: locked, by: author, in: project, at: at)))
+                    assignment: assignment, task: task, chunk: chunk, answer: second?.answer ?? annotation.answer,
+                    submittedAt: second?.submittedAt ?? annotation.submittedAt, isCounted: true,
+                    isChangeable: second?.isChangeable ?? isChangeable))
         }
         return answers
     }

@@ -24,6 +24,8 @@ package struct PendingWork: Sendable, Hashable {
     package let returned: Int
     /// Contested tasks that the person has yet to decide.
     package let contested: Int
+    /// Open tasks that are served to nobody until an expert decides their flag for private details.
+    package let withheld: Int
 }
 
 extension LabelingStore {
@@ -33,7 +35,7 @@ extension LabelingStore {
     ) async throws(StoreError) -> PendingWork {
         try await read { (db) throws(StoreError) in
             guard role.may(.label) else {
-                return PendingWork(project: project, labeling: nil, tasks: 0, returned: 0, contested: 0)
+                return PendingWork(project: project, labeling: nil, tasks: 0, returned: 0, contested: 0, withheld: 0)
             }
             let annotator = try db.annotator(user, in: project)
             let tasks = try annotator.isPaused ? 0 : db.answerableCount(for: annotator, at: at)
@@ -48,7 +50,9 @@ extension LabelingStore {
             return PendingWork(
                 project: project, labeling: labeling, tasks: revealsGold ? nil : tasks,
                 returned: try db.boundedCount(AnswerReturn.pending, [project, user]),
-                contested: try role.may(.adjudicate) ? db.boundedCount(contested, [project, user]) : 0)
+                contested: try role.may(.adjudicate) ? db.boundedCount(contested, [project, user]) : 0,
+                withheld: try db.boundedCount(
+                    "FROM task t WHERE t.id IN (\(TaskFlag.withheldTasks)) AND t.state = 'open'", [project]))
         }
     }
 }

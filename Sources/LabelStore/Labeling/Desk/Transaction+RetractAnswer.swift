@@ -41,6 +41,7 @@ extension LabelingStore.Transaction {
     func isRetractable(
         _ annotation: Annotation, to task: LockedTask, by author: LockedAnnotator, at: Timestamp
     ) throws(StoreError) -> Bool {
+        guard task.secondLook != author.id else { return false }
         guard try obstacle(to: task, for: author, isHeld: true, at: at) == nil else { return false }
         // A first answer that is not known to be blind was imported.
         return try exists(
@@ -110,7 +111,7 @@ extension LabelingStore.Transaction {
             "SELECT answer, answer_key FROM annotation WHERE task = $1 AND id <> $2 AND pause IS NULL ORDER BY id",
             task.id, annotation.id
         ).decodeAll(String.self, String.self)
-        let policy = try project.policy(allowing: max(task.maxAnswers, project.policy.max))
+        let policy = try project.policy(allowing: max(task.maxAnswers, project.policy.max), extraAgree: task.extraAgree)
         return TaskVerdict(history, policy: policy, experts: project.adjudication.experts).state == .open
     }
 

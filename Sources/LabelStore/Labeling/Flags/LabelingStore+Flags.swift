@@ -65,9 +65,27 @@ extension LabelingStore {
         try await write { (db) throws(StoreError) in
             let flag = try db.flag(id, in: project)
             guard isResolved != (flag.resolvedAt != nil) else { return flag }
+            let task = try flag.reason == .privateDetails ? db.lockTask(flag.task, db.dialect.forUpdate) : nil
             try db.run("UPDATE flag SET resolved_at = $2 WHERE id = $1", id, isResolved ? at : nil)
+            if isResolved, let task {
+                // Annotators have passed over the task while it was withheld.
+                try db.set(task, to: task.counters, requeues: true)
+            }
             db.audit(isResolved ? "flag.resolved" : "flag.reopened", "flag \(id)", by: expert, at: at)
             return try db.flag(id, in: project)
+        }
+    }
+
+    /// Whether somebody else has flagged the task as private, and no expert has released it.
+    package func isPrivate(_ task: TaskID, from user: UserID) async throws(StoreError) -> Bool {
+        try await read { (db) throws(StoreError) in
+            let authors: [UserID] = try db.all(
+                """
+                SELECT f.author FROM flag f JOIN task t ON t.id = f.task
+                WHERE f.task = $1 AND f.reason = 'private' AND (f.resolved_at IS NULL OR t.discarded = 1)
+                """, task
+            ).decodeAll()
+            return !authors.isEmpty && !authors.contains(user)
         }
     }
 

@@ -23,11 +23,13 @@ extension ProjectStore.Transaction {
         var outcomes: [MergeOutcome] = []
         let rows = try query(ids) {
             """
-            SELECT t.id, t.max_answers, d.label, d.method FROM task t LEFT JOIN consensus d ON d.task = t.id
+            SELECT t.extra_agree, t.id, t.max_answers, d.label, d.method
+            FROM task t LEFT JOIN consensus d ON d.task = t.id
             WHERE t.id IN \($0) AND t.gold = 0 AND t.discarded = 0
             """
         }
-        for row in rows {
+        for var row in rows {
+            let extraAgree: Int = try row.next()
             let (task, maxAnswers, label, method) = try row.decode(TaskID.self, Int.self, String?.self, String?.self)
             var history = histories[task] ?? TaskHistory()
             var experts = project.adjudication.experts
@@ -41,8 +43,7 @@ extension ProjectStore.Transaction {
                     continue
                 }
             }
-            // A task that was settled under an earlier quorum may allow fewer answers than the present one needs.
-            let policy = try project.policy(allowing: max(maxAnswers, project.policy.agree))
+            let policy = try project.policy(allowing: maxAnswers, extraAgree: extraAgree)
             let verdict = TaskVerdict(history, policy: policy, experts: experts)
             outcomes.append(MergeOutcome(task: task, previousLabel: previousLabel, label: verdict.label))
         }

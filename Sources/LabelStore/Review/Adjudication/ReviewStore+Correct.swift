@@ -71,21 +71,25 @@ extension ReviewStore.Transaction {
             throw StoreError(.invalid, "The task already has this label; change it to correct it.", field: "label")
         }
         let request = AdjudicationInput(.write(label), errors: correction.errors, note: correction.note)
-        let id = try recordDecision(label, request, of: expert, to: task.id, in: project, isCorrection: true, at: at)
-        try run(
-            """
-            INSERT INTO replaced_label (correction, task, label, answer_key, support, votes, method, decided_at)
-            VALUES ($1, $2, $3, $4, $5, $6, $7, $8)
-            """, id, task.id, replaced.text, replaced.key, replaced.support, replaced.votes, replaced.method,
-            replaced.decidedAt)
-        try run("DELETE FROM consensus WHERE task = $1", task.id)
+        let id = try replace(replaced, by: label, request, of: expert, in: project, at: at)
+        audit("task.corrected", "task \(task.id)", detail: "adjudication \(id)", by: expert, at: at)
+        return id
+    }
+
+    /// Applies a correction whose label is canonical.
+    func replace(
+        _ replaced: StoredLabel, by label: String, _ request: AdjudicationInput, of expert: UserID, in project: Project,
+        at: Timestamp
+    ) throws(StoreError) -> AdjudicationID {
+        let task = replaced.task
+        let id = try recordDecision(label, request, of: expert, to: task, in: project, isCorrection: true, at: at)
+        try removeLabel(of: task, replacedBy: id)
         // `decide` would also set aside the answers of annotators paused since, which an undo could not reverse.
         var history = TaskHistory()
-        history.answers = try countedAnswers(to: task.id)
+        history.answers = try countedAnswers(to: task)
         history.decisions = [.label(label, key: project.key(of: label))]
-        try insertLabel(TaskVerdict(history, policy: project.policy, experts: 1).label, of: task.id, at: at)
-        audit("task.corrected", "task \(task.id)", detail: "adjudication \(id)", by: expert, at: at)
-        try enqueueWebhookEvent(.settled, of: task.id, in: project.id, at: at)
+        try insertLabel(TaskVerdict(history, policy: project.policy, experts: 1).label, of: task, at: at)
+        try enqueueWebhookEvent(.settled, of: task, in: project.id, at: at)
         return id
     }
 
@@ -95,25 +99,42 @@ extension ReviewStore.Transaction {
             .decode(AdjudicationID?.self)
     }
 
-    /// The label that an adjudication replaced, or nil unless it is a correction.
+    /// The label that an adjudication replaced, or nil if the task had none.
     func label(replacedBy id: AdjudicationID) throws(StoreError) -> StoredLabel? {
         try first("SELECT \(StoredLabel.columns) FROM replaced_label d WHERE d.correction = $1", id)?.decode(
             StoredLabel.self)
     }
 
-    /// Puts back the label that an undone correction had replaced. The caller must then decide the task again.
+    /// Puts back the label that an undone adjudication had replaced. The caller must then decide the task again.
     ///
     /// Deciding alone would not do: the quorum's settings may have changed since, and predictions are not votes.
-    func restore(_ label: StoredLabel, in project: ProjectID, at: Timestamp) throws(StoreError) {
+    func restore(_ label: StoredLabel, of task: LockedTask, at: Timestamp) throws(StoreError) {
         try run("DELETE FROM consensus WHERE task = $1", label.task)
-        guard try isStillValid(label) else { return }
+        guard try isStillValid(label, of: task) else { return }
         try insert(label)
-        try enqueueWebhookEvent(.settled, of: label.task, in: project, at: at)
+        // `decide` only reports a change of state.
+        if task.state == .settled { try enqueueWebhookEvent(.settled, of: label.task, in: task.project, at: at) }
     }
 
-    /// False for a prediction whose acceptance was undone while the label was corrected.
-    private func isStillValid(_ label: StoredLabel) throws(StoreError) -> Bool {
-        guard label.method == ConsensusLabel.predicted else { return true }
-        return try first("SELECT 1 FROM acceptance_task WHERE task = $1 AND outcome = 'accepted'", label.task) != nil
+    /// False if what the label rested on was undone, withdrawn or set aside while it was replaced.
+    private func isStillValid(_ label: StoredLabel, of task: LockedTask) throws(StoreError) -> Bool {
+        switch label.method {
+        case ConsensusLabel.predicted:
+            return try exists("SELECT 1 FROM acceptance_task WHERE task = $1 AND outcome = 'accepted'", task.id)
+        case ConsensusLabel.adjudicated:
+            return try exists(
+                "SELECT 1 FROM adjudication WHERE task = $1 AND answer_key = $2 AND undone_at IS NULL", task.id,
+                label.key)
+        default:
+            // The answers to a settled or discarded task cannot have changed.
+            guard task.state == .open || task.state == .contested else { return true }
+            let (counted, retracted) = try one(
+                """
+                SELECT (SELECT COUNT(*) FROM annotation WHERE task = $1 AND pause IS NULL AND submitted_at <= $2),
+                    (SELECT COUNT(*) FROM uncounted_answer WHERE task = $1 AND reason <> 'late' AND recorded_at > $2)
+                """, task.id, label.decidedAt
+            ).decode(Int.self, Int.self)
+            return counted >= label.votes && retracted == 0
+        }
     }
 }

@@ -31,7 +31,7 @@ package struct LabelHistory: Sendable {
 
     package struct Decision: Sendable {
         package let adjudication: Adjudication
-        /// The earlier label, if this is a correction.
+        /// The earlier label, if the task was settled.
         package let replaces: Label?
         package let undoneBy: UserID?
         /// Whether `undoAdjudication` would accept it now.
@@ -57,16 +57,14 @@ extension ReviewStore {
             let label = try db.storedLabel(of: id)
             let isUndecided = task.state == .open || task.state == .contested
             let isBlind = try db.project(task.project).adjudication.experts > 1 && isUndecided
-            let latestCorrection = try db.latestCorrection(of: id)
-            let undoers: [AdjudicationID: UserID] = try db.all(
+            let undoers: [AdjudicationID: UserID] = try db.fetchDictionary(
                 "SELECT id, undone_by FROM adjudication WHERE task = $1 AND undone_by IS NOT NULL", id
-            ).decodeDictionary()
+            )
             var decisions: [LabelHistory.Decision] = []
             for entry in try db.adjudications("d.task = $1 ORDER BY d.id", [id]) {
                 if isBlind, entry.expert != viewer.id, entry.action != .moreVotes { continue }
-                let canUndo =
-                    entry.undoneAt == nil && entry.groupAction == nil && !task.isGold
-                    && (latestCorrection ?? entry.id) == entry.id && (entry.action != .moreVotes || isUndecided)
+                let obstacle = try db.obstacle(toUndoing: entry.id, entry.action, on: task)
+                let canUndo = entry.groupAction == nil && obstacle == nil
                 decisions.append(
                     LabelHistory.Decision(
                         adjudication: entry, replaces: try db.label(replacedBy: entry.id).map(LabelHistory.Label.init),

@@ -7,6 +7,14 @@ package struct FoundTask: Sendable {
     package let item: String?
     package let group: String?
     package let openFlags: Int
+    /// Whether one of those flags keeps it from being served.
+    package let isWithheld: Bool
+    /// The number of people who skipped it.
+    package let skips: Int
+    /// Whether it is open for the second look of the expert who sent it back.
+    package let awaitsSecondLook: Bool
+    /// The latest prediction of the model that the search asked for.
+    package internal(set) var prediction: (label: String, key: String)?
 }
 
 extension ReviewStore {
@@ -26,7 +34,11 @@ extension ReviewStore.Transaction {
     func foundTasks(
         _ ids: [TaskID], in project: ProjectID, revealing: Bool, for reader: UserID
     ) throws(StoreError) -> [FoundTask] {
-        var facts: [TaskID: (item: String?, group: String?, openFlags: Int, wasSeen: Bool)] = [:]
+        var facts:
+            [TaskID: (
+                item: String?, group: String?, openFlags: Int, wasSeen: Bool, isWithheld: Bool, skips: Int,
+                awaitsSecondLook: Bool
+            )] = [:]
         // The unary plus makes SQLite look the tasks up by their IDs instead of reading the project's index.
         for var row in try query(
             ids, after: [project, reader],
@@ -34,14 +46,17 @@ extension ReviewStore.Transaction {
                 """
                 SELECT t.id, t.item, \(TaskQuery.group),
                     (SELECT COUNT(*) FROM flag f WHERE f.task = t.id AND f.resolved_at IS NULL),
-                    CASE WHEN \(Eligibility.hasSeenAnswers("$2")) THEN 1 ELSE 0 END
+                    CASE WHEN \(Eligibility.hasSeenAnswers("$2")) THEN 1 ELSE 0 END,
+                    CASE WHEN \(Eligibility.isWithheld) THEN 1 ELSE 0 END,
+                    (SELECT COUNT(*) FROM assignment k WHERE k.task = t.id AND k.state = 'skipped'),
+                CASE WHEN t.state = 'open' AND t.second_look IS NOT NULL THEN 1 ELSE 0 END
                 FROM task t JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source
                 WHERE +t.project = $1 AND t.id IN \($0)
                 """
             })
         {
             let id: TaskID = try row.next()
-            facts[id] = try (row.next(), row.next(), row.next(), row.next())
+            facts[id] = try (row.next(), row.next(), row.next(), row.next(), row.next(), row.next(), row.next())
         }
         let details = try details(of: Array(facts.keys)) { detail in
             // An expert can send a contested task back for more answers.
@@ -51,8 +66,23 @@ extension ReviewStore.Transaction {
         }
         return ids.compactMap { id in
             guard let detail = details[id], let fact = facts[id] else { return nil }
-            return FoundTask(detail: detail, item: fact.item, group: fact.group, openFlags: fact.openFlags)
+            return FoundTask(
+                detail: detail, item: fact.item, group: fact.group, openFlags: fact.openFlags,
+                isWithheld: fact.isWithheld, skips: fact.skips, awaitsSecondLook: fact.awaitsSecondLook)
         }
+    }
+
+    /// Adds a model's latest predictions. They are no answers, so seeing them bars nobody from a task.
+    func addPredictions(of model: String, to tasks: inout [FoundTask]) throws(StoreError) {
+        var latest: [TaskID: (label: String, key: String)] = [:]
+        for row in try query(
+            tasks.map(\.detail.task.id), after: [model],
+            { "SELECT task, label, answer_key FROM prediction WHERE model = $1 AND task IN \($0) ORDER BY id" })
+        {
+            let (task, label, key) = try row.decode(TaskID.self, String.self, String.self)
+            latest[task] = (label, key)
+        }
+        for index in tasks.indices { tasks[index].prediction = latest[tasks[index].detail.task.id] }
     }
 
     private func details(

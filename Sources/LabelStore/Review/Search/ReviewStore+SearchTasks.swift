@@ -13,22 +13,28 @@ package struct TaskFilterChoices: Sendable {
     package let sources: [(id: SourceID, name: String)]
     /// Everybody who answered a task, by name.
     package let annotators: [(id: UserID, name: String)]
+    /// The models that have made predictions, newest first.
+    package let models: [String]
 }
 
 extension ReviewStore {
     /// Finds a page of tasks.
     ///
-    /// - Parameter revealing: Whether to show the answers to the tasks that the viewer could still be served.
+    /// - Parameters:
+    ///   - revealing: Whether to show the answers to the tasks that the viewer could still be served.
+    ///   - model: The model whose predictions to add.
     package func searchTasks(
         in project: Project, matching filter: TaskFilter, order: TaskOrder, after cursor: TaskCursor?, limit: Int,
-        revealing: Bool, for viewer: Viewer
+        revealing: Bool, model: String?, for viewer: Viewer
     ) async throws(StoreError) -> TaskPage {
         try await read(for: viewer) { (db) throws(StoreError) in
             let matches = try TaskQuery(listing: filter, in: project, db: db)
                 .page(in: order, after: cursor, limit: limit + 1, db: db)
+            var tasks = try db.foundTasks(
+                matches.prefix(limit).map(\.task), in: project.id, revealing: revealing, for: viewer.id)
+            if let model { try db.addPredictions(of: model, to: &tasks) }
             return TaskPage(
-                tasks: try db.foundTasks(
-                    matches.prefix(limit).map(\.task), in: project.id, revealing: revealing, for: viewer.id),
+                tasks: tasks,
                 next: matches.count > limit ? matches[limit - 1] : nil)
         }
     }
@@ -73,7 +79,10 @@ extension ReviewStore {
                         SELECT 1 FROM assignment a WHERE a.annotator = u.id AND a.project = $1 AND a.state = 'answered')
                     ORDER BY u.name_key
                     """, project
-                ).decodeAll { (row) throws(StoreError) in try (id: row.next(), name: row.next()) })
+                ).decodeAll { (row) throws(StoreError) in try (id: row.next(), name: row.next()) },
+                models: db.all(
+                    "SELECT m.name FROM model_debut m WHERE m.project = $1 \(ModelDebut.newestFirst)", project
+                ).decodeAll())
         }
     }
 }

@@ -43,6 +43,13 @@ package struct TaskFilter: Sendable, Hashable {
     package var answeredBefore: Timestamp?
     /// Whether the task has a flag that is not resolved.
     package var isFlagged: Bool?
+    /// Whether the task is open and somebody has skipped it.
+    package var isSkipped: Bool?
+    /// The task is settled, and this model's latest prediction or this person's answer is not its label. The keys are
+    /// compared, without the tolerance of ratings and spans.
+    package var differingModel: String?
+    package var differingAnnotator: UserID?
+    package var tasks: Set<TaskID>?
     package var columns: [Column] = []
 
     package init() {}

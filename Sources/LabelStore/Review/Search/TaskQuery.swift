@@ -31,6 +31,10 @@ struct TaskQuery {
             // Selects the index `task_search`.
             require("t.chunk <> 0")
         }
+        if let tasks = filter.tasks {
+            // There can be more of them than a statement has placeholders.
+            require("t.id IN (\(([0] + tasks.map(\.value).sorted()).map { String($0) }.joined(separator: ", ")))")
+        }
         if let isFlagged = filter.isFlagged {
             require(
                 """
@@ -38,7 +42,14 @@ struct TaskQuery {
                 (SELECT f.task FROM flag f WHERE f.project = $1 AND f.resolved_at IS NULL)
                 """)
         }
+        if let isSkipped = filter.isSkipped {
+            let skipped = """
+                t.state = 'open' AND EXISTS (SELECT 1 FROM assignment k WHERE k.task = t.id AND k.state = 'skipped')
+                """
+            require(isSkipped ? skipped : "NOT (\(skipped))")
+        }
         requireAnswers(of: filter)
+        requireDifferences(of: filter)
         if let source = filter.source { require("c.source = \(bind(source))", joining: .chunk) }
         if let group = filter.group { require("\(Self.group) = \(bind(group))", joining: .chunk, .source) }
         if let label = filter.label { requireLabel(label) }
@@ -53,7 +64,9 @@ struct TaskQuery {
     /// The tasks that people see in lists and counts. One that a moved cut has replaced is only found by its number.
     init(listing filter: TaskFilter, in project: Project, db: any Connection) throws(StoreError) {
         try self.init(filter, in: project, db: db)
-        guard filter.state == nil || filter.state == .discarded, filter.text?.hasPrefix("#") != true else { return }
+        guard filter.state == nil || filter.state == .discarded, filter.text?.hasPrefix("#") != true,
+            filter.tasks == nil
+        else { return }
         require("t.id NOT IN (\(LabelingTask.replaced))")
     }
 
@@ -121,6 +134,23 @@ struct TaskQuery {
             EXISTS (SELECT 1 FROM annotation a
                     WHERE a.task = t.id AND a.annotator = \(bind(annotator))\(period.compactMap { $0 }.joined()))
             """)
+    }
+
+    private mutating func requireDifferences(of filter: TaskFilter) {
+        if let model = filter.differingModel {
+            require(
+                """
+                d.answer_key <> (SELECT p.answer_key FROM prediction p WHERE p.task = t.id AND p.model = \(bind(model))
+                                 ORDER BY p.id DESC LIMIT 1)
+                """, joining: .consensus)
+        }
+        if let annotator = filter.differingAnnotator {
+            require(
+                """
+                d.answer_key <> (SELECT a.answer_key FROM annotation a
+                                 WHERE a.task = t.id AND a.annotator = \(bind(annotator)))
+                """, joining: .consensus)
+        }
     }
 
     private mutating func requireLabel(_ label: String) {

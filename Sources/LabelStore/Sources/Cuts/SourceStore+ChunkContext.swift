@@ -22,6 +22,8 @@ package struct ChunkTask: Sendable {
     package let isReplaced: Bool
     /// Whether the task was discarded for another reason than that.
     package let isDiscarded: Bool
+    /// Whether the task is flagged as private and waits for an expert.
+    package let isWithheld: Bool
 
     package var audio: AudioSpan? {
         if case .audio(let span) = chunk.content { span } else { nil }
@@ -32,12 +34,14 @@ extension ChunkTask: RowRecord {
     /// Columns of `chunk c` and `task t`.
     static let columns: ColumnList = """
         \(Chunk.columns), t.id, \(Chunk.position), \(Chunk.isReplaced),
-        CASE WHEN c.replaced_at IS NULL THEN t.discarded ELSE 0 END
+        CASE WHEN c.replaced_at IS NULL THEN t.discarded ELSE 0 END,
+        CASE WHEN \(Eligibility.isWithheld) THEN 1 ELSE 0 END
         """
 
     init(row: inout Row) throws(StoreError) {
         try self.init(
-            chunk: row.next(), task: row.next(), position: row.next(), isReplaced: row.next(), isDiscarded: row.next())
+            chunk: row.next(), task: row.next(), position: row.next(), isReplaced: row.next(), isDiscarded: row.next(),
+            isWithheld: row.next())
     }
 }
 

@@ -1,0 +1,48 @@
+import LabelServices
+import LabelStore
+import QuorumCore
+
+/// An action on tasks, before validation.
+struct TaskActionDraft: Decodable, Sendable, ConstrainedSchema {
+    static let constraints: [String: JSONSchema] = ["votes": .range(votes)]
+    private static let votes = 1...QuorumPolicy.answerLimit
+    private static let maxTasks = 10_000
+
+    let action: TaskAction.Kind
+    /// Either these or `filter`.
+    let tasks: [TaskID]?
+    /// The action applies to the tasks that match when it is sent. `{}` matches all.
+    let filter: TaskFilterJSON?
+    /// For `label`.
+    let label: AnswerText?
+    /// For `more_votes`. The default is the fewest that could settle each task.
+    let votes: Int?
+    let note: String?
+
+    func validated() throws -> TaskActionRequest {
+        guard (label != nil) == (action == .label) else {
+            throw DomainError.invalid("label", "Give \"label\" with the action \"label\", and with no other.")
+        }
+        if let votes, action != .moreVotes || !Self.votes.contains(votes) {
+            throw DomainError.invalid(
+                "votes", "Give \"votes\" only with the action \"more_votes\", from 1 to \(Self.votes.upperBound).")
+        }
+        return try TaskActionRequest(
+            action, on: selection(), label: label.map { try DecisionRules.label($0.text) } ?? "",
+            votes: votes, note: DecisionRules.note(note))
+    }
+
+    private func selection() throws -> TaskFilter {
+        switch (tasks, filter) {
+        case (nil, let filter?): return try filter.validated()
+        case (let tasks?, nil):
+            guard (1...Self.maxTasks).contains(tasks.count) else {
+                throw DomainError.invalid("tasks", "List 1 to \(Self.maxTasks) tasks, or give a \"filter\" instead.")
+            }
+            var filter = TaskFilter()
+            filter.tasks = Set(tasks)
+            return filter
+        default: throw DomainError.invalid("tasks", "Give either \"tasks\", a list of task numbers, or a \"filter\".")
+        }
+    }
+}

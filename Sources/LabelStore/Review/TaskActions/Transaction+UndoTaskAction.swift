@@ -1,0 +1,50 @@
+internal import QuorumCore
+
+extension ReviewStore.Transaction {
+    /// Takes back what an action did to some of its tasks, and decides them. Later work on a task is never lost: such
+    /// a task stays as it is.
+    ///
+    /// - Returns: The items whose outcome changed.
+    func undo(
+        _ action: RunningTaskAction, _ items: [TaskActionItem], of tasks: [TaskID: LockedTask], in project: Project,
+        at: Timestamp
+    ) throws(StoreError) -> [TaskActionItem] {
+        var (results, changed): ([TaskActionItem], [LockedTask]) = ([], [])
+        for item in items {
+            guard let task = tasks[item.task], let outcome = TaskAction.Outcome(rawValue: item.outcome) else {
+                continue
+            }
+            var result = TaskAction.Outcome.cancelled.rawValue
+            if outcome != .pending {
+                let isUndone = try undo(item, of: action, on: task, at: at)
+                if isUndone { changed.append(task) }
+                result = isUndone ? TaskAction.Outcome.undone.rawValue : TaskAction.Reason.changedSince.rawValue
+            }
+            results.append(TaskActionItem(task: item.task, outcome: result, adjudication: item.adjudication))
+        }
+        try decide(changed, in: project, by: action.actor, isAudited: false, at: at)
+        return results
+    }
+
+    private func undo(
+        _ item: TaskActionItem, of action: RunningTaskAction, on task: LockedTask, at: Timestamp
+    ) throws(StoreError) -> Bool {
+        guard let id = item.adjudication else { return try restoreSkips(of: task, endedBy: action.id) }
+        let (kind, undoneAt, withdrawnBy) = try one(
+            "SELECT action, undone_at, taken_back_by FROM adjudication WHERE id = $1", id
+        ).decode(Adjudication.Action.self, Timestamp?.self, AdjudicationID?.self)
+        // Somebody may have undone this task's decision singly.
+        guard undoneAt == nil else { return withdrawnBy == nil }
+        guard try obstacle(toUndoing: id, kind, on: task) == nil else { return false }
+        try takeBack(id, kind, on: task, by: action.actor, at: at)
+        return true
+    }
+
+    /// - Returns: False if somebody has answered the task, or holds it now.
+    private func restoreSkips(of task: LockedTask, endedBy action: TaskActionID) throws(StoreError) -> Bool {
+        let skippers =
+            "task = $1 AND annotator IN (SELECT annotator FROM task_action_skip WHERE task = $1 AND task_action = $2)"
+        try run("UPDATE assignment SET state = 'skipped' WHERE \(skippers) AND state = 'expired'", task.id, action)
+        return try first("SELECT 1 FROM assignment WHERE \(skippers) AND state <> 'skipped'", task.id, action) == nil
+    }
+}
