@@ -18,8 +18,9 @@ struct TaskRowJSON: Codable, Sendable, NamedSchema {
     struct Compared: Codable, Sendable, NamedSchema {
         static let schemaName = "ComparedAnswer"
 
+        /// In its stored form.
         let answer: String
-        /// False while the task has no label to show.
+        /// Whether it is not the label. False while the task has none.
         let differs: Bool
     }
 

@@ -8,15 +8,17 @@ struct TaskActionDraft: Decodable, Sendable, ConstrainedSchema {
     private static let votes = 1...QuorumPolicy.answerLimit
     private static let maxTasks = 10_000
 
+    /// What to do. `serve_again` offers open tasks to those who skipped them.
     let action: TaskAction.Kind
-    /// Either these or `filter`.
+    /// At most 10,000 tasks. Give either these or `filter`.
     let tasks: [TaskID]?
     /// The action applies to the tasks that match when it is sent. `{}` matches all.
     let filter: TaskFilterJSON?
-    /// For `label`.
+    /// The label to set.
     let label: AnswerText?
-    /// For `more_votes`. The default is the fewest that could settle each task.
+    /// How many more answers to ask for. The default is the fewest that could settle each task.
     let votes: Int?
+    /// Kept with the decision on each task.
     let note: String?
 
     func validated() throws -> TaskActionRequest {

@@ -6,19 +6,24 @@ import QuorumCore
 struct TaskActionJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "TaskAction"
 
+    /// The tasks that stayed as they were for one reason.
     struct Unchanged: Codable, Sendable, NamedSchema {
         static let schemaName = "UnchangedTasks"
 
+        /// Why they stayed.
         let reason: TaskAction.Reason
+        /// How many they are.
         let count: Int
         /// The first 100. Empty for `not_found`.
         let tasks: [TaskID]
     }
 
     let id: TaskActionID
+    /// What is done to the tasks.
     let action: TaskAction.Kind
     /// The server goes on by itself while this is `applying` or `undoing`.
     let state: TaskAction.State
+    /// The name of whoever sent it.
     let expert: String
     let createdAt: DateTime
     /// The tasks that the action has changed, and not yet taken back.
