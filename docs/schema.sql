@@ -854,6 +854,24 @@ CREATE TABLE source_header (
     PRIMARY KEY (source, ordinal)
 );
 
+-- A decision that some tasks share a split in every later version.
+CREATE TABLE split_tie (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    project INTEGER NOT NULL REFERENCES project (id),
+    finding TEXT,
+    created_at INTEGER NOT NULL
+);
+CREATE INDEX split_tie_project ON split_tie (project, id);
+
+-- A task of a tie. Those with the same cluster belong together.
+CREATE TABLE split_tie_task (
+    tie INTEGER NOT NULL REFERENCES split_tie (id) ON DELETE CASCADE,
+    cluster INTEGER NOT NULL,
+    task INTEGER NOT NULL REFERENCES task (id) ON DELETE CASCADE,
+    PRIMARY KEY (tie, cluster, task)
+);
+CREATE INDEX split_tie_task_task ON split_tie_task (task);
+
 -- A task of the random sample, with its lease and then its finding.
 CREATE TABLE spot_check (
     task INTEGER PRIMARY KEY REFERENCES task (id) ON DELETE CASCADE,

@@ -133,6 +133,9 @@ func buildControllers(
         VersionController(store: store, versions: versions),
         VersionHistoryController(store: store),
         LineageController(store: store),
+        SplitTieController(store: store),
+        DataCheckController(
+            checks: DataCheckService(settings.work, imports: imports, store: store, data: data, logger: logger)),
         ExportController(store: store, versions: versions),
         ArchiveController(versions: versions, media: mediaFiles.media),
         ResultController(versions: versions, files: mediaFiles),

@@ -42,6 +42,7 @@ package struct BackgroundWork: Sendable {
         // Every process runs these, because it may be the only one that uses its data folder.
         var tasks: [any MaintenanceTask] = [
             UploadSweep(store: store, data: data), WorkFolderSweep(store: store, data: data),
+            DataCheckSweep(store: store, data: data),
             RevocationSync(store: store, files: RevocationFiles(media, data), logger: logger),
         ]
         if isWorker {

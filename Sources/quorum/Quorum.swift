@@ -12,7 +12,7 @@ struct Quorum: AsyncParsableCommand {
         subcommands: [
             ServeCommand.self, WorkerCommand.self, JobCommand.self, ProjectCommand.self, UserCommand.self,
             TokenCommand.self, VersionCommand.self, ChunkCommand.self, MeasureCommand.self,
-            MapReduceCommand.self, SearchCommand.self, LookupCommand.self,
+            MapReduceCommand.self, SearchCommand.self, LookupCommand.self, DataCheckCommand.self,
             ConsensusCommand.self, ExportCommand.self, LineageCommand.self, ImportCommand.self, AuditCommand.self,
             GenerateCommand.self, BackupCommand.self,
             RestoreCommand.self, EraseCommand.self, PersonCommand.self, InventoryCommand.self, MediaCommand.self,

@@ -12,6 +12,7 @@ import Testing
         DELETE /api/v1/adjudications/:adjudication: adjudicate, annotate
         DELETE /api/v1/assignments/:assignment/annotation: label, annotate
         DELETE /api/v1/assignments/:assignment: label, annotate
+        DELETE /api/v1/data-checks/:check: admin, manage
         DELETE /api/v1/identities/:identity: user
         DELETE /api/v1/projects/:project/acceptances/:acceptance: curate, manage
         DELETE /api/v1/projects/:project/allocations/:allocation/end: people, manage
@@ -26,6 +27,7 @@ import Testing
         DELETE /api/v1/projects/:project/model: curate, manage
         DELETE /api/v1/projects/:project/remarks/:remark: label, annotate
         DELETE /api/v1/projects/:project/sources/:source: curate, manage
+        DELETE /api/v1/projects/:project/split-ties/:tie: curate, manage
         DELETE /api/v1/projects/:project/tags/:tag: curate, manage
         DELETE /api/v1/projects/:project/task-actions/:action: adjudicate, annotate
         DELETE /api/v1/projects/:project/uploads/:upload: curate, manage
@@ -36,6 +38,9 @@ import Testing
         GET /api/v1/audit/events.jsonl: admin, read
         GET /api/v1/audit/verification: admin, read
         GET /api/v1/audit: admin, read
+        GET /api/v1/data-checks/:check/results/**: admin, read
+        GET /api/v1/data-checks/:check: admin, read
+        GET /api/v1/data-checks: admin, read
         GET /api/v1/deleted-projects: user, read
         GET /api/v1/identities: user
         GET /api/v1/login: anybody
@@ -74,6 +79,7 @@ import Testing
         GET /api/v1/projects/:project/skills: people, read
         GET /api/v1/projects/:project/source-search: results, read
         GET /api/v1/projects/:project/sources: results, read
+        GET /api/v1/projects/:project/split-ties: results, read
         GET /api/v1/projects/:project/spot-checks: results, annotate read
         GET /api/v1/projects/:project/storage/retention: results, read
         GET /api/v1/projects/:project/storage: results, read
@@ -93,6 +99,7 @@ import Testing
         GET /api/v1/projects/:project/versions/:version/exports/:format/**: results, read
         GET /api/v1/projects/:project/versions/:version/exports/:format: results, read
         GET /api/v1/projects/:project/versions/:version/exports: results, read
+        GET /api/v1/projects/:project/versions/:version/findings.json: results, read
         GET /api/v1/projects/:project/versions/:version/report.html: results, read
         GET /api/v1/projects/:project/versions/:version/report.json: results, read
         GET /api/v1/projects/:project/versions/:version: results, read
@@ -128,6 +135,11 @@ import Testing
         POST /api/v1/assignments/:assignment/annotation: label, annotate
         POST /api/v1/assignments/:assignment/heartbeat: label, annotate
         POST /api/v1/assignments/:assignment/suggestion: label, annotate
+        POST /api/v1/data-checks/:check/corrections: admin, manage
+        POST /api/v1/data-checks/:check/files: admin, manage
+        POST /api/v1/data-checks/:check/project: admin, manage
+        POST /api/v1/data-checks/:check/runs: admin, manage
+        POST /api/v1/data-checks: admin, manage
         POST /api/v1/deleted-projects/:project/purge: user, manage
         POST /api/v1/deleted-projects/:project/restoration: user, manage
         POST /api/v1/identities: user
@@ -160,6 +172,7 @@ import Testing
         POST /api/v1/projects/:project/members: people, manage
         POST /api/v1/projects/:project/model/runs: curate, manage
         POST /api/v1/projects/:project/sources: curate, manage
+        POST /api/v1/projects/:project/split-ties: curate, manage
         POST /api/v1/projects/:project/spot-checks/leases: adjudicate, annotate
         POST /api/v1/projects/:project/task-actions: adjudicate, annotate
         POST /api/v1/projects/:project/uploads: curate, manage

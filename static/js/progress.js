@@ -1,6 +1,7 @@
 // A project's first page: how far it is, what to do next, and how its people are getting on.
 
 import { describeKind, describePolicy } from "./answers/kinds.js";
+import { showOriginNotice } from "./check/origin-notice.js";
 import { byId } from "./dom.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { ActivityView } from "./progress/activity-view.js";
@@ -31,5 +32,6 @@ function build(page) {
   const { project } = page;
   byId("kind").textContent = `${describeKind(project)} · ${describePolicy(project)}`;
   showMarkdown(byId("guidelines"), project.guidelines_html);
+  showOriginNotice(page);
   page.keepFresh(new OverviewView(page), new ActivityView(page), new ModelAlert(page));
 }

@@ -7,6 +7,7 @@ struct ExampleBatch {
 
     private let kind: TaskKind
     private(set) var mediaKeys: [String?] = []
+    private(set) var tasks: [TaskID] = []
     private var passage = NullableTexts()
     /// The texts of a pair.
     private var pairA = NullableTexts()
@@ -29,6 +30,7 @@ struct ExampleBatch {
 
     mutating func append(_ example: Example) {
         mediaKeys.append(example.audio?.mediaKey)
+        tasks.append(example.label.task)
         passage.append(example.passage?.text)
         if kind.hasTextPair {
             pairA.append(example.passage?.pair?.a)

@@ -10,6 +10,8 @@ package struct VersionTable: Sendable {
     package let splits: [(split: Split, table: Table)]
     /// For each split, the path of each row's recording relative to the media folder; nil for text rows.
     package let mediaKeys: [Split: [String?]]
+    /// For each split, the task of each row.
+    package let tasks: [Split: [TaskID]]
     /// One row per answer: `task`, `worker` (a pseudonym) and `label` (the normalised answer).
     package let votes: Table
     /// The name of the column that holds the consensus answer.
@@ -59,7 +61,8 @@ package struct VersionTable: Sendable {
             splits: Split.allCases.compactMap { split in
                 batches[split].map { (split, $0.table(withPassages: hasPassages, withJoinedInput: joinsInput)) }
             },
-            mediaKeys: batches.mapValues(\.mediaKeys), votes: try await votes(on: tasks, of: version, in: store),
+            mediaKeys: batches.mapValues(\.mediaKeys), tasks: batches.mapValues(\.tasks),
+            votes: try await votes(on: tasks, of: version, in: store),
             answerColumn: kind.answerColumn,
             inputColumn: joinsInput ? ExampleBatch.joinedInputColumn : hasPassages ? kind.passageColumn : nil,
             inputSources: joinsInput ? Set([kind.passageColumn] + kind.pairColumns) : [], hasRecordings: hasRecordings)

@@ -93,6 +93,18 @@ struct ImportService: Sendable {
         try await staged.remove(id, of: .init(project: project, user: manager.id))
     }
 
+    /// - Throws: `DomainError` if the file is not a table.
+    static func tableExtension(of filename: String, except refused: String? = nil) throws -> String {
+        let fileExtension = filename.split(separator: ".").last.map { $0.lowercased() } ?? ""
+        guard filename.contains("."), extensions.contains(fileExtension), fileExtension != refused else {
+            throw DomainError.invalid(
+                "filename",
+                "\"\(filename)\" is not a supported table; its extension must be .csv, .tsv, .json, .jsonl, "
+                    + ".parquet, .arrow or .xlsx.")
+        }
+        return fileExtension
+    }
+
     /// A table in a work folder, and the options for reading it.
     private struct TableFile {
         let name: String
@@ -106,13 +118,7 @@ struct ImportService: Sendable {
         of table: TableImport, _ body: (TableFile) async throws -> Value
     ) async throws -> Value {
         let filename = try FieldRules.name(table.filename, field: "filename", maxLength: Self.maxFilenameLength)
-        let fileExtension = filename.split(separator: ".").last.map { $0.lowercased() } ?? ""
-        guard filename.contains("."), Self.extensions.contains(fileExtension) else {
-            throw DomainError.invalid(
-                "filename",
-                "\"\(filename)\" is not a supported table; its extension must be .csv, .tsv, .json, .jsonl, "
-                    + ".parquet, .arrow or .xlsx.")
-        }
+        let fileExtension = try Self.tableExtension(of: filename)
         let arguments = try arguments(for: table)
         return try await data.withScratchFolder(for: "import") { folder in
             try await body(

@@ -36,6 +36,8 @@ struct JobJSON: Codable, Sendable, NamedSchema {
     @Nullable var verdict: GateResult.Verdict?
     /// The detailed result of an export's quality gate.
     @Nullable var gate: GateResult?
+    /// The verdict of each check of a report.
+    @Nullable var checks: [String: String]?
 
     init(_ job: Job, version: DatasetVersion?) {
         id = job.id
@@ -53,7 +55,8 @@ struct JobJSON: Codable, Sendable, NamedSchema {
         exportName = job.exportName
         options = job.options.flatMap { try? ExportRequest(storedJSON: $0) }
         verdict = job.verdict.flatMap { GateResult.Verdict(rawValue: $0) }
-        gate = job.gate.flatMap { try? GateResult(storedJSON: $0) }
+        gate = job.kind == .export ? job.gate.flatMap { try? GateResult(storedJSON: $0) } : nil
+        checks = job.kind == .measure ? job.gate.flatMap { try? [String: String](storedJSON: $0) } : nil
     }
 }
 

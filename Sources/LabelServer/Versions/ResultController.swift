@@ -35,6 +35,15 @@ struct ResultController: Controller {
         }
 
         Endpoint(
+            .get, "projects/:project/versions/:version/findings.json", name: "get_findings",
+            summary: "Get the tasks behind the warnings and failures of a version's report",
+            access: .member(.results, scopes: [.read]),
+            response: .file("application/json")
+        ) { request, context in
+            try await report("findings.json", request, context)
+        }
+
+        Endpoint(
             .get, "projects/:project/versions/:version/exports/:format", name: "get_export_manifest",
             summary: "Get the manifest that lists an export's files",
             access: .member(.results, scopes: [.read]),

@@ -42,6 +42,7 @@ package enum DataInventory {
         ("reports/*", .versionDetail, any, "deleted if the version changes"),
         ("exports/*", .versionDetail, any, "deleted if the version changes"),
         ("uploads/*", .item, any, "deleted"),
+        ("checks/*", .item, any, "deleted with its uploader, or when its project loses data"),
         ("tmp/staged-*", .item, any, "deleted"),
         ("tmp/*", .anything, any, "deleted when its work ends"),
         ("revocations/*", .nothingPersonal, [], ""),

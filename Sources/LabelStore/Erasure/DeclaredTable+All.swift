@@ -128,6 +128,8 @@ extension DeclaredTable {
                     AND NOT EXISTS (SELECT 1 FROM version_example x WHERE x.version = version_group.version
                                     AND x.group_name = version_group.group_name)
                     """)),
+        DeclaredTable("split_tie_task", [:], deleteWithTasks),
+        DeclaredTable("split_tie", [.nothingPersonal: "finding"]),
         DeclaredTable("version_label", [.setting: "label"]),
         DeclaredTable("version_tag", [.setting: "name"]),
         DeclaredTable(

@@ -54,7 +54,7 @@ extension JobStore {
 
     /// Records what the checks of a report or an export found. Nothing changes if the claim is not valid.
     ///
-    /// - Parameter gate: The findings of an export's quality gate, as JSON.
+    /// - Parameter gate: The findings of an export's quality gate, or the verdicts of a report's checks, as JSON.
     package func recordVerdict(_ verdict: String, gate: String? = nil, of claim: JobClaim) async throws(StoreError) {
         try await write { (db) throws(StoreError) in
             guard try db.lockJob(claim) else { return }

@@ -20,7 +20,7 @@ struct FrozenContent {
     private let settings: FrozenSettings
 
     /// Assigns groups to splits and computes the digest. If the ratios and seed are unchanged, groups keep the splits
-    /// that they had in earlier versions.
+    /// that they had in earlier versions, unless a tie moves them.
     ///
     /// - Throws: `.conflict` when no task is settled.
     init(of request: FreezeRequest, in db: VersionStore.Transaction) throws(StoreError) {
@@ -38,7 +38,9 @@ struct FrozenContent {
         project = project.withLabels(project.labels + (try db.retiredLabels(of: project, usedBy: tasks)))
         let (parent, previousSplits) = try db.ancestry(of: request, groups: Set(tasks.groups.keys))
         let groups = tasks.groups.map { (name: $0.key, examples: $0.value) }.sorted { $0.name < $1.name }
-        let splits = GroupSplit.assign(groups, ratios: request.ratios, seed: request.seed, keeping: previousSplits)
+        let splits = GroupSplit.assign(
+            groups, ratios: request.ratios, seed: request.seed, keeping: previousSplits,
+            tying: try db.tiedGroups(in: project.id))
         var digest = NetstringDigest()
         digest.add(project, request)
         try tasks.read(from: db) { (page, _) throws(StoreError) in

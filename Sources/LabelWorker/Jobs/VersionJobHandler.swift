@@ -29,20 +29,23 @@ struct VersionJobHandler: Sendable {
             let result = try await runner.run(
                 ["measure"] + versionArguments(project, version) + [
                     "--json=\(outputFolder)/report.json", "--html=\(outputFolder)/report.html",
+                    "--rows=\(folder)/rows", "--findings=\(outputFolder)/findings.json", "--progress",
                 ],
-                in: folder, secrets: secrets)
+                in: folder, secrets: secrets
+            ) { onProgress(.measuring, $0) }
             // Exit code 1 means that the data failed a check, which is still a valid report.
             guard [0, 1].contains(result.exitCode),
-                FileManager.default.fileExists(atPath: outputFolder + "/report.json")
+                FileManager.default.fileExists(atPath: outputFolder + "/findings.json")
             else { throw failure(result, version, logger) }
-            let verdict = try await blocking {
+            let summary = try await blocking {
                 let report = try Data(contentsOf: URL(fileURLWithPath: outputFolder + "/report.json"))
-                return try JSONDecoder().decode(ReportSummary.self, from: report).verdict
+                return try JSONDecoder().decode(ReportSummary.self, from: report)
             }
             onProgress(.storing, 1)
             try await publish(
                 outputFolder, of: version, by: job.id, as: MediaKey.report(version.digest), last: "report.json")
-            try await store.jobs.recordVerdict(verdict, of: claim)
+            let verdicts = Dictionary(uniqueKeysWithValues: summary.checks.map { ($0.id, $0.verdict) })
+            try await store.jobs.recordVerdict(summary.verdict, gate: verdicts.storedJSON(), of: claim)
         }
     }
 
@@ -82,5 +85,11 @@ struct VersionJobHandler: Sendable {
 
 /// The part of `report.json` that is recorded with the job.
 private struct ReportSummary: Decodable {
+    struct Check: Decodable {
+        let id: String
+        let verdict: String
+    }
+
     let verdict: String
+    let checks: [Check]
 }

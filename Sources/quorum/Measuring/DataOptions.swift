@@ -1,6 +1,7 @@
 import ArgumentParser
 import DataMeasures
 import DatasetReader
+import QuorumCore
 
 /// Options that select a dataset and the roles of its columns.
 struct DataOptions: ParsableArguments {
@@ -32,9 +33,11 @@ struct DataOptions: ParsableArguments {
         return try await frozen.input()
     }
 
-    /// Calls `body` with the dataset, and with a decoder if its recordings have to be downloaded.
-    func withInput(threads: Int, _ body: (MeasureInput, StoredRecordings?) throws -> Void) async throws {
-        if let input = try loadFiles(threads: threads) { return try body(input, nil) }
+    /// Calls `body` with the dataset, a decoder if its recordings have to be downloaded, and a version's tasks.
+    func withInput(threads: Int, _ body: (MeasureInput, StoredRecordings?, _ tasks: [[TaskID]]?) throws -> Void)
+        async throws
+    {
+        if let input = try loadFiles(threads: threads) { return try body(input, nil, nil) }
         try await frozen.withInput(body)
     }
 

@@ -73,6 +73,10 @@ struct MeasureCommand: AsyncParsableCommand {
     @Option(help: .private)
     var repairCommand: String?
 
+    /// For the server, which stores this summary of `--rows` with a version's report.
+    @Option(help: .private)
+    var findings: String?
+
     @Flag(help: "Write lines such as \"progress 0.25 STEP\" to standard error.")
     var progress = false
 
@@ -92,7 +96,8 @@ struct MeasureCommand: AsyncParsableCommand {
             let rowFolder = try rows.map { try FlaggedRowFolder($0) }
             status.show("Reading \(data.source)", fraction: 0)
             // With a memory limit, read on one thread: parallel reading allocates blocks too small to spill to disk.
-            try await data.withInput(threads: memory.memory == nil ? settings.threads : 1) { input, recordings in
+            try await data.withInput(threads: memory.memory == nil ? settings.threads : 1) {
+                input, recordings, tasks in
                 var settings = settings
                 if let recordings { settings = try checks.settings(memory: memory.bytes, audio: recordings) }
                 var report = try Measures.run(input, settings: settings, writingRowsTo: rowFolder) {
@@ -105,6 +110,9 @@ struct MeasureCommand: AsyncParsableCommand {
                 if !shouldClean { report.repairCommand = repairCommand ?? data.repairCommand(for: report) }
                 try output.write(&report, gate: gate)
                 try rowFolder?.publish()
+                if let findings, let rows {
+                    try Findings(of: report, rowsIn: rows, about: input, tasks: tasks).write(to: findings)
+                }
                 if !isSilent { output.printSummary(report, alsoWritten: rows) }
                 if shouldClean {
                     status.show("Cleaning", fraction: Double(report.checks.count) / Double(report.checks.count + 1))

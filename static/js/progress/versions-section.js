@@ -3,11 +3,12 @@ import { pageURL } from "../frame/project-nav.js";
 import { formatCount, formatDate, formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { table } from "../ui/table.js";
+import { checkVerdict, verdictOfVersion } from "../versions/verdict.js";
 import { sectionHeading } from "./section.js";
 
 const MAX_VERSIONS = 3;
 
-/** The newest versions, each with its latest report and the latest export in each format. null if there are none. */
+/** The newest versions, each with its verdict and the latest export in each format. null if there are none. */
 export function latestVersions(versions, jobs) {
   if (versions.length === 0) return null;
   return versions.slice(-MAX_VERSIONS).reverse().map((version) => {
@@ -15,7 +16,7 @@ export function latestVersions(versions, jobs) {
     const exports = own.filter((job) => job.kind === "export" && !["failed", "cancelled"].includes(job.state));
     return {
       version,
-      report: own.find((job) => job.kind === "measure" && job.verdict) ?? null,
+      verdict: verdictOfVersion(own),
       exports: exports.filter((job) => exports.find(({ format }) => format === job.format) === job),
     };
   });
@@ -24,23 +25,17 @@ export function latestVersions(versions, jobs) {
 export function versionsSection(project, rows) {
   const href = pageURL(project, "versions");
   const headers = ["version", "frozen", "examples", "quality", "exports"].map((name) => t(`progress.versions.${name}`));
-  const cells = rows.map(({ version, report, exports }) => [
+  const cells = rows.map(({ version, verdict, exports }) => [
     element("a", { href }, version.name),
     element("span", { class: "muted nowrap" }, formatDate(version.created_at)),
     formatCount(version.examples - version.erased),
-    reportLink(report),
+    element("a", { href: pageURL(project, "report", { version: version.name }) }, checkVerdict(verdict)),
     exports.map(exportName).join(", ") || "–",
   ]);
   return [
     sectionHeading("versions", t("nav.versions"), element("a", { href }, t("progress.versions.all"))),
     table(t("progress.versions.latest"), headers, cells, [2]),
   ];
-}
-
-function reportLink(report) {
-  if (report === null) return element("span", { class: "verdict skipped" }, t("progress.verdict.none"));
-  const link = { class: `verdict ${report.verdict}`, href: report.result, target: "_blank", rel: "noopener" };
-  return element("a", link, t(`progress.verdict.${report.verdict}`));
 }
 
 function exportName({ format, state, progress }) {

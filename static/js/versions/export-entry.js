@@ -9,15 +9,17 @@ export class ExportEntry {
   element;
   #api;
   #path;
+  #reportURL;
   #onExport;
   #options = element("span", { class: "muted" });
   #status = element("span", { role: "status" });
   #result = element("div", { class: "stack tight" });
 
   /** @param {((request: object) => Promise<void>) | null} onExport null if the user may not start exports */
-  constructor(api, path, title, onExport) {
+  constructor(api, path, title, reportURL, onExport) {
     this.#api = api;
     this.#path = path;
+    this.#reportURL = reportURL;
     this.#onExport = onExport;
     this.element = element(
       "li",
@@ -47,12 +49,12 @@ export class ExportEntry {
   }
 
   #outcome(job) {
-    if (job.state === "done") return job.gate && gateFindings(job.gate);
+    if (job.state === "done") return job.gate && gateFindings(job.gate, this.#reportURL);
     if (!isStopped(job)) return failureMessage(job.failure);
     const exportAnyway = (reason) => this.#onExport({ format: job.format, ...job.options, reason });
     return [
       failureMessage(t("gate.explanation")),
-      gateFindings(job.gate),
+      gateFindings(job.gate, this.#reportURL),
       this.#onExport && reasonForm(`reason-${job.id}`, exportAnyway),
     ];
   }

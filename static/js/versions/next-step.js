@@ -30,15 +30,18 @@ export function showNextStep({ api, path, project }, { latest, jobs, row, settle
 
   const mayMeasure = dialog !== null && !reports.some(isActive);
   const measure = mayMeasure && { text: t("versions.check", { name }), run: () => row.measure() };
-  const read = report && { text: t("versions.read-report", { name }), href: report.result, target: "_blank" };
+  const reportURL = pageURL(project, "report", { version: name });
+  const read = (report || verdict === "fail") && { text: t("versions.read-report", { name }), href: reportURL };
   const download = exported && {
     text: t("versions.download", { name, format: exported.format }),
     href: api.url(`${path}/versions/${name}/archives/${exported.export_name}`),
     download: true,
   };
   const startExport = dialog && { text: t("versions.export", { name }), run: () => row.focusExportForm() };
-  const isFit = state === "pass" || state === "skipped";
-  showSteps([isFit ? download || startExport || read : read || measure, freeze], { hasPrimary: state !== "measuring" });
+  const hasNoFindings = ["pass", "skipped", "unchecked"].includes(state);
+  showSteps([hasNoFindings ? download || startExport || read : read || measure, freeze], {
+    hasPrimary: state !== "measuring",
+  });
 }
 
 /** Shows the steps that apply as buttons. A step has a `text`, and either `run` or the attributes of a link. */

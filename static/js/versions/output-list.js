@@ -1,15 +1,17 @@
 import { element, renderIfChanged } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
 import { t, translateServerMessage } from "../i18n/messages.js";
 import { rowAction } from "../ui/row-action.js";
 import { ExportEntry } from "./export-entry.js";
 import { ExportForm } from "./export-form.js";
-import { checkVerdict, failureMessage, isActive, jobState, verdictOfVersion } from "./verdict.js";
+import { checkVerdict, failureMessage, isActive, jobState, verdictOfReport, verdictOfVersion } from "./verdict.js";
 
 /** A version's report and exports, and the form that starts an export. */
 export class OutputList {
   element;
   #api;
   #path;
+  #reportURL;
   #mayGenerate;
   #onChange;
   #list = element("ul", { class: "outputs" });
@@ -21,9 +23,10 @@ export class OutputList {
   #reportButton = rowAction("", null, () => this.measure());
 
   /** @param {() => Promise<unknown>} onChange called after a job is queued, to refresh the list */
-  constructor({ api, path, may }, name, onChange) {
+  constructor({ api, path, project, may }, name, onChange) {
     this.#api = api;
     this.#path = `${path}/versions/${name}`;
+    this.#reportURL = pageURL(project, "report", { version: name });
     this.#mayGenerate = may("curate");
     this.#onChange = onChange;
     this.#reportButton.className = "button small push";
@@ -66,7 +69,7 @@ export class OutputList {
   #addExport(job, { formats }) {
     const title = translateServerMessage(formats.find((format) => format.name === job.format)?.title ?? job.format);
     const onExport = this.#mayGenerate ? (request) => this.#export(request) : null;
-    const entry = new ExportEntry(this.#api, this.#path, title, onExport);
+    const entry = new ExportEntry(this.#api, this.#path, title, this.#reportURL, onExport);
     this.#exports.set(job.export_name, entry);
     this.#list.append(entry.element);
   }
@@ -82,21 +85,22 @@ export class OutputList {
     const isDone = job?.state === "done";
     renderIfChanged(this.#reportStatus, [job?.state, job?.verdict], () => {
       if (!job) return [];
-      return isDone ? checkVerdict(job.verdict ?? "outdated") : jobState(job);
+      return isDone ? checkVerdict(job.verdict ? verdictOfReport(job) : "outdated") : jobState(job);
     });
     renderIfChanged(this.#reportResult, [job?.id, job?.state], () => {
       if (!job || isActive(job)) return element("p", { class: "muted" }, t("report.contents"));
-      return isDone ? reportLinks(job) : failureMessage(job.failure);
+      return isDone ? reportLinks(job, this.#reportURL) : failureMessage(job.failure);
     });
   }
 }
 
-function reportLinks({ result }) {
+function reportLinks({ result }, href) {
   const link = (attributes, text) => element("a", { ...attributes, "aria-describedby": "blindness" }, text);
   return element(
     "p",
     { class: "row" },
-    link({ href: result, target: "_blank" }, t("report.open")),
+    link({ href }, t("report.open")),
+    link({ href: result, target: "_blank" }, t("report.standalone")),
     link({ href: result.replace(/\.html$/, ".json"), download: true }, t("report.json")),
   );
 }

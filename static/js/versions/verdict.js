@@ -3,9 +3,10 @@
 
 import { element } from "../dom.js";
 import { t, translateServerMessage } from "../i18n/messages.js";
+import { describeCheck, isLeakageChecked, verdictsOf } from "../report/checks.js";
 import { verdict } from "../ui/status.js";
 
-/** @param {"pass" | "warn" | "fail" | "skipped" | "unmeasured" | "outdated"} name */
+/** @param {"pass" | "warn" | "fail" | "skipped" | "unchecked" | "unmeasured" | "outdated"} name */
 export function checkVerdict(name) {
   return verdict(["pass", "warn", "fail"].includes(name) ? name : "skipped", t(`check-verdict.${name}`));
 }
@@ -15,30 +16,45 @@ export function gateVerdict(gate, versionVerdict) {
   if (!gate || gate.verdict === "not checked") return checkVerdict("unmeasured");
   if (gate.verdict === "fail") return verdict("fail", t(gate.reason ? "gate.accepted" : "gate.stopped"));
   if (gate.verdict === "pass" && versionVerdict === "fail") return verdict("warn", t("gate.version-flawed"));
+  if (gate.verdict !== "warn" && gate.checks && !isLeakageChecked(verdictsOf(gate.checks))) {
+    return checkVerdict("unchecked");
+  }
   return gate.verdict === "pass" ? verdict("pass", t("gate.passed")) : checkVerdict(gate.verdict);
 }
 
 /** The verdict of a version's report, or "fail" if the gate of one of its exports saw a check fail. */
 export function verdictOfVersion(jobs) {
   if (jobs.some((job) => job.gate?.checks.some((check) => check.verdict === "fail"))) return "fail";
-  return jobs.find((job) => job.kind === "measure" && job.verdict)?.verdict ?? "unmeasured";
+  const report = jobs.find((job) => job.kind === "measure" && job.verdict);
+  return report ? verdictOfReport(report) : "unmeasured";
 }
 
-/** Lists a gate's failures or, if it has none, what it warns of or skipped. Returns null if it has neither. */
-export function gateFindings({ failures, checks }) {
-  const finding = (id, summary, examples = []) =>
-    element(
-      "li",
-      {},
-      element("p", { lang: "en", dir: "auto" }, element("code", {}, id), `: ${summary}.`),
-      examples.length > 0 && element("p", { class: "muted" }, t("gate.examples", { examples: examples.join(", ") })),
-    );
+/** The verdict of a finished report's job. It passes only if leakage was checked. */
+export function verdictOfReport({ verdict: name, checks }) {
+  if (name === "fail") return name;
+  // An older release did not record which checks ran.
+  if (!checks) return name === "pass" ? "unmeasured" : name;
+  if (Object.values(checks).includes("warn")) return "warn";
+  return isLeakageChecked(checks) ? "pass" : "unchecked";
+}
+
+/**
+ * Lists a gate's failures or, if it has none, what it warns of or skipped. Returns null if it has neither.
+ *
+ * @param {string} [reportURL] the version's report, which has the tasks and the repairs
+ */
+export function gateFindings({ failures, checks }, reportURL) {
+  const verdicts = verdictsOf(checks);
   const isNotable = (check) => check.verdict === "warn" || check.verdict === "skipped";
-  const items =
-    failures.length > 0
-      ? failures.map((failure) => finding(failure.check, failure.summary, failure.examples))
-      : checks.filter(isNotable).map((check) => finding(check.id, check.summary));
-  return items.length > 0 ? element("ul", { class: "findings" }, items) : null;
+  const ids = failures.length > 0 ? failures.map(({ check }) => check) : checks.filter(isNotable).map(({ id }) => id);
+  const finding = (id) => {
+    if (verdicts[id] === "skipped") return element("li", {}, t("gate.one-split"));
+    const meaning = id in verdicts ? describeCheck(id, "meaning") : t("gate.not-run");
+    return element("li", {}, element("strong", {}, describeCheck(id, "name")), ": ", meaning);
+  };
+  const text = t(failures.length > 0 ? "gate.repair" : "gate.read");
+  const link = reportURL && element("li", {}, element("a", { href: reportURL, "aria-describedby": "blindness" }, text));
+  return ids.length > 0 ? element("ul", { class: "findings" }, ids.map(finding), link) : null;
 }
 
 export function isActive(job) {

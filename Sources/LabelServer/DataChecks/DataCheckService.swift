@@ -1,0 +1,227 @@
+import DurableFiles
+import Foundation
+import LabelServices
+import LabelStore
+import LabelWorker
+import Logging
+import NIOCore
+import QuorumCore
+
+/// Keeps datasets from elsewhere, checks and cleans them, and has a project correct their labels.
+struct DataCheckService: Sendable {
+    private static let maxChecks = 20
+    private static let maxFiles = 50
+    private static let maxFilenameBytes = 200
+    private static let pageSize = 1024
+
+    let runner: DataCheckRunner
+    private let store: LabelStore
+    private let data: DataDirectory
+    private let imports: ImportService
+    private let folders: DataCheckFolders
+    /// Serialises the changes to one check.
+    private let lock = KeyedLock()
+
+    init(_ settings: WorkerSettings, imports: ImportService, store: LabelStore, data: DataDirectory, logger: Logger) {
+        self.store = store
+        self.data = data
+        self.imports = imports
+        folders = DataCheckFolders(data: data)
+        runner = DataCheckRunner(settings, data: data, logger: logger)
+    }
+
+    func all(of owner: User) async throws -> [DataCheck] {
+        var checks: [DataCheck] = []
+        // Each is read again under its lock, so that a step which has just ended does not look interrupted.
+        for listed in try await folders.all(of: owner.id) {
+            if let check = try? await check(listed.id, of: owner) { checks.append(check) }
+        }
+        return checks
+    }
+
+    func check(_ id: DataCheck.ID, of owner: User) async throws -> DataCheck {
+        try await lock.withLock(id.description) { try await current(folders.check(id, of: owner.id)) }
+    }
+
+    /// The folder with the files that can be downloaded.
+    func results(of id: DataCheck.ID, of owner: User) async throws -> String {
+        try await folders.path(of: folders.check(id, of: owner.id)) + "/results"
+    }
+
+    func create(for owner: User) async throws -> DataCheck {
+        try await lock.withLock("create") {
+            guard try await folders.all(of: owner.id).count < Self.maxChecks else {
+                throw DomainError.conflict("You can keep \(Self.maxChecks) data sets for checking; delete one first.")
+            }
+            return try await folders.create(for: owner.id, at: .now)
+        }
+    }
+
+    func delete(_ id: DataCheck.ID, of owner: User) async throws {
+        try await lock.withLock(id.description) {
+            let check = try await folders.check(id, of: owner.id)
+            runner.cancel(id)
+            try await folders.remove(check)
+        }
+    }
+
+    func add(_ bytes: ByteStream, named name: String, to id: DataCheck.ID, of owner: User) async throws -> DataCheck {
+        let name = try FieldRules.name(name, field: "filename", maxLength: Self.maxFilenameBytes)
+        guard name.isSafePathComponent, name.utf8.count <= Self.maxFilenameBytes else {
+            throw DomainError.invalid("filename", "The file's name is too long, or is not a plain name; rename it.")
+        }
+        // Text files would be read as one example each.
+        _ = try ImportService.tableExtension(of: name, except: "txt")
+        try requireRoom(for: name, in: await check(id, of: owner))
+        return try await data.withScratchFolder(for: "check") { scratch in
+            let file = try await ReceivedFile(bytes, at: scratch + "/file", limit: imports.limit, durably: true)
+            return try await change(id, of: owner) { check in
+                try requireRoom(for: name, in: check)
+                try await move(file.path, to: "\(folders.path(of: check))/files/\(name)")
+                check.files.append(DataCheck.File(name: name, bytes: file.bytes))
+            }
+        }
+    }
+
+    func run(_ id: DataCheck.ID, of owner: User, with settings: DataCheck.Settings) async throws -> DataCheck {
+        try await change(id, of: owner) { check in
+            try requireNoProject(check)
+            let names = settings.files.map(\.name)
+            guard !names.isEmpty, Set(names).count == names.count, Set(names).isSubset(of: check.files.map(\.name))
+            else { throw DomainError.invalid("files", "Name at least one of the uploaded files, and each only once.") }
+            (check.state, check.failure, check.settings, check.outcome) = (.checking, nil, settings, nil)
+            let results = folders.path(of: check) + "/results"
+            try await blocking { FolderTree.remove(results) }
+            start("measure", on: check, of: owner, writing: results, request: { settings }) { $0.outcome = $1 }
+        }
+    }
+
+    /// Creates a classification project with a task for each doubted input. The tasks do not show the old labels.
+    func createProject(_ draft: DoubtProjectDraft, for id: DataCheck.ID, of owner: User) async throws -> DataCheck {
+        try await change(id, of: owner) { check in
+            try requireNoProject(check)
+            guard let outcome = check.outcome, outcome.doubtedTasks > 0 else {
+                throw DomainError.conflict("No label is doubted, so there is nothing to ask; check the data set first.")
+            }
+            let folder = folders.path(of: check) + "/results/doubted"
+            let (labels, tasks) = try await blocking {
+                (
+                    try JSONValue(parsing: Data(contentsOf: URL(filePath: folder + "/labels.json"))),
+                    try Data(contentsOf: URL(filePath: folder + "/tasks.jsonl"))
+                )
+            }
+            let settings = JSONValue.object([
+                "name": .string(draft.name), "policy": .string(draft.policy), "labels": labels,
+                "kind": .string(TaskKind.classification.rawValue),
+            ])
+            let project = try await store.projects.createProject(
+                APIDecoder.decode(ProjectDraft.self, from: settings.json).validated(), by: owner.id, at: .now)
+            let buffers = AsyncThrowingStream<ByteBuffer, any Error> {
+                $0.yield(ByteBuffer(bytes: tasks))
+                $0.finish()
+            }
+            _ = try await imports.add(
+                TableImport(filename: "doubted-rows.jsonl", content: .items, tool: nil, model: nil),
+                from: ByteStream(declaredLength: nil, buffers: buffers), to: project.id, by: owner)
+            check.project = project.id
+        }
+    }
+
+    func correct(_ id: DataCheck.ID, of owner: User) async throws -> DataCheck {
+        try await change(id, of: owner) { check in
+            guard let linked = check.project else {
+                throw DomainError.conflict("The doubted rows have no project yet; create it first.")
+            }
+            let project = try await store.projects.project(linked)
+            (check.state, check.failure, check.corrected) = (.correcting, nil, nil)
+            start(
+                "correct", on: check, of: owner, writing: folders.path(of: check) + "/results/corrected",
+                request: { try await settledLabels(in: project, for: owner) }
+            ) { $0.corrected = $1 }
+        }
+    }
+
+    /// The labels by item ID. They are recorded as seen.
+    private func settledLabels(in project: Project, for reader: User) async throws -> [String: String] {
+        var filter = TaskFilter()
+        filter.state = .settled
+        var (labels, cursor): ([String: String], TaskCursor?) = ([:], nil)
+        repeat {
+            let page = try await store.review.searchTasks(
+                in: project, matching: filter, order: TaskOrder(), after: cursor, limit: Self.pageSize,
+                revealing: true, model: nil, for: reader.viewer)
+            for task in page.tasks { if let item = task.item { labels[item] = task.detail.consensus?.label } }
+            cursor = page.next
+        } while cursor != nil
+        return labels
+    }
+
+    /// Runs a step in the background, moves its files to `destination` and records how it ended.
+    private func start<Output: Decodable & Sendable>(
+        _ step: String, on check: DataCheck, of owner: User, writing destination: String,
+        request: @escaping @Sendable () async throws -> some Encodable & Sendable,
+        record: @escaping @Sendable (inout DataCheck, Output) -> Void
+    ) {
+        runner.start(check.id) {
+            do {
+                try await runner.run(step, request(), on: check.id, in: folders.path(of: check)) {
+                    (output: Output, written) in
+                    _ = try await change(check.id, of: owner) { check in
+                        try await move(written, to: destination)
+                        check.state = .done
+                        record(&check, output)
+                    }
+                }
+            } catch {
+                guard !Task.isCancelled else { return }
+                let message = runner.message(for: error)
+                _ = try? await change(check.id, of: owner) { ($0.state, $0.failure) = (.failed, message) }
+            }
+        }
+    }
+
+    private func change(
+        _ id: DataCheck.ID, of owner: User, _ body: (inout DataCheck) async throws -> Void
+    ) async throws -> DataCheck {
+        try await lock.withLock(id.description) {
+            // A run that another has replaced must not record its result.
+            try Task.checkCancellation()
+            var check = try await current(folders.check(id, of: owner.id))
+            try await body(&check)
+            check.changedAt = .now
+            try await folders.save(check)
+            return check
+        }
+    }
+
+    /// A step that is recorded as running, but is not, ended with the server.
+    private func current(_ check: DataCheck) -> DataCheck {
+        guard [.checking, .correcting].contains(check.state), !runner.isRunning(check.id) else { return check }
+        var check = check
+        (check.state, check.failure) = (.failed, "The server was restarted meanwhile; try again.")
+        return check
+    }
+
+    private func move(_ path: String, to destination: String) async throws {
+        try await blocking {
+            try? FileManager.default.removeItem(atPath: destination)
+            try FileManager.default.moveItem(atPath: path, toPath: destination)
+        }
+    }
+
+    private func requireNoProject(_ check: DataCheck) throws {
+        guard check.project == nil else {
+            throw DomainError.conflict("A project decides this data set's doubted rows; check the files anew instead.")
+        }
+    }
+
+    private func requireRoom(for name: String, in check: DataCheck) throws {
+        try requireNoProject(check)
+        guard !check.files.contains(where: { $0.name == name }) else {
+            throw DomainError.conflict("The data set already has a file called \"\(name)\"; rename this one.")
+        }
+        guard check.files.count < Self.maxFiles else {
+            throw DomainError.conflict("A data set can have \(Self.maxFiles) files here; join some of them.")
+        }
+    }
+}

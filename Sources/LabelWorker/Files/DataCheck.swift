@@ -1,0 +1,109 @@
+package import QuorumCore
+
+/// A dataset from elsewhere that a user checks in the browser. `DataCheckFolders` keeps it.
+package struct DataCheck: Codable, Sendable {
+    package typealias ID = Identifier<DataCheck>
+
+    package struct File: Codable, Sendable {
+        /// The file's name.
+        package let name: String
+        /// Its size.
+        package let bytes: Int64
+
+        package init(name: String, bytes: Int64) { (self.name, self.bytes) = (name, bytes) }
+    }
+
+    /// How the files are read and cleaned.
+    package struct Settings: Codable, Sendable {
+        package struct Member: Codable, Sendable {
+            /// The name of an uploaded file.
+            package let name: String
+            /// The split that it belongs to.
+            package let split: Split
+        }
+
+        /// The files to check, each with its split. A single file is divided by its split column, if it has one.
+        package let files: [Member]
+        /// The column of labels. It is detected if not given, and `none` uses no column.
+        package let label: String?
+        /// The only column to compare rows by, or `none`. Otherwise the input is detected.
+        package let text: String?
+        /// The column that identifies rows, or `none`. It is detected if not given.
+        package let id: String?
+        /// A column whose values must not cross splits. It is detected if not given.
+        package let group: String?
+        /// Whether cleaning leaves the test split unchanged.
+        package let keepTest: Bool?
+        /// Whether cleaning divides a single split into train, validation and test.
+        package let divide: Bool?
+        /// Whether cleaning may take more than half of a split's distinct rows.
+        package let acceptLoss: Bool?
+    }
+
+    /// What a finished check has produced.
+    package struct Outcome: Codable, Sendable {
+        package struct Cleaned: Codable, Sendable {
+            /// The paths of the results.
+            package let files: [String]
+            /// The number of rows in each split.
+            package let rows: [String: Int]
+            /// The number of rows that were removed.
+            package let dropped: Int
+            /// The number of rows that changed their split.
+            package let moved: Int
+
+            package init(files: [String], rows: [String: Int], dropped: Int, moved: Int) {
+                (self.files, self.rows, self.dropped, self.moved) = (files, rows, dropped, moved)
+            }
+        }
+
+        /// The splits without duplicates and leaks.
+        package var cleaned: Cleaned?
+        /// Why there is no cleaned copy: `nothing_left`, `not_comparable` or `recordings`.
+        package var notCleaned: String?
+        /// The number of rows whose labels people can be asked about.
+        package var doubtedRows = 0
+        /// The number of tasks that they would become. Rows with the same input share one.
+        package var doubtedTasks = 0
+
+        package init() {}
+    }
+
+    /// The files with the labels that a project had settled at some time.
+    package struct Corrected: Codable, Sendable {
+        /// The paths of the results.
+        package var files: [String] = []
+        /// Those that had to be written anew, so that more than the labels may differ in their bytes.
+        package var converted: [String] = []
+        /// The number of tasks that were settled.
+        package var settled = 0
+        /// The number of rows whose label changed.
+        package var changed = 0
+
+        package init() {}
+    }
+
+    package enum State: String, Codable, Sendable, CaseIterable {
+        case new, checking, correcting, done, failed
+    }
+
+    /// How long a check without a project is kept after its last change.
+    private static let lifetime = Duration.seconds(7 * 24 * 3600)
+
+    package let id: ID
+    package let owner: UserID
+    package var changedAt: Timestamp
+    package var state = State.new
+    package var failure: String?
+    package var files: [File] = []
+    package var settings: Settings?
+    package var outcome: Outcome?
+    /// The project that decides the doubted rows.
+    package var project: ProjectID?
+    package var corrected: Corrected?
+
+    package init(id: ID, owner: UserID, at: Timestamp) { (self.id, self.owner, changedAt) = (id, owner, at) }
+
+    /// nil if it is kept as long as its project.
+    package var expiresAt: Timestamp? { project == nil ? changedAt.advanced(by: Self.lifetime) : nil }
+}

@@ -1,0 +1,140 @@
+import ArgumentParser
+import AudioChunker
+import AudioMeasures
+import DataMeasures
+import DatasetReader
+import Foundation
+import LabelWorker
+import QuorumCore
+import TableIO
+
+/// `quorum data-check`: the child processes with which the server checks and corrects an uploaded dataset.
+struct DataCheckCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "data-check", abstract: "Used by the server to check and correct an uploaded dataset.",
+        shouldDisplay: false, subcommands: [Measure.self, Correct.self])
+
+    struct Step: ParsableArguments {
+        @Argument var folder: String
+        @Argument var request: String
+        @Argument var output: String
+        @OptionGroup var limits: LookupCommand.Limits
+
+        /// Runs `body` among the uploaded files, so that results and errors name them as their user does.
+        ///
+        /// - Parameter body: Gets the request, and the absolute paths of the check's folder and of a new one to fill.
+        func run<Request: Decodable>(
+            _ body: (Request, _ folder: String, _ output: String) throws -> some Encodable
+        ) async throws {
+            _ = ResourceLimits.forbidNetwork()
+            let request = try JSONDecoder().decode(Request.self, from: Data(contentsOf: URL(filePath: request)))
+            let (folder, output) = (URL(filePath: folder).absoluteURL.path, URL(filePath: output).absoluteURL.path)
+            try await limits.run {
+                try FileManager.default.createDirectory(atPath: output, withIntermediateDirectories: false)
+                guard FileManager.default.changeCurrentDirectoryPath(folder + "/files") else {
+                    throw CommandFailure("unreadable", "the files have been deleted; upload them again")
+                }
+                FileHandle.standardOutput.write(try JSONEncoder().encode(body(request, folder, output)))
+            }
+        }
+    }
+
+    struct Measure: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Write the report, the cleaned splits and the doubted rows.")
+
+        @OptionGroup var step: Step
+
+        func run() async throws {
+            try await step.run { (settings: DataCheck.Settings, _, output) in try measure(settings, into: output) }
+        }
+
+        private func measure(_ chosen: DataCheck.Settings, into output: String) throws -> DataCheck.Outcome {
+            let status = StatusLine(isShown: false, printsLines: true)
+            let threads = ProcessInfo.processInfo.activeProcessorCount
+            let input = try load(chosen, cleaningInto: output + "/clean", threads: threads)
+            // A path in an uploaded table names a file on its user's machine, so it must not be opened on this one.
+            let settings = MeasureSettings(threads: threads, audio: input.hasRecordingPaths ? nil : AudioFileReader())
+            let rows = try FlaggedRowFolder(output + "/rows")
+            let report = try Measures.run(input, settings: settings, writingRowsTo: rows) { check, done, count in
+                status.show(check, fraction: Double(done + 1) / Double(count + 3))
+            }
+            try rows.publish()
+            try AtomicFile.write(report.json(), to: output + "/report.json")
+            try AtomicFile.write(report.html(), to: output + "/report.html")
+            try Findings(of: report, rowsIn: output + "/rows", about: input, tasks: nil)
+                .write(to: output + "/findings.json")
+            var outcome = DataCheck.Outcome()
+            if let doubted = try DoubtedRows(of: report, rowsIn: output + "/rows", about: input) {
+                try doubted.write(to: output + "/doubted")
+                (outcome.doubtedRows, outcome.doubtedTasks) = (doubted.cells.joined().count, doubted.cells.count)
+            }
+            do {
+                outcome.cleaned = try clean(input, settings, chosen, into: output + "/clean")
+            } catch let error as DatasetError where error.code != "unwritable" {
+                outcome.notCleaned = error.code
+            }
+            return outcome
+        }
+
+        private func load(_ chosen: DataCheck.Settings, cleaningInto folder: String, threads: Int) throws -> Dataset {
+            func role(_ column: String?) -> ColumnRoles.Role? { column.map { ColumnRoles.Role($0) } }
+            let roles = ColumnRoles(
+                label: role(chosen.label), text: role(chosen.text), id: role(chosen.id),
+                groups: [role(chosen.group)].compactMap { $0 })
+            var options = ReadingOptions()
+            // Cleaning makes the paths of media relative to its folder. From there, they stay as they are.
+            options.audioRoot = folder
+            guard chosen.files.count > 1 else {
+                return try DatasetFiles.load(chosen.files[0].name, roles: roles, options: options, threads: threads)
+            }
+            let splits = Split.allCases.map { split in
+                (split: split.rawValue, paths: chosen.files.filter { $0.split == split }.map(\.name))
+            }
+            return try DatasetFiles.load(
+                splits.filter { !$0.paths.isEmpty }, roles: roles, options: options, threads: threads)
+        }
+
+        private func clean(
+            _ input: Dataset, _ settings: MeasureSettings, _ chosen: DataCheck.Settings, into folder: String
+        ) throws -> DataCheck.Outcome.Cleaned {
+            guard !input.hasRecordingPaths else { throw DatasetError("recordings", folder, "they were not uploaded") }
+            let names = input.splits.map(\.name)
+            var options = CleanOptions(
+                keptSplits: chosen.keepTest == true && names.count > 1 ? names.filter { $0 == "test" } : [],
+                divides: chosen.divide == true)
+            if chosen.acceptLoss == true { options.maxLoss = 1 }
+            let plan = try CleanPlan(input, settings: settings, options: options)
+            _ = try plan.write(input, to: folder, inInputFormat: true)
+            let dropped = plan.changes.count { $0.to == nil }
+            return DataCheck.Outcome.Cleaned(
+                files: try FileManager.default.contentsOfDirectory(atPath: folder).sorted().map { "clean/" + $0 },
+                rows: Dictionary(uniqueKeysWithValues: zip(plan.splits, plan.rows.map(\.count))), dropped: dropped,
+                moved: plan.changes.count - dropped)
+        }
+    }
+
+    struct Correct: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Write the files with the settled labels.")
+
+        @OptionGroup var step: Step
+
+        func run() async throws {
+            try await step.run { (labels: [String: String], folder, output) in
+                let doubted = try DoubtedRows(readFrom: folder + "/results/doubted")
+                let status = StatusLine(isShown: false, printsLines: true)
+                let changes = doubted.changes(given: labels)
+                var result = DataCheck.Corrected()
+                result.settled = doubted.cells.indices.count { labels[DoubtedRows.item($0)] != nil }
+                result.changed = changes.count
+                for (done, file) in doubted.files.enumerated() {
+                    status.show("Correcting", fraction: Double(done) / Double(doubted.files.count))
+                    let copy = try CorrectedFile(file, changes: changes.filter { $0.cell.file == file }, in: output)
+                    result.files.append("corrected/" + copy.name)
+                    if copy.isConverted { result.converted.append("corrected/" + copy.name) }
+                }
+                return result
+            }
+        }
+    }
+}

@@ -1,0 +1,119 @@
+import DataMeasures
+import DatasetReader
+import Foundation
+import QuorumCore
+
+/// `findings.json`: the rows behind a report's warnings and failures, as the report's page shows and repairs them.
+struct Findings: Encodable {
+    struct Finding: Encodable {
+        /// The numbers of flagged rows: in all, by split, by kind of flaw and by column.
+        let rows: Int
+        let splits: [String: Int]
+        let kinds: [String: Int]
+        let columns: [String: Int]
+        /// The first rows. Those of one list belong together.
+        let examples: [[Example]]
+        /// Only for a version.
+        let tasks: Tasks?
+    }
+
+    struct Example: Encodable {
+        let split: String
+        let file: String?
+        /// The index in its file.
+        let row: Int
+        let task: TaskID?
+        let isRecording: Bool
+        let text: String?
+        let label: String?
+        let suggestedLabel: String?
+    }
+
+    struct Tasks: Encodable {
+        let all: [TaskID]
+        /// Those to discard.
+        let surplus: [TaskID]
+        /// Those whose label may be wrong.
+        let doubted: [TaskID]
+        /// Those that belong together.
+        let sets: [[TaskID]]
+    }
+
+    /// The checks that doubt the label of every row that they flag.
+    static let labelChecks = ["labels.conflicts", "labels.errors"]
+    /// The checks whose groups are copies of one recording, which should have one label.
+    private static let recordingChecks = ["duplicates.audio", "leakage.audio"]
+    private static let maxExampleRows = 24
+    private static let maxRowsPerExample = 4
+    private static let maxTextLength = 300
+
+    /// By check.
+    private var checks: [String: Finding] = [:]
+
+    /// - Parameters:
+    ///   - folder: The folder with the flagged rows.
+    ///   - tasks: For a version, the task of each row of each split.
+    init(of report: Report, rowsIn folder: String, about input: Dataset, tasks: [[TaskID]]?) throws {
+        for check in report.checks where check.verdict > .pass {
+            let flagged = try FlaggedRows(of: check.id, in: folder, about: input)
+            guard !flagged.lines.isEmpty else { continue }
+            func count(by key: (FlaggedRows.Line) -> String?) -> [String: Int] {
+                var rows: [String: Set<FlaggedRows.Address>] = [:]
+                for line in flagged.lines { if let key = key(line) { rows[key, default: []].insert(line.address) } }
+                return rows.mapValues(\.count)
+            }
+            checks[check.id] = Finding(
+                rows: flagged.rows().count, splits: count { input.splits[$0.address.split].name },
+                kinds: count(by: \.kind), columns: count(by: \.column),
+                examples: Self.examples(of: flagged, input, tasks),
+                tasks: tasks.map { Self.tasks(of: flagged, by: check.id, input, $0) })
+        }
+    }
+
+    func write(to path: String) throws {
+        let encoder = JSONEncoder()
+        encoder.keyEncodingStrategy = .convertToSnakeCase
+        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+        try AtomicFile.write(Array(encoder.encode(self)), to: path)
+    }
+
+    private static func tasks(of flagged: FlaggedRows, by check: String, _ input: Dataset, _ tasks: [[TaskID]]) -> Tasks
+    {
+        func ids(_ rows: some Sequence<FlaggedRows.Address>) -> [TaskID] { rows.map { tasks[$0.split][$0.row] } }
+        let groups = flagged.groups.filter { $0.count > 1 }
+        let disputed = groups.filter { recordingChecks.contains(check) && Set($0.map(input.answer)).count > 1 }
+        return Tasks(
+            all: ids(flagged.rows()), surplus: ids(flagged.rows(where: \.isSurplus)),
+            doubted: labelChecks.contains(check) ? ids(flagged.rows()) : ids(disputed.joined()).distinct,
+            sets: groups.map { ids($0) })
+    }
+
+    private static func examples(of flagged: FlaggedRows, _ input: Dataset, _ tasks: [[TaskID]]?) -> [[Example]] {
+        let groups = flagged.groups.prefix(maxExampleRows).map { group in
+            // Show what the finding is about, which is that the rows differ in their splits or labels.
+            var seen: Set<[String?]> = []
+            let varied = group.filter { seen.insert([String($0.split), input.answer(at: $0)]).inserted }
+            return Array((varied + group).distinct.prefix(maxRowsPerExample))
+        }
+        let single = flagged.rows { $0.group == nil }.prefix(maxExampleRows).map { [$0] }
+        var room = maxExampleRows
+        return (groups + single).prefix { rows in
+            room -= rows.count
+            return room >= 0
+        }.map { rows in
+            rows.map { address in
+                let (split, row) = (input.splits[address.split], address.row)
+                let text = input.roles.textIsAnswer ? nil : input.inputText(at: address)
+                return Example(
+                    split: split.name, file: split.file(row) ?? split.path, row: split.fileRow(row),
+                    task: tasks?[address.split][row], isRecording: split.recordings?[row] != nil,
+                    text: text.map(shortened), label: input.answer(at: address).map(shortened),
+                    suggestedLabel: flagged.lines.first { $0.address == address }?.suggestedLabel)
+            }
+        }
+    }
+
+    private static func shortened(_ text: String) -> String {
+        text.dropFirst(maxTextLength).isEmpty ? text : text.prefix(maxTextLength) + "…"
+    }
+}

@@ -1,0 +1,237 @@
+import { byId, element, renderIfChanged } from "../dom.js";
+import { formatDate, formatList } from "../i18n/format.js";
+import { t, translateServerMessage } from "../i18n/messages.js";
+import { progressOf, reportBody, reportSummary, showVerdict } from "../report/report-view.js";
+import { confirmed } from "../ui/confirm.js";
+import { dropZone } from "../ui/drop-zone.js";
+import { showHeadline } from "../ui/headline.js";
+import { deleteIfPresent, withAction } from "../ui/row-action.js";
+import { cleanedSection, doubtedSection } from "./outcomes.js";
+import { guessSplit, setupForm } from "./setup.js";
+
+const BUSY_INTERVAL_MS = 500;
+
+/** The data check in the address, or the start of a new one. */
+export class CheckView {
+  #api;
+  #notice;
+  #id = new URLSearchParams(location.search).get("id");
+  /** @type {any} */
+  #check = null;
+  /** @type {import("../report/checks.js").Report | null} */
+  #report = null;
+  #timer = 0;
+  /** Files that are dropped during an upload wait for it. */
+  #uploads = Promise.resolve();
+
+  /**
+   * @param {any} api
+   * @param {import("../ui/notice.js").Notice} notice
+   */
+  constructor(api, notice) {
+    this.#api = api;
+    this.#notice = notice;
+    addEventListener("popstate", () => location.reload());
+  }
+
+  get #path() {
+    return `/data-checks/${encodeURIComponent(this.#id ?? "")}`;
+  }
+
+  async load() {
+    clearTimeout(this.#timer);
+    try {
+      if (this.#id === null) return await this.#showStart();
+      await this.#show(await this.#api.get(this.#path));
+    } catch (error) {
+      this.#notice.showError(error, /** @type {any} */ (() => location.reload()));
+      if (/** @type {any} */ (error).status !== 404 || this.#id === null) return;
+      this.#id = null;
+      await this.load();
+    }
+  }
+
+  async #showStart() {
+    this.#check = null;
+    for (const id of ["subject", "outcomes", "setup", "report", "keeping"]) byId(id).hidden = true;
+    showHeadline(byId("headline"), t("check.title"));
+    renderIfChanged(byId("status"), "start", () => element("p", { class: "lead" }, t("check.purpose")));
+    this.#showDropZone("start");
+    const { checks } = await this.#api.get("/data-checks");
+    /** @param {any} check */
+    const entry = ({ id, files, changed_at: time, project }) =>
+      element(
+        "li",
+        { class: "row" },
+        element("a", { href: `/check?id=${id}` }, fileNames(files)),
+        element("span", { class: "muted" }, project ? t("check.with-people") : formatDate(time)),
+      );
+    byId("earlier").hidden = checks.length === 0;
+    byId("earlier").replaceChildren(
+      element("h2", { id: "earlier-title" }, t("check.earlier")),
+      element("ul", {}, checks.map(entry)),
+    );
+  }
+
+  /** @param {"start" | "more" | null} purpose */
+  #showDropZone(purpose) {
+    byId("drop").hidden = purpose === null;
+    renderIfChanged(byId("drop"), purpose, () => {
+      if (purpose === null) return [];
+      /** @param {File[]} files */
+      const onFiles = (files) => (this.#uploads = this.#uploads.then(() => this.#upload(files)));
+      const title = t(`check.drop.${purpose}`);
+      const zone = dropZone({ title, hint: t("check.drop-hint"), button: t("check.choose"), onFiles });
+      if (purpose === "more") zone.querySelector("button")?.classList.remove("primary");
+      return [zone, element("p", { class: "hint", hidden: purpose === "more" }, t("check.privacy"))];
+    });
+  }
+
+  /** @param {File[]} files */
+  async #upload(files) {
+    clearTimeout(this.#timer);
+    this.#notice.clear();
+    scrollTo(0, 0);
+    const failures = [];
+    const added = [];
+    try {
+      const isNew = this.#id === null;
+      if (isNew) this.#id = String((await this.#api.post("/data-checks")).id);
+      for (const file of files) {
+        const text = t("check.uploading", { name: file.name });
+        /** @param {number} share */
+        const show = (share) => renderIfChanged(byId("status"), [text, share], () => progressOf(text, share));
+        show(0);
+        try {
+          await this.#api.upload(`${this.#path}/files?filename=${encodeURIComponent(file.name)}`, file, show);
+          added.push({ name: file.name, split: guessSplit(file.name) ?? "train" });
+        } catch (error) {
+          failures.push(t("check.refused", { name: file.name, reason: /** @type {Error} */ (error).message }));
+        }
+      }
+      if (isNew && added.length === 0) {
+        await deleteIfPresent(this.#api, this.#path);
+        this.#id = null;
+      } else if (isNew) {
+        history.pushState(null, "", `/check?id=${this.#id}`);
+      }
+      const settings = this.#check?.settings ?? { files: [] };
+      if (added.length > 0) await this.#run({ ...settings, files: [...settings.files, ...added] });
+    } catch (error) {
+      failures.push(/** @type {Error} */ (error).message);
+    }
+    if (failures.length > 0) this.#notice.show("bad", failures.join(" "));
+    await this.load();
+  }
+
+  /** @param {object} settings */
+  async #run(settings) {
+    const check = await this.#api.post(`${this.#path}/runs`, settings);
+    scrollTo(0, 0);
+    await this.#show(check);
+  }
+
+  /** @param {any} check */
+  async #show(check) {
+    clearTimeout(this.#timer);
+    this.#check = check;
+    const { state, outcome, project } = check;
+    byId("earlier").hidden = true;
+    byId("subject").hidden = false;
+    byId("subject").textContent = fileNames(check.files);
+    if (!outcome) this.#report = null;
+    else this.#report ??= await this.#loadReport();
+    const report = this.#report;
+    if (report) {
+      showVerdict(byId("headline"), report);
+      renderIfChanged(byId("status"), ["report", check.settings], () => reportSummary(report, "files"));
+      await this.#showOutcomes(check);
+    } else {
+      this.#showState(check);
+    }
+    byId("report").hidden = byId("outcomes").hidden = !report;
+    byId("setup").hidden = state === "checking" || project !== null || check.files.length === 0;
+    renderIfChanged(byId("setup"), [check.files, check.settings, state], () =>
+      setupForm(check, report, (settings) => this.#run(settings)),
+    );
+    this.#showDropZone(project === null ? "more" : null);
+    this.#showKeeping(check);
+    if (state === "checking" || state === "correcting") this.#timer = setTimeout(() => this.load(), BUSY_INTERVAL_MS);
+  }
+
+  /** @param {any} check one without a report */
+  #showState({ state, progress, failure }) {
+    showHeadline(byId("headline"), t(`check.state.${state}`));
+    renderIfChanged(byId("status"), [state, progress, failure], () => {
+      if (state === "checking") return progressOf(t(progress === null ? "check.waiting" : "check.running"), progress);
+      return failure ? element("p", { class: "error", role: "alert" }, failureText(failure)) : [];
+    });
+  }
+
+  async #loadReport() {
+    const results = `${this.#path}/results`;
+    const [report, findings] = await Promise.all(
+      ["report.json", "findings.json"].map((name) => this.#api.get(`${results}/${name}`)),
+    );
+    /** @type {(name: string, text: string) => HTMLElement} */
+    const link = (name, text) => element("a", { href: this.#api.url(`${results}/${name}`), download: true }, text);
+    const files = new Set(report.inputs.flatMap((/** @type {any} */ input) => input.files));
+    const body = reportBody(report, findings, {
+      locate: ({ file, row }) =>
+        files.size > 0 ? t("check.file-row", { file: String(file), row: row + 1 }) : t("check.row", { row: row + 1 }),
+      actions: ({ id }, rows) =>
+        rows ? element("p", {}, link(`rows/${id}.csv`, t("check.flagged-rows", { count: rows.rows }))) : null,
+    });
+    const copies = [link("report.html", t("report.save-page")), link("report.json", t("report.save-json"))];
+    byId("report").replaceChildren(...body, element("p", { class: "row" }, copies));
+    return report;
+  }
+
+  /** @param {any} check */
+  async #showOutcomes(check) {
+    const counts = check.project && (await this.#api.get(`/projects/${check.project}/counts`).catch(ignoreMissing));
+    const context = { api: this.#api, path: this.#path, onChange: () => this.load(), failureText };
+    renderIfChanged(byId("outcomes"), [check, counts?.tasks], () => [
+      cleanedSection(context, check),
+      doubtedSection(context, check, counts?.tasks),
+    ]);
+  }
+
+  /** @param {any} check */
+  #showKeeping({ expires_at: expiry, project }) {
+    const text = expiry ? t("check.expires", { date: formatDate(expiry) }) : t("check.kept-with-project");
+    const remove = async () => {
+      const consequences = [t("check.delete.text"), ...(project ? [t("check.delete.project")] : [])];
+      if (!(await confirmed(t("check.delete.title"), consequences, t("check.delete")))) return;
+      await deleteIfPresent(this.#api, this.#path);
+      location.assign("/check");
+    };
+    byId("keeping").hidden = false;
+    renderIfChanged(byId("keeping"), text, () => [
+      element("a", { class: "button", href: "/check" }, t("check.another")),
+      withAction(element("button", { class: "button danger", type: "button" }, t("check.delete")), remove),
+      element("p", { class: "muted" }, text),
+    ]);
+  }
+}
+
+/** @param {{name: string}[]} files */
+function fileNames(files) {
+  return files.length > 0 ? formatList(files.map(({ name }) => name)) : t("check.no-files");
+}
+
+/**
+ * A failure without the remedies that only the command line has.
+ *
+ * @param {string} message
+ */
+function failureText(message) {
+  const clauses = translateServerMessage(message).split("; ");
+  return clauses.filter((/** @type {string} */ clause, /** @type {number} */ at) => at === 0 || !/\s--[a-z]/.test(clause))
+    .join("; ");
+}
+
+/** @param {any} error */
+function ignoreMissing(error) {
+  if (error.status !== 404) throw error;
+}

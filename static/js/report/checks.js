@@ -1,0 +1,92 @@
+// What the pages say about each check. A check has three messages: `finding.ID.name`, `.meaning` and `.advice`.
+
+import { hasMessage, t } from "../i18n/messages.js";
+
+/**
+ * @typedef {"pass" | "warn" | "fail" | "skipped"} Verdict
+ * @typedef {{id: string, verdict: Verdict, cause: string | null, values: any, examples: any[]}} Check
+ * @typedef {{split: string, rows: number, columns: string[]}} Input
+ * @typedef {{verdict: Verdict, inputs: Input[], settings: any, checks: Check[]}} Report
+ *
+ * @typedef {object} Example
+ * @property {string} split
+ * @property {number} row
+ * @property {boolean} is_recording
+ * @property {string} [file]
+ * @property {number} [task]
+ * @property {string} [text]
+ * @property {string} [label]
+ * @property {string} [suggested_label]
+ *
+ * @typedef {{all: number[], surplus: number[], doubted: number[], sets: number[][]}} Tasks
+ * @typedef {Record<string, number>} Counts
+ * @typedef {{rows: number, splits: Counts, kinds: Counts, columns: Counts, examples: Example[][], tasks?: Tasks}} Rows
+ * @typedef {{checks: Record<string, Rows | undefined>}} Findings
+ */
+
+/** The checks that compare the examples of different splits. */
+const LEAKAGE_CHECKS = ["leakage.exact_overlap", "leakage.near_overlap", "leakage.audio"];
+
+/** @type {[string, RegExp, (report: Report) => unknown][]} What can be missing, which checks need it, and a test. */
+const NEEDS = [
+  ["recordings", /\.audio$/, ({ settings }) => settings.columns.audio || settings.examples.shape === "recording"],
+  ["benchmark", /reference$/, () => false],
+  ["shape", /parts$|windows$|examples$/, () => false],
+  ["times", /time$|series$/, ({ settings }) => settings.columns.time],
+  ["probabilities", /errors$/, ({ settings }) => settings.columns.probabilities],
+  ["protected", /label_rate$/, ({ settings }) => settings.columns.protected.length > 0],
+  ["votes", /agreement$|workers$/, () => false],
+  ["splits", /overlap$|ngram$|leakage\.(audio|group|time)$|oversampling$|^drift|^splits/, (r) => r.inputs.length > 1],
+  ["groups", /group$/, ({ settings }) => settings.columns.groups.length > 0],
+  ["labels", /labels$|target$|order$|oversampling$|conflicts$/, ({ settings }) => settings.columns.label],
+  ["texts", /text$|zipf$|perplexity$|near|ngram$|vocabulary$|npmi$|unsafe$/, ({ settings }) => settings.columns.text],
+];
+
+/**
+ * @param {string} id
+ * @param {"name" | "meaning" | "advice"} part
+ */
+export function describeCheck(id, part) {
+  return t(hasMessage(`finding.${id}.name`) ? `finding.${id}.${part}` : `finding.unknown.${part}`);
+}
+
+/** @param {string | undefined} verdict */
+export function isAlarm(verdict) {
+  return verdict === "warn" || verdict === "fail";
+}
+
+/** @param {Record<string, string>} verdicts by check */
+export function isLeakageChecked(verdicts) {
+  return LEAKAGE_CHECKS.some((id) => verdicts[id] === "pass" || isAlarm(verdicts[id]));
+}
+
+/** @param {{id: string, verdict: string}[]} checks */
+export function verdictsOf(checks) {
+  return Object.fromEntries(checks.map(({ id, verdict }) => [id, verdict]));
+}
+
+/**
+ * Why a report says nothing about leakage, or null if it does. Equal transcripts do not show equal recordings.
+ *
+ * @param {Report} report
+ */
+export function leakageGap({ checks, inputs, settings }) {
+  const verdicts = verdictsOf(checks);
+  if (inputs.length < 2) return "one-split";
+  if (settings.columns.audio && verdicts["leakage.audio"] === "skipped") return "recordings";
+  return isLeakageChecked(verdicts) ? null : "not-compared";
+}
+
+/**
+ * @param {string} id a check that was skipped
+ * @param {Report} report
+ */
+export function reasonForSkipping(id, report) {
+  const [need = "data"] = NEEDS.find(([, checks, isMet]) => checks.test(id) && !isMet(report)) ?? [];
+  return t(`report.lacks.${need}`);
+}
+
+/** @param {string} split a split's name in a report */
+export function splitName(split) {
+  return hasMessage(`report.split.${split}`) ? t(`report.split.${split}`) : split;
+}

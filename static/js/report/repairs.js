@@ -1,0 +1,194 @@
+import { element, renderIfChanged } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
+import { t } from "../i18n/messages.js";
+import { actOnTasks } from "../tasks/task-actions.js";
+import { deleteIfPresent, withAction } from "../ui/row-action.js";
+import { verdict } from "../ui/status.js";
+import { showToast } from "../ui/toast.js";
+import { comparesTranscripts } from "./report-view.js";
+
+/**
+ * @typedef {{id: number, finding: string | null, tasks: number, created_at: string}} Tie
+ * @typedef {object} Repair
+ * @property {"discard-copies" | "discard" | "tie" | "ask"} name
+ * @property {number} count its tasks
+ * @property {(ties: Tie[]) => Promise<boolean> | boolean} isDone
+ * @property {() => Promise<unknown>} run
+ */
+
+/** As many task numbers as fit an address. */
+const TASKS_PER_LINK = 500;
+const TASKS_PER_TIE = 2000;
+const COPY_CHECKS = /^duplicates\.|overlap$|^leakage\.(audio|oversampling)$/;
+/** Dropping the tasks of these findings would only hide them. */
+const KEPT_CHECKS = /^labels\.|^splits\.|^leakage\.(group|index)$/;
+/** @type {Record<string, [page: string, query?: object]>} Where the findings without tasks lead. */
+const PLACES = {
+  "labels.agreement": ["tasks", { state: "settled", max_agreement: 99, sort: "agreement" }],
+  "labels.workers": ["quality"],
+};
+
+/** What can be done about one finding of a version: see its tasks, and repair it. */
+export class Repairs {
+  element = element("div", { class: "stack" });
+  #page;
+  #onChange;
+  #buttons = element("div", { class: "stack" });
+  /** @type {Repair[]} */
+  #repairs = [];
+
+  /**
+   * @param {any} page
+   * @param {object} finding
+   * @param {string} finding.version its name
+   * @param {import("./checks.js").Report} finding.report
+   * @param {import("./checks.js").Check} finding.check
+   * @param {import("./checks.js").Tasks} [finding.tasks]
+   * @param {() => Promise<unknown>} onChange
+   */
+  constructor(page, { version, report, check, tasks }, onChange) {
+    this.#page = page;
+    this.#onChange = onChange;
+    this.element.append(this.#buttons, tasks ? this.#taskLinks(tasks.all) : this.#placeLink(check.id));
+    if (!tasks) return;
+    const isCopy = COPY_CHECKS.test(check.id) && !comparesTranscripts(check, report);
+    const discards = KEPT_CHECKS.test(check.id) ? [] : tasks.surplus;
+    const sets = isCopy && check.id.startsWith("leakage.") ? tasks.sets : [];
+    this.#repairs = [
+      this.#taskAction(isCopy ? "discard-copies" : "discard", "discard", discards),
+      this.#tie(sets, `${version}/${check.id}`),
+      this.#taskAction("ask", "more_votes", tasks.doubted),
+    ].filter(({ count }) => count > 0);
+  }
+
+  /**
+   * Shows which repairs have been made, by anybody.
+   *
+   * @param {Tie[]} ties the project's
+   * @param {() => Node} nextStep makes the button that follows a repair
+   * @returns {Promise<boolean>} whether one has
+   */
+  async refresh(ties, nextStep) {
+    const done = await Promise.all(this.#repairs.map((repair) => repair.isDone(ties)));
+    const mayRepair = this.#page.may("curate") && !this.#page.project.archived_at;
+    renderIfChanged(this.#buttons, done, () => {
+      const open = mayRepair ? this.#repairs.filter((_, index) => !done[index]) : [];
+      const made = this.#repairs.filter((_, index) => done[index]);
+      // Discarding the copies and keeping them together are alternatives.
+      const offered = open.filter(({ name }) => name === "ask" || made.every((other) => other.name === "ask"));
+      const buttons = offered.map(({ name, count, run }) =>
+        withAction(element("button", { class: "button", type: "button" }, t(`repair.${name}`, { count })), run),
+      );
+      if (mayRepair && made.length > 0) buttons.push(nextStep());
+      return [
+        ...made.map(({ name, count }) => element("p", {}, verdict("pass", t(`repair.${name}.done`, { count })))),
+        element("div", { class: "row", hidden: buttons.length === 0 }, buttons),
+        ...[...offered, ...made]
+          .filter(({ name }) => name === "ask" || (name === "tie" && made.length === 0))
+          .map(({ name }) => element("p", { class: "hint" }, t(`repair.${name}.hint`))),
+      ];
+    });
+    return done.includes(true);
+  }
+
+  /**
+   * @param {Repair["name"]} name
+   * @param {"discard" | "more_votes"} action
+   * @param {number[]} tasks
+   * @returns {Repair}
+   */
+  #taskAction(name, action, tasks) {
+    const { api, path } = this.#page;
+    const isDone = async () => {
+      // The first and the last tasks stand for a long list.
+      const half = TASKS_PER_LINK / 2;
+      const sample = tasks.filter((_, index) => index < half || index >= tasks.length - half);
+      const { counts } = await api.get(`${path}/task-search/counts?tasks=${sample.join(",")}`);
+      const waiting = counts.open + counts.contested;
+      return action === "discard" ? counts.settled + waiting === 0 : counts.settled === 0 && waiting > 0;
+    };
+    return { name, count: tasks.length, isDone, run: () => actOnTasks(this.#page, { action, tasks }, this.#onChange) };
+  }
+
+  /**
+   * @param {number[][]} sets
+   * @param {string} finding
+   * @returns {Repair}
+   */
+  #tie(sets, finding) {
+    const { api, path } = this.#page;
+    const count = new Set(sets.flat()).size;
+    const run = async () => {
+      /** @type {Tie[]} */
+      const made = [];
+      const undo = async () => {
+        await releaseTies(this.#page, made);
+        await this.#onChange();
+      };
+      try {
+        for (const batch of batches(sets)) made.push(await api.post(`${path}/split-ties`, { sets: batch, finding }));
+      } catch (error) {
+        await undo();
+        throw error;
+      }
+      showToast(t("repair.tie.done", { count }), { undo });
+      await this.#onChange();
+    };
+    return { name: "tie", count, isDone: (ties) => ties.some((tie) => tie.finding === finding), run };
+  }
+
+  /** @param {number[]} tasks */
+  #taskLinks(tasks) {
+    /** @type {(start: number, text: string) => HTMLElement} */
+    const link = (start, text) => {
+      const query = { tasks: tasks.slice(start, start + TASKS_PER_LINK).join(",") };
+      return element("a", { href: pageURL(this.#page.project, "tasks", query) }, text);
+    };
+    const all = t("report.see-tasks", { count: tasks.length });
+    if (tasks.length <= TASKS_PER_LINK) return element("p", {}, link(0, all));
+    const links = [];
+    for (let start = 0; start < tasks.length; start += TASKS_PER_LINK) {
+      const last = Math.min(tasks.length, start + TASKS_PER_LINK);
+      links.push(link(start, t("report.task-range", { first: start + 1, last })));
+    }
+    return element("details", {}, element("summary", {}, all), element("div", { class: "row" }, links));
+  }
+
+  /** @param {string} check */
+  #placeLink(check) {
+    const [page, query] = PLACES[check] ?? ["tasks", { state: "settled" }];
+    const href = pageURL(this.#page.project, page, query);
+    return element("p", {}, element("a", { href }, t(check in PLACES ? `report.see.${check}` : "report.see-settled")));
+  }
+}
+
+/**
+ * @param {any} page
+ * @param {Tie[]} ties
+ */
+export async function releaseTies({ api, path }, ties) {
+  for (const { id } of ties) await deleteIfPresent(api, `${path}/split-ties/${id}`);
+}
+
+/**
+ * Packs sets into requests. The parts of a long set all hold its first task, which keeps them together.
+ *
+ * @param {number[][]} sets
+ */
+function batches(sets) {
+  /** @type {number[][][]} */
+  const result = [];
+  let room = 0;
+  for (const [first, ...others] of sets) {
+    for (let start = 0; start < others.length; start += TASKS_PER_TIE - 1) {
+      const part = [first, ...others.slice(start, start + TASKS_PER_TIE - 1)];
+      if (part.length > room) {
+        result.push([]);
+        room = TASKS_PER_TIE;
+      }
+      result[result.length - 1].push(part);
+      room -= part.length;
+    }
+  }
+  return result;
+}

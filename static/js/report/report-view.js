@@ -1,0 +1,172 @@
+// Draws a report from its JSON, for a project's version and for a data set from elsewhere.
+
+import { element, renderIfChanged } from "../dom.js";
+import { formatCount, formatList, formatUnit } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+import { verdict } from "../ui/status.js";
+import { describeCheck, isAlarm, leakageGap, reasonForSkipping, splitName } from "./checks.js";
+import { evidence } from "./evidence.js";
+import { exampleList } from "./examples.js";
+
+/**
+ * @typedef {import("./checks.js").Report} Report
+ * @typedef {import("./checks.js").Check} Check
+ * @typedef {import("./checks.js").Rows} Rows
+ * @typedef {import("./examples.js").Origin & {actions: (check: Check, rows?: Rows) => Node | null}} Subject
+ */
+
+const MAX_NAMED_FINDINGS = 3;
+
+/**
+ * Whether to train on the data. Data whose leakage was not checked is never fit.
+ *
+ * @param {Report} report
+ */
+export function fitnessOf(report) {
+  const worst = ["fail", "warn"].find((name) => report.checks.some((check) => check.verdict === name));
+  return worst ?? (leakageGap(report) ? "unchecked" : "pass");
+}
+
+/**
+ * Fills the page's headline with the report's verdict.
+ *
+ * @param {HTMLElement} heading
+ * @param {Report} report
+ */
+export function showVerdict(heading, report) {
+  const fitness = fitnessOf(report);
+  const total = report.checks.filter((check) => check.verdict !== "skipped").length;
+  const count = report.checks.filter((check) => check.verdict === fitness).length;
+  renderIfChanged(heading, [fitness, count, total], () => [
+    verdict(/** @type {any} */ (fitness === "unchecked" ? "warn" : fitness), t(`report.verdict.${fitness}`)),
+    element("span", {}, " ", t(`report.tally.${fitness}`, { count, total })),
+  ]);
+}
+
+/**
+ * The paragraphs below the headline: the main findings, and why leakage was not checked.
+ *
+ * @param {Report} report
+ * @param {"version" | "files"} subject
+ */
+export function reportSummary(report, subject) {
+  const names = alarms(report).map(({ id }) => describeCheck(id, "name"));
+  const gap = leakageGap(report);
+  const first = formatList(names.slice(0, MAX_NAMED_FINDINGS));
+  return [
+    names.length > 0 && t(names.length > MAX_NAMED_FINDINGS ? "report.start-with" : "report.found", { findings: first }),
+    gap && t(gap === "one-split" ? `report.gap.one-split.${subject}` : `report.gap.${gap}`),
+  ].flatMap((text) => (text ? [element("p", { class: "lead" }, text)] : []));
+}
+
+/**
+ * @param {Report} report
+ * @param {import("./checks.js").Findings} findings
+ * @param {Subject} subject
+ */
+export function reportBody(report, findings, subject) {
+  const sections = alarms(report).map((check) => finding(check, findings.checks[check.id], report, subject));
+  return [compared(report), ...sections, otherChecks(report)];
+}
+
+/**
+ * A progress bar with its caption.
+ *
+ * @param {string} text
+ * @param {number | null} fraction null while it is not known
+ */
+export function progressOf(text, fraction) {
+  return [
+    element("p", { class: "muted", role: "status" }, text),
+    element("progress", { max: 1, value: fraction, "aria-label": text }),
+  ];
+}
+
+/**
+ * The failures and then the warnings, without those that only repeat another.
+ *
+ * @param {Report} report
+ */
+function alarms({ checks }) {
+  return ["fail", "warn"].flatMap((name) => checks.filter((check) => check.verdict === name && !check.cause));
+}
+
+/** @param {Report} report */
+function compared({ inputs, checks }) {
+  /** @type {any[]} */
+  const recordings = checks.find(({ id }) => id === "stats.audio")?.values.splits ?? [];
+  const items = inputs.map(({ split, rows }) => {
+    const seconds = recordings.find((each) => each.split === split)?.seconds;
+    const duration = seconds > 0 && element("span", { class: "muted" }, " ", formatDuration(seconds));
+    const size = element("b", { class: "number" }, formatCount(rows));
+    return element("li", { style: { "--rows": rows } }, size, element("bdi", {}, splitName(split)), duration);
+  });
+  return element(
+    "section",
+    { class: "compared stack tight" },
+    element("h2", {}, t("report.compared")),
+    element("ul", {}, items),
+    element("p", { class: "note muted" }, t("report.compared-note")),
+  );
+}
+
+/** @param {number} seconds */
+function formatDuration(seconds) {
+  if (seconds >= 3600) return formatUnit(seconds / 3600, "hour", 1);
+  return seconds >= 60 ? formatUnit(seconds / 60, "minute") : formatUnit(seconds, "second");
+}
+
+/**
+ * @param {Check} check
+ * @param {Rows | undefined} rows
+ * @param {Report} report
+ * @param {Subject} subject
+ */
+function finding(check, rows, report, subject) {
+  const name = describeCheck(check.id, "name");
+  const repeats = report.checks.filter((other) => other.cause === check.id && isAlarm(other.verdict));
+  const explanation = element(
+    "div",
+    { class: "stack" },
+    element("p", {}, verdict(check.verdict, t(`report.mark.${check.verdict}`))),
+    element("h2", {}, name),
+    element("p", {}, describeCheck(check.id, "meaning")),
+    comparesTranscripts(check, report) && element("p", {}, t("report.transcripts")),
+    repeats.length > 0 &&
+      element(
+        "p",
+        { class: "muted" },
+        t("report.repeats", { findings: formatList(repeats.map(({ id }) => describeCheck(id, "name"))) }),
+      ),
+    element("p", { class: "advice" }, element("b", {}, t("report.advice")), " ", describeCheck(check.id, "advice")),
+    subject.actions(check, rows),
+  );
+  const examples = rows && exampleList(rows.examples, subject);
+  const figures = element("div", { class: "stack" }, evidence(check, rows, report), examples);
+  return element("article", { class: `finding ${check.verdict}`, "aria-label": name }, explanation, figures);
+}
+
+/**
+ * Whether a check found equal words, which different recordings may well have.
+ *
+ * @param {Check} check
+ * @param {Report} report
+ */
+export function comparesTranscripts({ id }, { settings }) {
+  return settings.text_is_the_answer && /^duplicates\.(exact|near)$|overlap$|ngram$/.test(id);
+}
+
+/** @param {Report} report */
+function otherChecks(report) {
+  const lists = /** @type {const} */ (["pass", "skipped"]).map((kind) => {
+    const items = report.checks
+      .filter((check) => check.verdict === kind)
+      .map(({ id }) => {
+        const reason = kind === "skipped" && element("span", { class: "muted" }, " ", reasonForSkipping(id, report));
+        return element("li", {}, describeCheck(id, "name"), reason);
+      });
+    const heading = element("h2", {}, verdict(kind, t(`report.others.${kind}`, { count: items.length })));
+    return items.length > 0 && element("div", { class: "stack tight" }, heading, element("ul", {}, items));
+  });
+  return element("section", { class: "other-checks" }, lists);
+}

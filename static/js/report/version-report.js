@@ -1,0 +1,211 @@
+import { answerText } from "../answers/shapes.js";
+import { byId, element, renderIfChanged } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
+import { formatDate } from "../i18n/format.js";
+import { t, translateServerMessage } from "../i18n/messages.js";
+import { showHeadline } from "../ui/headline.js";
+import { withAction } from "../ui/row-action.js";
+import { showToast } from "../ui/toast.js";
+import { isActive } from "../versions/verdict.js";
+import { showResolved, showTies } from "./history.js";
+import { Repairs } from "./repairs.js";
+import { fitnessOf, progressOf, reportBody, reportSummary, showVerdict } from "./report-view.js";
+
+/** The report of the version in the address. It checks a version that has none. */
+export class VersionReport {
+  #page;
+  #reload;
+  #query = new URLSearchParams(location.search);
+  #hasStartedCheck = false;
+  /** @type {{job: number, report: import("./checks.js").Report, repairs: Repairs[]} | null} */
+  #shown = null;
+
+  /**
+   * @param {any} page
+   * @param {() => Promise<unknown>} reload
+   */
+  constructor(page, reload) {
+    this.#page = page;
+    this.#reload = reload;
+  }
+
+  /** Returns whether the version is being checked. */
+  async load() {
+    const { api, path, may } = this.#page;
+    const [{ versions }, { jobs }] = await Promise.all([api.get(`${path}/versions`), api.get(`${path}/version-jobs`)]);
+    const name = this.#query.get("version");
+    const latest = versions.at(-1);
+    const version = name ? versions.find((/** @type {any} */ v) => [v.name, ...v.tags].includes(name)) : latest;
+    if (!version) return this.#showMissing(name);
+    this.#showSubject(version, latest);
+    // Whoever may label decides for themselves whether to see a version's answers.
+    if (!name && may("label")) return this.#showInvitation(version);
+
+    /** @type {any[]} */
+    const reports = jobs.filter((/** @type {any} */ job) => job.kind === "measure");
+    const job = reports.find((each) => each.version === version.name);
+    // An erasure deletes a report, and one by an older release lacks its tasks.
+    if (job?.state !== "done" || !job.checks) return this.#showUnchecked(version, job);
+    const base = this.#query.get("since") ?? version.parent;
+    await this.#showReport(version, job, reports.find((each) => each.version === base && each.checks));
+    return false;
+  }
+
+  /** @param {string | null} name */
+  #showMissing(name) {
+    showHeadline(byId("headline"), name ? t("report.no-such-version", { name }) : t("versions.none"));
+    this.#show([t("report.needs-version")], () => [this.#link(t("report.to-versions"), "versions", {}, true)]);
+    return false;
+  }
+
+  /** @param {any} version */
+  #showInvitation({ name }) {
+    showHeadline(byId("headline"), t("report.invitation", { name }));
+    const read = () => [this.#link(t("versions.read-report", { name }), "report", { version: name }, true)];
+    this.#show([t("report.contents"), t("versions.blindness")], read, name);
+    return false;
+  }
+
+  /**
+   * @param {any} version
+   * @param {any} latest
+   */
+  #showSubject({ name, created_at: time }, latest) {
+    const href = pageURL(this.#page.project, "report", { version: latest.name });
+    renderIfChanged(byId("subject"), [name, latest.name], () => [
+      t("report.subject", { name, date: formatDate(time) }),
+      ...(latest.name === name ? [] : [" ", element("a", { href }, t("report.newer", { name: latest.name }))]),
+    ]);
+  }
+
+  /**
+   * @param {any} version
+   * @param {any} job its latest report's, if any
+   */
+  async #showUnchecked({ name }, job) {
+    const { api, path, may } = this.#page;
+    const start = () => api.post(`${path}/versions/${name}/report`);
+    this.#shown = null;
+    byId("report").replaceChildren();
+    byId("resolved").hidden = true;
+    if (may("curate") && !this.#hasStartedCheck && (!job || job.state === "done")) {
+      this.#hasStartedCheck = true;
+      job = await start();
+    }
+    if (job && isActive(job)) {
+      showHeadline(byId("headline"), t("fitness.measuring", { name }), t("fitness-sequel.measuring"));
+      const text = t(`job-state.${job.state}`);
+      renderIfChanged(byId("status"), [text, job.progress], () => progressOf(text, job.progress || null));
+      renderIfChanged(byId("steps"), null, () => []);
+      return true;
+    }
+    showHeadline(byId("headline"), t("fitness.unmeasured", { name }));
+    const notes = [job?.failure && translateServerMessage(job.failure), !may("curate") && t("report.ask-manager")];
+    const check = () => this.#button(t("versions.check", { name }), () => start().then(this.#reload), true);
+    this.#show(notes.filter(Boolean), () => (may("curate") ? [check()] : []));
+    return false;
+  }
+
+  /**
+   * @param {any} version
+   * @param {any} job
+   * @param {any} earlier the job of the report to compare with, if any
+   */
+  async #showReport(version, job, earlier) {
+    const { api, path, project, may } = this.#page;
+    const folder = `${path}/versions/${version.name}`;
+    const shown = this.#shown && this.#shown.job === job.id ? this.#shown : await this.#build(version, job, folder);
+    const [{ ties }, { tasks }] = await Promise.all([api.get(`${path}/split-ties`), api.get(`${path}/counts`)]);
+    /** @param {boolean} isPrimary */
+    const next = (isPrimary) => this.#button(t("report.next-version"), () => this.#freezeAfter(version), isPrimary);
+    const done = await Promise.all(shown.repairs.map((repairs) => repairs.refresh(ties, () => next(false))));
+    const isRepaired = done.includes(true);
+    const fitness = fitnessOf(shown.report);
+    showVerdict(byId("headline"), shown.report);
+    showResolved(this.#page, earlier, job.checks, tasks.open + tasks.contested);
+    showTies(this.#page, ties, this.#reload);
+    renderIfChanged(byId("status"), job.id, () => reportSummary(shown.report, "version"));
+    /** @type {(file: string, text: string) => HTMLElement} */
+    const file = (file, text) =>
+      element("a", { class: "button quiet", href: api.url(`${folder}/${file}`), download: true }, text);
+    renderIfChanged(byId("steps"), [job.id, isRepaired], () =>
+      [
+        may("curate") && !project.archived_at && fitness !== "pass" && next(isRepaired),
+        fitness !== "fail" && this.#link(t("report.to-download"), "download", {}, !isRepaired && fitness === "pass"),
+        file("report.html", t("report.save-page")),
+        file("report.json", t("report.save-json")),
+      ].filter(Boolean),
+    );
+  }
+
+  /**
+   * Reading the report is recorded as seeing the version's answers.
+   *
+   * @param {any} version
+   * @param {any} job
+   * @param {string} folder
+   */
+  async #build(version, job, folder) {
+    const { api, project } = this.#page;
+    const [report, findings] = await Promise.all([api.get(`${folder}/report.json`), api.get(`${folder}/findings.json`)]);
+    /** @type {Repairs[]} */
+    const repairs = [];
+    const body = reportBody(report, findings, {
+      locate: ({ task }) => element("a", { href: pageURL(project, "tasks", { q: `#${task}`, task }) }, String(task)),
+      recordingURL: ({ task }) => api.url(`/tasks/${task}/audio`),
+      // A long answer is cut off, and is then no longer JSON.
+      labelText: (label) => (label.endsWith("…") ? label : answerText(project, label)),
+      actions: (check, rows) => {
+        const finding = { version: version.name, report, check, tasks: rows?.tasks };
+        repairs.push(new Repairs(this.#page, finding, this.#reload));
+        return repairs[repairs.length - 1].element;
+      },
+    });
+    byId("report").replaceChildren(...body);
+    return (this.#shown = { job: job.id, report, repairs });
+  }
+
+  /**
+   * Freezes the project as it is now, with the choices of this version, and opens the new version's report.
+   *
+   * @param {any} version
+   */
+  async #freezeAfter({ name, ratios, seed, filter }) {
+    const { api, path, project } = this.#page;
+    // A rounded seed would deal all groups anew.
+    if (!Number.isSafeInteger(seed)) return showToast(t("report.large-seed"));
+    const next = await api.post(`${path}/versions`, { ratios, seed, filter: filter ?? undefined });
+    if (next.name === name) return showToast(t("freeze.unchanged", { name }));
+    location.assign(pageURL(project, "report", { version: next.name, since: name }));
+  }
+
+  /**
+   * @param {string[]} notes
+   * @param {() => HTMLElement[]} steps
+   * @param {string} [subject] what the steps depend on besides the notes
+   */
+  #show(notes, steps, subject) {
+    renderIfChanged(byId("status"), notes, () => notes.map((note) => element("p", { class: "readable" }, note)));
+    renderIfChanged(byId("steps"), [notes, subject], steps);
+  }
+
+  /**
+   * @param {string} text
+   * @param {string} page
+   * @param {object} query
+   * @param {boolean} isPrimary
+   */
+  #link(text, page, query, isPrimary) {
+    const href = pageURL(this.#page.project, page, query);
+    return element("a", { class: isPrimary ? "button primary" : "button", href }, text);
+  }
+
+  /**
+   * @param {string} text
+   * @param {() => Promise<unknown>} action
+   * @param {boolean} isPrimary
+   */
+  #button(text, action, isPrimary) {
+    return withAction(element("button", { class: isPrimary ? "button primary" : "button", type: "button" }, text), action);
+  }
+}
