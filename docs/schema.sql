@@ -488,6 +488,14 @@ CREATE INDEX job_source ON job (source) WHERE source IS NOT NULL;
 CREATE INDEX job_version ON job (version, id) WHERE version IS NOT NULL;
 CREATE INDEX job_waiting ON job (id) WHERE state IN ('queued', 'running');
 
+-- What a label means, as annotators read it beside the label.
+CREATE TABLE label_description (
+    project INTEGER NOT NULL REFERENCES project (id),
+    label TEXT NOT NULL,
+    description TEXT NOT NULL,
+    PRIMARY KEY (project, label)
+);
+
 -- Settled tasks per quarter of an hour. Triggers keep it.
 CREATE TABLE label_tally (
     project INTEGER NOT NULL REFERENCES project (id) ON DELETE CASCADE,
@@ -731,6 +739,14 @@ CREATE TABLE project_label (
     label TEXT NOT NULL,
     PRIMARY KEY (project, ordinal),
     UNIQUE (project, label)
+);
+
+-- A project's own question, and the words at the ends of its scale.
+CREATE TABLE project_wording (
+    project INTEGER PRIMARY KEY REFERENCES project (id),
+    question TEXT NOT NULL,
+    lowest_rating TEXT NOT NULL,
+    highest_rating TEXT NOT NULL
 );
 
 -- A prediction as it was before its label was renamed or merged, for comparing with earlier versions.

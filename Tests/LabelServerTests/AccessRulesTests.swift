@@ -89,6 +89,7 @@ import Testing
         GET /api/v1/projects/:project/task-search/counts: results, read
         GET /api/v1/projects/:project/task-search/download: results, read
         GET /api/v1/projects/:project/task-search: results, read
+        GET /api/v1/projects/:project/tasks-left: label, annotate read
         GET /api/v1/projects/:project/tasks: results, read
         GET /api/v1/projects/:project/timeline: results, read
         GET /api/v1/projects/:project/transcription-aids: see, annotate read
@@ -171,6 +172,7 @@ import Testing
         POST /api/v1/projects/:project/members/:user/reset-link: people
         POST /api/v1/projects/:project/members: people, manage
         POST /api/v1/projects/:project/model/runs: curate, manage
+        POST /api/v1/projects/:project/model/trials: curate, manage
         POST /api/v1/projects/:project/sources: curate, manage
         POST /api/v1/projects/:project/split-ties: curate, manage
         POST /api/v1/projects/:project/spot-checks/leases: adjudicate, annotate

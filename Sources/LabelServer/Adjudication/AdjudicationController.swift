@@ -11,20 +11,24 @@ struct AdjudicationController: Controller {
 
     private let limit = QueryParameter.limit(max: 100, default: 20)
     private let after = QueryParameter.after(TaskID.self, noun: "task")
+    /// Lists no other task than this one.
+    private let task = QueryParameter.optionalInteger("task", in: 1...Int.max)
 
     var endpoints: [Endpoint] {
         Endpoint(
             .get, "projects/:project/adjudication", name: "list_contested_tasks",
             summary: "List the contested tasks awaiting your decision",
             access: .member(.adjudicate, scopes: [.read, .annotate]),
-            query: [after, limit],
+            query: [after, limit, task],
             response: .json(AdjudicationQueueJSON.self)
         ) { request, context in
             let (limit, after) = try (request[limit], request[after])
+            let only = try request[task].map { TaskID(Int64($0)) }
             let project = try await store.projects.project(context.project)
             // Having seen the answers, the expert can no longer answer these tasks as an annotator.
             let tasks = try await store.review.contestedTasks(
-                in: project.id, for: context.user.viewer, after: after, limit: limit)
+                in: project.id, for: context.user.viewer, after: only.map { TaskID($0.value - 1) } ?? after,
+                through: only, limit: limit)
             let remaining = try await store.review.contestedCount(in: project.id)
             return try await AdjudicationQueueJSON(
                 tasks, of: project, limit: limit, remaining: remaining, names: store.accounts.userNames())
@@ -42,7 +46,8 @@ struct AdjudicationController: Controller {
             let project = try await store.projects.project(context.project)
             let history = try await store.review.adjudications(in: project.id, by: context.user.viewer, limit: limit)
             let names = try await store.accounts.userNames()
-            return history.map { AdjudicationJSON($0, names: names) }
+            let undoable = try await store.review.undoable(history)
+            return history.map { AdjudicationJSON($0, names: names, canUndo: undoable.contains($0.id)) }
         }
 
         Endpoint(

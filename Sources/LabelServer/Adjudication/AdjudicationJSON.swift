@@ -66,8 +66,11 @@ struct AdjudicationJSON: Codable, Sendable, NamedSchema {
     @Nullable var undoneAt: DateTime?
     /// The group action that this adjudication is part of.
     @Nullable var groupAct: GroupActionID?
+    /// Whether it can be undone now. Only in the list of one's own decisions.
+    let canUndo: Bool?
 
-    init(_ adjudication: Adjudication, names: UserNames) {
+    init(_ adjudication: Adjudication, names: UserNames, canUndo: Bool? = nil) {
+        self.canUndo = canUndo
         id = adjudication.id
         task = adjudication.task
         expert = names[adjudication.expert]

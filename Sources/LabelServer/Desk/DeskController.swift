@@ -49,6 +49,17 @@ struct DeskController: Controller {
         }
 
         Endpoint(
+            .get, "projects/:project/tasks-left", name: "count_tasks_left",
+            summary: "Count the tasks that you can still answer",
+            access: .member(.label, scopes: [.read, .annotate]),
+            response: .json(TasksLeftJSON.self)
+        ) { _, context in
+            let (count, hasGold) = try await store.labeling.tasksLeft(
+                for: context.user.id, in: context.project, limit: TasksLeftJSON.maxCount, at: .now)
+            return TasksLeftJSON(count, hasGold: hasGold, for: context.role)
+        }
+
+        Endpoint(
             .post, "projects/:project/annotations/:annotation/return", name: "return_answer",
             summary: "Send an answer back to its author with a remark",
             access: .member(.adjudicate, scopes: [.annotate]),

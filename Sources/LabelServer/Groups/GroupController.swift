@@ -76,7 +76,8 @@ struct GroupController: Controller {
             let history = try await store.review.groupActions(
                 in: context.project, for: context.user.viewer, limit: request[limit])
             let names = try await store.accounts.userNames()
-            return history.map { GroupActionJSON($0, names: names) }
+            let undoable = try await store.review.undoable(history)
+            return history.map { GroupActionJSON($0, names: names, canUndo: undoable.contains($0.id)) }
         }
 
         Endpoint(

@@ -91,8 +91,11 @@ struct GroupActionJSON: Codable, Sendable, NamedSchema {
     let note: String
     let createdAt: DateTime
     @Nullable var undoneAt: DateTime?
+    /// Whether it can be undone now. Only in the list of actions.
+    let canUndo: Bool?
 
-    init(_ record: GroupActionRecord, names: UserNames) {
+    init(_ record: GroupActionRecord, names: UserNames, canUndo: Bool? = nil) {
+        self.canUndo = canUndo
         id = record.id
         group = record.group
         expert = names[record.expert]

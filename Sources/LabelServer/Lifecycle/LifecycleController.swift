@@ -27,7 +27,7 @@ struct LifecycleController: Controller {
                 onJobQueued()
             }
             let project = try await store.projects.project(context.project)
-            return MemberProjectJSON(project, role: context.role, archivedAt: archivedAt)
+            return try await MemberProjectJSON(project, in: store, role: context.role, archivedAt: archivedAt)
         }
 
         Endpoint(
@@ -45,7 +45,7 @@ struct LifecycleController: Controller {
                 // The tasks of a large project keep arriving after the response.
                 try await BatchedWork.copies(in: store).advance(copy.id)
             }
-            return MemberProjectJSON(copy, role: .owner)
+            return try await MemberProjectJSON(copy, in: store, role: .owner)
         }
 
         Endpoint(
@@ -84,7 +84,7 @@ struct LifecycleController: Controller {
                 id, as: draft.name.map(ProjectDraft.validName), by: context.user.id, at: .now)
             onJobQueued()
             let archivedAt = try await store.projects.archivalTime(of: id)
-            return MemberProjectJSON(project, role: .owner, archivedAt: archivedAt)
+            return try await MemberProjectJSON(project, in: store, role: .owner, archivedAt: archivedAt)
         }
 
         Endpoint(

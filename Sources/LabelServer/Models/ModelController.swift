@@ -48,6 +48,16 @@ struct ModelController: Controller {
         }
 
         Endpoint(
+            .post, "projects/:project/model/trials", name: "try_model",
+            summary: "Try a model's settings on a made-up item, without saving them",
+            access: .member(.curate, scopes: [.manage]),
+            body: .json(ModelDraft.self),
+            response: .json(ModelTrialJSON.self)
+        ) { _, context, draft in
+            ModelTrialJSON(problem: try await models.problem(with: draft, by: context).map(ModelProblemJSON.init))
+        }
+
+        Endpoint(
             .delete, "projects/:project/model", name: "disconnect_model",
             summary: "Disconnect the model and delete its key",
             access: .member(.curate, scopes: [.manage]),

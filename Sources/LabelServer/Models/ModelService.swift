@@ -2,6 +2,7 @@ import Foundation
 import LabelServices
 import LabelStore
 import LabelWorker
+import ModelClient
 import OutboundHTTP
 import QuorumCore
 
@@ -36,6 +37,31 @@ struct ModelService: Sendable {
             quorumURL: settings.api == .labelStudio ? quorumURL(draft.quorumUrl ?? publicURL ?? requestOrigin) : nil,
             isAutomatic: draft.automatic ?? true)
         try await store.models.connect(model, replacing: current, to: project.id, by: manager.user.id, at: .now)
+    }
+
+    /// Tries the settings with the key that `connect` would store.
+    ///
+    /// - Returns: nil if the model works.
+    /// - Throws: `DomainError` that names the invalid field.
+    func problem(with draft: ModelDraft, by manager: MemberContext) async throws -> ModelProblem? {
+        let project = try await store.projects.project(manager.project)
+        let settings = try draft.settings(for: project.answers)
+        let url = try await OutboundURL.validated(settings.url, for: .model, allowsPrivate: allowsPrivate)
+        let stored = try await key(of: draft, replacing: store.models.model(of: project.id), for: url, by: manager)
+        let question = ModelQuestion(
+            project: project.id.value, createdAt: project.createdAt, schema: project.answers,
+            guidelines: try await store.projects.instructions(for: project))
+        let firstMedium = try await store.models.mediumOfFirstSource(in: project.id)
+        let trial = ModelTrial(
+            settings: settings, question: question, medium: project.kind.medium ?? firstMedium ?? .text)
+        do {
+            var key: String?
+            if let stored { key = try await keys.open(stored, for: project.id, origin: url.origin) }
+            try await trial.run(key: key, allowsPrivate: allowsPrivate)
+            return nil
+        } catch let error as ModelError {
+            return error.problem
+        }
     }
 
     func startRun(maxTasks: Int?, retriesFailed: Bool, by manager: MemberContext) async throws -> ModelRun {

@@ -1,4 +1,5 @@
 import LabelServices
+import LabelStore
 import QuorumCore
 
 /// The fields of `ProjectJSON`, plus the caller's role and permissions, and whether the project is archived.
@@ -13,8 +14,13 @@ struct MemberProjectJSON: Codable, Sendable, NamedSchema {
     /// When the project was archived, or null.
     private let archivedAt: Nullable<DateTime>
 
-    init(_ project: Project, role: ProjectRole, archivedAt: Timestamp? = nil) {
-        self.project = ProjectJSON(project, for: role)
+    init(_ project: Project, in store: LabelStore, role: ProjectRole, archivedAt: Timestamp? = nil) async throws {
+        self.init(
+            project, wording: try await store.projects.wording(of: project.id), role: role, archivedAt: archivedAt)
+    }
+
+    init(_ project: Project, wording: ProjectWording, role: ProjectRole, archivedAt: Timestamp? = nil) {
+        self.project = ProjectJSON(project, wording: wording, for: role)
         self.role = role
         permissions = role.permissions
         self.archivedAt = Nullable(wrappedValue: archivedAt?.dateTime)

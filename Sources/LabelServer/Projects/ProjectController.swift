@@ -23,9 +23,13 @@ struct ProjectController: Controller {
         ) { request, context in
             let listsArchived = try request[state] == .archived
             let archivalTimes = try await store.projects.archivalTimes()
-            return try await store.projects(visibleTo: context.principal)
-                .filter { project, _ in (archivalTimes[project.id] != nil) == listsArchived }
-                .map { project, role in MemberProjectJSON(project, role: role, archivedAt: archivalTimes[project.id]) }
+            var projects: [MemberProjectJSON] = []
+            for (project, role) in try await store.projects(visibleTo: context.principal) {
+                let archivedAt = archivalTimes[project.id]
+                guard (archivedAt != nil) == listsArchived else { continue }
+                projects.append(try await MemberProjectJSON(project, in: store, role: role, archivedAt: archivedAt))
+            }
+            return projects
         }
 
         Endpoint(
@@ -36,7 +40,7 @@ struct ProjectController: Controller {
             response: .json(MemberProjectJSON.self, status: .created)
         ) { _, context, draft in
             let project = try await store.projects.createProject(draft.validated(), by: context.user.id, at: .now)
-            return MemberProjectJSON(project, role: .owner)
+            return try await MemberProjectJSON(project, in: store, role: .owner)
         }
 
         Endpoint(
@@ -47,7 +51,7 @@ struct ProjectController: Controller {
         ) { _, context in
             let project = try await store.projects.project(context.project)
             let archivedAt = context.principal.authorization.archivedAt
-            return (MemberProjectJSON(project, role: context.role, archivedAt: archivedAt), try project.etag)
+            return try await tagged(project, role: context.role, archivedAt: archivedAt)
         }
 
         Endpoint(
@@ -59,9 +63,10 @@ struct ProjectController: Controller {
             response: .jsonWithETag(MemberProjectJSON.self)
         ) { request, context, patch in
             let current = try await store.projects.project(context.project)
-            try current.etag.checkIfMatch(in: request)
-            let project = try await apply(ProjectEdit(of: current, by: patch), to: current, by: context.principal)
-            return (MemberProjectJSON(project, role: context.role), try project.etag)
+            let wording = try await store.projects.wording(of: current.id)
+            try current.etag(with: wording).checkIfMatch(in: request)
+            let edit = try ProjectEdit(of: current, wording: wording, by: patch)
+            return try await tagged(apply(edit, to: current, by: context.principal), role: context.role)
         }
 
         Endpoint(
@@ -88,11 +93,20 @@ struct ProjectController: Controller {
         }
     }
 
+    private func tagged(
+        _ project: Project, role: ProjectRole, archivedAt: Timestamp? = nil
+    ) async throws -> (MemberProjectJSON, EntityTag) {
+        let wording = try await store.projects.wording(of: project.id)
+        let json = MemberProjectJSON(project, wording: wording, role: role, archivedAt: archivedAt)
+        return (json, try project.etag(with: wording))
+    }
+
     /// Replaces a project's settings, unless they have changed since `current` was read.
     private func apply(_ edit: ProjectEdit, to current: Project, by manager: Principal) async throws -> Project {
         do {
             return try await store.projects.editProject(
-                from: current, to: edit.after, detail: edit.auditDetail, by: manager.user.id, at: .now)
+                from: current, to: edit.after, wording: edit.wording, detail: edit.auditDetail, by: manager.user.id,
+                at: .now)
         } catch {
             guard error.code == .conflict, error.field != "labels" else { throw error }
             let visibleNames = try await store.projects(visibleTo: manager).map(\.0.name)

@@ -7,33 +7,37 @@ import QuorumCore
 struct ProjectEdit {
     private static let requiredFields = ["name", "policy"]
     /// The audit log holds no free text, so it only says that these changed.
-    private static let freeTextFields = ["name", "guidelines"]
+    private static let freeTextFields = ["name", "question", "guidelines", "label_descriptions", "scale_ends"]
 
     /// The project with the patch applied.
     let after: Project
+    let wording: (before: ProjectWording, after: ProjectWording)
     /// The changed fields as JSON: `{"after":{…},"before":{…}}`.
     let auditDetail: String
 
     /// - Throws: `DomainError` that names an unknown or invalid field.
-    init(of before: Project, by patch: JSONValue) throws {
-        let document = try Self.document(of: before)
+    init(of before: Project, wording: ProjectWording, by patch: JSONValue) throws {
+        let document = try Self.document(of: before, wording)
         try Self.check(patch, of: document)
-        let merged = document.merged(with: patch)
+        let merged = Self.droppingDescriptions(in: document, ofLabelsRemovedBy: patch).merged(with: patch)
         let draft = try APIDecoder.decode(ProjectDraft.self, from: Self.settings(merged, before).json)
-        after = try Project(draft.validated(), in: before)
-        auditDetail = try Self.difference(from: document, to: Self.document(of: after))
+        let settings = try draft.validated()
+        after = Project(settings, in: before)
+        self.wording = (wording, settings.wording)
+        auditDetail = try Self.difference(from: document, to: Self.document(of: after, settings.wording))
     }
 
     /// The project's JSON without its read-only fields.
-    private static func document(of project: Project) throws -> JSONValue {
+    private static func document(of project: Project, _ wording: ProjectWording) throws -> JSONValue {
         let settings = try JSONSchema(of: ProjectDraft.self).fields ?? [:]
-        let json = try JSONValue(parsing: JSONEncoder.api.encode(ProjectJSON(project, for: .owner)))
+        let json = try JSONValue(parsing: JSONEncoder.api.encode(ProjectJSON(project, wording: wording, for: .owner)))
         return .object((json.members ?? [:]).filter { settings[$0.key] != nil })
     }
 
     private static func check(_ patch: JSONValue, of document: JSONValue) throws {
         guard let changes = patch.members else { throw DomainError.bodyIsNotAnObject }
-        if let unknown = document.unknownMember(of: patch) {
+        // The members of the descriptions are labels, not settings.
+        if let unknown = document.unknownMember(of: .object(changes.filter { $0.key != "label_descriptions" })) {
             throw DomainError.invalid(
                 unknown,
                 "A project has no editable setting \"\(unknown.prefix(100))\"; see docs/api.md for the settings.")
@@ -44,6 +48,15 @@ struct ProjectEdit {
         for field in requiredFields where changes[field] == .null {
             throw DomainError.invalid(field, "A project's \(field) cannot be removed; set a new one instead.")
         }
+    }
+
+    private static func droppingDescriptions(in document: JSONValue, ofLabelsRemovedBy patch: JSONValue) -> JSONValue {
+        guard case .array(let labels) = patch.members?["labels"], var members = document.members else {
+            return document
+        }
+        let descriptions = members["label_descriptions"]?.members ?? [:]
+        members["label_descriptions"] = .object(descriptions.filter { labels.contains(.string($0.key)) })
+        return .object(members)
     }
 
     /// The document as a valid `ProjectDraft`. Every project reports a normalisation, but only those with text answers
@@ -82,5 +95,7 @@ extension Project {
     }
 
     /// Computed from the owner's view, so that it is the same for every role.
-    var etag: EntityTag { get throws { try EntityTag(of: ProjectJSON(self, for: .owner)) } }
+    func etag(with wording: ProjectWording) throws -> EntityTag {
+        try EntityTag(of: ProjectJSON(self, wording: wording, for: .owner))
+    }
 }

@@ -13,17 +13,19 @@ extension ProjectDraft {
     /// - Throws: `DomainError` that names the invalid field.
     package func validated() throws -> NewProject {
         let kind = try FieldRules.choice(kind, field: "kind", of: TaskKind.self)
+        let (name, labels) = try (Self.validName(name), Self.labels(labels ?? [], for: kind))
         return NewProject(
-            name: try Self.validName(name),
+            name: name,
             kind: kind,
             guidelines: try FieldRules.text(guidelines ?? "", field: "guidelines", maxLength: Self.maxGuidelinesLength),
-            labels: try Self.labels(labels ?? [], for: kind),
+            labels: labels,
             scale: try Self.scale(scale, for: kind),
             policy: try Self.policy(of: self, for: kind),
             chunking: try Self.chunking(chunking),
             dispatch: try Self.dispatch(dispatch),
             adjudication: try Self.adjudication(adjudication, for: kind),
-            gold: try Self.gold(gold))
+            gold: try Self.gold(gold),
+            wording: try wording(for: kind, labels: labels))
     }
 
     package static func validName(_ name: String) throws -> String {

@@ -22,6 +22,11 @@ package struct ProjectDraft: Decodable, Sendable, ConstrainedSchema {
         let highest: Int
     }
 
+    struct ScaleEnds: Decodable, Sendable {
+        let lowest: String?
+        let highest: String?
+    }
+
     struct Adjudication: Decodable, Sendable, ConstrainedSchema {
         static let constraints: [String: JSONSchema] = ["experts": .range(AdjudicationPolicy.expertRange)]
 
@@ -51,9 +56,12 @@ package struct ProjectDraft: Decodable, Sendable, ConstrainedSchema {
 
     let name: String
     let kind: String
+    let question: String?
     let guidelines: String?
     let labels: [String]?
+    let labelDescriptions: [String: String]?
     let scale: Scale?
+    let scaleEnds: ScaleEnds?
     /// The quorum policy. With `2/3`, two matching answers settle a task, and it gets at most three.
     let policy: String
     let match: String?

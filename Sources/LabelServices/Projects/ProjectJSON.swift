@@ -1,4 +1,4 @@
-import LabelStore
+package import LabelStore
 package import QuorumCore
 
 package struct ProjectJSON: Codable, Sendable {
@@ -60,6 +60,13 @@ package struct ProjectJSON: Codable, Sendable {
         let highest: Int
     }
 
+    struct ScaleEnds: Codable, Sendable {
+        /// What the lowest rating means, or empty.
+        let lowest: String
+        /// What the highest rating means, or empty.
+        let highest: String
+    }
+
     let id: ProjectID
     /// Unique on the server.
     let name: String
@@ -67,14 +74,20 @@ package struct ProjectJSON: Codable, Sendable {
     let kind: TaskKind
     /// The form that answers must have.
     let answerShape: AnswerShape
+    /// What annotators are asked about each task. Empty for the default question of the kind.
+    let question: String
     /// Instructions for annotators, in Markdown.
     let guidelines: String
     /// The guidelines as safe HTML.
     let guidelinesHTML: String
     /// The labels that annotators choose from.
     let labels: [String]
+    /// What the labels mean, by label. Those without a description are left out.
+    let labelDescriptions: [String: String]
     /// The range of ratings. null for other kinds.
     @Nullable var scale: Scale?
+    /// The words at the ends of the scale. null for other kinds.
+    @Nullable var scaleEnds: ScaleEnds?
     /// The quorum policy. With `2/3`, two matching answers settle a task, and it gets at most three.
     let policy: String
     /// How answers are compared: as a whole or by their parts.
@@ -94,17 +107,19 @@ package struct ProjectJSON: Codable, Sendable {
     let gold: Gold?
     let createdAt: DateTime
 
-    package init(_ project: Project, for role: ProjectRole) {
+    package init(_ project: Project, wording: ProjectWording, for role: ProjectRole) {
         let seesResults = role.may(.results)
         id = project.id
         name = project.name
         kind = project.kind
         answerShape = project.kind.answerShape
+        question = wording.question
         guidelines = project.guidelines
         guidelinesHTML = Markdown.html(project.guidelines)
         labels = project.labels
         scale = project.scale.map { Scale(lowest: $0.lowest, highest: $0.highest) }
         policy = project.policy.description
+        labelDescriptions = wording.labelDescriptions
         match = project.policy.match
         tolerance = project.policy.tolerance
         overlap = project.policy.overlap
@@ -117,6 +132,7 @@ package struct ProjectJSON: Codable, Sendable {
             holdout: project.dispatch.holdout)
         adjudication = Adjudication(
             experts: project.adjudication.experts, errorKinds: project.adjudication.errorKinds)
+        scaleEnds = project.scale.map { _ in ScaleEnds(lowest: wording.lowestRating, highest: wording.highestRating) }
         gold = seesResults ? Gold(project.gold) : nil
         createdAt = project.createdAt.dateTime
     }

@@ -327,6 +327,7 @@ extension DeclaredTable {
     private static let settings = [
         DeclaredTable("acceptance", [.setting: "model", .nothingPersonal: "seed"]),
         DeclaredTable("former_label", [.setting: "label successor"]),
+        DeclaredTable("label_description", [.setting: "label description"]),
         DeclaredTable(
             "model",
             [
@@ -340,6 +341,7 @@ extension DeclaredTable {
         DeclaredTable("pause", [.nothingPersonal: "reason"]),
         DeclaredTable("project_error_kind", [.setting: "name"]),
         DeclaredTable("project_label", [.setting: "label"]),
+        DeclaredTable("project_wording", [.setting: "question lowest_rating highest_rating"]),
         // Without rules, retention leaves the project to the purge.
         DeclaredTable(
             "storage_rule", [.setting: "types", .nothingPersonal: "media_after"],

@@ -18,7 +18,7 @@ enum Schema {
         sql(v43Retraining), sql(v44Holdout),
         Migration { (db) throws(StoreError) in try v45NumberMarks(db) },
         sql(v46ServedReturns), sql(v47DeclaredErasure), sql(v48TableHeaders), sql(v49TaskActions),
-        sql(v50SplitTies),
+        sql(v50SplitTies), sql(v51Wording),
     ]
 
     /// A migration that only runs statements.

@@ -14,12 +14,13 @@ package struct NewProject: Sendable {
     package let dispatch: DispatchPolicy
     package let adjudication: AdjudicationPolicy
     package let gold: GoldPolicy
+    package let wording: ProjectWording
 
     package init(
         name: String, kind: TaskKind, guidelines: String, labels: [String],
         scale: RatingScale? = nil, policy: QuorumPolicy, chunking: ChunkingSettings,
         dispatch: DispatchPolicy = .default,
-        adjudication: AdjudicationPolicy? = nil, gold: GoldPolicy = .none
+        adjudication: AdjudicationPolicy? = nil, gold: GoldPolicy = .none, wording: ProjectWording = ProjectWording()
     ) {
         self.name = name
         self.kind = kind
@@ -30,6 +31,7 @@ package struct NewProject: Sendable {
         self.chunking = chunking
         self.dispatch = dispatch
         self.gold = gold
+        self.wording = wording
         self.adjudication = adjudication ?? .default(for: kind)
     }
 }

@@ -38,7 +38,7 @@ extension ProjectStore {
             let original = try db.lockProjectSettings(id)
             _ = try db.storageRules(of: id, locking: true)
             try db.archivalTime(of: id)
-            let copy = try db.insert(NewProject(original, named: name), by: admin, at: at)
+            let copy = try db.insert(NewProject(original, named: name, wording: db.wording(of: id)), by: admin, at: at)
             for (table, columns) in settingTables { try db.copyRows(of: table, columns, from: id, to: copy) }
             try db.run(
                 """
@@ -193,10 +193,10 @@ extension TaskCopying {
 }
 
 extension NewProject {
-    fileprivate init(_ project: Project, named name: String) {
+    fileprivate init(_ project: Project, named name: String, wording: ProjectWording) {
         self.init(
             name: name, kind: project.kind, guidelines: project.guidelines, labels: project.labels,
             scale: project.scale, policy: project.policy, chunking: project.chunking, dispatch: project.dispatch,
-            adjudication: project.adjudication, gold: project.gold)
+            adjudication: project.adjudication, gold: project.gold, wording: wording)
     }
 }

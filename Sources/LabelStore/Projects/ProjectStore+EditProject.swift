@@ -6,19 +6,25 @@ extension ProjectStore {
     /// Changing the quorum or the number of experts decides unlabeled tasks again; settled tasks are not affected.
     /// Changing the order repositions unstarted tasks.
     ///
-    /// - Parameter detail: A description of the change for the audit log.
+    /// - Parameters:
+    ///   - wording: nil leaves it as it is.
+    ///   - detail: A description of the change for the audit log.
     /// - Throws: `.stale` if the project differs from `before`, `.invalid` with the field for a setting that can no
     ///   longer change, or `.conflict` if the name is taken.
     /// - Complexity: O(*n*) for *n* tasks if the quorum, the order or `own_uploads` changes.
     package func editProject(
-        from before: Project, to after: Project, detail: String, by manager: UserID, at: Timestamp
+        from before: Project, to after: Project, wording: (before: ProjectWording, after: ProjectWording)? = nil,
+        detail: String, by manager: UserID, at: Timestamp
     ) async throws(StoreError) -> Project {
         try await write { (db) throws(StoreError) in
             try db.lockProject(before.id)
-            guard try db.project(before.id) == before else { throw .staleSettings }
-            guard after != before else { return before }
+            let stored = try db.wording(of: before.id)
+            let wording = wording ?? (stored, stored)
+            guard try db.project(before.id) == before, stored == wording.before else { throw .staleSettings }
+            guard after != before || wording.after != stored else { return before }
             try db.checkEdit(from: before, to: after)
             try db.write(after, over: before)
+            try db.write(wording.after, over: stored, of: after.id)
             db.audit("project.changed", "project \(after.id)", detail: detail, by: manager, at: at)
             try db.apply(after, after: before, at: at)
             return try db.project(after.id)

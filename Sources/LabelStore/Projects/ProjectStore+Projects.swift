@@ -57,6 +57,7 @@ extension ProjectStore.Transaction {
         try addMember(admin, to: id, as: .owner, by: admin, at: at)
         try setErrorKinds(new.adjudication.errorKinds, of: id)
         try setLabels(new.labels, of: id)
+        try write(new.wording, over: ProjectWording(), of: id)
         audit("project.created", "project \(id)", detail: "\(new.kind.rawValue) \(new.policy)", by: admin, at: at)
         return id
     }

@@ -79,7 +79,7 @@ struct ModelRunner: Service {
         let predictor = model.settings.predictor(
             for: ModelQuestion(
                 project: project.id.value, createdAt: project.createdAt, schema: project.answers,
-                guidelines: project.guidelines),
+                guidelines: try await store.projects.instructions(for: project)),
             key: key, audio: StoredAudio(settings, media: media, quorumURL: model.quorumURL, token: token),
             allowsPrivate: settings.allowsPrivateModels)
         let version = try await PredictionLoop.prepare(predictor, policy: Self.retryPolicy) { problem, delay in

@@ -92,8 +92,11 @@ struct PredictCommand: AsyncParsableCommand {
         }
         let folder = DataFolder(path: data, database: source.database)
         guard let version = source.version else {
-            let project = try await folder.withStore { try await $0.project(idOrName: name) }
-            return try await makeRun(for: project, status).perform(on: files)
+            let (project, instructions) = try await folder.withStore { store in
+                let project = try await store.project(idOrName: name)
+                return (project, try await store.projects.instructions(for: project))
+            }
+            return try await makeRun(for: project, instructions: instructions, status).perform(on: files)
         }
         return try await folder.withStore { store in
             let frozen = try await store.version(version, ofProject: name)
@@ -107,8 +110,10 @@ struct PredictCommand: AsyncParsableCommand {
         }
     }
 
-    private func makeRun(for project: Project?, _ status: StatusLine) throws -> PredictionRun {
-        let question = try question.question(of: project)
+    private func makeRun(for project: Project?, instructions: String? = nil, _ status: StatusLine) throws
+        -> PredictionRun
+    {
+        let question = try question.question(of: project, instructions: instructions)
         var settings = try model.settings(for: question.schema.kind)
         (settings.limits, settings.prices) = (limits.limits, limits.prices)
         return PredictionRun(

@@ -23,10 +23,11 @@ struct QuestionOptions: ParsableArguments {
 
     var describesAnswers: Bool { kind != nil || labels != nil || scale != nil }
 
-    func question(of project: Project?) throws -> ModelQuestion {
+    /// - Parameter instructions: The project's, to use instead of its guidelines alone.
+    func question(of project: Project?, instructions: String?) throws -> ModelQuestion {
         ModelQuestion(
             project: project?.id.value ?? 1, schema: try project?.answers ?? schema(),
-            guidelines: try guidelines.map(String.init(textOfFile:)) ?? project?.guidelines ?? "")
+            guidelines: try guidelines.map(String.init(textOfFile:)) ?? instructions ?? project?.guidelines ?? "")
     }
 
     private func schema() throws -> AnswerSchema {

@@ -61,7 +61,8 @@ struct ProjectShowCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await options.withStore { store in
-            let settings = ProjectJSON(try await store.project(idOrName: project), for: .owner)
+            let project = try await store.project(idOrName: project)
+            let settings = ProjectJSON(project, wording: try await store.projects.wording(of: project.id), for: .owner)
             print(try CommandOutput.json(settings, keys: .convertToSnakeCase))
         }
     }
@@ -86,8 +87,8 @@ struct ProjectCreateCommand: AsyncParsableCommand {
     func run() async throws {
         try await options.withStore { store in
             let project = try await OperatorProjects(store: store).create(try content(), ownedBy: owner)
-            try options.show(
-                ProjectJSON(project, for: .owner), text: "Created project \(project.id), \"\(project.name)\".")
+            let settings = ProjectJSON(project, wording: try await store.projects.wording(of: project.id), for: .owner)
+            try options.show(settings, text: "Created project \(project.id), \"\(project.name)\".")
         }
     }
 

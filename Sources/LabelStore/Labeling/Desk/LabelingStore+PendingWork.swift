@@ -55,6 +55,20 @@ extension LabelingStore {
                     "FROM task t WHERE t.id IN (\(TaskFlag.withheldTasks)) AND t.state = 'open'", [project]))
         }
     }
+
+    /// Counts the tasks that a person can answer now, up to `limit`.
+    ///
+    /// - Returns: The count, and whether gold tasks are served between them.
+    /// - Complexity: O(`limit` + leases), regardless of the project's size.
+    package func tasksLeft(
+        for user: UserID, in project: ProjectID, limit: Int, at: Timestamp
+    ) async throws(StoreError) -> (count: Int, hasGold: Bool) {
+        try await read { (db) throws(StoreError) in
+            let annotator = try db.annotator(user, in: project)
+            let count = try annotator.obstacle == nil ? db.answerableCount(for: annotator, limit: limit, at: at) : 0
+            return (count, annotator.gold.rate > 0)
+        }
+    }
 }
 
 extension LabelingStore.Transaction {
@@ -67,7 +81,9 @@ extension LabelingStore.Transaction {
         """
     }
 
-    fileprivate func answerableCount(for annotator: LockedAnnotator, at: Timestamp) throws(StoreError) -> Int {
+    fileprivate func answerableCount(
+        for annotator: LockedAnnotator, limit: Int = PendingWork.maxCount, at: Timestamp
+    ) throws(StoreError) -> Int {
         let person: [any SQLConvertible] = [annotator.project, annotator.id]
         var count = try boundedCount(
             """
@@ -75,10 +91,10 @@ extension LabelingStore.Transaction {
             WHERE s.project = $1 AND s.annotator = $2 AND s.state = 'live' AND t.id = s.task
                 AND (t.state = 'open' OR t.gold = 1) AND \(Eligibility.admitsUser)
             """, person)
-        count += try availableTaskCount(for: annotator, limit: PendingWork.maxCount, at: at)
+        count += try availableTaskCount(for: annotator, limit: limit, at: at)
         // Leases that have run out are only released when somebody asks for a task.
         count += try boundedCount("\(Self.heldByColleagues) AND s.expires_at <= $3 GROUP BY t.id", person + [at])
-        return min(count, PendingWork.maxCount)
+        return min(count, limit)
     }
 
     fileprivate func reasonForNoTasks(for annotator: LockedAnnotator, at: Timestamp) throws(StoreError)

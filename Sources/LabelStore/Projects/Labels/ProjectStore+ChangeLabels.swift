@@ -20,6 +20,7 @@ extension ProjectStore {
             guard after != before else { return }
             try db.save(after, of: id, at: at)
             if !change.successors.isEmpty {
+                try db.moveDescriptions(by: change.successors, in: id)
                 try db.run(
                     "INSERT INTO relabeling (project, manager, merges) VALUES ($1, $2, $3)", id, manager, change.merges)
             }

@@ -5,18 +5,20 @@ extension ReviewStore {
     ///
     /// If two experts must agree, neither sees the other's decisions, even undone ones.
     ///
-    /// - Parameter after: The last task of the previous page.
+    /// - Parameters:
+    ///   - after: The last task of the previous page.
+    ///   - last: The last task that may be returned.
     package func contestedTasks(
-        in project: ProjectID, for viewer: Viewer, after: TaskID?, limit: Int
+        in project: ProjectID, for viewer: Viewer, after: TaskID?, through last: TaskID? = nil, limit: Int
     ) async throws(StoreError) -> [ContestedTask] {
         let expert = viewer.id
         return try await read(for: viewer) { (db) throws(StoreError) in
             let details = try db.details(
                 """
-                t.project = $1 AND t.state = 'contested' AND t.discarded = 0 AND t.id > $2
+                t.project = $1 AND t.state = 'contested' AND t.discarded = 0 AND t.id > $2 AND t.id <= $4
                 AND NOT EXISTS (SELECT 1 FROM adjudication o WHERE o.task = t.id AND o.expert = $3
                                 AND o.undone_at IS NULL AND o.action <> 'more_votes')
-                """, [project, after?.value ?? 0, expert], limit: limit)
+                """, [project, after?.value ?? 0, expert, last?.value ?? Int64.max], limit: limit)
             let isBlind = try db.project(project).adjudication.experts > 1
             var tasks: [ContestedTask] = []
             for detail in details {

@@ -43,7 +43,7 @@ extension ReviewStore.Transaction {
     }
 
     /// Returns the latest action after `action` that involves one of the same groups and is not undone.
-    fileprivate func laterAction(than action: GroupActionID) throws(StoreError) -> GroupActionID? {
+    func laterAction(than action: GroupActionID) throws(StoreError) -> GroupActionID? {
         try first(
             """
             SELECT MAX(x.id) FROM group_act x JOIN group_act_state s ON s.act = x.id

@@ -33,6 +33,11 @@ def run_model(history: History):
 
 
 @step(0.5)
+def try_model(history: History):
+    history.call(history.member(*MANAGERS), "try_model", {"api": "chat", "url": history.peer.url, "name": "tiny"})
+
+
+@step(0.5)
 def cancel_model_run(history: History):
     manager = history.member(*MANAGERS)
     model = {"api": "chat", "url": history.peer.url, "name": BUSY_MODEL, "automatic": False}
