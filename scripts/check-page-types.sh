@@ -14,8 +14,8 @@ mapfile -t typed < <(comm -23 <(echo "$all") <(echo "$untyped"))
 [ ${#typed[@]} != 0 ] || exit 0
 
 status=0
-output=$(tsc --noEmit --allowJs --checkJs --strict --pretty false --target es2022 --moduleResolution node \
-    --lib esnext,dom,dom.iterable "${typed[@]}" 2>&1) || status=$?
+output=$(tsc --noEmit --allowJs --checkJs --strict --pretty false --target es2022 --module es2022 \
+    --moduleResolution node --lib esnext,dom,dom.iterable "${typed[@]}" 2>&1) || status=$?
 # tsc also reports the untyped scripts that these import. A message starts with its file, and continues indented.
 errors=$(awk -F '(' 'NR == FNR { untyped[$0]; next } /^[^ ]/ { is_shown = !($1 in untyped) } is_shown' \
     $list - <<<"$output")

@@ -25,11 +25,11 @@ import { Notice } from "./ui/notice.js";
 
 const SILENCE = "[silence]";
 
-const session = await Session.open();
+const path = `/projects/${encodeURIComponent(projectIdFromURL())}`;
+const { session, loading } = await Session.openWith(path);
 const { api, user } = session;
 const notice = new Notice(byId("notice"));
-const path = `/projects/${encodeURIComponent(projectIdFromURL())}`;
-const project = await api.get(path).catch((error) => notice.showError(error, () => location.reload()));
+const project = await loading.catch((error) => notice.showError(error, () => location.reload()));
 if (project && !mayOpen(project, "annotate")) location.replace(pageURL(project, "progress"));
 else if (project) start();
 

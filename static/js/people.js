@@ -1,12 +1,13 @@
 // A project's people: its members and pending invitations, and the three ways to bring somebody in.
 
-import { byId } from "./dom.js";
+import { byId, element } from "./dom.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { t } from "./i18n/messages.js";
 import { enableAccountForm } from "./people/account-form.js";
 import { enableAddForm } from "./people/add-form.js";
 import { enableInvitationForm, InvitationTable } from "./people/invitations.js";
 import { MemberTable } from "./people/member-table.js";
+import { ALONE, quorumButton, TEAM } from "./projects/quorums.js";
 import { showHeadline } from "./ui/headline.js";
 
 await openProjectPage("people", (page) => {
@@ -15,6 +16,7 @@ await openProjectPage("people", (page) => {
   const members = new MemberTable(page, reload);
   const invitations = new InvitationTable(page, reload);
   let allowsPasswords = null;
+  if (page.project.policy === ALONE && page.may("curate")) byId("actions").after(teamNotice(page));
 
   async function load() {
     const [people, { invitations: pending }, loginMethods] = await Promise.all([
@@ -42,6 +44,12 @@ await openProjectPage("people", (page) => {
 
   const refresher = page.keepFresh({ load }, { load: () => members.loadAnswerCounts() });
 });
+
+/** Tells somebody who began alone what a second person changes. */
+function teamNotice({ api, project }) {
+  const button = quorumButton(api, project, TEAM, t("quorum.team"));
+  return element("div", { class: "notice" }, element("p", {}, t("people.one-answer")), button);
+}
 
 function showSummary(members, invitations) {
   const count = members.length;

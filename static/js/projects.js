@@ -4,7 +4,6 @@ import { setTitle } from "./frame/header.js";
 import { t } from "./i18n/messages.js";
 import { Notice } from "./ui/notice.js";
 import { InactiveProjects } from "./projects/inactive-projects.js";
-import { ProjectForm } from "./projects/project-form.js";
 import { ProjectList } from "./projects/project-list.js";
 import { Session } from "./frame/session.js";
 
@@ -18,11 +17,7 @@ sendLeftoverAnswers();
 // Going back to this page must not invite to a project that has been finished since.
 addEventListener("pageshow", ({ persisted }) => persisted && load());
 
-if (session.isAdmin) {
-  const form = new ProjectForm(session.api, (project) => location.assign(`/projects/${project.id}/sources`));
-  byId("new-project").hidden = false;
-  byId("new-project").addEventListener("click", () => form.open());
-}
+byId("new-project").hidden = !session.isAdmin;
 
 async function load() {
   try {

@@ -26,7 +26,7 @@ const form = new Form(byId("setup"), {
       if (error.status === 403) byId("token-field").hidden = false;
       throw error;
     }
-    location.assign("/");
+    location.assign("/new");
   },
 });
 

@@ -4,6 +4,7 @@ import { byId } from "./dom.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { JobList } from "./jobs/job-list.js";
 import { ImportForm } from "./sources/import-form.js";
+import { startLabelingStep } from "./sources/next-step.js";
 import { SourceTable } from "./sources/source-table.js";
 import { enableUploadForm } from "./sources/upload-form.js";
 import { UploadQueue } from "./sources/upload-queue.js";
@@ -14,8 +15,14 @@ await openProjectPage("sources", (page) => {
   const files = new SourceTable(page, reload);
   const views = [files, new JobList(page, reload, (id) => files.nameOf(id))];
   if (page.may("curate")) {
-    enableUploadForm(new UploadQueue(page, () => refresher.soon()), new ImportForm(page, reload));
-    views.push(new UploadRequirements(page.api, page.path));
+    let hasAdded = false;
+    const onAdded = () => {
+      hasAdded = true;
+      refresher.soon();
+    };
+    const queue = new UploadQueue(page, onAdded);
+    enableUploadForm(queue, new ImportForm(page, onAdded));
+    views.push(new UploadRequirements(page.api, page.path), startLabelingStep(page, () => hasAdded && !queue.isBusy));
     byId("adding").hidden = false;
   }
   const refresher = page.keepFresh(...views);

@@ -1,6 +1,7 @@
 import { byId, element, renderIfChanged } from "../dom.js";
-import { pageURL } from "../frame/project-nav.js";
+import { mayOpen, pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
+import { ALONE, quorumButton } from "../projects/quorums.js";
 import { emptyState } from "../ui/status.js";
 
 /** What the desk shows without a task: why there is none, and the next step. */
@@ -35,21 +36,45 @@ export class NoTaskView {
   }
 
   async showDone() {
-    const request = (this.#request = this.#api.get("/work").catch(() => null));
-    const work = (await request)?.projects.find(({ project }) => project === this.#project.id);
+    const isLead = mayOpen(this.#project, "download");
+    const get = (path) => this.#api.get(path).catch(() => null);
+    const path = `/projects/${this.#project.id}`;
+    const leadPaths = isLead ? [`${path}/counts`, `${path}/jobs?state=running`, `${path}/jobs?state=queued`] : [];
+    const request = (this.#request = Promise.all(["/work", ...leadPaths].map(get)));
+    const [pending, counts, ...jobLists] = await request;
     if (request !== this.#request) return;
-    const state = ["done", "empty"].includes(work?.labeling) ? work.labeling : "waiting";
-    const step = this.#nextStep(state, work?.contested ?? 0);
-    const actions = [step ?? projectsLink("primary"), this.#checkButton()];
-    const key = [state, step?.href];
-    this.#showEmpty(key, t(`desk.none.${state}.title`), t(`desk.none.${state}.text`), actions);
+    const work = pending?.projects.find(({ project }) => project === this.#project.id);
+    const isCutting = jobLists.some((list) => list?.jobs.some(({ kind }) => kind === "chunk"));
+    const state = isCutting ? "cutting" : this.#state(work?.labeling, counts?.tasks);
+    const steps = this.#nextSteps(state, work?.contested ?? 0, counts?.tasks);
+    if (steps.length === 0) steps.push(projectsLink(""));
+    steps[0].classList.add("primary");
+    const values = { count: counts?.tasks.open ?? 0, needed: Number.parseInt(this.#project.policy, 10) };
+    const key = [state, values, steps.map((step) => step.textContent)];
+    const [title, text] = [t(`desk.none.${state}.title`), t(`desk.none.${state}.text`, values)];
+    this.#showEmpty(key, title, text, [...steps, this.#checkButton()]);
   }
 
-  #nextStep(state, contested) {
-    const link = (page, text) => element("a", { class: "button primary", href: pageURL(this.#project, page) }, text);
-    if (contested > 0) return link("adjudicate", t("desk.none.settle"));
-    const mayUpload = this.#project.permissions.includes("curate");
-    return state === "empty" && mayUpload ? link("sources", t("desk.none.upload")) : null;
+  /** `tasks` has the project's counts if the user leads it, and must then learn why tasks are still open. */
+  #state(labeling, tasks) {
+    if (!["done", "empty"].includes(labeling)) return "waiting";
+    if (labeling === "empty" || !tasks || tasks.open === 0) return labeling;
+    return this.#project.policy.startsWith("1/") ? "passed-over" : "short-of-quorum";
+  }
+
+  #nextSteps(state, contested, tasks) {
+    const project = this.#project;
+    const link = (page, text, query) =>
+      mayOpen(project, page) && element("a", { class: "button", href: pageURL(project, page, query) }, text);
+    const needsPeople = state === "short-of-quorum";
+    return [
+      contested > 0 && link("adjudicate", t("desk.none.settle")),
+      needsPeople && link("people", t("start.invite")),
+      needsPeople && quorumButton(this.#api, project, ALONE, t("quorum.alone")),
+      tasks?.settled > 0 && link("download", t("download.start")),
+      state === "passed-over" && link("tasks", t("desk.none.open-tasks"), { state: "open" }),
+      state === "empty" && tasks && link("sources", t("desk.none.upload")),
+    ].filter(Boolean);
   }
 
   #checkButton() {

@@ -11,15 +11,15 @@ function kind(id, properties) {
  *
  * - `name`, `description`: shown to the user.
  * - `shape`: the answer shape, which the form for a new project needs before the server has sent it.
- * - `medium`, `hasTextPair`: as in the server's `TaskKind`.
+ * - `medium`, `hasTextPair`, `minLabels`: as in the server's `TaskKind`.
  * - `fixedLabels`: the labels that the question itself defines, with their display texts.
  */
 export const KINDS = {
   transcription: kind("transcription", { shape: "text", medium: "audio" }),
-  classification: kind("classification", { shape: "label" }),
-  multilabel: kind("multilabel", { shape: "labels" }),
+  classification: kind("classification", { shape: "label", minLabels: 2 }),
+  multilabel: kind("multilabel", { shape: "labels", minLabels: 1 }),
   rating: kind("rating", { shape: "number" }),
-  span: kind("span", { shape: "spans", medium: "text" }),
+  span: kind("span", { shape: "spans", medium: "text", minLabels: 1 }),
   pairwise: kind("pairwise", { shape: "label", medium: "text", hasTextPair: true, fixedLabels: PAIR_LABELS }),
 };
 

@@ -11,7 +11,7 @@ import { Session } from "./session.js";
  * @typedef {object} ProjectPage
  * @property {Session} session
  * @property {API} api
- * @property {object} project
+ * @property {any} project
  * @property {string} path the project's API path
  * @property {Notice} notice the message area at the top of the page
  * @property {(permission: string) => boolean} may
@@ -28,13 +28,13 @@ import { Session } from "./session.js";
  * @param {(page: ProjectPage) => Promise<void> | void} build fills the page
  */
 export async function openProjectPage(name, build) {
-  const session = await Session.open();
+  const path = `/projects/${encodeURIComponent(projectIdFromURL())}`;
+  const { session, loading } = await Session.openWith(path);
   const { api } = session;
   const notice = new Notice(byId("notice"));
-  const path = `/projects/${encodeURIComponent(projectIdFromURL())}`;
   let project;
   try {
-    project = await api.get(path);
+    project = await loading;
   } catch (error) {
     return notice.showError(error, () => location.reload());
   }

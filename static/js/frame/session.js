@@ -30,14 +30,22 @@ export class Session {
    * Loads the session and shows the header. Without a session, redirects to the login page (or setup, on a new server)
    * and never resolves.
    */
-  static async open() {
-    const api = new API({ onLoggedOut: goToLogin });
+  static async open(api = new API({ onLoggedOut: goToLogin })) {
     const { user } = await fetchSession(api);
     claimTab(user);
     const session = new Session(api, user);
     showHeader(accountLinks(session));
     markTerms();
     return session;
+  }
+
+  /** Like `open`, and requests a resource at the same time, which saves a round trip. `loading` resolves to it. */
+  static async openWith(path) {
+    const api = new API({ onLoggedOut: goToLogin });
+    const loading = api.get(path);
+    // The caller sees a failure only if there is a session.
+    loading.catch(() => {});
+    return { session: await Session.open(api), loading };
   }
 
   async logOut() {

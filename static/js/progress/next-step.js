@@ -4,6 +4,7 @@ import { totalOf } from "../charts/progress-bar.js";
 import { element } from "../dom.js";
 import { mayOpen, pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
+import { ALONE, quorumButton } from "../projects/quorums.js";
 
 /** The server examines this many waiting tasks, so more may be stuck. */
 const MAX_STUCK_TASKS = 500;
@@ -12,6 +13,7 @@ const MAX_STUCK_TASKS = 500;
  * @typedef {object} Step
  * @property {string} name selects its messages
  * @property {string} page where to take the step
+ * @property {object} [query] for its address
  * @property {object} [values] for the messages
  */
 
@@ -22,12 +24,20 @@ export function nextStep(project, { timeline, versions, allocations, sources }) 
   const obstacle = tasks.open > 0 ? lackOfPeople(project, timeline, allocations) : null;
   if (obstacle) return obstacle;
   if (tasks.contested > 0) return { name: "settle", page: "adjudicate", values: { count: tasks.contested } };
-  if (tasks.open > 0) return { name: "answer", page: "annotate", values: { count: tasks.open } };
+  if (tasks.open > 0) {
+    return { name: isAlone(project, timeline) ? "label" : "answer", page: "annotate", values: { count: tasks.open } };
+  }
   if (tasks.settled === 0) return { name: "upload", page: "sources" };
+  if (mayOpen(project, "download")) return { name: "download", page: "download" };
   const latest = versions.at(-1);
   return latest !== undefined && latest.examples - latest.erased >= tasks.settled
     ? { name: "export", page: "versions", values: { version: latest.name } }
     : { name: "freeze", page: "versions" };
+}
+
+/** Whether one answer settles a task, and nobody but the user may be there to give it. */
+function isAlone(project, { workers }) {
+  return project.policy === ALONE && workers <= 1 && mayOpen(project, "annotate");
 }
 
 function firstStep(sources) {
@@ -38,23 +48,34 @@ function firstStep(sources) {
 
 function lackOfPeople(project, { workers, stuck_tasks: stuck }, allocations) {
   const needed = Number(project.policy.split("/")[0]);
-  if (workers === 0) return { name: "invite", page: "people" };
+  if (workers === 0 && !isAlone(project, { workers })) return { name: "invite", page: "people" };
   const blocked = allocations.find(({ state, tasks }) => state === "blocked" && tasks.open > 0);
   if (blocked) {
     return { name: "skill", page: "allocations", values: { count: blocked.tasks.open, skill: blocked.skill } };
   }
+  if (workers === 0) return null;
   if (workers < needed) return { name: "too-few", page: "people", values: { count: needed - workers, needed } };
   if (stuck === 0) return null;
+  if (isAlone(project, { workers })) {
+    return { name: "passed-over", page: "tasks", query: { state: "open" }, values: { count: stuck } };
+  }
   return { name: stuck < MAX_STUCK_TASKS ? "stuck" : "many-stuck", page: "people", values: { count: stuck } };
 }
 
 /** @param {Step} step */
-export function renderNextStep(project, { name, page, values }) {
+export function renderNextStep({ api, project, may }, { name, page, query, values }) {
   const kind = name === "many-stuck" ? "stuck" : name;
-  const link = { class: "button primary", href: pageURL(project, page) };
+  const link = { class: "button primary", href: pageURL(project, page, query) };
+  const action = t(name === "label" ? "start.label" : `progress.next.action.${page}`);
+  const mayWorkAlone = ["invite", "too-few"].includes(name) && project.policy !== ALONE && may("curate");
   return [
     element("h2", { id: "next-step-title" }, t(`progress.next.${name}.title`, values)),
     element("p", {}, t(`progress.next.${kind}.text`, values)),
-    mayOpen(project, page) && element("a", link, t(`progress.next.action.${page}`)),
+    element(
+      "div",
+      { class: "row" },
+      mayOpen(project, page) && element("a", link, action),
+      mayWorkAlone && quorumButton(api, project, ALONE, t("quorum.alone")),
+    ),
   ];
 }

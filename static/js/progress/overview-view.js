@@ -30,7 +30,7 @@ export class OverviewView {
     const step = nextStep(project, { timeline, versions, allocations, sources });
 
     showSection("summary", timeline, () => summary(project, timeline));
-    showSection("next-step", step, () => renderNextStep(project, step));
+    showSection("next-step", step, () => renderNextStep(this.#page, step));
     showSection("timeline", timeline.days.length > 0 ? timeline : null, timelineSection);
     showSection("versions", latestVersions(versions, jobs), (rows) => versionsSection(project, rows));
     byId("parts").hidden = false;

@@ -1,15 +1,14 @@
 import { describePolicy, KINDS } from "../answers/kinds.js";
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { columns, field, lines, numberField } from "../settings/controls.js";
+import { columns, field, lines, numberField, radio } from "../settings/controls.js";
 import * as fields from "../settings/project-fields.js";
 import { openFormDialog } from "../ui/form-dialog.js";
 
-const MIN_LABELS = { label: 2, labels: 1, spans: 1 };
 /** How the server compares answers of each shape by default. */
 const MATCHES = { labels: "label", number: "median", spans: "overlap" };
 
-/** The dialog that creates a project. */
+/** The dialog that creates an empty project, with all of its settings. */
 export class ProjectForm {
   #api;
   #onCreate;
@@ -47,7 +46,7 @@ export class ProjectForm {
   }
 
   get #minLabels() {
-    return this.#kind.fixedLabels ? 0 : (MIN_LABELS[this.#kind.shape] ?? 0);
+    return this.#kind.minLabels ?? 0;
   }
 
   #number(name) {
@@ -145,13 +144,4 @@ function content({ labels, scale, overlap, match, policy }) {
     folded(t("settings.gold"), element("p", { class: "muted" }, t("settings.gold-text")), fields.goldFields()),
     folded(t("settings.chunking"), fields.chunkingFields()),
   ];
-}
-
-function radio(name, value, title, description, checked) {
-  return element(
-    "label",
-    { class: "check" },
-    element("input", { type: "radio", name, value, checked }),
-    element("span", {}, element("strong", {}, title), " ", element("span", { class: "muted" }, description)),
-  );
 }

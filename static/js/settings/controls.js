@@ -8,7 +8,7 @@ import { field as labeled } from "../ui/field.js";
  *
  * @param {string} name
  * @param {string} label
- * @param {{tag?: string, hint?: string, options?: [string, string][]}} [properties] all others are attributes;
+ * @param {{tag?: string, hint?: string, options?: [string, string][], [attribute: string]: any}} [properties]
  *   `options` are the values and texts of a `select`
  */
 export function field(name, label, { tag = "input", hint, options, ...attributes } = {}) {
@@ -23,6 +23,15 @@ export function numberField(name, label, properties) {
 
 export function checkbox(name, label, checked = false) {
   return element("label", { class: "check" }, element("input", { type: "checkbox", name, checked }), label);
+}
+
+export function radio(name, value, title, description, checked) {
+  return element(
+    "label",
+    { class: "check" },
+    element("input", { type: "radio", name, value, checked }),
+    element("span", {}, element("strong", {}, title), " ", element("span", { class: "muted" }, description)),
+  );
 }
 
 export function columns(...fields) {

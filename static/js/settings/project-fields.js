@@ -21,8 +21,8 @@ export function guidelinesField(rows) {
 
 export function quorumFields() {
   return columns(
-    numberField("agree", t("settings.agree"), { min: 1, max: 101, value: 4 }),
-    numberField("max_answers", t("settings.max-answers"), { min: 1, max: 101, value: 7 }),
+    numberField("agree", t("settings.agree"), { min: 1, max: 101, value: 2 }),
+    numberField("max_answers", t("settings.max-answers"), { min: 1, max: 101, value: 3 }),
   );
 }
 

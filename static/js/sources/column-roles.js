@@ -1,10 +1,7 @@
 import { kindOf } from "../answers/kinds.js";
 import { byId, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { said } from "../ui/said.js";
-import { table } from "../ui/table.js";
-
-const CONTENT_ROLES = ["text", "a", "b"];
+import { CONTENT_ROLES, previewTable } from "./preview-table.js";
 
 /** Shows the first rows of a table, and lets the user say what the rows are and which column has which role. */
 export class ColumnRoles {
@@ -47,6 +44,7 @@ export class ColumnRoles {
     const ignored = Object.keys(inferred).filter((role) => !columnOf(role));
     if (offered.length > 0 && ignored.length > 0) query.ignore = ignored.join(",");
     if (this.#tool !== null) query.format = this.#tool;
+    else if (query.as === "items") query.keep_table = "true";
     for (const name of ["model", "label_column"]) {
       const input = this.#inputs[name];
       if (input?.value.trim() && !input.closest("[hidden]")) query[name] = input.value.trim();
@@ -117,16 +115,9 @@ export class ColumnRoles {
 
   /** Marks the chosen columns in the preview, and asks for the model's name if no column has it. */
   #update() {
-    const { columns, rows } = this.#preview;
     const roles = this.#roles().map(([role]) => role).filter((role) => this.#chosen[role]);
-    const rolesOf = columns.map((column) => roles.filter((role) => this.#chosen[role] === column));
-    const headers = columns.map((column, index) => [
-      element("span", { class: "role" }, rolesOf[index].map((role) => t(`import-role.${role}`)).join(" · ")),
-      element("bdi", {}, column),
-    ]);
-    const cell = (text, index) =>
-      rolesOf[index].some((role) => CONTENT_ROLES.includes(role)) ? said(text) : element("bdi", {}, text);
-    byId("import-preview").replaceChildren(table(t("import.first-rows"), headers, rows.map((row) => row.map(cell))));
+    const chosen = Object.fromEntries(roles.map((role) => [role, this.#chosen[role]]));
+    byId("import-preview").replaceChildren(previewTable(this.#preview, chosen));
     const hasPredictions =
       this.#inputs.as.value === "predictions" || roles.includes("prediction") || roles.includes("scores");
     const needsName = this.#tool === "label-studio" || (hasPredictions && !roles.includes("model"));

@@ -1,23 +1,27 @@
-import { byId } from "../dom.js";
-import { formatList } from "../i18n/format.js";
+import { byId, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { Form } from "../ui/form.js";
 import { Notice } from "../ui/notice.js";
 import { confirmedDiscard, warnBeforeLeaving } from "../ui/unsaved.js";
 import { ColumnRoles } from "./column-roles.js";
+import { describeImport } from "./import-result.js";
 import { translateOmissions } from "./omissions.js";
 
-/** The counts of an import's result that also have a `…_present` count. */
-const ROW_KINDS = ["items", "predictions", "annotations", "gold"];
+/** The tables whose texts the server can also cut into passages. */
+const CUTTABLE = /\.(csv|tsv|jsonl)$/i;
 
 /** Imports a table in two steps: the server previews and keeps the file, then imports it with the chosen columns. */
 export class ImportForm {
+  /** Uploads a table as texts to be cut. */
+  onCutInstead = () => {};
   #api;
   #path;
   #onImport;
   #form;
   #roles;
-  #outcome = new Notice(byId("import-outcome"));
+  #takesTexts;
+  /** The tables that were dropped together with the open one. */
+  #waiting = [];
   /** The table that is open: its `file` and, once it is previewed, its `stagedPath` on the server. */
   #table = null;
   #isEdited = false;
@@ -28,15 +32,29 @@ export class ImportForm {
     this.#path = path;
     this.#onImport = onImport;
     this.#roles = new ColumnRoles(project);
+    this.#takesTexts = project.answer_shape !== "text";
     this.#form = new Form(byId("import-form"), { submit: () => this.#import() });
     byId("import-form").addEventListener("input", () => (this.#isEdited = true));
     byId("import-cancel").addEventListener("click", () => this.#cancel());
+    byId("import-cut").addEventListener("click", () => this.#cutInstead());
     warnBeforeLeaving(() => this.#table !== null);
   }
 
-  async open(file) {
+  /** Previews these tables, one after the other. */
+  add(files) {
+    if (files.length === 0) return;
+    byId("import-outcome").replaceChildren();
+    this.#waiting.push(...files);
+    if (this.#table === null) this.#next();
+  }
+
+  #next() {
+    if (this.#waiting.length > 0) this.#open(this.#waiting.shift());
+    else this.#setTable(null);
+  }
+
+  async #open(file) {
     const table = { file };
-    this.#outcome.clear();
     this.#setTable(table);
     byId("import-title").textContent = t("import.title", { name: file.name });
     byId("import-title").focus();
@@ -46,11 +64,12 @@ export class ImportForm {
       if (table !== this.#table) return this.#discard(table);
       this.#roles.show(preview);
       byId("import-choices").hidden = byId("import-submit").hidden = false;
+      byId("import-cutting").hidden = !(this.#takesTexts && preview.format === null && CUTTABLE.test(file.name));
       byId("import-progress").hidden = true;
     } catch (error) {
       if (table !== this.#table) return;
-      this.#setTable(null);
-      this.#outcome.showError(error, () => this.open(file));
+      newOutcome().showError(error, () => this.add([file]));
+      this.#next();
     }
   }
 
@@ -60,14 +79,20 @@ export class ImportForm {
     this.#form.clear();
     byId("import-form").hidden = table === null;
     byId("upload-form").hidden = table !== null;
-    byId("import-choices").hidden = byId("import-submit").hidden = true;
-    if (table === null) byId("choose-table").focus();
+    byId("import-choices").hidden = byId("import-submit").hidden = byId("import-cutting").hidden = true;
+    if (table === null) byId("choose-files").focus();
   }
 
   async #cancel() {
     if (this.#isEdited && !(await confirmedDiscard())) return;
     this.#discard(this.#table);
-    this.#setTable(null);
+    this.#next();
+  }
+
+  #cutInstead() {
+    this.onCutInstead(this.#table.file);
+    this.#discard(this.#table);
+    this.#next();
   }
 
   #discard({ stagedPath }) {
@@ -86,8 +111,7 @@ export class ImportForm {
         if (error.status === 404) return this.#upload("imports", query);
         throw error;
       });
-      this.#setTable(null);
-      this.#outcome.show(result.left_out.length > 0 ? "warn" : "good", describe(file.name, result));
+      newOutcome().show(result.left_out.length > 0 ? "warn" : "good", describeImport(file.name, result));
       this.#onImport();
     } catch (error) {
       // If every row was left out, the error says why.
@@ -97,6 +121,7 @@ export class ImportForm {
       byId("import-cancel").disabled = false;
       byId("import-progress").hidden = true;
     }
+    this.#next();
   }
 
   #upload(resource, query) {
@@ -116,19 +141,7 @@ function showProgress(fraction) {
   else bar.removeAttribute("value");
 }
 
-function describe(name, result) {
-  const list = (suffix) =>
-    formatList(
-      ROW_KINDS.filter((kind) => result[kind + suffix] > 0).map((kind) =>
-        t(`import-count.${kind}`, { count: result[kind + suffix] }),
-      ),
-    );
-  const [added, present] = [list(""), list("_present")];
-  return [
-    added ? t("import.added", { name, rows: added }) : t("import.nothing-added", { name }),
-    present && t("import.present", { rows: present }),
-    result.people > 0 && t("import.accounts", { count: result.people }),
-    result.settled > 0 && t("import.settled", { count: result.settled }),
-    result.left_out.length > 0 && t("import.left-out", { reasons: translateOmissions(result.left_out.join("; ")) }),
-  ].filter(Boolean).join(" ");
+/** Each table of a drop keeps its own message. */
+function newOutcome() {
+  return new Notice(byId("import-outcome").appendChild(element("div")));
 }

@@ -15,8 +15,12 @@ export class UploadQueue {
   #waiting = [];
   #running = 0;
   #uploaded = 0;
+  #onIdle = [];
 
-  /** @param {() => void} onUpload called after each successful upload */
+  /**
+   * @param {{api: API, path: string}} project
+   * @param {() => void} onUpload called after each successful upload
+   */
   constructor({ api, path }, onUpload) {
     this.#api = api;
     this.#path = path;
@@ -30,9 +34,19 @@ export class UploadQueue {
     this.#startWaiting();
   }
 
+  get isBusy() {
+    return this.#running > 0;
+  }
+
+  /** Resolves to the number of uploaded files, once each has arrived or failed. */
+  finished() {
+    return this.isBusy ? new Promise((resolve) => this.#onIdle.push(resolve)) : Promise.resolve(this.#uploaded);
+  }
+
   #startWaiting() {
     while (this.#running < MAX_CONCURRENT_UPLOADS && this.#waiting.length > 0) this.#send(this.#waiting.shift());
     const remaining = this.#running + this.#waiting.length;
+    if (remaining === 0) for (const resolve of this.#onIdle.splice(0)) resolve(this.#uploaded);
     byId("uploads").hidden = false;
     byId("upload-summary").textContent =
       remaining > 0 ? t("upload.remaining", { count: remaining }) : t("upload.finished", { count: this.#uploaded });

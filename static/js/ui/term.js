@@ -78,7 +78,8 @@ function scan() {
 /** @param {PointerEvent} event */
 function showMeaning({ clientX: x, clientY: y, target }) {
   for (const [name, range] of firstUses) {
-    const box = [...range.getClientRects()].find((at) => x >= at.left && x <= at.right && y >= at.top && y <= at.bottom);
+    const boxes = [...range.getClientRects()];
+    const box = boxes.find(({ left, right, top, bottom }) => x >= left && x <= right && y >= top && y <= bottom);
     if (!box || target !== range.startContainer.parentElement) continue;
     tooltip.dataset.text = meaningOf(name);
     tooltip.hidden = false;

@@ -1,0 +1,42 @@
+// Downloads a project's labels in one step: the user says what they train, and Quorum freezes, checks and exports.
+
+import { byId, element, renderIfChanged } from "./dom.js";
+import { Delivery } from "./download/delivery.js";
+import { purposesFor } from "./download/purposes.js";
+import { openProjectPage } from "./frame/project-page.js";
+import { pageURL } from "./frame/project-nav.js";
+import { t } from "./i18n/messages.js";
+import { radio } from "./settings/controls.js";
+import { Form } from "./ui/form.js";
+import { showHeadline } from "./ui/headline.js";
+
+await openProjectPage("download", (page) => {
+  const { api, path, project } = page;
+  const form = /** @type {HTMLFormElement} */ (byId("download-form"));
+  const delivery = new Delivery(page, () => refresher.now());
+  /** @type {import("./download/purposes.js").Purpose[]} */
+  let purposes = [];
+  byId("more").setAttribute("href", pageURL(project, "versions"));
+  new Form(form, { submit: () => delivery.start(purposes[Number(new FormData(form).get("purpose"))]) });
+
+  async function load() {
+    const [{ tasks }, options] = await Promise.all([api.get(`${path}/counts`), api.get(`${path}/export-options`)]);
+    const waiting = tasks.open + tasks.contested;
+    purposes = purposesFor(project, options);
+    renderIfChanged(byId("purposes"), purposes, () => [
+      element("legend", {}, t("download.purpose")),
+      ...purposes.map(({ name }, index) =>
+        radio("purpose", index, t(`download.for.${name}`), t(`download.for.${name}.text`), index === 0),
+      ),
+    ]);
+    const answer = tasks.settled > 0 ? t("download.ready", { count: tasks.settled }) : t("download.nothing");
+    showHeadline(byId("headline"), answer, waiting > 0 ? t("download.waiting", { count: waiting }) : null);
+    form.hidden = tasks.settled === 0;
+    byId("next-step").hidden = tasks.settled > 0;
+    return false;
+  }
+
+  const progress = { class: "button primary", href: pageURL(project, "progress") };
+  byId("next-step").append(element("a", progress, t("versions.see-progress")));
+  const refresher = page.keepFresh({ load }, delivery);
+});

@@ -1,0 +1,110 @@
+import { byId, element, renderIfChanged } from "../dom.js";
+import { formatPercent } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+import { ExportEntry } from "../versions/export-entry.js";
+import { isActive, verdictOfVersion } from "../versions/verdict.js";
+import { reportLine } from "./report-line.js";
+
+/** Freezes a version, has it checked and exported, and hands the result to the browser. */
+export class Delivery {
+  #page;
+  #refresh;
+  /** The name of the version that was frozen here, or null. */
+  #version = null;
+  /** @type {{name: string, job: number, entry: ExportEntry, isSaved: boolean} | null} */
+  #export = null;
+
+  /**
+   * @param {import("../frame/project-page.js").ProjectPage} page
+   * @param {() => Promise<void>} refresh calls `load`
+   */
+  constructor(page, refresh) {
+    this.#page = page;
+    this.#refresh = refresh;
+  }
+
+  /** @param {import("./purposes.js").Purpose} purpose */
+  async start({ name, request }) {
+    const { api, path, project } = this.#page;
+    this.#export = null;
+    byId("export").hidden = true;
+    if (request === null) save(api.url(`${path}/task-search/download?format=table`), `${project.name}.csv`);
+    byId("status").textContent = t(request === null ? "download.started" : "download.freezing");
+    try {
+      await this.#freeze();
+      if (request !== null) await this.#startExport(request, t(`download.for.${name}`));
+    } catch (error) {
+      byId("status").textContent = "";
+      throw error;
+    }
+    const jobs = await this.#jobs();
+    const isMeasured = jobs.some((job) => job.kind === "measure" && (isActive(job) || job.verdict));
+    if (!isMeasured) await api.post(`${path}/versions/${this.#version}/report`);
+    await this.#refresh();
+  }
+
+  /** Shows how the export and the report stand. Returns whether either is still being made. */
+  async load() {
+    if (this.#version === null) return false;
+    const jobs = await this.#jobs();
+    this.#showExport(jobs);
+    const report = jobs.find((job) => job.kind === "measure");
+    byId("report").hidden = !report;
+    renderIfChanged(byId("report"), jobs.map(({ id, state }) => [id, state]), () =>
+      report ? reportLine(this.#page.project, report, jobs) : [],
+    );
+    return jobs.some(isActive);
+  }
+
+  /** Keeps the ratios and the seed of the latest version, so that no example changes its split. */
+  async #freeze() {
+    const { api, path } = this.#page;
+    const { versions } = await api.get(`${path}/versions`);
+    const { ratios, seed } = versions.filter((/** @type {any} */ { filter }) => filter === null).at(-1) ?? {};
+    this.#version = (await api.post(`${path}/versions`, { ratios, seed })).name;
+  }
+
+  /**
+   * @param {object} request
+   * @param {string} title
+   */
+  async #startExport(request, title) {
+    const { api, path } = this.#page;
+    const versionPath = `${path}/versions/${this.#version}`;
+    const job = await api.post(`${versionPath}/exports`, request);
+    const again = (/** @type {object} */ next) => this.#startExport(next, title).then(this.#refresh);
+    const entry = new ExportEntry(api, versionPath, title, again);
+    this.#export = { name: job.export_name, job: job.id, entry, isSaved: false };
+    byId("export").replaceChildren(entry.element);
+  }
+
+  /** @param {Record<string, any>[]} jobs */
+  #showExport(jobs) {
+    const current = this.#export;
+    const own = jobs.filter((job) => job.export_name === current?.name && job.id >= (current?.job ?? 0));
+    if (current === null || own.length === 0) return;
+    const [job] = own;
+    byId("export").hidden = isActive(job);
+    current.entry.show(own, verdictOfVersion(jobs));
+    const share = formatPercent(job.progress);
+    const progress = job.stage === "writing" ? t("download.writing", { share }) : t("download.checking");
+    byId("status").textContent = isActive(job) ? progress : job.state === "done" ? t("download.started") : "";
+    if (job.state !== "done" || current.isSaved) return;
+    current.isSaved = true;
+    save(this.#page.api.url(`${this.#page.path}/versions/${this.#version}/archives/${current.name}`));
+  }
+
+  /** @returns {Promise<Record<string, any>[]>} */
+  async #jobs() {
+    const { jobs } = await this.#page.api.get(`${this.#page.path}/version-jobs`);
+    return jobs.filter((/** @type {any} */ job) => job.version === this.#version);
+  }
+}
+
+/**
+ * @param {string} href
+ * @param {string} [name] used unless the server names the file
+ */
+function save(href, name = "") {
+  element("a", { href, download: name }).click();
+}

@@ -1,0 +1,42 @@
+// What people train, and the export that suits each.
+
+/**
+ * @typedef {object} Purpose
+ * @property {string} name selects its messages
+ * @property {{format: string, features?: string, dtype?: string, columns?: string[]} | null} request the export, or
+ *   null for the table of all tasks
+ */
+
+/** @type {(Purpose & {kinds: string[]})[]} */
+const PURPOSES = [
+  {
+    name: "whisper",
+    kinds: ["transcription"],
+    request: { format: "parquet", features: "whisper-80", dtype: "float16" },
+  },
+  { name: "voice", kinds: ["transcription"], request: { format: "ljspeech" } },
+  { name: "nemo", kinds: ["transcription"], request: { format: "nemo" } },
+  { name: "subtitles", kinds: ["transcription"], request: { format: "srt" } },
+  { name: "classifier", kinds: ["classification"], request: { format: "parquet", columns: ["soft-labels", "weight"] } },
+  { name: "classifier", kinds: ["multilabel", "rating"], request: { format: "parquet" } },
+  { name: "tagger", kinds: ["span"], request: { format: "conll" } },
+  { name: "preference", kinds: ["pairwise"], request: { format: "preference" } },
+  { name: "chat", kinds: ["classification", "multilabel", "rating", "span"], request: { format: "chat" } },
+];
+/** @type {Purpose} */
+const SPREADSHEET = { name: "spreadsheet", request: null };
+
+/**
+ * The purposes that a project's data suits, the likeliest first.
+ *
+ * @param {{kind: string}} project
+ * @param {{formats: {name: string}[], features: string[]}} options its export options
+ * @returns {Purpose[]}
+ */
+export function purposesFor({ kind }, { formats, features }) {
+  const suited = PURPOSES.filter(
+    ({ kinds, request }) => kinds.includes(kind) && formats.some(({ name }) => name === request?.format),
+  );
+  const hasRecordings = features.length > 0;
+  return hasRecordings ? [...suited, SPREADSHEET] : [SPREADSHEET, ...suited];
+}

@@ -1,0 +1,196 @@
+import { describePolicy, KINDS } from "../answers/kinds.js";
+import { byId, element } from "../dom.js";
+import { language } from "../i18n/language.js";
+import { t } from "../i18n/messages.js";
+import { ALONE, TEAM } from "../projects/quorums.js";
+import { columns, field, lines, numberField, radio } from "../settings/controls.js";
+import { nameField } from "../settings/project-fields.js";
+import { languageOptions } from "../sources/languages.js";
+import { previewTable } from "../sources/preview-table.js";
+import { Form } from "../ui/form.js";
+import { FirstTask } from "./first-task.js";
+import { answersIn, kindsFor } from "./proposal.js";
+
+const ROLES = ["text", "a", "b", "id", "group"];
+const MAX_SCALE = 100;
+
+/**
+ * @typedef {object} Choices
+ * @property {Record<string, any>} settings the body of `POST /projects`
+ * @property {Record<string, string>} columns the column for each role that has one
+ * @property {string} language
+ * @property {boolean} isAlone
+ */
+
+/** The few settings that a project needs to start, filled in with a proposal. */
+export class ProposalForm {
+  #dropped;
+  #firstTask;
+  /** @type {Record<string, any>} */
+  #inputs;
+  #rows = element("div", { class: "stack tight" });
+  #button = element("button", { class: "button primary" });
+
+  /**
+   * @param {import("../api.js").API} api
+   * @param {import("./dropped-files.js").Dropped} dropped
+   * @param {import("./proposal.js").Proposal} proposal
+   * @param {{launch: import("./launch.js").Launch, onCancel: () => void}} options
+   */
+  constructor(api, dropped, proposal, { launch, onCancel }) {
+    this.#dropped = dropped;
+    this.#firstTask = new FirstTask(api, dropped);
+    const cancel = element("button", { class: "button quiet", type: "button" }, t("start.other"));
+    cancel.addEventListener("click", onCancel);
+    const settings = element("fieldset", { class: "stack", role: "none" }, this.#settingFields(proposal));
+    const form = element(
+      "form",
+      { class: "stack", novalidate: true, autocomplete: "off", on: { input: () => this.#update() } },
+      settings,
+      dropped.sort === "table" ? this.#columnFields(proposal) : languageField(),
+      element("div", { class: "row" }, this.#button, cancel),
+    );
+    byId("settings").replaceChildren(form);
+    this.#inputs = form.elements;
+    this.#inputs.name.value = proposal.name;
+    this.#setAnswers(proposal);
+    this.#inputs.label_column?.addEventListener("input", () => this.#takeLabelsFromColumn());
+    this.#update();
+    if (this.#minLabels > proposal.labels.length) this.#inputs.labels.focus();
+    // If a table is refused, its columns can be chosen again, but the project is there.
+    const onCreate = () => (settings.disabled = cancel.hidden = true);
+    new Form(form, {
+      fields: { scale: "highest" },
+      check: () => this.#check(),
+      submit: () => launch.run(this.#choices, onCreate),
+    });
+  }
+
+  /** @returns {Record<string, any>} */
+  get #kind() {
+    return KINDS[/** @type {keyof typeof KINDS} */ (this.#inputs.kind.value)];
+  }
+
+  get #minLabels() {
+    return this.#kind.minLabels ?? 0;
+  }
+
+  /** @returns {Choices} */
+  get #choices() {
+    const inputs = this.#inputs;
+    const [lowest, highest] = [inputs.lowest.valueAsNumber, inputs.highest.valueAsNumber];
+    const isAlone = inputs.people.value === "alone";
+    const settings = {
+      name: inputs.name.value.trim(),
+      kind: inputs.kind.value,
+      policy: isAlone ? ALONE : TEAM,
+      labels: this.#minLabels > 0 ? lines(inputs.labels.value) : [],
+      scale: this.#kind.shape === "number" ? { lowest, highest } : undefined,
+      match: this.#kind.shape === "text" ? "word" : undefined,
+    };
+    const chosen = ROLES.filter((role) => inputs[role]?.value && !inputs[role].closest(".field").hidden);
+    const columnOf = Object.fromEntries(chosen.map((role) => [role, inputs[role].value]));
+    return { settings, columns: columnOf, language: inputs.language?.value.trim() ?? "", isAlone };
+  }
+
+  /** @param {import("./proposal.js").Proposal} proposal */
+  #settingFields({ labelColumn }) {
+    const group = (/** @type {string} */ legend, /** @type {Node[]} */ options) =>
+      element("fieldset", { class: "stack tight" }, element("legend", {}, legend), options);
+    const kinds = Object.entries(KINDS)
+      .filter(([kind]) => kindsFor(this.#dropped).includes(kind))
+      .map(([kind, { name, description }]) => radio("kind", kind, name, description, false));
+    const labelList = { tag: "textarea", rows: 4, dir: "auto", hint: t("new-project.labels-hint") };
+    const labelColumns = Object.keys(this.#dropped.previews[0]?.values ?? {});
+    const team = describePolicy({ policy: TEAM, match: "answer", tolerance: 0 });
+    return [
+      nameField("new-project-name"),
+      group(t("start.people"), [
+        radio("people", "alone", t("start.alone"), t("start.alone-text"), true),
+        radio("people", "team", t("start.team"), t("start.team-text", { quorum: team }), false),
+      ]),
+      group(t("new-project.kind"), kinds),
+      labelColumns.length > 0 && columnSelect("label_column", t("start.label-column"), labelColumns, labelColumn),
+      field("labels", t("new-project.labels"), labelList),
+      columns(
+        numberField("lowest", t("new-project.lowest"), { value: 1, min: -MAX_SCALE, max: MAX_SCALE }),
+        numberField("highest", t("new-project.highest"), { value: 5, min: -MAX_SCALE, max: MAX_SCALE }),
+      ),
+    ];
+  }
+
+  /** @param {import("./proposal.js").Proposal} proposal */
+  #columnFields(proposal) {
+    const [{ columns: names }] = this.#dropped.previews;
+    const selects = ROLES.map((role) => columnSelect(role, t(`import-role.${role}`), names, proposal.columns[role]));
+    return [
+      element("h2", {}, t("start.columns")),
+      this.#rows,
+      element("div", { class: "column-roles" }, selects),
+      element("p", { class: "hint" }, t("start.columns-hint")),
+    ];
+  }
+
+  /** @param {import("./proposal.js").Answers} answers */
+  #setAnswers({ kind, labels, scale }) {
+    this.#inputs.kind.value = kind;
+    this.#inputs.labels.value = labels.join("\n");
+    if (scale) [this.#inputs.lowest.value, this.#inputs.highest.value] = [scale.lowest, scale.highest];
+  }
+
+  #takeLabelsFromColumn() {
+    const column = this.#inputs.label_column.value;
+    if (column !== "") this.#setAnswers(answersIn(this.#dropped.previews[0].values[column]));
+  }
+
+  #update() {
+    const inputs = this.#inputs;
+    const { hasTextPair = false, shape } = this.#kind;
+    inputs.labels.closest(".field").hidden = this.#minLabels === 0;
+    inputs.lowest.closest(".columns").hidden = shape !== "number";
+    if (inputs.label_column) inputs.label_column.closest(".field").hidden = hasTextPair;
+    for (const role of this.#dropped.sort === "table" ? ["a", "b"] : []) {
+      inputs[role].closest(".field").hidden = !hasTextPair;
+      inputs[role].required = hasTextPair;
+      inputs.text.required = !hasTextPair;
+    }
+    const choices = this.#choices;
+    const { files, previews } = this.#dropped;
+    this.#rows.replaceChildren(
+      ...previews.flatMap((preview, index) => [
+        files.length > 1 ? element("h3", {}, element("bdi", {}, files[index].name)) : "",
+        previewTable(preview, choices.columns, files[index].name),
+      ]),
+    );
+    this.#button.textContent = t(choices.isAlone ? "start.label" : "start.invite");
+    const { scale } = choices.settings;
+    const steps = scale ? scale.highest - scale.lowest : 1;
+    if (steps > 0 && steps <= MAX_SCALE) this.#firstTask.show(choices);
+  }
+
+  /** @returns {[string, string] | null} */
+  #check() {
+    const { labels, scale } = this.#choices.settings;
+    if (scale && scale.lowest >= scale.highest) return ["highest", t("new-project.scale-order")];
+    if (labels.length >= this.#minLabels) return null;
+    return ["labels", this.#minLabels === 1 ? t("new-project.one-label") : t("new-project.two-labels")];
+  }
+}
+
+/**
+ * @param {string} name
+ * @param {string} label
+ * @param {string[]} columnNames
+ * @param {string} chosen
+ */
+function columnSelect(name, label, columnNames, chosen) {
+  const options = [["", t("import.no-column")], ...columnNames.map((each) => [each, each])];
+  const result = field(name, label, { options: /** @type {[string, string][]} */ (options) });
+  result.querySelector("select").value = chosen;
+  return result;
+}
+
+function languageField() {
+  const input = { value: language, list: "languages", maxlength: 200, hint: t("start.language-hint") };
+  return [field("language", t("sources.language"), input), element("datalist", { id: "languages" }, languageOptions())];
+}

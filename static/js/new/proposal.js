@@ -1,0 +1,95 @@
+// Proposes a project's settings from the files that it starts with.
+
+import { KINDS } from "../answers/kinds.js";
+
+const MAX_NAME_LENGTH = 90;
+/** Whole numbers that span more than this are not a rating scale. */
+const MAX_SCALE_STEPS = 10;
+
+/**
+ * @typedef {object} Answers
+ * @property {string} kind
+ * @property {string[]} labels
+ * @property {{lowest: number, highest: number}} [scale]
+ */
+
+/** @typedef {Answers & {name: string, columns: Record<string, string>, labelColumn: string}} Proposal */
+
+/**
+ * @param {import("./dropped-files.js").Dropped} dropped
+ * @param {string[]} takenNames those of the existing projects
+ * @returns {Proposal}
+ */
+export function propose({ sort, files, previews: [preview] }, takenNames) {
+  const name = freeName(files[0].name.replace(/\.\w+$/, "").slice(0, MAX_NAME_LENGTH), takenNames);
+  const plain = { name, columns: {}, labels: [], labelColumn: "" };
+  if (!preview) return { ...plain, kind: sort === "recording" ? "transcription" : "classification" };
+  const { roles, values } = preview;
+  const columns = { a: roles.a ?? "", b: roles.b ?? "", id: roles.id ?? "", group: roles.group ?? "" };
+  if (roles.a && roles.b) return { ...plain, kind: "pairwise", columns: { ...columns, text: roles.text ?? "" } };
+  const labelColumn = [roles.label, roles.prediction].find((column) => Object.hasOwn(values, column)) ?? "";
+  const text = roles.text ?? longestColumn(preview);
+  return { name, columns: { ...columns, text }, labelColumn, ...answersIn(labelColumn ? values[labelColumn] : []) };
+}
+
+/**
+ * The kinds of question that can be asked about these files.
+ *
+ * @param {import("./dropped-files.js").Dropped} dropped
+ * @returns {string[]}
+ */
+export function kindsFor({ sort }) {
+  const medium = sort === "recording" ? "audio" : "text";
+  return Object.entries(KINDS)
+    .filter(([, kind]) => (kind.medium ?? medium) === medium && (sort === "table" || !kind.hasTextPair))
+    .map(([name]) => name);
+}
+
+/**
+ * The question that a column with these distinct values answers.
+ *
+ * @param {string[]} values
+ * @returns {Answers}
+ */
+export function answersIn(values) {
+  const lists = values.map(parseList);
+  if (values.length > 0 && lists.every((list) => list !== null)) {
+    return { kind: "multilabel", labels: [...new Set(/** @type {string[][]} */ (lists).flat())].sort() };
+  }
+  const labels = [...new Set(values.map((value) => value.trim()))].filter((label) => label !== "");
+  const [lowest, highest] = [Math.min(...labels.map(Number)), Math.max(...labels.map(Number))];
+  // Numbers from 0 are more often the indices of classes.
+  const isScale = labels.length > 2 && labels.every((label) => /^[1-9]\d*$/.test(label));
+  return isScale && highest - lowest <= MAX_SCALE_STEPS
+    ? { kind: "rating", labels, scale: { lowest, highest } }
+    : { kind: "classification", labels };
+}
+
+/**
+ * @param {string} value
+ * @returns {string[] | null}
+ */
+function parseList(value) {
+  try {
+    const list = JSON.parse(value);
+    return Array.isArray(list) && list.every((each) => typeof each === "string") ? list : null;
+  } catch {
+    return null;
+  }
+}
+
+/** @param {import("./dropped-files.js").TablePreview} preview */
+function longestColumn({ columns, rows }) {
+  const lengths = columns.map((_, index) => rows.reduce((sum, row) => sum + row[index].length, 0));
+  return columns[lengths.indexOf(Math.max(...lengths))] ?? "";
+}
+
+/**
+ * @param {string} wanted
+ * @param {string[]} taken
+ */
+function freeName(wanted, taken) {
+  let name = wanted;
+  for (let number = 2; taken.includes(name); number += 1) name = `${wanted} ${number}`;
+  return name;
+}

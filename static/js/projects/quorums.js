@@ -1,0 +1,27 @@
+// The two quorums that the pages offer by name, and the switch between them.
+
+import { element } from "../dom.js";
+import { withAction } from "../ui/row-action.js";
+
+/** One answer settles a task. */
+export const ALONE = "1/1";
+/** Two matching answers of at most three settle a task. */
+export const TEAM = "2/3";
+
+/**
+ * A button that changes the project's quorum and reloads the page. Tasks that are settled stay so.
+ *
+ * @param {import("../api.js").API} api
+ * @param {{id: number}} project
+ * @param {string} policy
+ * @param {string} text
+ * @returns {HTMLElement}
+ */
+export function quorumButton(api, project, policy, text) {
+  return withAction(element("button", { class: "button", type: "button" }, text), async () => {
+    const path = `/projects/${project.id}`;
+    const { etag } = await api.getWithETag(path);
+    await api.patch(path, { policy }, etag);
+    location.reload();
+  });
+}
