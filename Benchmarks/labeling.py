@@ -27,8 +27,8 @@ HEADER = ["tasks, people, calls a cycle", "clients", "cycles/s", "of floor", "p5
 class Server:
     """A Quorum over a folder, with its processor time."""
 
-    def __init__(self, folder: Path, options: list[str]):
-        self.command: Command = [QUORUM, "serve", "--data", folder, "--port", str(PORT), *options]
+    def __init__(self, folder: Path, options: list[str], program: Path = QUORUM):
+        self.command: Command = [program, "serve", "--data", folder, "--port", str(PORT), *options]
 
     def __enter__(self) -> "Server":
         self.process = subprocess.Popen(self.command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)

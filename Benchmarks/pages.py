@@ -17,7 +17,7 @@ from typing import Any
 from playwright.sync_api import Browser, Request, sync_playwright
 
 import pages_data
-from common import report, require_binary
+from common import QUORUM, report, require_binary
 from labeling import PORT, Server
 
 BASE = f"http://127.0.0.1:{PORT}"
@@ -54,8 +54,8 @@ def call(path: str, token: str = "", body: object = None) -> Any:
         return json.load(response)
 
 
-def build(folder: Path, tasks: int) -> None:
-    with Server(folder, []):
+def build(folder: Path, tasks: int, program: Path = QUORUM) -> None:
+    with Server(folder, [], program):
         token = call("/setup", body=ACCOUNT | {"token": (folder / "setup-token").read_text().strip()})["token"]
         call("/projects", token, {"name": "Support messages", "kind": "classification", "policy": "2/3",
                                   "guidelines": "What is the message about?", "labels": pages_data.LABELS})

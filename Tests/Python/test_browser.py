@@ -226,7 +226,8 @@ def test_lead_takes_recordings_to_a_frozen_version(site, new_page):
 
 def create_project_by_hand(page, name: str) -> None:
     """Creates a project through its form, whose quorum can never settle at first."""
-    page.get_by_role("button", name="New project").click()
+    page.get_by_role("link", name="New project").click()
+    page.get_by_role("button", name="Set up a project without files").click()
     page.get_by_label("Name").fill(name)
     page.get_by_label("Matching votes that settle").fill("5")
     page.get_by_label("Maximum answers").fill("3")

@@ -16,6 +16,7 @@ from playwright.sync_api import expect
 
 from support.browser import NARROW, WIDE, faults_of, layout_faults_of, log_in
 from support.program import REPOSITORY
+from support.recordings import recording
 from support.run_size import IS_WHOLE
 from support.sample_projects import create_model_project, create_sample_projects
 from support.site import running_site
@@ -36,6 +37,9 @@ SCENES = {
     "login": (None, "/login", "form"),
     "projects": ("lead", "/", "main a[href^='/projects/']"),
     "projects-of-annotator": ("dora", "/", "main a[href^='/annotate/']"),
+    "new": ("lead", "/new", ".drop"),
+    "new-table": ("lead", "/new", ".table-preview"),
+    "new-recording": ("lead", "/new", ".first-task textarea"),
     "account": ("dora", "/account", "form"),
     "audit": ("lead", "/audit", "table"),
     "desk-speech": ("dora", "/annotate/{speech}", "canvas"),
@@ -66,6 +70,8 @@ SCENES = {
     "progress-model-stopped": ("lead", "/projects/{drafted}", "#model-problem a"),
     "sources": ("lead", "/projects/{speech}/sources", "table"),
     "storage": ("lead", "/storage/{speech}", "form"),
+    "download": ("lead", "/projects/{speech}/download", "main h1 span"),
+    "download-texts": ("lead", "/projects/{topics}/download", "#purposes input"),
     "versions": ("lead", "/projects/{topics}/versions", ".verdict"),
     "report": ("lead", "/api/v1/projects/{topics}/versions/v1/report.html", "h1"),
     "people": ("lead", "/projects/{topics}/people", "table"),
@@ -76,7 +82,8 @@ SCENES = {
 }
 # The scene that each dialog opens from, and the catalogue key of its button.
 DIALOGS = {
-    "new-project": ("projects", "projects.new"),
+    "new-project": ("new", "start.empty"),
+    "terms": ("progress", "terms.sign"),
     "flag": ("desk-speech", "desk.flag"),
     "shortcuts": ("desk-speech", "desk.shortcuts"),
     "cut": ("flags", "flags.move-cut"),
@@ -137,6 +144,11 @@ def open_scene(page, scene, projects):
         log_in(page, name, address.format(**projects))
     else:
         page.goto(address)
+    if scene == "new-table":
+        page.locator("input[type=file]").set_input_files(REPOSITORY / "examples" / "reviews.csv")
+    if scene == "new-recording":
+        speech = {"name": "Interview.wav", "mimeType": "audio/wav", "buffer": recording(["digits/4", "digits/7"], 1)}
+        page.locator("input[type=file]").set_input_files(speech)
     if scene.startswith("groups"):
         page.locator("#accept").click()
     expect(page.locator(marker).locator("visible=true").first).to_be_visible()

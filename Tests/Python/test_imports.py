@@ -192,7 +192,7 @@ def test_the_page_takes_the_output_of_predict_for_predictions(site, reviews, new
     page = new_page(site.base)
     log_in(page, "lead", f"/projects/{reviews['id']}/sources")
     with page.expect_file_chooser() as chooser:
-        page.get_by_role("button", name="Import a table").click()
+        page.get_by_role("button", name="Choose files").click()
     chooser.value.set_files(table)
     page.get_by_role("button", name="Import", exact=True).click()
     expect(page.locator("#import-outcome")).to_contain_text("1 prediction")
@@ -209,7 +209,7 @@ def test_a_lead_chooses_the_columns_of_a_table_on_the_page(site, reviews, new_pa
 
     def choose_table():
         with page.expect_file_chooser() as chooser:
-            page.get_by_role("button", name="Import a table").click()
+            page.get_by_role("button", name="Choose files").click()
         chooser.value.set_files(table)
         expect(page.get_by_role("cell", name="<b>First</b>")).to_be_visible()
 

@@ -49,10 +49,8 @@ def test_a_project_says_its_next_step_from_empty_to_settled(sqlite_team, page):
     settled = Project(sqlite_team)
     settled.add("t", 2)
     settled.work("ann")
-    expect_step(page, settled, "Freeze a version", "/projects/{}/versions")
+    expect_step(page, settled, "Download your labels", "/projects/{}/download")
     expect(page.get_by_role("heading", level=1)).to_have_text("All 2 tasks are settled.")
-    settled.call("POST", "versions", {})
-    expect_step(page, settled, "Check and export v1", "/projects/{}/versions")
 
 
 def test_a_project_that_lacks_people_says_so(sqlite_team, page):

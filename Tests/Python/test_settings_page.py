@@ -87,7 +87,8 @@ def test_unsaved_settings_are_asked_about_and_survive_a_reload(site, project, ne
 def test_the_form_for_a_new_project_asks_before_it_closes(site, new_page):
     page = new_page(site.base)
     log_in(page, "lead", "/")
-    page.get_by_role("button", name="New project").click()
+    page.get_by_role("link", name="New project").click()
+    page.get_by_role("button", name="Set up a project without files").click()
     page.get_by_label("Name", exact=True).fill("Unfinished")
     page.keyboard.press("Escape")
     page.get_by_role("dialog", name="Discard your changes?").get_by_role("button", name="Cancel").click()

@@ -88,6 +88,12 @@ def preview_import(history: History):
     history.call(manager, "import_previewed_file", table=rows, file=file, filename=filename, **{"as": contents})
 
 
+@step(0.2)
+def preview_table(history: History):
+    _, rows = _table(history)
+    history.call(history.admin, "preview_table", _encoded(rows), filename=history.name("table") + ".jsonl")
+
+
 @step(0.5)
 def upload_source(history: History):
     filename, content = _file(history)

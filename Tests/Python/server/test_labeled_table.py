@@ -1,0 +1,58 @@
+"""A table that is imported whole comes back with its own rows and columns, and the label."""
+
+import csv
+import io
+import urllib.request
+
+import pytest
+
+
+@pytest.fixture
+def table(site_on_each_database, request):
+    site = site_on_each_database
+    project = site.create_project(request.node.name, kind="classification", labels=["a", "b"], policy="1/1")
+    return Table(site, project["id"])
+
+
+class Table:
+    def __init__(self, site, project):
+        self.site, self.path = site, f"/api/v1/projects/{project}"
+
+    def add(self, text, query="filename=t.csv&keep_table=true"):
+        return self.site.lead.call("POST", f"{self.path}/imports?{query}", text.encode(), "text/csv")
+
+    def label(self, answer):
+        served = self.site.lead.call("POST", f"{self.path}/assignments")
+        self.site.lead.call("POST", f"/api/v1/assignments/{served['assignment']['id']}/annotation", {"answer": answer})
+
+    def download(self):
+        headers = {"Authorization": f"Bearer {self.site.lead.token}"}
+        request = urllib.request.Request(f"{self.site.base}{self.path}/task-search/download?format=table", None, headers)
+        with urllib.request.urlopen(request) as response:
+            return list(csv.reader(io.StringIO(response.read().decode("utf-8-sig"))))
+
+
+def test_a_longer_file_and_a_copy_keep_repeated_rows_apart(table):
+    rows = "z,text,Label,empty\n1,same,x,\n2,same,y,\n"
+    table.add(rows)
+    assert table.add(rows + "3,same,=1+1,\n")["items"] == 1
+    table.label("b")
+    header = ["z", "text", "Label", "empty", "new_label"]
+    assert table.download() == [
+        header, ["1", "same", "x", "", "b"], ["2", "same", "y", "", ""], ["3", "same", "'=1+1", "", ""]]
+    copy = table.site.lead.call("POST", f"{table.path}/copies", {"name": "Copy", "data": True})
+    assert Table(table.site, copy["id"]).download()[:2] == [header, ["1", "same", "x", "", ""]]
+
+
+def test_tables_share_the_columns_that_have_the_same_name(table):
+    table.add("id,group,review\nr1,,First\n")
+    table.add('{"body": "Second", "id": "r2", "tags": ["x"]}\n', "filename=t.jsonl&keep_table=true")
+    assert table.download() == [
+        ["id", "group", "review", "body", "tags", "label"],
+        ["r1", "", "First", "", "", ""], ["r2", "", "", "Second", '["x"]', ""]]
+
+
+def test_a_table_without_a_recorded_header_has_its_other_columns_after_the_text(table):
+    table.add("year,id,text\n1897,r1,First\n", "filename=t.csv")
+    table.label("a")
+    assert table.download() == [["file", "item", "text", "year", "label"], ["t.csv", "r1", "First", "1897", "a"]]
