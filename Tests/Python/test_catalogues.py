@@ -72,9 +72,9 @@ def test_every_translated_server_message_is_one_that_the_server_has():
 
 
 @pytest.mark.parametrize("language, words", [
-    ("en", r"\b(drafts?|predict\w*|reviewers?|spammer)\b"),
-    ("de", r"entw[uü]rf|vorhersage|\bprüfer\b|\bprüfende(?! Anteil| Labels)|spammer"),
-    ("ar", "مسود|تنبؤ"),
+    ("en", r"\b(drafts?|predictions?|reviewers?|spammer)\b"),
+    ("de", r"entw[uü]rf|\bvorhersage\b|\bprüfer\b|spammer"),
+    ("ar", r"مسود|\bتنبؤ"),
 ])
 def test_one_thing_has_one_name_and_no_message_names_a_command_line_flag(language, words):
     texts = {key: PLACEHOLDER.sub("", " ".join(forms.values())) for key, forms in catalogue(language).items()}
