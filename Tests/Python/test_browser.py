@@ -221,7 +221,7 @@ def test_lead_takes_recordings_to_a_frozen_version(site, new_page):
     expect(version.get_by_role("link", name="lineage.jsonl")).to_be_visible()
     page.get_by_role("button", name="Check v1").click()
     expect(version.get_by_role("link", name="Open the report")).to_be_visible(timeout=60_000)
-    expect(page.get_by_role("heading", level=1)).not_to_contain_text("checked")
+    expect(page.get_by_role("heading", level=1)).not_to_contain_text("being checked")
 
 
 def create_project_by_hand(page, name: str) -> None:

@@ -15,6 +15,7 @@ import pytest
 from playwright.sync_api import expect
 
 from support.browser import NARROW, WIDE, faults_of, layout_faults_of, log_in
+from support.data_checks import TEST, TRAIN, DataCheck, as_csv
 from support.program import REPOSITORY
 from support.recordings import recording
 from support.run_size import IS_WHOLE
@@ -73,7 +74,11 @@ SCENES = {
     "download": ("lead", "/projects/{speech}/download", "main h1 span"),
     "download-texts": ("lead", "/projects/{topics}/download", "#purposes input"),
     "versions": ("lead", "/projects/{topics}/versions", ".verdict"),
-    "report": ("lead", "/api/v1/projects/{topics}/versions/v1/report.html", "h1"),
+    "report": ("lead", "/projects/{topics}/report?version=v1", ".finding .button"),
+    "report-unopened": ("lead", "/projects/{topics}/report", "#steps a"),
+    "check-start": ("lead", "/check", "#earlier a"),
+    "check": ("lead", "/check?id={check}", "#outcomes a"),
+    "report-standalone": ("lead", "/api/v1/projects/{topics}/versions/v1/report.html", "h1"),
     "people": ("lead", "/projects/{topics}/people", "table"),
     "allocations": ("lead", "/projects/{topics}/allocations", "h1"),
     "settings": ("lead", "/projects/{speech}/settings", "form"),
@@ -93,6 +98,7 @@ DIALOGS = {
     "reserve": ("allocations", "allocations.new"),
     "rename-label": ("labels", "labels.rename"),
     "model-settings": ("model-stopped", "model.step.raise-limit"),
+    "send-doubted": ("check", "check.ask"),
     "freeze": ("versions", "freeze.open"),
 }
 
@@ -115,7 +121,9 @@ def site(tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def projects(site):
-    return create_sample_projects(site) | {"drafted": create_model_project(site)}
+    check = DataCheck(site.lead, {"train.csv": as_csv(TRAIN), "test.csv": as_csv(TEST)})
+    check.run()
+    return create_sample_projects(site) | {"drafted": create_model_project(site), "check": check.id}
 
 
 @pytest.mark.parametrize("scene, locale", [

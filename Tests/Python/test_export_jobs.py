@@ -158,10 +158,12 @@ def test_exporting_anyway_on_the_page(site, leaky, new_page):
     version.get_by_role("button", name="Generate CSV").press("Enter")
 
     entry = version.get_by_role("listitem", name="CSV export")
-    expect(entry).to_contain_text("2 of 6 test rows")
+    expect(entry).to_contain_text("Copies across splits")
     expect(version.locator(".version-verdict")).to_have_text("Serious flaw")
     expect(page.get_by_role("heading", level=1)).to_contain_text("Do not train on v1 yet.")
     expect(entry).to_be_focused()
+    page.keyboard.press("Tab")
+    expect(entry.get_by_role("link", name="repair this in the report")).to_be_focused()
     page.keyboard.press("Tab")
     page.keyboard.type(REASON + "\n")
     expect(entry).to_contain_text(f"Exported anyway: {REASON}")

@@ -18,6 +18,7 @@ import { comparesTranscripts } from "./report-view.js";
 
 /** As many task numbers as fit an address. */
 const TASKS_PER_LINK = 500;
+const TASKS_PER_ACTION = 10_000;
 const TASKS_PER_TIE = 2000;
 const COPY_CHECKS = /^duplicates\.|overlap$|^leakage\.(audio|oversampling)$/;
 /** Dropping the tasks of these findings would only hide them. */
@@ -107,7 +108,16 @@ export class Repairs {
       const waiting = counts.open + counts.contested;
       return action === "discard" ? counts.settled + waiting === 0 : counts.settled === 0 && waiting > 0;
     };
-    return { name, count: tasks.length, isDone, run: () => actOnTasks(this.#page, { action, tasks }, this.#onChange) };
+    const run = async () => {
+      if (tasks.length <= TASKS_PER_ACTION) return actOnTasks(this.#page, { action, tasks }, this.#onChange);
+      // The toast's Undo could take back only one of these. The tasks page lists them all.
+      for (let start = 0; start < tasks.length; start += TASKS_PER_ACTION) {
+        await api.post(`${path}/task-actions`, { action, tasks: tasks.slice(start, start + TASKS_PER_ACTION) });
+      }
+      showToast(t("repair.in-steps", { count: tasks.length }));
+      return this.#onChange();
+    };
+    return { name, count: tasks.length, isDone, run };
   }
 
   /**

@@ -45,6 +45,7 @@ class Model:
     retired: list[str] = field(default_factory=list)
     # By name: the API's object, and each task's example as it was frozen.
     versions: dict[str, dict] = field(default_factory=dict)
+    tied_groups: set[str] = field(default_factory=set)
     examples: dict[str, dict[int, object]] = field(default_factory=dict)
 
     def meaning(self, answer: str):

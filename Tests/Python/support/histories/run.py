@@ -13,6 +13,7 @@ from support.histories.steps import (  # noqa: F401 (importing a module adds its
     STEPS,
     accounts,
     cuts,
+    data_checks,
     labeling,
     lifecycle,
     members,

@@ -1,9 +1,10 @@
-"""Frozen versions never change, and a group keeps its split."""
+"""Frozen versions never change, and a group keeps its split unless a tie moves it towards train."""
 
 from collections import defaultdict
 
 from support.histories.model import Model
 
+SPLITS = ["train", "validation", "test"]
 OF_VERSIONS = "JOIN version v ON v.id = x.version WHERE v.project = :project"
 # What exports read of each example.
 EXAMPLE_PARTS = {
@@ -41,5 +42,7 @@ def versions_are_unchanged(database, project: int, model: Model) -> None:
         for task, rows in expected.items():
             assert stored[name][task] == rows, f"in {name}, {rows} became {stored[name][task]}"
             example = rows[0]
-            first = splits.setdefault((str(version["ratios"]), version["seed"], example.group_name), example)
-            assert first.split == example.split, f"a group changed its split: {first}, {example}"
+            key = (str(version["ratios"]), version["seed"], example.group_name)
+            last, splits[key] = splits.get(key, example), example
+            allowed = SPLITS[:SPLITS.index(last.split)] if example.group_name in model.tied_groups else []
+            assert example.split in [last.split, *allowed], f"a group changed its split: {last}, {example}"

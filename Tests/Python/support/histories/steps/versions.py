@@ -26,6 +26,18 @@ def freeze_with_and_without_predictions(history: History):
         history.call(manager, "freeze_version", body)
 
 
+@step(1, "create_split_tie", "delete_split_tie")
+def tie_tasks(history: History):
+    manager, version = history.member(*MANAGERS), history.pick(history.model.examples)
+    examples = history.model.examples[version]
+    tasks = history.some(examples, 3)
+    tie = history.get(manager, "create_split_tie", {"sets": [tasks]})
+    history.model.tied_groups |= {examples[task][0].group_name for task in tasks}
+    history.call(manager, "freeze_version", {"ratios": RATIOS[0], "seed": 1})
+    if history.chance(0.5):
+        history.call(manager, "delete_split_tie", tie=tie["id"])
+
+
 @step(1, "tag_version", "delete_tag")
 def tag_version(history: History):
     manager, version = history.member(*MANAGERS), history.pick(history.model.versions)

@@ -1,0 +1,104 @@
+"""The report of a version leads to its tasks, repairs its findings, and shows in the next version that they are gone."""
+
+import json
+import re
+
+from playwright.sync_api import expect
+
+from support.browser import faults_of, log_in
+from support.gate import Project, items, sentence
+from support.measure import measure
+from support.program import REPOSITORY
+
+COPIES = "Copies across splits"
+
+
+def open_report(site, new_page, project: Project, **options):
+    page = new_page(site.base, **options)
+    log_in(page, "lead", f"/projects/{project.id}/report?version=v1")
+    return page
+
+
+def check_next_version(page, finding: str) -> None:
+    page.get_by_role("article", name=finding).get_by_role("button", name="Make and check the next version").click()
+    expect(page.get_by_role("region", name="Gone since v1")).to_contain_text(finding)
+    expect(page.get_by_role("article", name=finding)).to_have_count(0)
+
+
+def test_every_check_has_its_words():
+    checks = [check["id"] for check in measure(REPOSITORY / "examples/reviews.csv")["checks"]]
+    catalogue = json.loads((REPOSITORY / "static/locales/en.json").read_text())
+    assert {f"finding.{check}.{part}" for check in checks for part in ("name", "meaning", "advice")} <= catalogue.keys()
+
+
+def test_copies_are_discarded_with_undo_and_the_next_version_is_fit(site, new_page):
+    project = Project(site.lead, site.data).add_items(items(leaks=True)).freeze()
+    page = open_report(site, new_page, project)
+    expect(page.get_by_role("heading", level=1)).to_contain_text("Do not train on this yet.")
+    finding = page.get_by_role("article", name=COPIES)
+    expect(finding).to_contain_text("2 of 6, 33%")
+    assert not re.search(r"--[a-z]|leakage\.[a-z]|[0-9a-f]{12}", page.locator("main").inner_text())
+
+    finding.get_by_role("link", name="See the 4 tasks").click()
+    expect(page.locator("tbody tr")).to_have_count(4)
+    page.go_back()
+    finding.get_by_role("button", name="Discard 2 copies").click()
+    expect(finding).to_contain_text("2 copies are discarded.")
+    page.get_by_role("button", name="Undo").click()
+    finding.get_by_role("button", name="Discard 2 copies").click()
+    expect(finding).to_contain_text("2 copies are discarded.")
+    page.reload()
+    check_next_version(page, COPIES)
+    assert project.call("GET", "versions")["versions"][-1]["examples"] == 10
+    expect(page.get_by_role("heading", level=1)).to_contain_text("This is fit to train on.")
+
+
+def test_copies_that_are_kept_together_move_to_training(site, new_page):
+    others = [{"text": sentence(row), "group": f"cy-{row}", "label": ["no", "yes"][row % 2]} for row in range(10, 18)]
+    project = Project(site.lead, site.data).add_items(items(leaks=True) + others).freeze()
+    page = open_report(site, new_page, project)
+    page.get_by_role("article", name=COPIES).get_by_role("button", name="Keep them in one split").click()
+    check_next_version(page, COPIES)
+    expect(page.get_by_role("region", name="Kept in one split")).to_contain_text("4 tasks")
+    page.get_by_role("link", name="See what changed under Versions").click()
+    page.get_by_role("article", name="Version v2").get_by_text("Changes").click()
+    expect(page.get_by_role("article", name="Version v2")).to_contain_text("From test to train: 6")
+
+
+def test_doubted_labels_are_asked_again(site, new_page):
+    rows = items(leaks=False)
+    project = Project(site.lead, site.data).add_items([*rows, rows[0] | {"label": "yes"}]).freeze()
+    page = open_report(site, new_page, project)
+    finding = page.get_by_role("article", name="Conflicting labels")
+    finding.get_by_role("button", name="Ask again about 2 tasks").click()
+    expect(finding).to_contain_text("2 tasks are waiting for a new decision.")
+    assert project.call("GET", "counts")["tasks"]["open"] == 2
+    # The lead has read the report, and so is not asked.
+    assert project.call("POST", "assignments") is None
+    check_next_version(page, "Conflicting labels")
+    expect(page.get_by_role("region", name="Gone since v1")).to_contain_text("2 tasks are not settled yet")
+
+
+def test_a_version_with_one_split_is_not_called_fit_on_any_page(site, new_page):
+    project = Project(site.lead, site.data).add_items(items(leaks=False)[:6]).freeze()
+    assert project.export()["state"] == "done"
+    page = open_report(site, new_page, project)
+    expect(page.get_by_role("heading", level=1)).to_contain_text("Leakage was not checked.")
+    for address in (f"/projects/{project.id}/versions", f"/projects/{project.id}"):
+        page.goto(address)
+        expect(page.get_by_text("Leakage not checked").first).to_be_visible()
+        expect(page.locator("main")).not_to_contain_text("fit to train")
+        expect(page.locator(".verdict.pass")).to_have_count(0)
+
+
+def test_a_stopped_export_leads_to_the_recordings_in_german(site, new_page):
+    project = Project(site.lead, site.data, "transcription").add_speech(leaks=True).freeze()
+    assert project.export()["state"] == "failed"
+    page = new_page(site.base, locale="de-DE")
+    log_in(page, "lead", f"/projects/{project.id}/versions")
+    page.get_by_role("link", name="Aufgaben im Bericht ansehen und beheben").click()
+    finding = page.get_by_role("article", name="Gleiche Aufnahmen in mehreren Splits")
+    with page.expect_response(re.compile("/audio$")) as played:
+        finding.get_by_role("button", name=re.compile("abspielen")).first.click()
+    assert played.value.ok
+    assert not faults_of(page)

@@ -1,0 +1,120 @@
+"""A data set from elsewhere is checked, cleaned and corrected, and its files stay no longer than promised."""
+
+import io
+import json
+import urllib.request
+from datetime import timedelta
+from urllib.parse import quote
+
+import pyarrow as pa
+import pyarrow.parquet as pq
+import pytest
+
+from support.data_checks import HEADER, TEST, TRAIN, DataCheck, as_csv
+from support.histories.clock import Clock
+from support.server import PASSWORD, wait_for
+from support.site import running_site
+
+
+def result(check: DataCheck, path: str) -> bytes:
+    request = urllib.request.Request(
+        f"{check.admin.base}{check.root}/results/{quote(path)}", headers={"Authorization": f"Bearer {check.admin.token}"})
+    with urllib.request.urlopen(request) as response:
+        return response.read()
+
+
+def answer_all(client, project: int, label: str) -> None:
+    while served := client.call("POST", f"/api/v1/projects/{project}/assignments"):
+        client.call("POST", f"/api/v1/assignments/{served['assignment']['id']}/annotation", {"answer": label})
+
+
+def test_cleaning_can_keep_the_test_split_and_names_no_path_of_the_server(site):
+    check = DataCheck(site.lead, {"train [1].csv": as_csv(TRAIN), "test.csv": as_csv(TEST)})
+    cleaned = check.run(keep_test=True)["outcome"]["cleaned"]
+    assert (cleaned["dropped"], cleaned["rows"]) == (3, {"train": 29, "test": 12})
+    assert result(check, "clean/test.csv").decode().replace('"', "") == as_csv(TEST).decode()
+    for name in ("report.json", "report.html", "findings.json", "clean/changes.csv"):
+        assert str(site.data).encode() not in result(check, name)
+    leak = json.loads(result(check, "findings.json"))["checks"]["leakage.exact_overlap"]
+    assert leak["splits"] == {"train": 2, "test": 2}
+    assert [(row["file"], row["row"]) for row in leak["examples"][1]] == [("train [1].csv", 1), ("test.csv", 1)]
+
+
+def semicolons(rows) -> bytes:
+    """As a German spreadsheet writes it, with an empty row in between."""
+    lines = [";".join(f'"{cell}ä"' if ";" in cell else cell for cell in row) for row in [HEADER, *rows]]
+    return "\r\n".join([*lines[:3], ";;;", *lines[3:]]).encode("windows-1252")
+
+
+def json_lines(rows) -> bytes:
+    """With numbers as labels, uneven spaces and a member that only one row has."""
+    records = [{"text": text, "label": int(label == "yes")} | ({"x": {"label": 1.0}} if note else {})
+               for _, text, label, note in rows]
+    return "".join(json.dumps(record, separators=(" ,", ":  ")) + "\n" for record in records).encode()
+
+
+@pytest.mark.parametrize("name, write, answer", [("a.csv", semicolons, "yes"), ("a.jsonl", json_lines, "1")])
+def test_a_corrected_file_differs_only_in_the_settled_label(site, name, write, answer):
+    check = DataCheck(site.lead, {name: write(TRAIN)})
+    outcome = check.run()["outcome"]
+    assert (outcome["doubted_rows"], outcome["doubted_tasks"]) == (2, 1)
+    project = check.ask()
+    assert check.correct()["corrected"]["changed"] == 0
+    answer_all(site.lead, project, answer)
+    assert check.correct()["corrected"] == {"files": [f"corrected/{name}"], "converted": [], "settled": 1, "changed": 1}
+    assert result(check, f"corrected/{name}") == write([*TRAIN[:31], ["31", TRAIN[31][1], "yes", ""]])
+
+
+def test_people_see_the_names_of_parquet_classes_and_the_file_gets_their_numbers(site):
+    features = {"info": {"features": {"label": {"_type": "ClassLabel", "names": ["bad", "good"]}}}}
+    labels = [int(row[2] == "yes") for row in TRAIN]
+    table = pa.table({"text": [row[1] for row in TRAIN], "label": labels}, metadata={"huggingface": json.dumps(features)})
+    pq.write_table(table, file := io.BytesIO())
+    check = DataCheck(site.lead, {"a.parquet": file.getvalue()})
+    check.run()
+    answer_all(site.lead, check.ask(), "bad")
+    check.correct()
+    corrected = pq.read_table(io.BytesIO(result(check, "corrected/a.parquet")))
+    assert corrected.to_pydict() == table.to_pydict() | {"label": [*labels[:3], 0, *labels[4:]]}
+    assert json.loads(corrected.schema.metadata[b"huggingface"]) == features
+
+
+def test_bad_files_and_choices_are_explained(site):
+    check = DataCheck(site.lead, {"a.parquet": b"not a table"})
+    for name, message in [("a.parquet", "already has a file"), ("b/c.csv", "plain name"), ("b.wav", "not a supported")]:
+        with pytest.raises(AssertionError, match=message):
+            check.add(name, b"text\nA\n")
+    with pytest.raises(AssertionError, match="at least one of the uploaded"):
+        check.run(files=[{"name": "other.csv", "split": "train"}])
+    with pytest.raises(AssertionError, match="No label is doubted"):
+        check.ask()
+    failed = check.run()
+    assert failed["state"] == "failed" and failed["failure"].startswith("a.parquet: ")
+
+
+def test_files_are_private_and_go_when_they_expire_or_their_project_or_owner_is_erased(tmp_path):
+    clock = Clock(tmp_path / "clock")
+    with running_site(tmp_path / "data", environment=clock.environment) as site:
+        user = site.lead.call("POST", "/api/v1/users", {"name": "eve", "password": PASSWORD, "role": "admin"})
+        eve = site.visitor.log_in("eve")
+        files = {"a.csv": as_csv(TRAIN)}
+        idle, linked, _ = DataCheck(site.lead, files), DataCheck(site.lead, files), DataCheck(eve, files)
+        with pytest.raises(AssertionError, match="404"):
+            eve.call("GET", idle.root)
+        linked.run()
+        root = f"/api/v1/projects/{linked.ask()}"
+
+        def wait_until_only(*checks: DataCheck) -> None:
+            kept = lambda: {int(path.name.split("-")[1]) for path in (site.data / "checks").iterdir()}  # noqa: E731
+            wait_for(lambda: kept() == {check.id for check in checks}, "the sweep")
+
+        site.lead.call("DELETE", f"/api/v1/users/{user['id']}")
+        clock.advance(timedelta(minutes=2))
+        wait_until_only(idle, linked)
+        clock.advance(timedelta(days=8))
+        wait_until_only(linked)
+        lead = site.visitor.log_in("lead")
+        [source] = lead.call("GET", f"{root}/sources")["sources"]
+        lead.call("POST", f"{root}/erasures", {"source": source["id"], "confirm": True})
+        clock.advance(timedelta(minutes=2))
+        wait_until_only()

@@ -1,0 +1,22 @@
+"""Checking a data set from elsewhere, beside the project."""
+
+import time
+
+from support.data_checks import TRAIN, as_csv
+from support.histories.history import History
+from support.histories.steps import step
+
+
+@step(
+    0.15, "create_data_check", "add_data_check_file", "run_data_check", "create_data_check_project",
+    "correct_data_check", "delete_data_check")
+def check_data(history: History):
+    admin = history.admin
+    check = history.get(admin, "create_data_check")["id"]
+    history.must(admin, "add_data_check_file", as_csv(TRAIN), check=check, filename="a.csv")
+    history.must(admin, "run_data_check", {"files": [{"name": "a.csv", "split": "train"}]}, check=check)
+    while history.api.call(admin, "get_data_check", check=check).json["state"] == "checking":
+        time.sleep(0.05)
+    history.must(admin, "create_data_check_project", {"name": f"Doubts {check}", "policy": "1/1"}, check=check)
+    history.must(admin, "correct_data_check", check=check)
+    history.must(admin, "delete_data_check", check=check)
