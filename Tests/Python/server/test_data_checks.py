@@ -2,6 +2,7 @@
 
 import io
 import json
+import subprocess
 import urllib.request
 from datetime import timedelta
 from urllib.parse import quote
@@ -12,6 +13,7 @@ import pytest
 
 from support.data_checks import HEADER, TEST, TRAIN, DataCheck, as_csv
 from support.histories.clock import Clock
+from support.program import quorum_binary
 from support.server import PASSWORD, wait_for
 from support.site import running_site
 
@@ -95,7 +97,7 @@ def test_bad_files_and_choices_are_explained(site):
 def test_files_are_private_and_go_when_they_expire_or_their_project_or_owner_is_erased(tmp_path):
     clock = Clock(tmp_path / "clock")
     with running_site(tmp_path / "data", environment=clock.environment) as site:
-        user = site.lead.call("POST", "/api/v1/users", {"name": "eve", "password": PASSWORD, "role": "admin"})
+        site.lead.call("POST", "/api/v1/users", {"name": "eve", "password": PASSWORD, "role": "admin"})
         eve = site.visitor.log_in("eve")
         files = {"a.csv": as_csv(TRAIN)}
         idle, linked, _ = DataCheck(site.lead, files), DataCheck(site.lead, files), DataCheck(eve, files)
@@ -108,7 +110,7 @@ def test_files_are_private_and_go_when_they_expire_or_their_project_or_owner_is_
             kept = lambda: {int(path.name.split("-")[1]) for path in (site.data / "checks").iterdir()}  # noqa: E731
             wait_for(lambda: kept() == {check.id for check in checks}, "the sweep")
 
-        site.lead.call("DELETE", f"/api/v1/users/{user['id']}")
+        subprocess.run([quorum_binary(), "erase", "--data", site.data, "--user", "eve", "--yes"], check=True)
         clock.advance(timedelta(minutes=2))
         wait_until_only(idle, linked)
         clock.advance(timedelta(days=8))
