@@ -1,5 +1,6 @@
 // Downloads a project's labels in one step: the user says what they train, and Quorum freezes, checks and exports.
 
+import { showOriginNotice } from "./check/origin-notice.js";
 import { byId, element, renderIfChanged } from "./dom.js";
 import { Delivery } from "./download/delivery.js";
 import { purposesFor } from "./download/purposes.js";
@@ -17,6 +18,7 @@ await openProjectPage("download", (page) => {
   /** @type {import("./download/purposes.js").Purpose[]} */
   let purposes = [];
   byId("more").setAttribute("href", pageURL(project, "versions"));
+  showOriginNotice(page);
   new Form(form, { submit: () => delivery.start(purposes[Number(new FormData(form).get("purpose"))]) });
 
   async function load() {

@@ -17,7 +17,7 @@ sendLeftoverAnswers();
 // Going back to this page must not invite to a project that has been finished since.
 addEventListener("pageshow", ({ persisted }) => persisted && load());
 
-byId("new-project").hidden = !session.isAdmin;
+byId("new-project").hidden = byId("check-data").hidden = !session.isAdmin;
 
 async function load() {
   try {

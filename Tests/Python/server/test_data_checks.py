@@ -67,6 +67,7 @@ def test_a_corrected_file_differs_only_in_the_settled_label(site, name, write, a
     assert result(check, f"corrected/{name}") == write([*TRAIN[:31], ["31", TRAIN[31][1], "yes", ""]])
 
 
+@pytest.mark.slow
 def test_people_see_the_names_of_parquet_classes_and_the_file_gets_their_numbers(site):
     features = {"info": {"features": {"label": {"_type": "ClassLabel", "names": ["bad", "good"]}}}}
     labels = [int(row[2] == "yes") for row in TRAIN]

@@ -1,5 +1,6 @@
 import { byId, element, renderIfChanged } from "../dom.js";
 import { formatPercent } from "../i18n/format.js";
+import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { ExportEntry } from "../versions/export-entry.js";
 import { isActive, verdictOfVersion } from "../versions/verdict.js";
@@ -73,7 +74,8 @@ export class Delivery {
     const versionPath = `${path}/versions/${this.#version}`;
     const job = await api.post(`${versionPath}/exports`, request);
     const again = (/** @type {object} */ next) => this.#startExport(next, title).then(this.#refresh);
-    const entry = new ExportEntry(api, versionPath, title, again);
+    const reportURL = pageURL(this.#page.project, "report", { version: this.#version });
+    const entry = new ExportEntry(api, versionPath, title, reportURL, again);
     this.#export = { name: job.export_name, job: job.id, entry, isSaved: false };
     byId("export").replaceChildren(entry.element);
   }

@@ -1,4 +1,5 @@
 import { element } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { checkVerdict, failureMessage, isActive, verdictOfVersion } from "../versions/verdict.js";
 
@@ -14,5 +15,6 @@ export function reportLine(project, report, jobs) {
   const title = element("strong", {}, t("report.name"));
   if (isActive(report)) return [title, element("span", { class: "muted" }, t("download.checking"))];
   if (report.state !== "done") return [title, failureMessage(report.failure)];
-  return [title, checkVerdict(verdictOfVersion(jobs)), element("a", { href: report.result }, t("report.open"))];
+  const href = pageURL(project, "report", { version: report.version });
+  return [title, checkVerdict(verdictOfVersion(jobs)), element("a", { href }, t("report.open"))];
 }
