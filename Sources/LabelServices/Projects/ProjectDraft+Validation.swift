@@ -50,15 +50,17 @@ extension ProjectDraft {
 
     /// Validates the names of labels, which must be distinct.
     package static func validLabels(_ input: [String]) throws -> [String] {
-        try distinctNames(input, field: "labels", noun: "label")
+        try distinctNames(input, field: "labels") { "The label \"\($0)\" is listed twice; remove one." }
     }
 
-    private static func distinctNames(_ input: [String], field: String, noun: String) throws -> [String] {
+    private static func distinctNames(_ input: [String], field: String, ifRepeated message: (String) -> String) throws
+        -> [String]
+    {
         var names: [String] = []
         for (index, text) in input.enumerated() {
             let name = try FieldRules.name(text, field: "\(field).\(index)", maxLength: maxLabelLength)
             guard !names.contains(name) else {
-                throw DomainError.invalid("\(field).\(index)", "The \(noun) \"\(name)\" is listed twice; remove one.")
+                throw DomainError.invalid("\(field).\(index)", message(name))
             }
             names.append(name)
         }
@@ -187,7 +189,9 @@ extension ProjectDraft {
                 "adjudication.error_kinds",
                 "There are \(input.count) error kinds; list at most \(maxErrorKinds).")
         }
-        let kinds = try distinctNames(input, field: "adjudication.error_kinds", noun: "error kind")
+        let kinds = try distinctNames(input, field: "adjudication.error_kinds") {
+            "The error kind \"\($0)\" is listed twice; remove one."
+        }
         return AdjudicationPolicy(experts: experts, errorKinds: kinds)
     }
 
