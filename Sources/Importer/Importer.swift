@@ -83,7 +83,7 @@ package struct Importer: Sendable {
             _ = try await forEachBatch(of: path, named: name ?? path, format) { items in
                 for part in Self.transactions(of: items) {
                     // SQLite has no queue for its write lock, so other processes need a moment to take it.
-                    if importedRows > 0 { try await Task.sleep(for: .milliseconds(1)) }
+                    if importedRows > 0 { try await Task.sleep(for: .milliseconds(2)) }
                     counts += try await store.sources.add(part, from: file, to: project.id, by: actor, at: now())
                     importedRows += part.count
                 }

@@ -1,5 +1,8 @@
 package import QuorumCore
 
+/// The number of chunks that are erased per transaction.
+private let batchSize = 100
+
 extension ErasureStore {
     /// Counts what an erasure would delete, without deleting anything.
     ///
@@ -16,8 +19,10 @@ extension ErasureStore {
         }
     }
 
-    /// Erases a speaker's or a file's chunks, tasks, answers, predictions, labels and frozen examples in one
-    /// transaction.
+    /// Erases a speaker's or a file's chunks, tasks, answers, predictions, labels and frozen examples.
+    ///
+    /// Many chunks are erased in batches. If that is interrupted, each batch keeps its own tombstone, and the same
+    /// request erases the rest.
     ///
     /// A `Tombstone` records the counts and the time, and each version records how many examples it lost. Files are
     /// only scheduled for deletion; see `erasedFiles(limit:)` and `scrub(maxSteps:)`.
@@ -28,12 +33,41 @@ extension ErasureStore {
         _ subject: ErasureSubject, in project: ProjectID, by actor: UserID?, at: Timestamp
     ) async throws(StoreError) -> DataErasure {
         try await finishCopy(into: project)
+        let parts = try await eraseInBatches(subject, in: project, by: actor, at: at)
         return try await revoke { [request = IdempotentRequest.current] (db) throws(StoreError) in
-            let (erasure, revocations) = try db.erase(subject, in: project, by: actor, at: at)
+            let (erasure, revocations) = try db.erase(subject, in: project, completing: parts, by: actor, at: at)
             try db.recordRevocations(revocations, at: at)
             if let request { try db.keepResponse(to: request) }
             return erasure
         }
+    }
+
+    /// Erases the subject's chunks in short transactions, but for a last batch. The last chunk of each source stays
+    /// too, because it tells which files to delete or to rename.
+    ///
+    /// - Returns: The tombstones of the batches.
+    private func eraseInBatches(
+        _ subject: ErasureSubject, in project: ProjectID, by actor: UserID?, at: Timestamp
+    ) async throws(StoreError) -> [Int64] {
+        let chunks: [ChunkID] = try await read { (db) throws(StoreError) in
+            let all = try db.all(
+                """
+                SELECT c.source, c.id FROM source s JOIN chunk c ON c.source = s.id
+                WHERE s.project = $1 AND \(subject.chunkCondition) ORDER BY c.source, c.ordinal
+                """, project, subject.value
+            ).decodeAll(SourceID.self, ChunkID.self)
+            return zip(all, all.dropFirst()).filter { $0.0 == $1.0 }.map(\.0.1)
+        }
+        var tombstones: [Int64] = []
+        for end in stride(from: batchSize, through: chunks.count, by: batchSize) {
+            let batch = Array(chunks[end - batchSize..<end])
+            // Only the last transaction applies the request, so that a retry with its key goes on.
+            let tombstone = try await writeUnmarked { (db) throws(StoreError) in
+                try db.erase(batch, of: subject, in: project, by: actor, at: at)
+            }
+            tombstones.append(tombstone)
+        }
+        return tombstones
     }
 
     /// Adds the tasks that a copied project is still waiting for, so that none arrives after an erasure.
@@ -100,9 +134,8 @@ extension ErasureSubject {
         case .source: "s.id = $2"
         case .speaker:
             """
-            (s.group_name = $2 OR EXISTS (SELECT 1 FROM chunk o WHERE o.source = s.id AND o.group_name = $2))
-            AND NOT EXISTS (
-                SELECT 1 FROM chunk o WHERE o.source = s.id AND COALESCE(o.group_name, s.group_name, '') <> $2)
+            NOT EXISTS (SELECT 1 FROM chunk o WHERE o.source = s.id AND COALESCE(o.group_name, s.group_name, '') <> $2)
+            AND (s.group_name = $2 OR EXISTS (SELECT 1 FROM chunk o WHERE o.source = s.id AND o.group_name = $2))
             """
         }
     }
@@ -121,23 +154,19 @@ extension ErasureSubject {
 extension ErasureStore.Transaction {
     /// Erases by mark and sweep: sets `chunk.erasure` on the subject's chunks, then deletes them and their dependents.
     ///
-    /// - Parameter kind: What to record, if not the kind of the subject.
+    /// - Parameters:
+    ///   - kind: What to record, if not the kind of the subject.
+    ///   - parts: The tombstones of earlier batches, which this one replaces.
     /// - Returns: The counts, and the revocations that repeat this erasure on a restored database.
     func erase(
-        _ subject: ErasureSubject, as kind: Tombstone.Kind? = nil, in project: ProjectID, by actor: UserID?,
+        _ subject: ErasureSubject, as kind: Tombstone.Kind? = nil, in project: ProjectID,
+        completing parts: [Int64] = [], by actor: UserID?,
         at: Timestamp
     ) throws(StoreError) -> (DataErasure, [Revocation]) {
         try lockProject(project)
         _ = try self.project(project)
-        let counts = try erasureCounts(of: subject, in: project)
-        guard !counts.isEmpty else { throw subject.notFoundError }
-        let kind = (kind ?? subject.kind).rawValue
-        let id: Int64 = try fetchOne(
-            """
-            INSERT INTO erasure (project, kind, sources, chunks, answers, predictions, examples, actor, created_at)
-            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9) RETURNING id
-            """, project, kind, counts.sources, counts.chunks, counts.answers, counts.predictions, counts.examples,
-            actor, at)
+        let kind = kind ?? subject.kind
+        let id = try insertTombstone(kind, in: project, by: actor, at: at)
         _ = try execute(
             """
             UPDATE chunk SET erasure = $3 WHERE id IN (
@@ -148,12 +177,15 @@ extension ErasureStore.Transaction {
             "SELECT s.id, s.created_at FROM source s WHERE s.project = $1 AND \(subject.sourceCondition) ORDER BY s.id",
             project, subject.value
         ).decodeAll(SourceID.self, Timestamp.self)
-        var revocations = sources.map { Revocation(.source, $0.id, createdAt: $0.createdAt, details: [kind]) }
+        let counts = try countMarked(by: id, sources: fileCount(of: subject, in: project), adding: parts)
+        guard !counts.isEmpty else { throw subject.notFoundError }
+        var revocations = sources.map { Revocation(.source, $0.id, createdAt: $0.createdAt, details: [kind.rawValue]) }
         if case .speaker(let name) = subject {
             revocations += try self.revocations(ofSpeaker: name, in: project, erasure: id, besides: sources.map(\.id))
             revocations += try redactMentions(of: PersonName(name), .speaker, id, at: at)
         }
         try removeMarkedTasks(of: id, at: at)
+        try replaceTombstones(parts, by: id)
         for source in sources { try removeSource(source.id, at: at) }
         if case .speaker(let name) = subject { try removeUploads(ofSpeaker: name, in: project, at: at) }
         audit(
@@ -161,10 +193,21 @@ extension ErasureStore.Transaction {
             detail:
                 "erasure \(id) \(kind): \(counts.sources) sources \(counts.chunks) chunks \(counts.answers) answers "
                 + "\(counts.predictions) predictions \(counts.examples) examples", by: actor, at: at)
-        let erasure = DataErasure(
-            id: id, sources: counts.sources, chunks: counts.chunks, answers: counts.answers,
-            predictions: counts.predictions, examples: counts.examples)
-        return (erasure, revocations)
+        return (counts, revocations)
+    }
+
+    /// Erases some of a subject's chunks, and returns their tombstone.
+    fileprivate func erase(
+        _ chunks: [ChunkID], of subject: ErasureSubject, in project: ProjectID, by actor: UserID?, at: Timestamp
+    ) throws(StoreError) -> Int64 {
+        try lockProject(project)
+        let id = try insertTombstone(subject.kind, in: project, by: actor, at: at)
+        _ = try query(chunks, after: [id]) { "UPDATE chunk SET erasure = $1 WHERE id IN \($0)" }
+        _ = try countMarked(by: id, sources: 0, adding: [])
+        // A file's own revocation will cover all of its chunks.
+        if case .speaker = subject { try recordRevocations(chunkRevocations(of: id, in: project), at: at) }
+        try removeMarkedTasks(of: id, at: at)
+        return id
     }
 
     /// Deletes the chunks marked by an erasure and all rows that depend on them.
@@ -184,10 +227,17 @@ extension ErasureStore.Transaction {
     private func revocations(
         ofSpeaker name: String, in project: ProjectID, erasure: Int64, besides erased: [SourceID]
     ) throws(StoreError) -> [Revocation] {
-        let wholeSources = Set(erased)
-        var revocations = try all(
+        let revocations = try all(
             "SELECT id, created_at FROM upload WHERE project = $1 AND group_name = $2 AND source IS NULL", project, name
         ).decodeAll(UploadID.self, Timestamp.self).map { Revocation(.upload, $0, createdAt: $1) }
+        return try revocations + chunkRevocations(of: erasure, in: project, speaker: name, besides: Set(erased))
+    }
+
+    /// - Parameter name: The speaker whose name is also taken from the sources that carry it.
+    private func chunkRevocations(
+        of erasure: Int64, in project: ProjectID, speaker name: String? = nil, besides wholeSources: Set<SourceID> = []
+    ) throws(StoreError) -> [Revocation] {
+        var revocations: [Revocation] = []
         var ids: [SourceID: [ClosedRange<Int64>]] = [:]
         var ordinals: [SourceID: [ClosedRange<Int64>]] = [:]
         for row in try all("SELECT source, id, ordinal FROM chunk WHERE erasure = $1 ORDER BY id", erasure) {
@@ -225,19 +275,22 @@ extension ErasureStore.Transaction {
                 WHERE s.project = $1 AND \(subject.chunkCondition)
                 """, project, subject.value)
         }
-        var files: Int = try fetchOne(
-            "SELECT COUNT(*) FROM source s WHERE s.project = $1 AND \(subject.sourceCondition)", project, subject.value)
-        if case .speaker(let name) = subject {
-            files += try one(
-                "SELECT COUNT(*) FROM upload WHERE project = $1 AND group_name = $2 AND source IS NULL", project, name
-            ).decode(Int.self)
-        }
         return DataErasure(
-            id: nil, sources: files,
+            id: nil, sources: try fileCount(of: subject, in: project),
             chunks: try count(""),
             answers: try count("JOIN task t ON t.chunk = c.id JOIN annotation a ON a.task = t.id"),
             predictions: try count("JOIN task t ON t.chunk = c.id JOIN prediction p ON p.task = t.id"),
             examples: try count("JOIN task t ON t.chunk = c.id JOIN version_example e ON e.task = t.id"))
+    }
+
+    /// The sources and unfinished uploads that belong entirely to the subject.
+    private func fileCount(of subject: ErasureSubject, in project: ProjectID) throws(StoreError) -> Int {
+        let sources: Int = try fetchOne(
+            "SELECT COUNT(*) FROM source s WHERE s.project = $1 AND \(subject.sourceCondition)", project, subject.value)
+        guard case .speaker(let name) = subject else { return sources }
+        let uploads: Int = try fetchOne(
+            "SELECT COUNT(*) FROM upload WHERE project = $1 AND group_name = $2 AND source IS NULL", project, name)
+        return sources + uploads
     }
 
     /// Records how many examples each version loses.

@@ -1,7 +1,7 @@
 package import QuorumCore
 
 /// The number of tasks that are copied per transaction.
-private let batchSize = 2000
+private let batchSize = 1000
 
 /// The tables that hold a project's other settings, with their columns besides `project`.
 private let settingTables: [(table: String, columns: ColumnList)] = [

@@ -89,13 +89,13 @@ extension StatisticsStore {
         }
     }
 
-    /// Counts how often predictions were accepted, that was undone, or data was erased.
+    /// A number that grows whenever predictions are accepted, that is undone, or data is erased.
     package func countAcceptancesAndErasures(in project: ProjectID) async throws(StoreError) -> Int {
         try await read { (db) throws(StoreError) in
             try db.fetchOne(
                 """
                 SELECT (SELECT COUNT(*) + COUNT(undone_at) FROM acceptance WHERE project = $1)
-                    + (SELECT COUNT(*) FROM erasure WHERE project = $1)
+                    + (SELECT COALESCE(MAX(id), 0) FROM erasure WHERE project = $1)
                 """, project)
         }
     }

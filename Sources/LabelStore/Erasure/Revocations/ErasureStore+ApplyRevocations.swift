@@ -121,16 +121,14 @@ extension ErasureStore.Transaction {
         while try copyNextTasks(into: source.project) {}
         let ordinals = revocation.ranges(after: Revocation.ordinalPrefix)
         let (column, ranges) = ordinals.isEmpty ? ("id", revocation.ranges(after: "")) : ("ordinal", ordinals)
-        let id: Int64 = try fetchOne(
-            "INSERT INTO erasure (project, kind, created_at) VALUES ($1, 'speaker', $2) RETURNING id", source.project,
-            at)
+        let id = try insertTombstone(.speaker, in: source.project, by: nil, at: at)
         for range in ranges {
             try run(
                 "UPDATE chunk SET erasure = $4 WHERE source = $1 AND \(column) BETWEEN $2 AND $3", source.id,
                 range.lowerBound,
                 range.upperBound, id)
         }
-        try run("UPDATE erasure SET chunks = (SELECT COUNT(*) FROM chunk WHERE erasure = $1) WHERE id = $1", id)
+        _ = try countMarked(by: id, sources: 0, adding: [])
         try removeMarkedTasks(of: id, at: at)
         if revocation.details.last == Revocation.clearGroupNameFlag {
             try run("UPDATE source SET group_name = NULL WHERE id = $1", source.id)

@@ -10,7 +10,7 @@ extension LabelingStore {
     package func allocate(
         _ terms: Allocation.Terms, to people: Set<UserID>, in project: ProjectID, by manager: UserID, at: Timestamp
     ) async throws(StoreError) -> AllocationProgress {
-        try await write { (db) throws(StoreError) in
+        let (id, rest): (AllocationID, AllocationFilling?) = try await write { (db) throws(StoreError) in
             try db.lockAllocations(of: project)
             try db.requireRoomForAllocation(in: project, at: at)
             try db.check(terms, people, in: project)
@@ -22,40 +22,42 @@ extension LabelingStore {
                 """, project, terms.basis.rawValue, terms.column, terms.value, terms.maxTasks, terms.skill, terms.quota,
                 terms.dueAt, terms.isPermanent, at)
             try db.insert(people.map { [id.sql, $0.sql] }, into: "allocation_person", ["allocation", "account"])
-            let count = try db.reserveTasks(for: db.allocation(id, in: project), in: project, at: at)
-            let progress = try db.progress(of: db.allocation(id, in: project))
+            let rest = try db.reserveBatch(of: AllocationFilling(allocation: id), in: project, at: at)
+            let count = try db.allocation(id, in: project).reserved
             // The value stays out of the log, because it may name a speaker.
-            db.audit(
-                "allocation.created", "allocation \(id)", detail: "project \(project): \(count) tasks", by: manager,
-                at: at)
-            return progress
+            let detail = "project \(project): \(rest == nil ? "" : "at least ")\(count) tasks"
+            db.audit("allocation.created", "allocation \(id)", detail: detail, by: manager, at: at)
+            return (id, rest)
         }
+        try await finish([rest].compactMap { $0 }, in: project, at: at)
+        return try await progress(of: id, in: project)
     }
 
     /// Ends an allocation, which returns its tasks to the pool, or undoes that.
     package func setAllocation(
         _ id: AllocationID, isEnded: Bool, in project: ProjectID, by manager: UserID, at: Timestamp
     ) async throws(StoreError) -> AllocationProgress {
-        try await write { (db) throws(StoreError) in
+        let rest: [AllocationFilling] = try await write { (db) throws(StoreError) in
             try db.lockAllocations(of: project)
             let before = try db.allocation(id, in: project)
-            guard isEnded != (before.endedAt != nil) else { return try db.progress(of: before) }
+            guard isEnded != (before.endedAt != nil) else { return [] }
             if !isEnded { try db.requireRoomForAllocation(in: project, at: at) }
             try db.run("UPDATE allocation SET ended_at = $2 WHERE id = $1", id, isEnded ? at : nil)
-            let after = try db.allocation(id, in: project)
             // The tasks of an ended allocation may match another that requires a skill.
             let takers = try db.runningAllocations(in: project, at: at).filter {
                 isEnded ? $0.terms.isPermanent && before.terms.isPermanent : $0.id == id
             }
-            for taker in takers {
-                try db.reserveTasks(for: taker, in: project, at: at)
-                // Started tasks keep their turns, so they may have joined the queue behind somebody's cursor.
-                try db.run("DELETE FROM allocation_cursor WHERE allocation = $1", taker.id)
-            }
-            let progress = try db.progress(of: after)
             db.audit(isEnded ? "allocation.ended" : "allocation.resumed", "allocation \(id)", by: manager, at: at)
-            return progress
+            return try takers.map { (taker) throws(StoreError) in
+                try db.reserveBatch(of: AllocationFilling(allocation: taker.id), in: project, at: at)
+            }.compactMap { $0 }
         }
+        try await finish(rest, in: project, at: at)
+        return try await progress(of: id, in: project)
+    }
+
+    private func progress(of id: AllocationID, in project: ProjectID) async throws(StoreError) -> AllocationProgress {
+        try await read { (db) throws(StoreError) in try db.progress(of: db.allocation(id, in: project)) }
     }
 
     /// Returns the running allocations and the latest others, newest first.
@@ -73,13 +75,13 @@ extension LabelingStore {
 
 extension LabelingStore.Transaction {
     /// Waits for uploads and imports, which hold the project under a shared lock, so that none of their tasks is missed.
-    fileprivate func lockAllocations(of project: ProjectID) throws(StoreError) {
+    func lockAllocations(of project: ProjectID) throws(StoreError) {
         guard try exists("SELECT 1 FROM project WHERE id = $1 \(dialect.forUpdate)", project) else {
             throw StoreError(.notFound, "There is no project \(project).")
         }
     }
 
-    fileprivate func allocation(_ id: AllocationID, in project: ProjectID) throws(StoreError) -> Allocation {
+    func allocation(_ id: AllocationID, in project: ProjectID) throws(StoreError) -> Allocation {
         try fetchOne(
             "SELECT \(Allocation.columns) FROM allocation l WHERE l.id = $1 AND l.project = $2", id, project,
             or: StoreError(.notFound, "There is no allocation \(id)."))

@@ -26,11 +26,13 @@ extension TaskReserving {
 
     /// Moves the matching tasks that are free into an allocation, up to its limit and in the order of serving.
     ///
+    /// - Parameter ids: Limits it to the tasks with these IDs.
     /// - Returns: The number of tasks moved.
     @discardableResult
     func reserveTasks(
         for allocation: Allocation, in project: ProjectID,
-        among chunks: (source: SourceID, ordinals: ClosedRange<Int>)? = nil, at: Timestamp
+        among chunks: (source: SourceID, ordinals: ClosedRange<Int>)? = nil, ids: ClosedRange<Int64>? = nil,
+        at: Timestamp
     ) throws(StoreError) -> Int {
         let terms = allocation.terms
         var arguments: [any SQLConvertible] = [project, at, allocation.id]
@@ -49,6 +51,7 @@ extension TaskReserving {
             conditions.append(
                 "c.ordinal BETWEEN \(bind(chunks.ordinals.lowerBound)) AND \(bind(chunks.ordinals.upperBound))")
         }
+        if let ids { conditions.append("t.id BETWEEN \(bind(ids.lowerBound)) AND \(bind(ids.upperBound))") }
         switch terms.basis {
         case .any: break
         case .source: conditions.append("s.id = \(bind(terms.value.flatMap { SourceID($0) }))")
@@ -59,13 +62,15 @@ extension TaskReserving {
         let limit = terms.maxTasks.map { "ORDER BY t.position, t.id LIMIT \(bind(max($0 - allocation.reserved, 0)))" }
         // CROSS JOIN fixes the join order in SQLite, so that a source's tasks are found without reading the others.
         let tables =
-            chunks != nil || terms.basis == .source
+            chunks != nil || (terms.basis == .source && ids == nil)
             ? "source s CROSS JOIN chunk c CROSS JOIN task t" : "task t CROSS JOIN chunk c CROSS JOIN source s"
+        // The unary plus makes SQLite read the range of IDs instead of an index of the project's tasks.
+        let column = ids == nil ? "t.project" : "+t.project"
         let count = try execute(
             """
             UPDATE task SET allocation = $3 WHERE id IN (
                 SELECT t.id FROM \(tables)
-                WHERE t.project = $1 AND c.id = t.chunk AND s.id = c.source AND \(conditions.joined(separator: " AND "))
+                WHERE \(column) = $1 AND c.id = t.chunk AND s.id = c.source AND \(conditions.joined(separator: " AND "))
                 \(limit ?? ""))
             """, arguments)
         try run("UPDATE allocation SET reserved = reserved + $2 WHERE id = $1", allocation.id, count)

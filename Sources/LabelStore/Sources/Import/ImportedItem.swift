@@ -27,8 +27,8 @@ package struct ImportedItem: Sendable {
     /// About how many microseconds it takes to store, beyond its row. Answers cost most, because they are voted on.
     package var work: Int {
         let stored = (content?.bytes ?? 0) + (content?.metadata?.utf8.count ?? 0)
-        return stored / 100 + predictions.reduce(0) { $0 + $1.label.utf8.count / 10 }
-            + annotations.reduce(0) { $0 + 40 + $1.answer.utf8.count }
+        return stored / 100 + predictions.reduce(0) { $0 + 30 + $1.label.utf8.count / 10 }
+            + annotations.reduce(0) { $0 + 150 + $1.answer.utf8.count }
     }
 }
 
