@@ -12,10 +12,12 @@ import { conversation } from "./conversation.js";
  *
  * @param {ProjectPage} page
  * @param {() => void} onToggle resolves or reopens the flag
+ * @param {() => void} onDiscard discards its task
  */
-export function flagEntry(flag, { api, path, project }, onToggle) {
+export function flagEntry(flag, { api, path, project }, onToggle, onDiscard) {
   const { task } = flag;
   const isOpen = flag.resolved_at === null;
+  const withholds = isOpen && flag.reason === "private";
   const button = (label, click) => element("button", { class: "button", type: "button", on: { click } }, label);
   const byline = t("flags.by", { name: flag.author, time: formatDateTime(flag.created_at) });
   const moveCut = async () => (await editCut(api, project, task)) && onToggle();
@@ -32,10 +34,12 @@ export function flagEntry(flag, { api, path, project }, onToggle) {
         element("p", { class: "note muted" }, byline),
       ),
       task.audio ? recording(api, task) : said(task.chunk.text, { tag: "p" }),
+      withholds && element("p", { class: "notice warn" }, t("flags.withheld")),
       element(
         "div",
         { class: "row" },
-        button(isOpen ? t("flags.resolve") : t("flags.reopen"), onToggle),
+        withholds && button(t("flags.discard"), onDiscard),
+        button(withholds ? t("flags.release") : isOpen ? t("flags.resolve") : t("flags.reopen"), onToggle),
         isOpen && task.audio !== null && flag.reason === "cut" && button(t("flags.move-cut"), moveCut),
         element(
           "a",

@@ -1,6 +1,7 @@
 import { byId, element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
+import { actOnTasks } from "../tasks/task-actions.js";
 import { emptyState } from "../ui/status.js";
 import { showToast } from "../ui/toast.js";
 import { warnBeforeLeaving } from "../ui/unsaved.js";
@@ -63,8 +64,30 @@ export class FlagList {
   }
 
   #entry(flag) {
-    const entry = flagEntry(flag, this.#page, () => this.#toggle(flag, entry));
+    const entry = flagEntry(flag, this.#page, () => this.#toggle(flag, entry), () => this.#discard(flag, entry));
     return entry;
+  }
+
+  /** Discarding a task resolves its flags for private details, unless a second expert must agree. */
+  async #discard(flag, entry) {
+    const onChange = async (action) => {
+      if (action.state === "undone") return this.show(this.#state);
+      const wasDiscarded = action.unchanged.some(({ reason }) => reason === "discarded");
+      if (!wasDiscarded && action.changed === action.awaiting_expert) return;
+      this.#remove(entry);
+      await this.#setResolved(flag, true).catch((error) => this.#page.notice.showError(error));
+    };
+    try {
+      await actOnTasks(this.#page, { action: "discard", tasks: [flag.task.id] }, onChange);
+    } catch (error) {
+      this.#page.notice.showError(error);
+    }
+  }
+
+  #remove(entry) {
+    (entry.nextElementSibling?.querySelector("h2") ?? byId("headline")).focus();
+    entry.remove();
+    this.#showIfEmpty();
   }
 
   /** Resolves an open flag, or reopens a resolved one. */
@@ -75,9 +98,7 @@ export class FlagList {
     } catch (error) {
       return this.#page.notice.showError(error);
     }
-    (entry.nextElementSibling?.querySelector("h2") ?? byId("headline")).focus();
-    entry.remove();
-    this.#showIfEmpty();
+    this.#remove(entry);
     const undo = async () => {
       await this.#setResolved(flag, !resolves);
       await this.show(this.#state);

@@ -56,7 +56,7 @@ export function correctLabel(api, project, task, { onUndo } = {}) {
 }
 
 /** The page's own player cannot be reached behind a modal dialog. */
-function addPlayer(api, task, dialog, before) {
+export function addPlayer(api, task, dialog, before) {
   const [tape, controls] = [element("div"), element("div")];
   before.before(element("div", {}, tape, controls));
   const player = new Player(api, { tape, controls }, { compact: true, keys: false });

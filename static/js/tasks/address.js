@@ -1,10 +1,10 @@
 /** The parameters that filter tasks. All but the two dates go to the server as they are. */
 const FILTERS = [
   "q", "state", "label", "source", "annotator", "group", "min_agreement", "max_agreement", "since", "until", "flagged",
-  "columns",
+  "skipped", "differs_from_model", "differs_from_annotator", "tasks", "columns",
 ];
 const ORDER = ["sort", "sort_column", "order"];
-const NUMBERS = new Set(["source", "annotator", "min_agreement", "max_agreement"]);
+const NUMBERS = new Set(["source", "annotator", "min_agreement", "max_agreement", "differs_from_annotator"]);
 
 /** The page's state, kept in its address: the filter, the order, the columns, the page of results and the open task. */
 export class Address extends EventTarget {
@@ -22,6 +22,12 @@ export class Address extends EventTarget {
   get shownColumns() {
     const names = new URLSearchParams(location.search).getAll("show");
     return names.length === 0 ? null : names;
+  }
+
+  /** The model and the person whose answers are shown beside the label, or "". A filter's own are shown by default. */
+  get compared() {
+    const chosen = (name) => this.get(`show_${name}`) || this.get(`differs_from_${name}`);
+    return { show_model: chosen("model"), show_annotator: chosen("annotator") };
   }
 
   /** The conditions on imported columns, as `{name, equals, contains, min, max}`. */
@@ -50,7 +56,8 @@ export class Address extends EventTarget {
       if (value === "") continue;
       if (name === "since") filter.since = startOfDay(value, 0);
       else if (name === "until") filter.before = startOfDay(value, 1);
-      else if (name === "flagged") filter.flagged = value === "true";
+      else if (name === "flagged" || name === "skipped") filter[name] = value === "true";
+      else if (name === "tasks") filter.tasks = value.split(",").filter(Boolean).map(Number);
       else if (name === "columns") filter.columns = this.columnConditions;
       else filter[name] = NUMBERS.has(name) ? Number(value) : value;
     }
@@ -60,8 +67,8 @@ export class Address extends EventTarget {
   /** The filter as a query string, with further parameters. Empty ones are left out. */
   query(more = {}) {
     const entries = Object.entries({ ...this.filter, ...more }).filter(([, value]) => value !== "");
-    const text = (value) => (Array.isArray(value) ? JSON.stringify(value) : value);
-    return new URLSearchParams(entries.map(([name, value]) => [name, text(value)])).toString();
+    const text = (name, value) => (name === "columns" ? JSON.stringify(value) : String(value));
+    return new URLSearchParams(entries.map(([name, value]) => [name, text(name, value)])).toString();
   }
 
   get order() {

@@ -54,32 +54,58 @@ export function optionalColumns(importedNames) {
   return [...OPTIONAL.map(complete), ...imported];
 }
 
+/** The columns for one model's suggestions and one person's answers, if the address asks for them. */
+export function comparedColumns(project, { show_model: model, show_annotator: person }, { annotators }) {
+  const column = (id, title, field) => {
+    return { id, title, order: null, cell: (row) => compared(project, row, field, title) };
+  };
+  return [
+    model && column("suggestion", t("tasks.column.suggestion", { name: model }), "prediction"),
+    person && column("answer", t("tasks.column.answer", { name: personName(annotators, person) }), "answer"),
+  ].filter(Boolean);
+}
+
+export function personName(annotators, id) {
+  return annotators.find((each) => String(each.id) === String(id))?.name ?? t("tasks.somebody");
+}
+
 /** Whether the address sorts by this column. */
 export function isSortedBy(address, { order }) {
   return order !== null && Object.entries(order).every(([key, value]) => address.get(key) === value);
 }
 
-/** The task's label, else its most frequent answer, else why there is neither. */
+/** The task's label, else its most frequent answer or the reader's own, else why there is none. */
 export function label(project, row) {
-  const answer = row.consensus?.label ?? row.leading?.answer;
-  if (answer === undefined) return muted(row.hidden ? "tasks.hidden" : "tasks.no-answers");
+  const answer = row.consensus?.label ?? row.leading?.answer ?? row.own_answer;
+  if (answer === null) return muted(row.hidden ? "tasks.hidden" : "tasks.no-answers");
   const text = excerpt(answerText(project, answer, row.chunk));
   if (!row.consensus) text.classList.add("muted");
-  return text;
+  return row.hidden ? element("span", { class: "marked" }, muted("tasks.yours"), text) : text;
 }
 
-export function votes(project, { answers, consensus, leading, hidden, max_answers: max }) {
+export function votes(project, { answers, consensus, leading, hidden, max_answers: max, extra_agree: extra }) {
   if (hidden) return element("span", { class: "muted" }, t("tasks.answer-count", { count: answers }));
   return voteDots({
     agreeing: consensus?.support ?? leading?.support ?? 0,
     answers: consensus?.votes ?? answers,
-    needed: Number.parseInt(project.policy, 10),
+    needed: Number.parseInt(project.policy, 10) + extra,
     max,
     isSettled: consensus !== null,
   });
 }
 
+function compared(project, row, field, title) {
+  if (row[field] === null) return field === "answer" && row.hidden && muted("tasks.hidden");
+  const properties = { class: "differs", role: "img", "aria-label": t("tasks.differs"), title: t("tasks.differs") };
+  const mark = element("span", properties, t("tasks.differs-sign"));
+  const text = excerpt(answerText(project, row[field].answer, row.chunk));
+  // A phone shows no headers.
+  const header = element("span", { class: "muted if-phone", "aria-hidden": "true" }, title);
+  return element("span", { class: "marked" }, header, row[field].differs && mark, text);
+}
+
 function state(row) {
+  if (row.withheld && row.state === "open") return element("span", { class: "verdict warn" }, t("tasks.withheld"));
   const flag = element("span", { class: "verdict warn", role: "img", "aria-label": t("tasks.flagged") });
   return [taskState(row.state), row.flags > 0 && flag];
 }

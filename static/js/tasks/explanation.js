@@ -8,16 +8,18 @@ const UNVOTED = new Set(["gold", "prediction", "adjudicated"]);
  * Why a task stands as it does, in the reader's language.
  *
  * @param {object} task an item of `GET /projects/:project/tasks`
+ * @param {object} row the same task in the task search
  */
-export function explanation(project, { state, consensus, annotations, words }, isReplaced) {
-  const needed = Number.parseInt(project.policy, 10);
+export function explanation(project, { state, consensus, annotations, words }, row) {
+  const needed = Number.parseInt(project.policy, 10) + row.extra_agree;
   const counted = annotations.filter((annotation) => !annotation.set_aside);
-  if (state === "discarded") return t(isReplaced ? "tasks.why.replaced" : "tasks.why.discarded");
+  if (state === "discarded") return t(row.replaced ? "tasks.why.replaced" : "tasks.why.discarded");
   if (consensus) {
     const values = { support: consensus.support, votes: consensus.votes, needed };
     if (UNVOTED.has(consensus.method)) return t(`tasks.why.${consensus.method}`, values);
     return t(consensus.method === "quorum" ? "tasks.why.quorum" : "tasks.why.parts", values);
   }
+  if (row.second_look) return t("tasks.why.second-look");
   if (counted.length === 0) return t("tasks.why.unanswered");
   const next = t(`tasks.why.${state}`);
   const unsettledWords = words?.filter((word) => !word.settled).length;

@@ -4,6 +4,7 @@ import { pageURL } from "../frame/project-nav.js";
 import { formatCount, formatDate, formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { taskState } from "../ui/status.js";
+import { personName } from "./columns.js";
 import { COMPARISONS, openFilterDialog } from "./filter-dialog.js";
 import { openViewDialog } from "./view-dialog.js";
 
@@ -18,7 +19,7 @@ export function matchCount(counts, state) {
 /** The search field, the facets, the pickers, and a chip for each further condition. */
 export class FilterBar {
   /** What the project's tasks can be filtered by. */
-  choices = { columns: [], sources: [], annotators: [] };
+  choices = { columns: [], sources: [], annotators: [], models: [] };
   #page;
   #address;
   #search = byId("search");
@@ -39,6 +40,7 @@ export class FilterBar {
   async loadChoices() {
     this.choices = await this.#page.api.get(`${this.#page.path}/task-search/choices`);
     this.#showPicks();
+    this.#showChips();
   }
 
   /** @param {object | null} counts the matches by state */
@@ -53,6 +55,10 @@ export class FilterBar {
     }
     if (counts) this.#showSettleLink(counts.contested);
     this.#showPicks();
+    this.#showChips();
+  }
+
+  #showChips() {
     const chips = this.#chips();
     renderIfChanged(byId("chips"), chips, () => chips.map((chip) => this.#chip(chip)));
   }
@@ -125,17 +131,24 @@ export class FilterBar {
   #chips() {
     const percent = (value) => formatPercent(value / 100);
     const day = (value) => formatDate(`${value}T00:00`);
-    const formats = { group: String, min_agreement: percent, max_agreement: percent, since: day, until: day };
+    const formats = {
+      group: String, min_agreement: percent, max_agreement: percent, since: day, until: day, differs_from_model: String,
+      differs_from_annotator: (id) => personName(this.choices.annotators, id),
+    };
     const chips = Object.entries(formats)
       .filter(([name]) => this.#address.get(name) !== "")
       .map(([name, format]) => ({
-        text: t(`tasks.chip.${name.replace("_", "-")}`, { value: format(this.#address.get(name)) }),
+        text: t(`tasks.chip.${name.replaceAll("_", "-")}`, { value: format(this.#address.get(name)) }),
         removal: { [name]: "" },
       }));
-    const { flagged } = this.#address.filter;
+    const { flagged, skipped, tasks } = this.#address.filter;
     if (flagged !== undefined) {
       chips.push({ text: t(flagged ? "tasks.flagged" : "tasks.not-flagged"), removal: { flagged: "" } });
     }
+    if (skipped !== undefined) {
+      chips.push({ text: t(skipped ? "tasks.skipped" : "tasks.not-skipped"), removal: { skipped: "" } });
+    }
+    if (tasks) chips.push({ text: t("tasks.chip.tasks", { count: tasks.length }), removal: { tasks: "" } });
     const conditions = this.#address.columnConditions;
     for (const condition of conditions) {
       const others = conditions.filter((other) => other !== condition);

@@ -4,7 +4,10 @@ import { field, select } from "../ui/field.js";
 import { openFormDialog } from "../ui/form-dialog.js";
 
 export const COMPARISONS = ["equals", "contains", "min", "max"];
-const SIMPLE_FIELDS = ["group", "flagged", "min_agreement", "max_agreement", "since", "until"];
+const SIMPLE_FIELDS = [
+  "group", "flagged", "skipped", "differs_from_model", "differs_from_annotator", "min_agreement", "max_agreement",
+  "since", "until",
+];
 const MAX_CONDITIONS = 10;
 
 /** Lets the user set the conditions that have no picker. */
@@ -17,11 +20,14 @@ export function openFilterDialog(address, choices) {
   const percent = { type: "number", min: 0, max: 100 };
   const date = { type: "date", max: "9999-12-31" };
   const flags = [["", t("tasks.filter.either")], ["true", t("tasks.flagged")], ["false", t("tasks.not-flagged")]];
+  const skips = [["", t("tasks.filter.either")], ["true", t("tasks.skipped")], ["false", t("tasks.not-skipped")]];
   const content = [
     pair(
       input("group", { dir: "auto", maxlength: 1000 }),
       field(t("tasks.filter.flags"), select("flagged", flags, address.get("flagged"))),
+      field(t("tasks.filter.skips"), select("skipped", skips, address.get("skipped"))),
     ),
+    comparedFields("differs_from", address, choices),
     pair(input("min_agreement", percent), input("max_agreement", percent)),
     element("p", { class: "hint" }, t("tasks.filter.agreement-hint")),
     pair(input("since", date), input("until", date)),
@@ -39,11 +45,29 @@ export function openFilterDialog(address, choices) {
         value === "" ? [] : { name: names[index], [comparisons[index]]: value },
       );
       address.change({
-        ...Object.fromEntries(SIMPLE_FIELDS.map((name) => [name, data.get(name).trim()])),
+        ...Object.fromEntries(SIMPLE_FIELDS.map((name) => [name, data.get(name)?.trim() ?? ""])),
         columns: columns.length > 0 ? JSON.stringify(columns) : "",
       });
     },
   });
+}
+
+/**
+ * The pickers for a model and a person, if the project has any.
+ *
+ * @param {"differs_from" | "show"} purpose starts the names of their parameters
+ */
+export function comparedFields(purpose, address, { models, annotators }) {
+  const lists = {
+    model: models.map((name) => [name, name]),
+    annotator: annotators.map(({ id, name }) => [String(id), name]),
+  };
+  const fields = Object.entries(lists).flatMap(([kind, options]) => {
+    const name = `${purpose}_${kind}`;
+    const control = select(name, [["", t("tasks.compare.nothing")], ...options], address.get(name));
+    return options.length > 0 ? field(t(`tasks.compare.${name.replaceAll("_", "-")}`), control) : [];
+  });
+  return fields.length > 0 && element("div", { class: "columns" }, fields);
 }
 
 /** A line for each condition on an imported column. One without a value is dropped. */

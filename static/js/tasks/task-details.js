@@ -10,10 +10,11 @@ import { t } from "../i18n/messages.js";
 import { answerGroups } from "../review/answer-groups.js";
 import { labelHistory } from "../review/label-history.js";
 import { said } from "../ui/said.js";
+import { actionButtons } from "./action-buttons.js";
 import { votes } from "./columns.js";
-import { contestedActions } from "./contested-actions.js";
 import { contestedWords } from "./contested-words.js";
 import { explanation } from "./explanation.js";
+import { isSkipped } from "./selection.js";
 
 const section = (title, ...content) => element("div", { class: "stack tight" }, element("h3", {}, title), content);
 
@@ -26,6 +27,12 @@ export function contentOf({ text, a, b }) {
   ];
 }
 
+/** The reader's own answer, which they can see without opening the task's answers. */
+export function ownAnswer(project, { own_answer: answer, chunk }) {
+  if (answer === null) return null;
+  return section(t("tasks.panel.own-answer"), said(answerText(project, answer, chunk), { tag: "p" }));
+}
+
 /** Says what opening the answers costs, before they are opened. */
 export function hiddenAnswers(page, row, onOpen, onChange) {
   // Among settled tasks, only gold ones are hidden.
@@ -34,6 +41,7 @@ export function hiddenAnswers(page, row, onOpen, onChange) {
     "div",
     { class: "stack" },
     element("p", {}, isGold ? t("tasks.panel.gold") : t("tasks.panel.has-answers", { count: row.annotators.length })),
+    ownAnswer(page.project, row),
     element("p", { class: "notice" }, t("tasks.panel.warning")),
     element(
       "div",
@@ -68,8 +76,8 @@ export function answerSections(page, row, task, onChange) {
       "div",
       { class: "stack" },
       label.length > 0 && element("div", { class: "task-label" }, said(label, { tag: "p" })),
-      element("p", {}, votes(project, row), " ", explanation(project, task, row.replaced)),
-      element("div", { class: "row" }, decisions(page, task, onChange), correctButton),
+      element("p", {}, votes(project, row), " ", explanation(project, task, row)),
+      element("div", { class: "row" }, correctButton, decisions(page, row, onChange)),
     ),
     task.annotations.length > 0 &&
       section(
@@ -98,6 +106,7 @@ export function factsOf({ project, may }, row) {
     [t("tasks.column.item"), row.item],
     [t("tasks.column.annotator"), formatList(row.annotators)],
     [t("tasks.column.answered"), row.answered_at && formatDateTime(row.answered_at)],
+    [t("tasks.filter.skips"), row.skips > 0 && formatCount(row.skips)],
     [t("tasks.filter.flags"), row.flags > 0 && flags],
     ...Object.entries(chunk.metadata ?? {}).map(([name, value]) => [name, asText(value)]),
   ];
@@ -106,10 +115,24 @@ export function factsOf({ project, may }, row) {
   return section(t("tasks.panel.about"), element("dl", { class: "task-facts" }, entries));
 }
 
-/** What an expert can do with a contested task. */
-function decisions(page, { id, state }, onChange) {
-  if (state !== "contested" || !page.may("adjudicate")) return null;
+/** Says why nobody is served a task that is flagged as private. */
+export function withheldNotice({ project, may }, { withheld, state }) {
+  if (!withheld || state === "discarded") return null;
+  const link = may("adjudicate") && element("a", { href: pageURL(project, "flags") }, t("flags.decide"));
+  return element("p", { class: "notice warn" }, t("flags.withheld"), " ", link);
+}
+
+/** What an expert can do with a task. A settled one has "Correct the label" instead of "Set the label". */
+export function decisions(page, row, onChange) {
+  const { id, state } = row;
+  const isGold = state === "settled" && (row.hidden || row.consensus?.method === "gold");
+  if (state === "discarded" || isGold || !page.may("adjudicate")) return null;
+  const buttons = actionButtons(page, () => ({ selection: { tasks: [id] }, count: 1, row }), onChange);
   const href = pageURL(page.project, "adjudicate", { task: id });
-  const settle = element("a", { class: "button primary", href }, t("tasks.panel.settle"));
-  return [settle, contestedActions(page, () => [id], onChange)];
+  return [
+    state === "contested" && element("a", { class: "button primary", href }, t("tasks.panel.settle")),
+    state === "open" ? buttons.setLabel : buttons.askMore,
+    isSkipped(row) && buttons.serveAgain,
+    buttons.discard,
+  ];
 }

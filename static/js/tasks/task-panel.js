@@ -4,7 +4,7 @@ import { formatSeconds } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { taskState } from "../ui/status.js";
 import { loadNeighbours, saidAround } from "./neighbours.js";
-import { answerSections, contentOf, factsOf, hiddenAnswers } from "./task-details.js";
+import { answerSections, contentOf, decisions, factsOf, hiddenAnswers, ownAnswer, withheldNotice } from "./task-details.js";
 
 /** The task beside the list. On a narrow screen it lies over the list, and only when it was opened. */
 export class TaskPanel extends EventTarget {
@@ -65,7 +65,9 @@ export class TaskPanel extends EventTarget {
     if (this.#panel.hidden) return;
     renderIfChanged(byId("panel-head"), [row.id, row.state], () => heading(row));
     // Asking for the answers records them as seen, so it is done only if the row shows them already.
-    const hasAnswers = !row.hidden && (row.annotators.length > 0 || row.state !== "open");
+    // Seeing one's own answer that way would make it final.
+    const others = row.annotators.length - (row.own_answer === null ? 0 : 1);
+    const hasAnswers = !row.hidden && (others > 0 || row.state !== "open" || row.second_look);
     if (isOther) this.#panel.scrollTop = 0;
     if (isOther) this.#showBody(row, null, hasAnswers);
     const [task, neighbours] = await Promise.all([
@@ -98,11 +100,15 @@ export class TaskPanel extends EventTarget {
     const hadFocus = byId("panel-body").contains(document.activeElement);
     renderIfChanged(byId("panel-body"), [row, task, neighbours], () =>
       [
+        withheldNotice(this.#page, row),
         contentOf(row.chunk),
         task && answerSections(this.#page, row, task, this.#onChange),
         row.hidden && hiddenAnswers(this.#page, row, () => this.#reveal(row), this.#onChange),
-        !task && !row.hidden && !isLoading && element("p", {}, t("tasks.why.unanswered")),
-        !task && !row.hidden && !isLoading && uncountedAnswersOnRequest(this.#page.api, this.#page.project, row),
+        !task && !row.hidden && !isLoading && [
+          ownAnswer(this.#page.project, row) ?? element("p", {}, t("tasks.why.unanswered")),
+          element("div", { class: "row" }, decisions(this.#page, row, this.#onChange)),
+          uncountedAnswersOnRequest(this.#page.api, this.#page.project, row),
+        ],
         saidAround(neighbours),
         !isLoading && factsOf(this.#page, row),
       ].flat(Infinity).filter(Boolean),

@@ -2,10 +2,10 @@ import { byId, element, renderIfChanged } from "../dom.js";
 import { formatUnit } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { icon } from "../player/icons.js";
-import { fixedColumns, isSortedBy, optionalColumns } from "./columns.js";
+import { comparedColumns, fixedColumns, isSortedBy, optionalColumns } from "./columns.js";
 import { rowWaveform } from "./row-waveform.js";
 
-const TIGHT_EXCEPT = new Set(["text", "label"]);
+const TIGHT_EXCEPT = new Set(["text", "label", "suggestion", "answer"]);
 
 /** One page of tasks as a table with sortable headers. */
 export class TaskTable {
@@ -54,7 +54,7 @@ export class TaskTable {
   show(tasks, choices) {
     this.#table.hidden = tasks.length === 0;
     const columns = this.#columns(tasks, choices);
-    const layout = columns.map(({ id, room }) => [id, room]);
+    const layout = columns.map(({ id, room, title }) => [id, room, String(title)]);
     const hadFocus = this.#body.contains(document.activeElement);
     this.#table.classList.toggle("with-text", columns.some(({ id }) => id === "text"));
     renderIfChanged(this.#table.tHead, [layout, this.#address.order], () =>
@@ -76,16 +76,19 @@ export class TaskTable {
   #columns(tasks, choices) {
     const shown = this.#address.shownColumns;
     const isNeeded = (column) => shown?.includes(column.id) || isSortedBy(this.#address, column);
+    const hasRoom = Object.values(this.#address.compared).every((name) => name === "");
     const optional = optionalColumns(choices.columns).flatMap((column) => {
       if (isNeeded(column)) return { ...column, room: null };
-      return shown === null && column.room ? column : [];
+      return shown === null && hasRoom && column.room ? column : [];
     });
     const hasAudio = tasks.some(({ chunk }) => chunk.text === null);
+    const fixed = fixedColumns(this.#project, { hasText: tasks.some(({ chunk }) => chunk.text !== null) });
+    const compared = comparedColumns(this.#project, this.#address.compared, choices);
     return [
-      this.#selection.column(tasks),
+      this.#selection.column,
       { id: "id", title: t("tasks.column.id"), order: { sort: "", sort_column: "" }, cell: (task) => this.#link(task) },
       hasAudio && { id: "sound", title: t("tasks.column.sound"), order: null, cell: (task) => this.#clip(task) },
-      ...fixedColumns(this.#project, { hasText: tasks.some(({ chunk }) => chunk.text !== null) }),
+      ...fixed.flatMap((column) => (column.id === "label" ? [column, ...compared] : column)),
       ...optional,
     ].filter(Boolean);
   }

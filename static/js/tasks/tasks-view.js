@@ -20,6 +20,7 @@ export class TasksView {
   #filters;
   #table;
   #panel;
+  #selection;
   #rows = [];
   #next = null;
   /** The query of the rows that are shown, and that of the counts. */
@@ -34,7 +35,7 @@ export class TasksView {
     this.#address = address;
     this.#filters = new FilterBar(page, address);
     const onChange = () => this.#report(this.load());
-    const selection = new Selection(page, onChange);
+    const selection = (this.#selection = new Selection(page, address, onChange));
     this.#table = new TaskTable(page, address, { onPlay: (id) => this.#play(id), selection });
     this.#panel = new TaskPanel(page, address, { onChange });
     address.addEventListener("change", () => this.#report(this.#update()));
@@ -42,6 +43,10 @@ export class TasksView {
     byId("next-page").addEventListener("click", () => this.#turnPage(1));
     byId("previous-page").addEventListener("click", () => this.#turnPage(-1));
     byId("reveal").addEventListener("click", () => this.#report(this.#toggleReveal()));
+    byId("recent-actions").hidden = !page.may("adjudicate");
+    byId("recent-actions").addEventListener("click", () =>
+      this.#report(import("./actions-dialog.js").then(({ openActionsDialog }) => openActionsDialog(page, onChange))),
+    );
     addEventListener("keydown", (event) => this.#press(event));
   }
 
@@ -53,9 +58,9 @@ export class TasksView {
   }
 
   get #rowsQuery() {
-    const { order } = this.#address;
+    const { order, compared } = this.#address;
     const reveal = this.#reveals ? "true" : "";
-    return this.#address.query({ ...order, after: this.#address.get("after"), limit: PAGE_SIZE, reveal });
+    return this.#address.query({ ...order, ...compared, after: this.#address.get("after"), limit: PAGE_SIZE, reveal });
   }
 
   async #update({ reloads = false } = {}) {
@@ -109,6 +114,7 @@ export class TasksView {
     const earlierPages = this.#address.earlierPages;
     const first = (earlierPages?.length ?? 0) * PAGE_SIZE;
     const counted = matchCount(this.counts, this.#address.get("state"));
+    this.#selection.matches = counted;
     // Gold tasks are listed but not counted.
     const total = counted === null ? null : Math.max(counted, first + this.#rows.length);
     let range = "";

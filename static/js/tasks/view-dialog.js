@@ -3,6 +3,7 @@ import { t } from "../i18n/messages.js";
 import { field, select } from "../ui/field.js";
 import { openFormDialog } from "../ui/form-dialog.js";
 import { fixedColumns, isSortedBy, optionalColumns } from "./columns.js";
+import { comparedFields } from "./filter-dialog.js";
 
 /** Lets the user choose the optional columns, and sort by any column, also one that is not shown. */
 export function openViewDialog(project, address, choices) {
@@ -26,6 +27,7 @@ export function openViewDialog(project, address, choices) {
       field(t("tasks.view.sort"), select("sort", sortable.map(({ id, title }) => [id, title]), sorted?.id)),
       field(t("tasks.view.order"), select("order", directions, address.get("order"))),
     ),
+    comparedFields("show", address, choices),
     element(
       "fieldset",
       {},
@@ -40,7 +42,8 @@ export function openViewDialog(project, address, choices) {
     submit(form) {
       const data = new FormData(form);
       const { order } = sortable.find(({ id }) => id === data.get("sort"));
-      address.change({ ...order, order: data.get("order"), show: data.getAll("show") });
+      const compared = { show_model: data.get("show_model") ?? "", show_annotator: data.get("show_annotator") ?? "" };
+      address.change({ ...order, ...compared, order: data.get("order"), show: data.getAll("show") });
     },
   });
 }

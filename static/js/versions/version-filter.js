@@ -13,7 +13,9 @@ export function filterSentence({ api, path, project }, filter) {
     sentence.textContent = t("versions.filter", { conditions: text });
   };
   show({ sources: [], annotators: [] });
-  if (filter.source || filter.annotator) api.get(`${path}/task-search/choices`).then(show, () => {});
+  if (filter.source || filter.annotator || filter.differs_from_annotator) {
+    api.get(`${path}/task-search/choices`).then(show, () => {});
+  }
   return sentence;
 }
 
@@ -32,6 +34,10 @@ function conditions(project, { columns = [], ...filter }, { sources, annotators 
     since: (time) => t("tasks.chip.since", { value: formatDateTime(time) }),
     before: (time) => t("tasks.chip.until", { value: formatDateTime(time) }),
     flagged: (isFlagged) => t(isFlagged ? "tasks.flagged" : "tasks.not-flagged"),
+    skipped: (isSkipped) => t(isSkipped ? "tasks.skipped" : "tasks.not-skipped"),
+    differs_from_model: (value) => t("tasks.chip.differs-from-model", { value }),
+    differs_from_annotator: (id) => t("tasks.chip.differs-from-annotator", { value: nameIn(annotators, id) }),
+    tasks: (ids) => t("tasks.chip.tasks", { count: ids.length }),
   };
   return [
     ...Object.entries(descriptions).flatMap(([key, describe]) => (key in filter ? describe(filter[key]) : [])),

@@ -1,0 +1,63 @@
+import { askForMoreAnswers } from "../adjudicate/ask-more.js";
+import { element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { actOnTasks } from "./task-actions.js";
+
+/**
+ * @typedef {object} Target
+ * @property {{tasks: number[]} | {filter: object}} selection
+ * @property {number} count
+ * @property {any} [row] an item of the task search, if there is only one task
+ */
+
+/**
+ * A button for each action on tasks.
+ *
+ * @param {import("../frame/project-page.js").ProjectPage & {project: any}} page
+ * @param {() => Target} target returns the tasks to act on
+ * @param {(action: import("./task-actions.js").TaskAction) => void} onChange
+ */
+export function actionButtons(page, target, onChange) {
+  /** @typedef {(request: import("./task-actions.js").ActionRequest) => Promise<unknown>} Act */
+  /**
+   * Ignores clicks while its action runs. Disabling it would take the focus away.
+   *
+   * @param {string} text
+   * @param {(act: Act, target: Target) => Promise<unknown>} run
+   */
+  function button(text, run, className = "button") {
+    const control = element("button", { class: className, type: "button" }, text);
+    control.addEventListener("click", async () => {
+      if (control.ariaDisabled) return;
+      control.ariaDisabled = "true";
+      // The table may be refreshed while a dialog is open.
+      const chosen = target();
+      try {
+        await run((request) => actOnTasks(page, { ...chosen.selection, ...request }, onChange), chosen);
+      } catch (error) {
+        page.notice.showError(error);
+      }
+      control.ariaDisabled = null;
+    });
+    return control;
+  }
+
+  const setLabel = button(t("tasks.action.label"), async (act, chosen) => {
+    // The answer inputs are many modules, which the list should not wait for.
+    const { askForLabel } = await import("./label-dialog.js");
+    return askForLabel(page, chosen, (label) => act({ action: "label", label }));
+  });
+  // Where one answer settles a task, there is no number of people to ask about.
+  const askMore =
+    page.project.policy === "1/1"
+      ? button(t("tasks.action.ask-again"), (act) => act({ action: "more_votes" }))
+      : button(t("adjudicate.ask-more"), (act, { count }) =>
+          askForMoreAnswers((votes) => act({ action: "more_votes", votes }), t("tasks.ask-more", { count })),
+        );
+  return {
+    setLabel,
+    askMore,
+    serveAgain: button(t("tasks.action.serve-again"), (act) => act({ action: "serve_again" })),
+    discard: button(t("adjudicate.discard"), (act) => act({ action: "discard" }), "button quiet danger"),
+  };
+}
