@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 from support.browser import NARROW, WIDE, faults_of, log_in
 from support.recordings import recording
 from support.review import Project
+from support.server import PASSWORD
 from support.task_search import ROWS, create, create_messages
 
 TEXTS = {item: text for item, text, *_ in ROWS}
@@ -149,9 +150,11 @@ def test_space_plays_a_task_and_a_dropped_recording_is_found(site, new_page):
     expect(page.get_by_role("dialog")).to_contain_text("Yes, in 1 task.")
 
 
-def test_contested_tasks_are_reopened_and_discarded_singly_or_together(site, new_page):
+def test_tasks_are_reopened_discarded_and_labeled_singly_or_together(site, new_page):
     project = Project.create(site.lead)
     project.import_answers({"first": "ab", "second": "ab", "third": "ab", "agreed": "aa"})
+    site.lead.call("POST", "/api/v1/users", {"name": "asked", "password": PASSWORD, "role": "member"})
+    project.call("POST", "/members", {"name": "asked", "role": "annotator"})
     ids = [task["id"] for task in project.tasks()]
     page = open_tasks(site, new_page, project.id)
     panel, selection, states = page.locator("#panel"), page.locator("#selection"), page.locator("td.cell-state")
@@ -163,26 +166,68 @@ def test_contested_tasks_are_reopened_and_discarded_singly_or_together(site, new
     panel.get_by_role("button", name="Discard").click()
     expect(states).to_have_text(["Discarded", "Contested", "Contested", "Settled"])
     undo.click()
-    expect(page.locator("tbody").get_by_role("checkbox")).to_have_count(3)
-
-    page.get_by_label("Select all contested tasks on this page").check()
-    page.get_by_label(f"Select task {ids[1]}").press("Space")
-    expect(selection).to_contain_text("2 tasks selected")
-    assert faults_of(page) == []
-    selection.get_by_role("button", name="Discard").click()
-    expect(states).to_have_text(["Discarded", "Contested", "Discarded", "Settled"])
-    expect(selection).to_be_hidden()
-    undo.click()
     expect(states).to_have_text(["Contested", "Contested", "Contested", "Settled"])
 
-    # A task that somebody else has decided meanwhile does not keep the others from being reopened.
-    page.expected.append("409")
-    page.get_by_label("Select all contested tasks on this page").check()
-    selection.get_by_role("button", name="Ask more people").click()
-    page.route(f"**/tasks/{ids[0]}/adjudication", lambda route: route.fulfill(status=409, json={"detail": "Taken."}))
-    page.get_by_role("button", name="Ask them").click()
-    expect(page.locator(".toast p")).to_have_text("2 tasks are open for more answers. The rest failed: Taken.")
-    expect(states).to_have_text(["Contested", "Open", "Open", "Settled"])
+    page.get_by_label("Select all tasks on this page").check()
+    page.get_by_label(f"Select task {ids[1]}").press("Space")
+    expect(selection).to_contain_text("3 tasks selected")
+    assert faults_of(page) == []
+    selection.get_by_role("button", name="Discard").click()
+    expect(states).to_have_text(["Discarded", "Contested", "Discarded", "Discarded"])
+    expect(selection).to_be_hidden()
+
+    page.get_by_label("Select all tasks on this page").check()
+    selection.get_by_role("button", name="Set the label").click()
+    page.get_by_role("dialog").get_by_role("radio").first.check()
+    page.get_by_role("dialog").get_by_role("button", name="Set the label").click()
+    expect(page.locator(".toast p")).to_have_text("1 task has the new label. 3 tasks are unchanged: already discarded.")
+
+    page.get_by_role("button", name="Recent actions").click()
+    page.get_by_role("listitem").filter(has_text="3 tasks are discarded.").get_by_role("button", name="Undo").click()
+    expect(states).to_have_text(["Contested", "Settled", "Contested", "Settled"])
+
+
+def test_an_action_reaches_the_matches_on_all_pages(site, new_page):
+    tasks = create(site.lead, "many")
+    tasks.add("items", [{"id": n, "text": f"{'even' if n % 2 == 0 else 'odd'} {n}"} for n in range(120)])
+    page = open_tasks(site, new_page, tasks.id, "?q=odd")
+    page.get_by_label("Select all tasks on this page").check()
+    page.get_by_role("button", name="Select all 60").click()
+    page.locator("#selection").get_by_role("button", name="Discard").click()
+    expect(page.locator(".toast p")).to_have_text("60 tasks are discarded.")
+    assert tasks.get("/counts", q="even")["counts"]["open"] == 60
+
+
+def test_the_table_shows_where_a_person_differs_and_the_tasks_that_an_address_lists(site, messages, new_page):
+    listed = ",".join(str(messages.row(item)["id"]) for item in "abe")
+    page = open_tasks(site, new_page, messages.id, f"?tasks={listed}")
+    expect_rows(page, "abe")
+    page.get_by_role("button", name="Columns").click()
+    page.get_by_label("Show the answers of").select_option(label="bob-messages")
+    page.get_by_role("button", name="Apply").click()
+    expect(page.locator("td.cell-answer .said")).to_have_text(["ham", "ham"])
+    expect(page.locator("td.cell-answer").last).to_have_text("Answers hidden")
+    expect(page.get_by_role("img", name="Differs from the label")).to_have_count(1)
+    page.get_by_role("button", name="More filters").click()
+    page.get_by_label("Label differs from the answer of").select_option(label="bob-messages")
+    page.get_by_role("dialog").locator(".primary").click()
+    expect_rows(page, "b")
+
+
+def test_a_task_flagged_as_private_is_discarded_or_released(site, new_page):
+    tasks = create(site.lead, "private")
+    tasks.add("items", [{"id": "a", "text": "My phone number"}])
+    site.lead.call("POST", f"/api/v1/tasks/{tasks.row('a')['id']}/flags", {"reason": "private"})
+    page = open_tasks(site, new_page, tasks.id)
+    expect(page.locator("td.cell-state")).to_have_text("Private")
+    page.get_by_role("link", name="Decide now").click()
+    page.get_by_role("button", name="Discard the task").click()
+    expect(page.get_by_text("No open flags")).to_be_visible()
+    assert tasks.row("a")["state"] == "discarded"
+    page.locator(".toast").get_by_role("button", name="Undo").click()
+    page.get_by_role("button", name="Release it for labeling").click()
+    expect(page.get_by_text("No open flags")).to_be_visible()
+    assert tasks.served_texts() == {"My phone number"}
 
 
 def test_the_panel_shows_settled_labels_around_a_task_but_no_open_answers(site, new_page):

@@ -58,7 +58,7 @@ def test_an_action_changes_tasks_in_every_state_and_its_undo_restores_them(crew,
 
     def everything():
         history = crew.call("lead", "GET", f"/tasks/{ids[4]}/decisions")["decisions"]
-        return rows(project), [entry for entry in history if not entry["undone_by"]]
+        return rows(project, "reveal=true"), [entry for entry in history if not entry["undone_by"]]
 
     before = everything()
     done = act(project, action, tasks=[*ids, 999_999], **fields)
@@ -133,6 +133,10 @@ def test_somebody_alone_labels_a_task_again_also_after_a_freeze(crew):
 
 def test_somebody_alone_labels_again_what_they_never_answered(crew):
     project = alone(crew, 1)
+    labeled = act(project, "label", label="fox")
+    assert standing(project) == [("settled", "fox")]
+    undo(project, labeled)
+    assert project.take("lead") is not None
     act(project, "label", label="cat")
     assert standing(project) == [("settled", "cat")]
     act(project, "more_votes")
@@ -154,7 +158,7 @@ def test_two_experts_must_agree_on_a_task_without_a_label(crew):
 
 
 def test_an_undo_leaves_a_task_that_was_decided_again(crew):
-    project, ids = with_votes(crew, "", "")
+    project, ids = with_votes(crew, "c", "")
     labeled = act(project, "label", label="cat")
     discard = crew.call("rae", "POST", f"/tasks/{ids[0]}/adjudication", {"action": "discard"})
     assert discard["task_state"] == "discarded"
@@ -266,8 +270,8 @@ def test_bad_requests_are_explained(crew):
     ]:
         with refused(422, message):
             project.call("lead", "POST", "/task-actions", body)
-    with refused(403):
+    with refused(403, ""):
         act(project, "discard", "ann")
     assert unchanged(act(project, "discard", tasks=[rows(other)[0]["id"]])) == {"not_found": 1}
-    with refused(404):
+    with refused(404, "no action"):
         undo(project, act(other, "discard"))

@@ -37,7 +37,22 @@ extension ReviewStore.Transaction {
         guard undoneAt == nil else { return withdrawnBy == nil }
         guard try obstacle(toUndoing: id, kind, on: task) == nil else { return false }
         try takeBack(id, kind, on: task, by: action.actor, at: at)
+        if kind == .decide { try forgetViewing(ofOwnLabel: id, on: task.id) }
         return true
+    }
+
+    /// Lets an expert answer a task again if all that it could have shown them is what they wrote themselves.
+    private func forgetViewing(ofOwnLabel decision: AdjudicationID, on task: TaskID) throws(StoreError) {
+        let others = [("annotation", "annotator"), ("uncounted_answer", "annotator"), ("adjudication", "expert")].map {
+            "AND NOT EXISTS (SELECT 1 FROM \($0) WHERE task = $1 AND \($1) <> answer_reader.account)"
+        }
+        try run(
+            """
+            DELETE FROM answer_reader WHERE task = $1 AND account = (SELECT expert FROM adjudication WHERE id = $2)
+            \(others.joined(separator: " ")) AND NOT EXISTS (SELECT 1 FROM acceptance_task WHERE task = $1)
+            AND NOT EXISTS (SELECT 1 FROM consensus WHERE task = $1)
+            AND (SELECT c.original_ordinal FROM task t JOIN chunk c ON c.id = t.chunk WHERE t.id = $1) IS NULL
+            """, task, decision)
     }
 
     /// - Returns: False if somebody has answered the task, or holds it now.

@@ -36,6 +36,8 @@ def _shown_by(node: dict, event: Event):
     elif "consensus" in node and "leading" in node:
         if node["consensus"] or node["leading"] and not vote_of(event.before.tasks[node["id"]], event.person.id):
             yield node["id"]
+        elif node["answer"] and node["answer"]["answer"] != node["own_answer"]:
+            yield node["id"]
     elif node.get("label") and node.get("expert", name) != name:
         if "task" in node:
             yield node["task"]

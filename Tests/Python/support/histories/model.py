@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from support.histories import kinds
 from support.histories.disclosures import WHOLE_VERSION, disclosed_tasks
 from support.histories.event import Event
-from support.histories.snapshot import standing_decisions
+from support.histories.snapshot import standing_decisions, vote_of
 
 # The server keeps this many late answers of one person to one task.
 MAX_LATE_ANSWERS = 10
@@ -77,6 +77,9 @@ class Model:
         key = (lease.task, lease.person)
         if event.operation in ("submit_answer", "correct_answer") and event.reply.status == 409:
             self.late[key].append(event.body["answer"])
+        elif event.succeeded("submit_answer", "correct_answer", "withdraw_answer") and (
+                event.before.tasks[lease.task].second_look == lease.person):
+            self._learn_second_look(key, event)
         elif event.succeeded("submit_answer", "correct_answer"):
             if event.operation == "correct_answer" and self.meaning(self.votes[key]) != self.meaning(
                     event.body["answer"]):
@@ -88,6 +91,14 @@ class Model:
             self._retract(key)
         elif event.succeeded("skip_task"):
             self.remarks.pop(key, None)
+
+    def _learn_second_look(self, key: tuple[int, int], event: Event) -> None:
+        """Its answer is a decision. It is a vote too only if its author has no earlier one."""
+        earlier, vote = (vote_of(state.tasks[key[0]], key[1]) for state in (event.before, event.after))
+        if earlier and not (vote and vote.id == earlier.id):
+            self._retract(key)
+        if vote and key not in self.votes:
+            self.votes[key] = event.body["answer"]
 
     def _retract(self, key: tuple[int, int]) -> None:
         if key in self.votes:
@@ -108,11 +119,18 @@ class Model:
             case "get_desk":
                 for remark in reply["remarks"]:
                     self.remarks.pop((remark["task"]["id"], event.person.id), None)
-            case "correct_label" | "record_spot_check":
-                task = event.parameters["task"]
-                for decision in standing_decisions(event.after.tasks[task]):
-                    if decision.is_correction:
-                        self.replaced_labels.setdefault(decision.id, event.before.tasks[task].label)
+            case "correct_label" | "record_spot_check" | "act_on_tasks":
+                for task in event.after.tasks.values():
+                    for decision in standing_decisions(task):
+                        if decision.is_correction:
+                            self.replaced_labels.setdefault(decision.id, event.before.tasks[task.id].label)
+            case "undo_task_action":
+                # An undone label told its author nothing if nobody else has worked on the task.
+                for task in event.after.tasks_in("open"):
+                    workers = {row.annotator for row in task.votes + task.uncounted}
+                    workers |= {decision.expert for decision in task.decisions}
+                    if len(workers) == 1 and task.readers != event.before.tasks[task.id].readers:
+                        self.shown.discard((task.id, *workers))
             case "move_cut" if reply["moved"]:
                 successors = dict(zip(reply["old_tasks"], reply["new_tasks"], strict=True))
                 self.shown |= {(successors[task], person) for task, person in self.shown if task in successors}

@@ -11,13 +11,15 @@ TASK_PARTS = {
     "uncounted": "SELECT task, annotator, answer FROM uncounted_answer WHERE project = :project ORDER BY id",
     "assignments": f"SELECT x.task, x.id, x.annotator, x.state FROM assignment x {OF_TASKS} ORDER BY x.id",
     "decisions": f"""
-        SELECT x.task, x.id, x.expert, x.action, x.label, x.votes, x.is_correction, x.group_act, x.undone_at
+        SELECT x.task, x.id, x.expert, x.action, x.label, x.votes, x.is_correction, x.group_act, x.undone_at,
+            x.extra_agree, (SELECT label FROM replaced_label WHERE correction = x.id) AS replaced
         FROM adjudication x {OF_TASKS} ORDER BY x.id""",
     "gold_answers": f"SELECT x.task, x.answer FROM gold x {OF_TASKS} ORDER BY x.id",
     "accepted": f"""
         SELECT x.task, (SELECT label FROM prediction WHERE id = x.prediction) AS label
         FROM acceptance_task x {OF_TASKS} AND x.outcome = 'accepted' ORDER BY x.acceptance""",
     "checks": "SELECT task, reviewer FROM spot_check WHERE project = :project AND checked_at IS NOT NULL",
+    "private_flags": "SELECT task FROM flag WHERE project = :project AND reason = 'private' AND resolved_at IS NULL",
     "readers": f"""
         SELECT x.task, x.account FROM answer_reader x {OF_TASKS}
         UNION SELECT x.task, r.account FROM version_reader r JOIN version_example x ON x.version = r.version {OF_TASKS}
@@ -26,7 +28,8 @@ TASK_PARTS = {
 QUERIES = TASK_PARTS | {
     "tasks": """
         SELECT t.id, CASE WHEN t.discarded = 1 THEN 'discarded' ELSE t.state END AS state, t.answers, t.leases,
-            t.max_answers, t.gold, t.allocation, c.source, c.sample_rate, c.first_unit, c.end_unit, c.replaced_at,
+            t.max_answers, t.gold, t.allocation, t.extra_agree, t.second_look,
+            c.source, c.sample_rate, c.first_unit, c.end_unit, c.replaced_at,
             COALESCE(c.group_name, s.group_name) AS speaker, s.uploader,
             CASE WHEN c.text IS NULL AND s.media_erased_at IS NOT NULL THEN 0 ELSE 1 END AS has_content,
             d.label, d.method, d.support, d.decided_at
@@ -50,6 +53,7 @@ QUERIES = TASK_PARTS | {
     "background_work": """
         SELECT id FROM job WHERE state IN ('queued', 'running')
         UNION ALL SELECT id FROM model_run WHERE state IN ('queued', 'running')
+        UNION ALL SELECT id FROM task_action WHERE state IN ('applying', 'undoing')
         UNION ALL SELECT id FROM relabeling WHERE finished_at IS NULL UNION ALL SELECT source FROM source_copy""",
 }
 

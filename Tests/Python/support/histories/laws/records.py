@@ -51,6 +51,8 @@ def counters_equal_their_rows(event: Event, _: Model) -> None:
     rows = event.after.rows
     for task in event.after.tasks.values():
         answered = {row.id for row in task.assignments if row.state == "answered"}
+        if task.state == "open":
+            answered |= {vote.assignment for vote in task.votes if vote.annotator == task.second_look}
         assert answered == {vote.assignment for vote in task.votes}, task
         if not task.gold:
             assert task.answers == sum(vote.pause is None for vote in task.votes), task

@@ -39,12 +39,14 @@ def spot_checks_have_content(event: Event, _: Model) -> None:
 def _check_lease(task: Row, event: Event, model: Model) -> None:
     person, earlier = event.person.id, event.before.tasks[task.id]
     assert event.after.may_label(person) and person not in model.paused, f"served to somebody paused: {task}"
-    assert not vote_of(task, person), task
+    assert not task.private_flags, f"served although it is flagged as private: {task}"
+    is_second_look = task.second_look == person
+    assert is_second_look or not vote_of(task, person), task
     # Whoever withdrew an answer may give another even if the others have settled the task, which then has no leases.
     is_return = event.operation == "renew_lease" and task.state == "settled" and model.retracted.get((task.id, person))
     assert is_return or assignment_state(task, person) == "live", task
     assert earlier.has_content and not task.replaced_at, f"served without its content: {task}"
-    assert (task.id, person) not in model.shown, f"served to somebody who was shown its answers: {task}"
+    assert is_second_look or (task.id, person) not in model.shown, f"served to somebody who saw its answers: {task}"
     if task.gold:
         assert kinds.labels_in(model.kind, task.label) <= set(event.after.labels), f"a retired gold label: {task}"
     elif event.operation != "renew_lease":

@@ -29,10 +29,25 @@ def verdicts_follow_from_their_history(event: Event, model: Model) -> None:
             _check_undecided(task, event, model)
         else:
             _check_basis(task, event, model)
+        assert task.extra_agree == sum(decision.extra_agree for decision in standing_decisions(task)), task
+        if earlier and _has_label_back(earlier, task, model):
+            continue
         if earlier and earlier.state in ("settled", "discarded"):
             _check_decided_before(earlier, task, event, model)
         elif task.state in ("settled", "discarded"):
             _check_newly_decided(task, event, model)
+
+
+def _has_label_back(earlier: Row, task: Row, model: Model) -> bool:
+    """Whether an undone discard or request for votes has restored the label that it replaced."""
+    standing = {decision.id for decision in standing_decisions(task)}
+    return bool(task.label) and any(
+        row.replaced and model.meaning(row.replaced) == model.meaning(task.label)
+        for row in standing_decisions(earlier) if row.id not in standing and not row.is_correction)
+
+
+def _has_replaced(task: Row, action: str) -> bool:
+    return any(decision.replaced and decision.action == action for decision in standing_decisions(task))
 
 
 def _counted(task: Row, model: Model) -> list:
@@ -56,7 +71,8 @@ def _first_to_reach(count: int, values: list):
 
 def _check_undecided(task: Row, event: Event, model: Model) -> None:
     settings, answers, opinions = event.after.settings, _counted(task, model), _opinions(task, model)
-    assert task.has_content and not task.gold and not task.accepted, task
+    assert task.has_content and not task.gold, task
+    assert not task.accepted or _has_replaced(task, "more_votes"), task
     assert all((vote.pause is not None) == (vote.annotator in event.after.paused) for vote in task.votes), task
     allowed = settings.max_answers + sum(decision.votes or 0 for decision in standing_decisions(task))
     assert task.max_answers == max(allowed, len(answers) + task.leases), (task, settings)
@@ -64,8 +80,9 @@ def _check_undecided(task: Row, event: Event, model: Model) -> None:
         assert task.state == "contested" and _first_to_reach(settings.experts, opinions) is None, (task, settings)
         return
     best = max(Counter(answers).values(), default=0)
-    assert best < settings.agree, (task, settings)
-    if best + task.max_answers - len(answers) >= settings.agree:
+    agree = settings.agree + task.extra_agree
+    assert best < agree, (task, settings)
+    if best + task.max_answers - len(answers) >= agree:
         assert task.state == "open", (task, settings)
     elif settings.match_rule == "answer" or len(answers) == task.max_answers:
         assert task.state == "contested", (task, settings)
@@ -97,6 +114,10 @@ def _check_newly_decided(task: Row, event: Event, model: Model) -> None:
     settings, opinions = event.after.settings, _opinions(task, model)
     if task.replaced_at or task.gold or _corrections(task) or task.state == "discarded" and not task.has_content:
         return
+    # One expert can discard a settled task.
+    if _has_replaced(task, "discard"):
+        assert task.state == "discarded", task
+        return
     outcome = DISCARD if task.state == "discarded" else model.meaning(task.label)
     if task.method == "prediction":
         assert event.operation == "accept_predictions" and not _counted(task, model), task
@@ -105,10 +126,10 @@ def _check_newly_decided(task: Row, event: Event, model: Model) -> None:
         assert outcome == _first_to_reach(settings.experts, opinions), (task, settings)
     else:
         answers = _counted(task, model)
-        assert len(answers) >= settings.agree, (task, settings)
+        assert len(answers) >= settings.agree + task.extra_agree, (task, settings)
         assert not any(vote.pause is None and vote.annotator in event.after.paused for vote in task.votes), task
         if settings.match_rule == "answer" or len(set(answers)) == 1:
-            assert outcome == _first_to_reach(settings.agree, answers), (task, settings)
+            assert outcome == _first_to_reach(settings.agree + task.extra_agree, answers), (task, settings)
 
 
 def _check_decided_before(earlier: Row, task: Row, event: Event, model: Model) -> None:

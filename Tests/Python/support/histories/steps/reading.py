@@ -32,8 +32,9 @@ def read_task(history: History):
 def read_tasks(history: History):
     page = {"after": history.task().id, "limit": 3}
     matches = {"source": history.task().source, "reveal": history.pick(["true", "false"])}
+    compared = {"show_annotator": history.pick(history.people).id}
     operation, parameters = history.pick([
-        ("list_tasks", page), ("list_contested_tasks", page), ("search_tasks", matches),
+        ("list_tasks", page), ("list_contested_tasks", page), ("search_tasks", matches | compared),
         ("download_tasks", matches | {"format": "jsonl"})])
     history.call(history.member(*READERS), operation, **parameters)
 

@@ -15,7 +15,7 @@ def adjudicate_task(history: History):
         case "more_votes":
             body = {"action": "more_votes"} | history.pick([{}, {"votes": 1}, {"votes": 3}])
         case "discard":
-            body = {"action": "discard"}
+            body, task = {"action": "discard"}, history.task("contested", "open", "settled")
     history.call(history.member(*EXPERTS), "adjudicate_task", body, task=task.id)
 
 
@@ -24,6 +24,27 @@ def undo_adjudication(history: History):
     decisions = [row for row in history.state.rows["decisions"] if not row.undone_at or history.chance(0.05)]
     decision = history.pick_about(decisions)
     history.call(history.member(*EXPERTS), "undo_adjudication", adjudication=decision.id)
+
+
+@step(16)
+def act_on_tasks(history: History):
+    task = history.task()
+    body = history.pick([
+        {"action": "discard"}, {"action": "label", "label": history.answer(task.id)}, {"action": "more_votes"},
+        {"action": "more_votes", "votes": history.pick([1, 2])}, {"action": "serve_again"}])
+    if history.chance(0.1):
+        body["filter"] = {"source": task.source, "state": task.state}
+    else:
+        body["tasks"] = [task.id, history.task().id]
+    history.call(history.member(*EXPERTS), "act_on_tasks", body)
+
+
+@step(12, "list_task_actions", "get_task_action", "undo_task_action")
+def undo_task_action(history: History):
+    expert = history.member(*EXPERTS)
+    action = history.pick(history.get(expert, "list_task_actions", limit=history.pick([1, 4]))["actions"])["id"]
+    history.call(expert, "undo_task_action", action=action)
+    history.call(expert, "get_task_action", action=action)
 
 
 @step(10)
