@@ -19,11 +19,9 @@ package struct BackgroundWork: Sendable {
             Self.housekeeping(settings, blobs: blobs, logger: logger),
             // Apart from the other maintenance tasks, which a large project would hold up for minutes.
             Housekeeping(
-                tasks: [
-                    BatchedWork.relabelings(in: store), BatchedWork.copies(in: store),
-                    BatchedWork.taskActions(in: store),
-                ],
+                tasks: [BatchedWork.relabelings(in: store), BatchedWork.copies(in: store)],
                 interval: BatchedWork.interval, logger: logger),
+            Housekeeping(tasks: [BatchedWork.taskActions(in: store)], interval: BatchedWork.interval, logger: logger),
         ]
         services = settings.workers > 0 ? [jobs, modelRuns] + maintenance + [webhooks] : maintenance
     }

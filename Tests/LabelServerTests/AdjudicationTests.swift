@@ -67,7 +67,7 @@ import Testing
             #expect(try await admin.post("tasks/999/adjudication", ["action": "discard"]).status == 404)
             let sent = try await admin.post(path, ["action": "more_votes"])
             #expect(sent.json["task_state"].text == "open", "\(sent.detail)")
-            #expect(try await admin.post(path, ["action": "discard"]).status == 409)
+            #expect(try await admin.post(path, ["action": "more_votes"]).status == 409)
         })
     }
 

@@ -47,7 +47,7 @@ struct AdjudicationStoreTests {
             #expect(consensus.votes == 3)
             #expect(try await queue(world, world.admin).isEmpty)
             #expect(try await store.review.contestedCount(in: world.project.id) == 0)
-            await expectRefusal(.taskClosed) { _ = try await act(world, .discard) }
+            await expectRefusal(.taskClosed) { _ = try await act(world, .write("again")) }
         }
     }
 

@@ -214,12 +214,31 @@ def test_the_table_shows_where_a_person_differs_and_the_tasks_that_an_address_li
     expect_rows(page, "b")
 
 
+def test_somebody_alone_asks_again_and_is_served_the_task(site, new_page):
+    tasks = create(site.lead, "alone", policy="1/1")
+    tasks.add("items", [{"id": "a", "text": "Win a prize"}])
+    page = new_page(site.base, viewport=WIDE)
+    log_in(page, "lead", f"/projects/{tasks.id}/annotate")
+    for key, label in [("1", "ham"), ("2", "spam")]:
+        expect(page.get_by_role("radio").first).to_be_visible()
+        page.keyboard.press(key)
+        expect(page.get_by_role("heading", name="All done")).to_be_visible()
+        page.goto(f"/projects/{tasks.id}/tasks")
+        expect(page.locator("td.cell-label")).to_have_text(label)
+        page.locator("#panel").get_by_role("button", name="Ask again").click()
+        expect(page.locator(".toast p")).to_have_text("1 task is back for you to label again.")
+        page.goto(f"/projects/{tasks.id}/annotate")
+
+
 def test_a_task_flagged_as_private_is_discarded_or_released(site, new_page):
     tasks = create(site.lead, "private")
     tasks.add("items", [{"id": "a", "text": "My phone number"}])
     site.lead.call("POST", f"/api/v1/tasks/{tasks.row('a')['id']}/flags", {"reason": "private"})
     page = open_tasks(site, new_page, tasks.id)
     expect(page.locator("td.cell-state")).to_have_text("Private")
+    for name, text in [("progress", "1 task is flagged as private"), ("annotate", "flagged as private")]:
+        page.goto(f"/projects/{tasks.id}/{name}")
+        expect(page.locator("main")).to_contain_text(text)
     page.get_by_role("link", name="Decide now").click()
     page.get_by_role("button", name="Discard the task").click()
     expect(page.get_by_text("No open flags")).to_be_visible()

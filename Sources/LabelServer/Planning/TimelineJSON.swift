@@ -38,6 +38,8 @@ struct TimelineJSON: Codable, Sendable, NamedSchema {
     let workers: Int
     /// The tasks that need an answer which none of the workers can give, out of the 500 that have waited longest.
     let stuckTasks: Int
+    /// The open tasks that are flagged as private, and are served to nobody until an expert decides.
+    let withheldTasks: Int
 
     init(_ timeline: ProjectTimeline, in calendar: LocalDays, now: Timestamp) {
         var settled: [Int64: Int] = [:]
@@ -47,6 +49,7 @@ struct TimelineJSON: Codable, Sendable, NamedSchema {
         days = settled.sorted { $0.key < $1.key }.map { Day(date: CalendarDate(day: $0.key), settled: $0.value) }
         workers = timeline.workers
         stuckTasks = timeline.stuckTasks
+        withheldTasks = timeline.withheldTasks
 
         func date(in days: Double) -> CalendarDate {
             CalendarDate(day: calendar.day(of: now.advanced(by: .seconds(days * 86_400))))

@@ -24,6 +24,8 @@ package struct ProjectTimeline: Sendable {
     package let workers: Int
     /// The tasks that need another answer, which none of the workers can give.
     package let stuckTasks: Int
+    /// The open tasks that are flagged as private. They do not count as stuck.
+    package let withheldTasks: Int
 }
 
 extension StatisticsStore {
@@ -58,13 +60,14 @@ extension StatisticsStore {
                     SELECT COUNT(*) FROM (
                         SELECT id, chunk, barred, allocation, leases, second_look FROM task
                         WHERE project = $1 AND \(waiting) LIMIT $2
-                    ) t WHERE t.leases = 0 AND NOT EXISTS (
-                        SELECT 1 FROM membership m WHERE \(isWorker) AND \(Eligibility.memberMayTakeOnceReleased))
+                    ) t WHERE t.leases = 0 AND NOT \(Eligibility.isWithheld) AND NOT EXISTS (
+                        SELECT 1 FROM membership m WHERE \(isWorker) AND \(Eligibility.memberMayTake))
                     """, project, ProjectTimeline.maxExaminedTasks - stuckTasks
                 ).decode(Int.self)
             }
             return ProjectTimeline(
-                periods: periods, tasks: try db.taskCounts(in: project), workers: workers, stuckTasks: stuckTasks)
+                periods: periods, tasks: try db.taskCounts(in: project), workers: workers, stuckTasks: stuckTasks,
+                withheldTasks: try db.fetchOne("SELECT COUNT(*) \(TaskFlag.withheldOpenTasks)", project))
         }
     }
 }

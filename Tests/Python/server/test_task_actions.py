@@ -203,7 +203,8 @@ def test_a_task_flagged_as_private_is_served_to_nobody_until_it_is_decided(crew)
         assert other != task and project.take(name) is None
     assert crew.call("cy", "GET", f"/tasks/{other}/context")["before"] is None
     assert project.call("lead", "GET", "/counts")["withheld"] == 1
-    assert project.call("lead", "GET", "/timeline")["stuck_tasks"] == 0
+    timeline = project.call("lead", "GET", "/timeline")
+    assert (timeline["stuck_tasks"], timeline["withheld_tasks"]) == (0, 1)
 
     discarded = act(project, "discard", tasks=[task])
     assert project.call("lead", "GET", "/flags?state=open")["flags"] == []

@@ -45,7 +45,7 @@ export class NoTaskView {
     if (request !== this.#request) return;
     const work = pending?.projects.find(({ project }) => project === this.#project.id);
     const isCutting = jobLists.some((list) => list?.jobs.some(({ kind }) => kind === "chunk"));
-    const state = isCutting ? "cutting" : this.#state(work?.labeling, counts?.tasks);
+    const state = isCutting ? "cutting" : this.#state(work ?? {}, counts?.tasks);
     const steps = this.#nextSteps(state, work?.contested ?? 0, counts?.tasks);
     if (steps.length === 0) steps.push(projectsLink(""));
     steps[0].classList.add("primary");
@@ -56,8 +56,9 @@ export class NoTaskView {
   }
 
   /** `tasks` has the project's counts if the user leads it, and must then learn why tasks are still open. */
-  #state(labeling, tasks) {
+  #state({ labeling, withheld }, tasks) {
     if (!["done", "empty"].includes(labeling)) return "waiting";
+    if (withheld > 0) return "withheld";
     if (labeling === "empty" || !tasks || tasks.open === 0) return labeling;
     return this.#project.policy.startsWith("1/") ? "passed-over" : "short-of-quorum";
   }
@@ -68,6 +69,7 @@ export class NoTaskView {
       mayOpen(project, page) && element("a", { class: "button", href: pageURL(project, page, query) }, text);
     const needsPeople = state === "short-of-quorum";
     return [
+      state === "withheld" && link("flags", t("flags.decide")),
       contested > 0 && link("adjudicate", t("desk.none.settle")),
       needsPeople && link("people", t("start.invite")),
       needsPeople && quorumButton(this.#api, project, ALONE, t("quorum.alone")),

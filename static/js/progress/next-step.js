@@ -21,6 +21,9 @@ const MAX_STUCK_TASKS = 500;
 export function nextStep(project, { timeline, versions, allocations, sources }) {
   const { tasks } = timeline;
   if (totalOf(tasks) === 0) return firstStep(sources);
+  if (timeline.withheld_tasks > 0) {
+    return { name: "withheld", page: "flags", values: { count: timeline.withheld_tasks } };
+  }
   const obstacle = tasks.open > 0 ? lackOfPeople(project, timeline, allocations) : null;
   if (obstacle) return obstacle;
   if (tasks.contested > 0) return { name: "settle", page: "adjudicate", values: { count: tasks.contested } };

@@ -34,6 +34,8 @@ package struct TaskFlag: Sendable {
     static let withheldTasks = """
         SELECT f.task FROM flag f WHERE f.project = $1 AND f.reason = 'private' AND f.resolved_at IS NULL
         """
+    /// SQL from `FROM` on for those that would otherwise be served.
+    static let withheldOpenTasks = "FROM task t WHERE t.id IN (\(withheldTasks)) AND t.state = 'open'"
 
     package let id: FlagID
     package let task: TaskID

@@ -89,8 +89,8 @@ def _finish(history: History) -> None:
         pass
     left = history.state.tasks_in("open")
     timeline = history.must(admin, "get_timeline")
-    stuck = timeline["stuck_tasks"]
-    assert stuck == len(left), f"{stuck} tasks are said to be stuck, but nobody is served {left}"
+    stuck = timeline["stuck_tasks"] + timeline["withheld_tasks"]
+    assert stuck == len(left), f"{stuck} tasks are said to be stuck or withheld, but nobody is served {left}"
 
     tasks = [task for task in history.state.tasks.values() if not task.replaced_at and not task.gold]
     assert +Counter(timeline["tasks"]) == Counter(task.state for task in tasks), timeline
