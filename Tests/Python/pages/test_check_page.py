@@ -1,5 +1,6 @@
 """A data set from elsewhere goes from its files to a report, to people, and back."""
 
+import pytest
 from playwright.sync_api import expect
 
 from support.browser import log_in
@@ -40,6 +41,7 @@ def test_splits_are_checked_cleaned_and_corrected(site, new_page):
     assert download(page, "Download corrected reviews_test.csv") == as_csv(TEST)
 
 
+@pytest.mark.slow
 def test_guessed_splits_and_columns_can_be_changed(site, new_page):
     page = new_page(site.base)
     page.expected += ["422"]

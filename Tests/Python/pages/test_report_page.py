@@ -1,11 +1,12 @@
-"""The report of a version leads to its tasks, repairs its findings, and shows in the next version that they are gone."""
+"""A version's report leads to its tasks, repairs its findings, and shows in the next version that they are gone."""
 
 import json
 import re
 
+import pytest
 from playwright.sync_api import expect
 
-from support.browser import faults_of, log_in
+from support.browser import log_in
 from support.gate import Project, items, sentence
 from support.measure import measure
 from support.program import REPOSITORY
@@ -53,6 +54,7 @@ def test_copies_are_discarded_with_undo_and_the_next_version_is_fit(site, new_pa
     expect(page.get_by_role("heading", level=1)).to_contain_text("This is fit to train on.")
 
 
+@pytest.mark.slow
 def test_copies_that_are_kept_together_move_to_training(site, new_page):
     others = [{"text": sentence(row), "group": f"cy-{row}", "label": ["no", "yes"][row % 2]} for row in range(10, 18)]
     project = Project(site.lead, site.data).add_items(items(leaks=True) + others).freeze()
@@ -72,11 +74,14 @@ def test_doubted_labels_are_asked_again(site, new_page):
     finding = page.get_by_role("article", name="Conflicting labels")
     finding.get_by_role("button", name="Ask again about 2 tasks").click()
     expect(finding).to_contain_text("2 tasks are waiting for a new decision.")
-    assert project.call("GET", "counts")["tasks"]["open"] == 2
-    # The lead has read the report, and so is not asked.
-    assert project.call("POST", "assignments") is None
-    check_next_version(page, "Conflicting labels")
-    expect(page.get_by_role("region", name="Gone since v1")).to_contain_text("2 tasks are not settled yet")
+    expect(page.get_by_role("article", name="Duplicates", exact=True)).to_contain_text("have different labels")
+    # Nobody else is in the project, so the tasks come back to the lead.
+    for _ in range(2):
+        served = project.call("POST", "assignments")
+        site.lead.call("POST", f"/api/v1/assignments/{served['assignment']['id']}/annotation", {"answer": "no"})
+    page.locator("#steps").get_by_role("button", name="Make and check the next version").click()
+    expect(page.get_by_role("region", name="Gone since v1")).to_contain_text("Conflicting labels")
+    assert project.call("GET", "versions")["versions"][-1]["examples"] == 13
 
 
 def test_a_version_with_one_split_is_not_called_fit_on_any_page(site, new_page):
@@ -91,6 +96,7 @@ def test_a_version_with_one_split_is_not_called_fit_on_any_page(site, new_page):
         expect(page.locator(".verdict.pass")).to_have_count(0)
 
 
+@pytest.mark.slow
 def test_a_stopped_export_leads_to_the_recordings_in_german(site, new_page):
     project = Project(site.lead, site.data, "transcription").add_speech(leaks=True).freeze()
     assert project.export()["state"] == "failed"
@@ -101,4 +107,3 @@ def test_a_stopped_export_leads_to_the_recordings_in_german(site, new_page):
     with page.expect_response(re.compile("/audio$")) as played:
         finding.get_by_role("button", name=re.compile("abspielen")).first.click()
     assert played.value.ok
-    assert not faults_of(page)

@@ -19,8 +19,8 @@ from support.site import running_site
 
 
 def result(check: DataCheck, path: str) -> bytes:
-    request = urllib.request.Request(
-        f"{check.admin.base}{check.root}/results/{quote(path)}", headers={"Authorization": f"Bearer {check.admin.token}"})
+    headers = {"Authorization": f"Bearer {check.admin.token}"}
+    request = urllib.request.Request(f"{check.admin.base}{check.root}/results/{quote(path)}", headers=headers)
     with urllib.request.urlopen(request) as response:
         return response.read()
 
@@ -71,7 +71,8 @@ def test_a_corrected_file_differs_only_in_the_settled_label(site, name, write, a
 def test_people_see_the_names_of_parquet_classes_and_the_file_gets_their_numbers(site):
     features = {"info": {"features": {"label": {"_type": "ClassLabel", "names": ["bad", "good"]}}}}
     labels = [int(row[2] == "yes") for row in TRAIN]
-    table = pa.table({"text": [row[1] for row in TRAIN], "label": labels}, metadata={"huggingface": json.dumps(features)})
+    columns = {"text": [row[1] for row in TRAIN], "label": labels}
+    table = pa.table(columns, metadata={"huggingface": json.dumps(features)})
     pq.write_table(table, file := io.BytesIO())
     check = DataCheck(site.lead, {"a.parquet": file.getvalue()})
     check.run()

@@ -35,7 +35,8 @@ class DataCheck:
 
     def ask(self) -> int:
         """Returns the ID of the new project, in which one answer settles a task."""
-        return self.admin.call("POST", f"{self.root}/project", {"name": f"Doubts {self.id}", "policy": "1/1"})["project"]
+        draft = {"name": f"Doubts {self.id}", "policy": "1/1"}
+        return self.admin.call("POST", f"{self.root}/project", draft)["project"]
 
     def correct(self) -> dict:
         return self._finish("corrections")

@@ -31,7 +31,9 @@ export class CheckView {
   constructor(api, notice) {
     this.#api = api;
     this.#notice = notice;
-    addEventListener("popstate", () => location.reload());
+    addEventListener("popstate", () => {
+      if (new URLSearchParams(location.search).get("id") !== this.#id) location.reload();
+    });
   }
 
   get #path() {
@@ -155,6 +157,9 @@ export class CheckView {
       setupForm(check, report, (settings) => this.#run(settings)),
     );
     this.#showDropZone(project === null ? "more" : null);
+    // A data set with one split is probably waiting for its other files.
+    const above = byId(report && report.inputs.length > 1 ? "report" : "setup");
+    if (above.nextElementSibling !== byId("drop")) above.after(byId("drop"));
     this.#showKeeping(check);
     if (state === "checking" || state === "correcting") this.#timer = setTimeout(() => this.load(), BUSY_INTERVAL_MS);
   }
@@ -226,9 +231,8 @@ function fileNames(files) {
  * @param {string} message
  */
 function failureText(message) {
-  const clauses = translateServerMessage(message).split("; ");
-  return clauses.filter((/** @type {string} */ clause, /** @type {number} */ at) => at === 0 || !/\s--[a-z]/.test(clause))
-    .join("; ");
+  const [problem, ...remedies] = String(translateServerMessage(message)).split("; ");
+  return [problem, ...remedies.filter((remedy) => !/\s--[a-z]/.test(remedy))].join("; ");
 }
 
 /** @param {any} error */

@@ -29,12 +29,12 @@ const inSplit = (name, split) => t("report.in-split", { name, split: splitName(s
 /** @type {(values: any, report: Report) => Chart[]} */
 function labelCharts(_, report) {
   const splits = report.checks.find(({ id }) => id === "stats.labels")?.values.splits ?? [];
-  return splits.map((/** @type {any} */ { split, counts }) => {
+  return splits.map((/** @type {any} */ { split, counts, missing }) => {
     const entries = largest(Object.entries(counts), ([, count]) => count);
-    const total = entries.reduce((sum, [, count]) => sum + count, 0);
+    const total = (report.inputs.find((input) => input.split === split)?.rows ?? 0) - missing;
     // Both the most common and the rarest labels matter.
     const shown = entries.filter((_, index) => index < MAX_BARS / 2 || index >= entries.length - MAX_BARS / 2);
-    const bars = shown.map(([label, count]) => part(label, count, total));
+    const bars = shown.sort(([a], [b]) => a.localeCompare(b)).map(([label, count]) => part(label, count, total));
     return [inSplit(t("report.chart.labels"), split), bars];
   });
 }
@@ -48,10 +48,16 @@ const CHARTS = {
   "stats.text": ({ splits }) =>
     splits.map((/** @type {any} */ { split, languages }) => [
       inSplit(t("report.chart.languages"), split),
-      largest(languages?.found ?? [], ({ share }) => share).map(({ language, share }) => [languageName(language), share]),
+      largest(languages?.found ?? [], ({ share }) => share).map((each) => [languageName(each.language), each.share]),
     ]),
   "leakage.target": ({ features }) => [
-    [t("report.chart.predicts"), largest(features, ({ pps }) => pps).map(({ feature, pps }) => [feature, pps])],
+    [
+      t("report.chart.predicts"),
+      largest(features, ({ pps }) => pps).map(({ feature, token, pps }) => [
+        token ? `${feature}: ${token}` : feature,
+        pps,
+      ]),
+    ],
   ],
   "leakage.preprocessing": ({ columns }) => [
     [t("report.chart.columns"), columns.map((/** @type {any} */ { column }) => [column, 1, t("report.scaled")])],
@@ -59,16 +65,14 @@ const CHARTS = {
   "leakage.order": ({ splits }) => [
     [t("report.chart.order"), largest(splits, ({ effect }) => effect).map((at) => [splitName(at.split), at.effect])],
   ],
-  "pairs.correlation": ({ pairs }) => [
-    [
-      t("report.chart.correlation"),
-      largest(pairs, ({ value }) => Math.abs(value)).map(({ a, b, value }) => [
-        `${a}, ${b}`,
-        Math.abs(value),
-        formatDecimal(value, 2),
-      ]),
-    ],
-  ],
+  "pairs.correlation": ({ pairs }) => {
+    // A pair is listed once for each measure, and mutual information has no upper bound.
+    const ranked = largest(pairs, ({ kind, value }) => (kind.includes("information") ? 0 : Math.abs(value)));
+    const distinct = ranked.filter((pair) => pair === ranked.find(({ a, b }) => a === pair.a && b === pair.b));
+    /** @type {Bar[]} */
+    const bars = distinct.map(({ a, b, value }) => [`${a}, ${b}`, Math.abs(value), formatDecimal(value, 2)]);
+    return [[t("report.chart.correlation"), bars]];
+  },
   "drift.columns": ({ columns }) => [
     [
       t("report.chart.shift"),

@@ -37,6 +37,8 @@ export class Repairs {
   #buttons = element("div", { class: "stack" });
   /** @type {Repair[]} */
   #repairs = [];
+  /** Whether discarding the copies would keep one of several labels, without anybody choosing it. */
+  #hidesConflict = false;
 
   /**
    * @param {any} page
@@ -45,9 +47,10 @@ export class Repairs {
    * @param {import("./checks.js").Report} finding.report
    * @param {import("./checks.js").Check} finding.check
    * @param {import("./checks.js").Tasks} [finding.tasks]
+   * @param {Set<number>} finding.doubted the tasks whose label any finding doubts
    * @param {() => Promise<unknown>} onChange
    */
-  constructor(page, { version, report, check, tasks }, onChange) {
+  constructor(page, { version, report, check, tasks, doubted }, onChange) {
     this.#page = page;
     this.#onChange = onChange;
     this.element.append(this.#buttons, tasks ? this.#taskLinks(tasks.all) : this.#placeLink(check.id));
@@ -55,6 +58,7 @@ export class Repairs {
     const isCopy = COPY_CHECKS.test(check.id) && !comparesTranscripts(check, report);
     const discards = KEPT_CHECKS.test(check.id) ? [] : tasks.surplus;
     const sets = isCopy && check.id.startsWith("leakage.") ? tasks.sets : [];
+    this.#hidesConflict = isCopy && discards.some((task) => doubted.has(task));
     this.#repairs = [
       this.#taskAction(isCopy ? "discard-copies" : "discard", "discard", discards),
       this.#tie(sets, `${version}/${check.id}`),
@@ -83,6 +87,7 @@ export class Repairs {
       if (mayRepair && made.length > 0) buttons.push(nextStep());
       return [
         ...made.map(({ name, count }) => element("p", {}, verdict("pass", t(`repair.${name}.done`, { count })))),
+        ...(this.#hidesConflict && made.length === 0 ? [element("p", {}, t("repair.conflict"))] : []),
         element("div", { class: "row", hidden: buttons.length === 0 }, buttons),
         ...[...offered, ...made]
           .filter(({ name }) => name === "ask" || (name === "tie" && made.length === 0))

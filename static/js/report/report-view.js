@@ -50,13 +50,16 @@ export function showVerdict(heading, report) {
  * @param {"version" | "files"} subject
  */
 export function reportSummary(report, subject) {
-  const names = alarms(report).map(({ id }) => describeCheck(id, "name"));
+  const found = alarms(report);
   const gap = leakageGap(report);
-  const first = formatList(names.slice(0, MAX_NAMED_FINDINGS));
+  const links = found.slice(0, MAX_NAMED_FINDINGS).map(({ id }, index) => [
+    index > 0 && " · ",
+    element("a", { href: `#finding-${index + 1}` }, describeCheck(id, "name")),
+  ]);
   return [
-    names.length > 0 && t(names.length > MAX_NAMED_FINDINGS ? "report.start-with" : "report.found", { findings: first }),
+    found.length > 0 && [t(found.length > MAX_NAMED_FINDINGS ? "report.start-with" : "report.found"), " ", links],
     gap && t(gap === "one-split" ? `report.gap.one-split.${subject}` : `report.gap.${gap}`),
-  ].flatMap((text) => (text ? [element("p", { class: "lead" }, text)] : []));
+  ].flatMap((content) => (content ? [element("p", { class: "lead" }, content)] : []));
 }
 
 /**
@@ -66,6 +69,7 @@ export function reportSummary(report, subject) {
  */
 export function reportBody(report, findings, subject) {
   const sections = alarms(report).map((check) => finding(check, findings.checks[check.id], report, subject));
+  for (const [index, section] of sections.entries()) section.id = `finding-${index + 1}`;
   return [compared(report), ...sections, otherChecks(report)];
 }
 
@@ -158,15 +162,23 @@ export function comparesTranscripts({ id }, { settings }) {
 
 /** @param {Report} report */
 function otherChecks(report) {
-  const lists = /** @type {const} */ (["pass", "skipped"]).map((kind) => {
-    const items = report.checks
-      .filter((check) => check.verdict === kind)
-      .map(({ id }) => {
-        const reason = kind === "skipped" && element("span", { class: "muted" }, " ", reasonForSkipping(id, report));
-        return element("li", {}, describeCheck(id, "name"), reason);
-      });
-    const heading = element("h2", {}, verdict(kind, t(`report.others.${kind}`, { count: items.length })));
-    return items.length > 0 && element("div", { class: "stack tight" }, heading, element("ul", {}, items));
+  /** @param {import("./checks.js").Verdict} kind */
+  const idsWith = (kind) => report.checks.filter((check) => check.verdict === kind).map(({ id }) => id);
+  /** @param {string[]} ids */
+  const names = (ids) => ids.map((id) => describeCheck(id, "name"));
+  const [passed, skipped] = [idsWith("pass"), idsWith("skipped")];
+  const reasons = [...new Set(skipped.map((id) => reasonForSkipping(id, report)))].map((reason) => {
+    const ids = skipped.filter((id) => reasonForSkipping(id, report) === reason);
+    return [element("dt", {}, reason), element("dd", { class: "muted" }, names(ids).join(" · "))];
   });
-  return element("section", { class: "other-checks" }, lists);
+  /** @type {(kind: "pass" | "skipped", count: number, list: HTMLElement) => HTMLElement | false} */
+  const part = (kind, count, list) =>
+    count > 0 &&
+    element("div", { class: "stack" }, element("h2", {}, verdict(kind, t(`report.others.${kind}`, { count }))), list);
+  return element(
+    "section",
+    { class: "other-checks" },
+    part("pass", passed.length, element("ul", {}, names(passed).map((name) => element("li", {}, name)))),
+    part("skipped", skipped.length, element("dl", {}, reasons)),
+  );
 }

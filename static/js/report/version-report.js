@@ -147,16 +147,18 @@ export class VersionReport {
    */
   async #build(version, job, folder) {
     const { api, project } = this.#page;
-    const [report, findings] = await Promise.all([api.get(`${folder}/report.json`), api.get(`${folder}/findings.json`)]);
+    const files = ["report.json", "findings.json"];
+    const [report, findings] = await Promise.all(files.map((file) => api.get(`${folder}/${file}`)));
     /** @type {Repairs[]} */
     const repairs = [];
+    const doubted = new Set(Object.values(findings.checks).flatMap((rows) => rows.tasks.doubted));
     const body = reportBody(report, findings, {
       locate: ({ task }) => element("a", { href: pageURL(project, "tasks", { q: `#${task}`, task }) }, String(task)),
       recordingURL: ({ task }) => api.url(`/tasks/${task}/audio`),
       // A long answer is cut off, and is then no longer JSON.
       labelText: (label) => (label.endsWith("…") ? label : answerText(project, label)),
       actions: (check, rows) => {
-        const finding = { version: version.name, report, check, tasks: rows?.tasks };
+        const finding = { version: version.name, report, check, tasks: rows?.tasks, doubted };
         repairs.push(new Repairs(this.#page, finding, this.#reload));
         return repairs[repairs.length - 1].element;
       },
@@ -206,6 +208,7 @@ export class VersionReport {
    * @param {boolean} isPrimary
    */
   #button(text, action, isPrimary) {
-    return withAction(element("button", { class: isPrimary ? "button primary" : "button", type: "button" }, text), action);
+    const look = { class: isPrimary ? "button primary" : "button", type: "button" };
+    return withAction(element("button", look, text), action);
   }
 }
