@@ -83,10 +83,12 @@ def test_an_expert_settles_contested_tasks_by_keyboard(site, speech_project, new
     expect(page.get_by_text(f"Task {ids[0]} is settled.")).to_be_visible()
     assert speech_project.label(ids[0]) == ("all stop", "adjudicated")
 
+    expect(page.locator("#origin")).to_contain_text(f"Task {ids[1]} ")
     page.keyboard.press("Alt+m")
     expect(page.get_by_text("you will not get it yourself")).to_be_visible()
     page.keyboard.press("Enter")
     expect(page.get_by_text("is open for more answers")).to_be_visible()
+    expect(page.locator("#origin")).to_contain_text(f"Task {ids[2]} ")
     page.keyboard.press("Alt+x")
     expect(page.get_by_text("is discarded.")).to_be_visible()
     assert [task["state"] for task in speech_project.tasks()[:3]] == ["settled", "open", "discarded"]
@@ -97,7 +99,7 @@ def test_a_decision_made_before_the_next_tasks_arrive_does_not_hold_them_up(site
     project.import_answers({"first text": "ab", "second text": "ab"})
     page = new_page(site.base, viewport=WIDE)
     listings, decisions = [], []
-    page.route("**/adjudication?limit=10", lambda route: listings.append(route))  # noqa: PLW0108
+    page.route("**/adjudication?limit=1", lambda route: listings.append(route))  # noqa: PLW0108
     page.route("**/tasks/*/adjudication", lambda route: decisions.append(route))  # noqa: PLW0108
     log_in(page, "lead", f"/adjudicate/{project.id}?task={project.tasks()[1]['id']}")
     expect(page.get_by_text("second text")).to_be_visible()

@@ -101,6 +101,7 @@ DIALOGS = {
     "invite": ("people", "people.invite"),
     "reserve": ("allocations", "allocations.new"),
     "rename-label": ("labels", "labels.rename"),
+    "describe-label": ("labels", "labels.describe"),
     "model-settings": ("model-stopped", "model.step.raise-limit"),
     "send-doubted": ("check", "check.ask"),
     "freeze": ("versions", "freeze.open"),

@@ -231,6 +231,7 @@ def test_the_form_offers_what_fits_the_question_and_the_protocol(site, new_page,
     page.get_by_label("Address", exact=True).fill(server.url)
     page.get_by_label("Model name").fill("backend")
     page.get_by_label("Send new tasks").uncheck()
+    server.respond = lambda _: {"status": "UP"}
     press(page, "Connect")
     expect(page.locator("h1")).to_have_text("backend is connected. Tasks get drafts when you start a run.")
     saved = site.lead.call("GET", model.root)["model"]

@@ -8,6 +8,7 @@ import { NoTaskView } from "./annotate/no-task-view.js";
 import { OutboxView } from "./annotate/outbox-view.js";
 import { Outbox } from "./annotate/outbox.js";
 import { MAX_TASKS, TaskQueue } from "./annotate/task-queue.js";
+import { TasksLeft } from "./annotate/tasks-left.js";
 import { TaskView } from "./annotate/task-view.js";
 import { answerInput } from "./answers/input.js";
 import { byId, element, projectIdFromURL } from "./dom.js";
@@ -52,8 +53,9 @@ function start() {
   const taskView = new TaskView({ project, player, textContext, input, flags });
   const noTaskView = new NoTaskView(api, project, () => outbox.flush());
   const suggestions = new LateSuggestions(api);
+  const tasksLeft = new TasksLeft({ api, path, outbox, queue, element: byId("tasks-left") });
   const desk = new Desk({
-    project, outbox, queue, history, drafts, suggestions, input, player, notice, taskView, noTaskView,
+    project, outbox, queue, history, drafts, suggestions, input, player, notice, taskView, noTaskView, tasksLeft,
   });
   new OutboxView(project, outbox, history);
   bindActions(desk, flags, input);
@@ -86,6 +88,7 @@ function showFrame() {
   setTitle(project.name);
   showHeader(
     element("h1", { class: "project-name", id: "project-name" }, element("bdi", {}, name)),
+    element("p", { class: "note number", id: "tasks-left", hidden: true }),
     element("p", { class: "note muted number", id: "counter" }),
     element("div", { class: "row desk-tools" }, shortcuts, accountLinks(session)),
   );
@@ -101,13 +104,13 @@ function bindActions(desk, flags, input) {
       event.preventDefault();
       handler();
     });
-    bindKey(action, () => handler(), { when });
+    bindKey(action, ({ key }) => handler(key), { when });
   };
   bindButton("submit", () => desk.submit(), () => desk.isEditable);
-  bindButton("skip", () => desk.skip(), hasTask);
+  bindButton("skip", (key) => (key === "Escape" ? desk.escape() : desk.skip()), hasTask);
   bindButton("flag", () => flagTask(desk, flags, input), hasTask);
   bindButton("undo", () => desk.undo());
-  bindButton("shortcuts", openShortcuts);
+  bindButton("shortcuts", () => openShortcuts());
   if (project.answer_shape === "text") bindButton("silence", () => submitSilence(desk, input), () => desk.isEditable);
   bindKey("history", () => desk.openPrevious());
   if (byId("guidelines").hidden) return;
@@ -125,6 +128,6 @@ async function flagTask(desk, flags, input) {
   const { task } = desk;
   const flag = await flags.open();
   if (flag?.reason === "cut" && task.audio && (await editCut(api, project, task))) desk.followMovedCut();
-  else if (flag && flag.reason !== "question" && desk.task === task) desk.skip(t("desk.flagged"));
+  else if (flag && flag.reason !== "question" && desk.task === task) desk.skip({ isFlagged: true });
   else input.focus();
 }

@@ -22,10 +22,10 @@ await openProjectPage("labels", async ({ api, path, project, notice, refreshCoun
   async function load() {
     clearTimeout(timer);
     try {
-      const usage = await api.get(`${path}/labels`);
+      const [usage, settings] = await Promise.all([api.get(`${path}/labels`), api.get(path)]);
       notice.clear();
       showUsage(usage);
-      table.show(usage);
+      table.show(usage, settings.label_descriptions);
       refreshCounts();
       if (!usage.applying) return applying.clear();
       applying.show("good", t("labels.applying"));

@@ -9,7 +9,7 @@ import { askForMoreAnswers } from "./ask-more.js";
 import { Queue } from "./queue.js";
 import { TaskView } from "./task-view.js";
 
-/** Takes an expert through the contested tasks. The next task shows at once, while the decision is being sent. */
+/** Takes an expert through the contested tasks. The next task is fetched while the decision is being sent. */
 export class Adjudication {
   #page;
   #queue;
@@ -25,9 +25,20 @@ export class Adjudication {
   /** @param {ProjectPage} page */
   constructor(page) {
     this.#page = page;
-    this.#queue = new Queue(page.api, page.path);
+    this.#queue = new Queue(page.api, page.path, () => this.#sending.size > 0);
     this.#view = new TaskView(page, () => this.#reload());
-    warnBeforeLeaving(() => this.#sending.size + this.#unsaved.size > 0 || (this.#current && this.#view.isEdited));
+    warnBeforeLeaving(() => this.#sending.size + this.#unsaved.size > 0 || this.#hasDrafts);
+  }
+
+  /** Whether something was entered for this task, or for one that was left for later. */
+  get #hasDrafts() {
+    const waiting = [...this.#skipped, ...this.#queue.entries];
+    return waiting.some(({ isEdited }) => isEdited) || (this.#current !== null && this.#view.isEdited);
+  }
+
+  /** The current entry with what was entered for it. */
+  get #drafted() {
+    return { ...this.#current, draft: this.#view.draft, isEdited: this.#view.isEdited };
   }
 
   /** @param {number} first the id of the task to start with, if any */
@@ -60,7 +71,7 @@ export class Adjudication {
   }
 
   skip() {
-    this.#skipped.push({ ...this.#current, draft: this.#view.draft });
+    this.#skipped.push(this.#drafted);
     this.#next();
   }
 
@@ -127,7 +138,7 @@ export class Adjudication {
       this.#page.notice.showError(error, () => this.#open(id, draft));
     }
     if (!entry) return entry === undefined;
-    if (this.#current) this.#queue.putFirst({ ...this.#current, draft: this.#view.draft });
+    if (this.#current) this.#queue.putFirst(this.#drafted);
     this.#queue.putFirst({ ...entry, draft });
     await this.#next();
     return true;
@@ -142,20 +153,20 @@ export class Adjudication {
     if (!this.#current) {
       this.#view.hide();
       try {
-        if (!(await this.#queue.arrival())) {
+        if (!(await this.#queue.fill())) {
           // A decision that fails is queued again, and those that succeed change the count of what remains.
           await Promise.all(this.#sending);
           await this.#queue.fill();
         }
       } catch (error) {
-        if (this.#queue.upcoming.length === 0) return this.#page.notice.showError(error, () => this.#next());
+        if (this.#queue.entries.length === 0) return this.#page.notice.showError(error, () => this.#next());
       }
       if (this.#current) return;
       this.#current = this.#queue.take() ?? null;
     }
     byId("done").hidden = this.#current !== null;
     this.#showCount();
-    if (this.#current) return this.#view.show(this.#current, this.#queue.upcoming);
+    if (this.#current) return this.#view.show(this.#current);
     byId("done").replaceChildren(this.#emptyState());
     byId("done").focus();
   }

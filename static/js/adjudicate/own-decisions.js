@@ -24,7 +24,7 @@ export async function openOwnDecisions({ api, project, path }, undo) {
       ...decision,
       at: decision.created_at,
       undone: isUndone && t("review.undone"),
-      action: !isUndone && decision.group_act === null && undoButton(onUndo),
+      action: decision.can_undo && !project.archived_at && undoButton(onUndo),
     });
   };
   try {

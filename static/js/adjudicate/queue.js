@@ -1,9 +1,6 @@
-const PAGE_SIZE = 10;
-/** The next page is fetched while this many tasks are still at hand. */
-const LOW_WATER_MARK = 3;
-
 /**
- * The contested tasks that wait for this expert, fetched ahead of need.
+ * The contested tasks that wait for this expert. Each is fetched only to be shown, because the server then counts its
+ * answers as seen, and the expert can no longer answer it as an annotator.
  *
  * An entry is an item of `GET /projects/:project/adjudication`. It gets a `draft` when it is put back.
  */
@@ -12,41 +9,34 @@ export class Queue {
   remaining = 0;
   #api;
   #path;
+  #isSending;
+  /** Entries that were put back, and the one that was just fetched. */
   #entries = [];
   /** The ids of the tasks that were queued already. */
   #seen = new Set();
   #after = null;
   #fetching = null;
 
-  constructor(api, projectPath) {
+  /** @param {() => boolean} isSending whether a decision is on its way, which the server's count may or may not have */
+  constructor(api, projectPath, isSending) {
     this.#api = api;
     this.#path = `${projectPath}/adjudication`;
+    this.#isSending = isSending;
   }
 
-  get upcoming() {
-    return this.#entries.slice(0, LOW_WATER_MARK).map(({ task }) => task);
+  get entries() {
+    return this.#entries;
   }
 
   /** Removes and returns the next entry at hand, if any. */
   take() {
-    const entry = this.#entries.shift();
-    // `fill` reports the error if the connection is still down when the entries run out.
-    if (entry && this.#entries.length <= LOW_WATER_MARK) this.#fetchPage().catch(() => {});
-    return entry;
+    return this.#entries.shift();
   }
 
-  /** Waits for the request that is under way, if any. Resolves to whether an entry is at hand. */
-  async arrival() {
-    await this.#fetching?.catch(() => {});
-    return this.#entries.length > 0;
-  }
-
-  /** Waits until an entry is at hand, or the server has no more. */
-  async fill() {
-    // A request that is under way may predate the last decision.
-    await this.arrival();
-    let hasMore = true;
-    while (this.#entries.length === 0 && hasMore) hasMore = await this.#fetchPage();
+  /** Waits until an entry is at hand, or the server has no more. Resolves to whether there is one. */
+  fill() {
+    this.#fetching ??= this.#fetchNext().finally(() => (this.#fetching = null));
+    return this.#fetching;
   }
 
   putFirst(entry) {
@@ -62,27 +52,25 @@ export class Queue {
   }
 
   /** The current entry of one task, or null if it does not wait for this expert. */
-  async find(id) {
-    const [entry] = await this.#get(id > 1 ? id - 1 : null, 1);
-    return entry?.task.id === id ? entry : null;
+  find(id) {
+    return this.#get({ task: id });
   }
 
-  /** Resolves to whether there may be more. */
-  #fetchPage() {
-    this.#fetching ??= this.#get(this.#after, PAGE_SIZE)
-      .then((entries) => {
-        this.#entries.push(...entries.filter(({ task }) => !this.#seen.has(task.id)));
-        for (const { task } of entries) this.#seen.add(task.id);
-        this.#after = entries.at(-1)?.task.id ?? this.#after;
-        return entries.length === PAGE_SIZE;
-      })
-      .finally(() => (this.#fetching = null));
-    return this.#fetching;
+  async #fetchNext() {
+    while (this.#entries.length === 0) {
+      const entry = await this.#get(this.#after && { after: this.#after });
+      if (!entry) break;
+      this.#after = entry.task.id;
+      if (!this.#seen.has(entry.task.id)) this.#entries.push(entry);
+      this.#seen.add(entry.task.id);
+    }
+    return this.#entries.length > 0;
   }
 
-  async #get(after, limit) {
-    const page = await this.#api.get(`${this.#path}?${new URLSearchParams({ limit, ...(after && { after }) })}`);
-    this.remaining = page.remaining;
-    return page.tasks;
+  async #get(query) {
+    const isCountCertain = !this.#isSending();
+    const page = await this.#api.get(`${this.#path}?${new URLSearchParams({ limit: 1, ...query })}`);
+    if (isCountCertain) this.remaining = page.remaining;
+    return page.tasks[0] ?? null;
   }
 }

@@ -8,7 +8,7 @@ import { AnswerPanel } from "../review/answer-panel.js";
 import { releaseFocus } from "../review/commands.js";
 import { describeDecision, historyEntry } from "../review/history-entry.js";
 import { Reasons } from "../review/reasons.js";
-import { playable, showProblem, showTaskFacts } from "../review/task-facts.js";
+import { showProblem, showTaskFacts } from "../review/task-facts.js";
 import { said } from "../ui/said.js";
 import { WordPicker } from "./word-picker.js";
 
@@ -56,13 +56,11 @@ export class TaskView {
     return !this.#reasons.isEmpty || (label !== "" && !this.#task.annotations.some(({ answer }) => answer === label));
   }
 
-  /** @param {object[]} upcoming the tasks whose recordings to download next */
-  show(entry, upcoming) {
+  show(entry) {
     const { task, draft = {}, opinions, history } = entry;
     this.#task = task;
     byId("task").hidden = byId("decision").hidden = false;
     showTaskFacts({ api: this.#api, project: this.#project, player: this.#player }, task);
-    this.#player.prefetch(upcoming.map((each) => playable(this.#api, each)).filter(({ audio }) => audio));
     this.#showNeighbour("before", entry.label_before);
     this.#showNeighbour("after", entry.label_after);
     this.#picker.show(task.words ?? []);
@@ -102,8 +100,9 @@ export class TaskView {
   }
 
   #showNeighbour(side, label) {
-    byId(side).hidden = !label || !this.#isTranscript;
-    byId(`label-${side}`).replaceChildren(said(label ?? ""));
+    byId(side).hidden = !label;
+    if (!this.#isTranscript) byId(side).querySelector("h2").textContent = t(`adjudicate.label-${side}`);
+    byId(`label-${side}`).replaceChildren(said(label ? answerText(this.#project, label) : ""));
   }
 
   #historyEntry(decision) {

@@ -1,5 +1,7 @@
 import { t } from "../i18n/messages.js";
+import { confirmed } from "../ui/confirm.js";
 import { showToast } from "../ui/toast.js";
+import { confirmedDiscard } from "../ui/unsaved.js";
 import { HistoryView, isSameAnswer } from "./history-view.js";
 
 /**
@@ -18,14 +20,14 @@ export class Desk {
 
   /**
    * @param {object} parts `project`, `outbox`, `queue`, `history`, `drafts`, `suggestions`, `input`, `player`, `notice`
-   *   and the views
+   *   and the views, with `tasksLeft`
    */
   constructor(parts) {
     this.#parts = parts;
     const { project, outbox, queue, history } = parts;
     this.#historyView = new HistoryView(project, history, (own) => this.open(own));
     queue.addEventListener("change", () => this.#render());
-    history.addEventListener("change", () => this.#historyView.render(this.#opened));
+    history.addEventListener("change", () => this.#renderHistory());
     outbox.addEventListener("change", () => this.#shown || this.#render());
     outbox.addEventListener("sent", ({ detail }) => detail.entry.project === project.id && this.#sent(detail));
     outbox.addEventListener("refused", ({ detail }) => detail.entry.project === project.id && this.#refused(detail));
@@ -68,26 +70,46 @@ export class Desk {
     this.#parts.drafts.discard(held.task.id);
     this.#skipped = null;
     history.add(held, answer);
+    this.#parts.tasksLeft.change(-1);
     taskView.showFeedback(null);
     taskView.announce(t("desk.today", { count: history.count }));
     this.#render();
   }
 
   /** Skips the task, or closes an earlier answer without changing it. */
-  skip(message = t("desk.skipped")) {
+  skip({ isFlagged = false } = {}) {
     if (this.#opened) return this.open(null);
     if (!this.#shown) return;
     // The draft stays, so that undoing the skip brings it back.
-    const held = (this.#skipped = this.#parts.queue.shift());
+    const held = this.#parts.queue.shift();
     this.#send("skip", held);
-    showToast(message, { undo: () => this.#skipped === held && this.undo() });
+    this.#parts.tasksLeft.change(-1);
+    // A flag cannot be taken back.
+    this.#skipped = isFlagged ? null : held;
+    if (isFlagged) showToast(t("desk.flagged"));
+    else showToast(t("desk.skipped"), { undo: () => this.#unskip(held) });
     this.#render();
+  }
+
+  /** Like `skip`, but asks first if an answer has been begun, because people press Esc to close things. */
+  async escape() {
+    const { input, drafts } = this.#parts;
+    const shown = this.#shown;
+    const untouched = this.#opened?.answer ?? shown.returned?.answer ?? shown.task.suggestion;
+    if (this.isEditable && input.value !== "" && input.value !== untouched) {
+      const asking = this.#opened
+        ? confirmedDiscard()
+        : confirmed(t("desk.skip-title"), [t("desk.skip-text")], t("desk.skip"));
+      if (!(await asking) || this.#shown !== shown) return;
+      if (this.#opened) drafts.discard(shown.task.id);
+    }
+    this.skip();
   }
 
   /** Brings the last skipped task or the last answer back to the desk. */
   undo() {
     const { history, drafts } = this.#parts;
-    if (this.#skipped) return this.#takeBack(this.#skipped, "skip", "unskip", t("desk.skip-undone"));
+    if (this.#skipped) return this.#unskip(this.#skipped);
     const own = history.answers.find(({ counted }) => counted);
     if (!own) return showToast(t("desk.nothing-to-undo"));
     if (!own.changeable) return showToast(t("desk.own.closed"));
@@ -139,8 +161,13 @@ export class Desk {
     this.open(null);
   }
 
+  #unskip(held) {
+    this.#takeBack(held, "skip", "unskip", t("desk.skip-undone"));
+  }
+
   #takeBack(held, action, inverse, message) {
     this.#skipped = null;
+    this.#parts.tasksLeft.change(1);
     this.#parts.queue.unshift(held);
     this.open(null);
     if (!this.#parts.outbox.cancel(action, held.assignment)) this.#send(inverse, held);
@@ -185,7 +212,12 @@ export class Desk {
       notice.show("warn", t("desk.lease-lost"), [{ label: t("desk.next-task"), onClick: () => this.#drop() }]);
     } else notice.clear();
     player.prefetch(queue.tasks.map(({ task }) => task));
-    this.#historyView.render(this.#opened);
+    this.#renderHistory();
+  }
+
+  #renderHistory() {
+    const canUndo = this.#skipped !== null || this.#parts.history.answers.find(({ counted }) => counted)?.changeable;
+    this.#historyView.render(this.#opened, Boolean(canUndo));
   }
 
   #showHeld(held) {

@@ -22,11 +22,15 @@ export class HistoryView {
     this.#onOpen = onOpen;
   }
 
-  /** @param {OwnAnswer | null} opened the answer that is on the desk */
-  render(opened) {
+  /**
+   * @param {OwnAnswer | null} opened the answer that is on the desk
+   * @param {boolean} canUndo
+   */
+  render(opened, canUndo) {
     const { answers, remarks, count, isLoaded } = this.#history;
     byId("counter").textContent = isLoaded ? t("desk.today", { count }) : "";
     byId("history").hidden = answers.length === 0;
+    byId("undo").hidden = !canUndo;
     const rows = answers.map((own) => [own.assignment, own.answer, own.counted, own.changeable]);
     const openedIndex = answers.findIndex((own) => isSameAnswer(own, opened));
     renderIfChanged(byId("own-answers"), [rows, openedIndex], () =>

@@ -29,6 +29,8 @@ export class AnswerHistory extends EventTarget {
     this.#path = `/projects/${project.id}`;
     this.#outbox = outbox;
     setInterval(() => document.hidden || this.refresh(), REFRESH_INTERVAL_MS);
+    // A download in another tab makes the answers final.
+    document.addEventListener("visibilitychange", () => document.hidden || this.refresh());
   }
 
   add({ assignment, task }, answer) {

@@ -21,7 +21,8 @@ export class ChoiceAnswer {
       onChange();
     };
     this.#list = new LabelList(labelChoices(project), {
-      row: ({ label, text, code }) => option({ type: "radio", name, value: label, text, fullText: label, code }),
+      row: ({ label, ...item }) => option({ type: "radio", name, value: label, fullText: label, ...item }),
+      descriptions: project.label_descriptions,
       onChoose: (label) => this.#radios.choose(label),
       mayUseZero: true,
     });
@@ -31,7 +32,7 @@ export class ChoiceAnswer {
       changed();
       this.focus();
     });
-    this.parts = [question(t("answers.question.label"), this.#list.element)];
+    this.parts = [question(project, t("answers.question.label"), this.#list.element)];
     if (this.#list.isLong) this.parts.push(this.#chosen.element);
   }
 

@@ -7,11 +7,13 @@ import { LabelSetAnswer } from "./label-set-answer.js";
 import { PairAnswer } from "./pair-answer.js";
 import { RatingAnswer } from "./rating-answer.js";
 import { SpanAnswer } from "./span-answer.js";
+import { TextFit } from "./text-fit.js";
 import { TranscriptAnswer } from "./transcript-answer.js";
 
 /**
  * The widget for each answer shape. A widget has `parts` (its elements), `value`, `missingMessage`, `show(task, value)`
- * and `focus()`. It may have `press(digit)`, an `isLocked` setter, and `showsText` if it shows the task's text itself.
+ * and `focus()`. It may have `press(digit)`, an `isLocked` setter, `text` (an element with more of the task's
+ * text), and `showsText` if that is all of it.
  */
 const WIDGETS = {
   text: TranscriptAnswer,
@@ -41,11 +43,13 @@ class AnswerInput {
   #root = element("fieldset", { class: "answer-input", role: "none" });
   #passage = element("div", { class: "passage", hidden: true });
   #widget;
+  #fit;
 
   constructor(project, { api, container, afterText = null, onChange = () => {}, onSubmit = null }) {
     const Widget = kindOf(project).hasTextPair ? PairAnswer : WIDGETS[project.answer_shape];
     this.#widget = new Widget(project, { api, root: this.#root, onChange: () => onChange(this.value), onSubmit });
     this.#root.append(this.#passage, ...this.#widget.parts);
+    this.#fit = new TextFit(this.#root, [this.#passage, this.#widget.text].filter(Boolean));
     if (afterText) this.#passage.after(afterText);
     if (this.#widget.press) bindDigits(this.#root, (digit) => !this.isLocked && this.#widget.press(digit));
     container.replaceChildren(this.#root);
@@ -85,6 +89,7 @@ class AnswerInput {
     this.#passage.hidden = text === "";
     this.#passage.replaceChildren(said(text, { language, tag: "p" }));
     this.#widget.show({ ...task, chunk }, value);
+    this.#fit.show(task.id);
   }
 
   focus() {

@@ -27,14 +27,17 @@ export class LabelList {
   /**
    * @param {string[]} labels
    * @param {object} options
-   * @param {(item: {label: string, text: string, code: string | null}) => HTMLElement} options.row
+   * @param {(item: {label: string, text: string, code: string | null, description?: string}) => Node} options.row
    * @param {(label: string) => void} options.onChoose called for digits and the search, but not for clicks
+   * @param {Record<string, string>} [options.descriptions] by label
    * @param {boolean} [options.mayUseZero]
    */
-  constructor(labels, { row, onChoose, mayUseZero = false }) {
+  constructor(labels, { row, onChoose, descriptions = {}, mayUseZero = false }) {
+    const described = new Map(Object.entries(descriptions));
+    const nodeOf = (item) => row({ ...item, description: described.get(item.label) });
     this.#onChoose = onChoose;
     this.#groups = groupLabels(labels, mayUseZero).map((group) => {
-      const items = group.items.map((item) => ({ ...item, key: searchKey(item.label), node: row(item) }));
+      const items = group.items.map((item) => ({ ...item, key: searchKey(item.label), node: nodeOf(item) }));
       return { ...group, items, node: groupElement(group, items) };
     });
     this.#items = this.#groups.flatMap((group) => group.items);

@@ -16,7 +16,8 @@ export class LabelSetAnswer {
   constructor(project, { onChange }) {
     this.#onChange = onChange;
     this.#list = new LabelList(project.labels, {
-      row: ({ label, text, code }) => option({ type: "checkbox", value: label, text, fullText: label, code }),
+      row: ({ label, ...item }) => option({ type: "checkbox", value: label, fullText: label, ...item }),
+      descriptions: project.label_descriptions,
       onChoose: (label) => this.#toggle(this.#boxOf(label)),
     });
     this.#chosen = new ChosenLabels((label) => {
@@ -28,7 +29,7 @@ export class LabelSetAnswer {
     this.#boxes = [...this.#list.element.querySelectorAll("[type='checkbox']")];
     this.#none = none.control;
     for (const box of [...this.#boxes, this.#none]) box.addEventListener("change", () => this.#changed(box));
-    this.parts = [question(t("answers.question.labels"), this.#list.element)];
+    this.parts = [question(project, t("answers.question.labels"), this.#list.element)];
     if (this.#list.isLong) {
       this.#chosen.element.append(none);
       this.parts.push(this.#chosen.element);

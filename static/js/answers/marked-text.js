@@ -21,18 +21,24 @@ export class MarkedText {
   #anchor = -1;
   #head = -1;
   #onMark;
+  #onSelect;
   #onRemove;
 
   /**
    * @param {object} options
    * @param {(words: string) => void} options.onMark receives the marked text, or "" when the mark is cleared
+   * @param {(isClick: boolean) => void} options.onSelect called when a mark is complete: by the pointer, or by Space
    * @param {(mark: {start: number, end: number}) => void} options.onRemove called to delete the span at the mark
    */
-  constructor({ onMark, onRemove }) {
+  constructor({ onMark, onSelect, onRemove }) {
+    this.#onSelect = onSelect;
     this.#onMark = onMark;
     this.#onRemove = onRemove;
     this.element.addEventListener("keydown", (event) => this.#press(event));
     this.element.addEventListener("pointerdown", (event) => this.#startSelecting(event));
+    this.element.addEventListener("click", (event) => {
+      if (event.pointerType === "touch" && getSelection().isCollapsed) this.#endSelecting(event);
+    });
     document.addEventListener("selectionchange", () => this.#select());
   }
 
@@ -54,6 +60,10 @@ export class MarkedText {
   /** @param {{start: number, end: number, label: string, color: number}[]} spans */
   draw(spans) {
     this.#spans = spans;
+    this.#highlight(null);
+  }
+
+  clearMark() {
     this.#highlight(null);
   }
 
@@ -100,6 +110,7 @@ export class MarkedText {
     if (this.#mark === null) return;
     this.#anchor = words.findIndex((word) => word.end > this.#mark.start);
     this.#head = words.findLastIndex((word) => word.start < this.#mark.end);
+    this.#onSelect(range.start === range.end);
   }
 
   /** Follows the native selection. The mark stays when the selection leaves the text, as for the label search. */
@@ -140,11 +151,13 @@ export class MarkedText {
   }
 
   #press(event) {
-    if (event.ctrlKey || event.metaKey) return;
+    if (event.metaKey) return;
     const forward = getComputedStyle(this.element).direction === "rtl" ? -1 : 1;
     const step = { ArrowRight: forward, ArrowLeft: -forward }[event.key];
     if (step && event.altKey) this.#moveEdge(event.shiftKey ? "end" : "start", step);
     else if (step) this.#moveByWord(step, event.shiftKey);
+    else if (event.ctrlKey) return;
+    else if (event.key === " " && this.#mark) this.#onSelect(false);
     else if ((event.key === "Delete" || event.key === "Backspace") && this.#mark) this.#onRemove(this.#mark);
     else return;
     event.preventDefault();

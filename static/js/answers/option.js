@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { element, uniqueID } from "../dom.js";
 
 /** The badge with the digits that choose something, or null if it has none. */
 export function digitBadge(code) {
@@ -6,18 +6,35 @@ export function digitBadge(code) {
 }
 
 /** A radio button or checkbox in a row that can be clicked. `fullText` names it where `text` is only its end. */
-export function option({ type, name, value, text, fullText = text, code = null }) {
+export function option({ type, name, value, text, fullText = text, code = null, description }) {
+  const { content, attributes } = labelText({ text, fullText, description });
   return element(
     "label",
     { class: "label-choice" },
-    element("input", { type, name, value, "aria-label": fullText === text ? null : fullText }),
-    element("span", {}, element("bdi", {}, text)),
+    element("input", { type, name, value, ...attributes }),
+    content,
     digitBadge(code),
   );
 }
 
-/** A question with the controls that answer it. */
-export function question(text, ...controls) {
+/** A label's text above its description, and the attributes that tell its control about both. */
+export function labelText({ text, fullText = text, description }) {
+  const id = description ? uniqueID("label-description") : null;
+  const below = id && element("span", { class: "label-description", id }, element("bdi", {}, description));
+  return {
+    content: element("span", {}, element("bdi", {}, text), below),
+    attributes: { "aria-label": id || fullText !== text ? fullText : null, "aria-describedby": id },
+  };
+}
+
+/** The project's own question, or else the default one. */
+export function questionText(project, defaultText) {
+  return project.question ? element("bdi", { class: "own-question" }, project.question) : defaultText;
+}
+
+/** The question with the controls that answer it. */
+export function question(project, defaultText, ...controls) {
+  const text = questionText(project, defaultText);
   const body = element("div", { class: "stack" }, controls);
   return element("fieldset", { class: "question" }, element("legend", {}, text), body);
 }

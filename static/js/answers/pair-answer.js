@@ -14,7 +14,7 @@ import { RadioGroup } from "./radio-group.js";
 export class PairAnswer {
   parts;
   missingMessage = t("answers.missing.pair");
-  #texts = element("div", { class: "pair" });
+  text = element("div", { class: "pair" });
   #radios;
   #isSwapped = false;
 
@@ -25,7 +25,7 @@ export class PairAnswer {
     );
     const list = element("div", { class: "choice-row" }, choices);
     this.#radios = new RadioGroup(list, options);
-    this.parts = [this.#texts, question(t("answers.question.pair"), list)];
+    this.parts = [this.text, question(project, t("answers.question.pair"), list)];
   }
 
   get value() {
@@ -41,7 +41,7 @@ export class PairAnswer {
         element("p", { class: "muted" }, t(`answers.text.${name}`)),
         said(chunk[this.#swapped(name)] ?? "", { language, tag: "p" }),
       );
-    this.#texts.replaceChildren(side("a"), side("b"));
+    this.text.replaceChildren(side("a"), side("b"));
     this.#radios.value = this.#swapped(value);
   }
 

@@ -11,16 +11,19 @@ export class RatingAnswer {
   #points;
   #radios;
 
-  constructor({ scale: { lowest, highest } }, options) {
+  constructor(project, options) {
+    const { lowest, highest } = project.scale;
+    const ends = { [lowest]: project.scale_ends?.lowest, [highest]: project.scale_ends?.highest };
     const name = uniqueID("answer-choice");
     this.#points = Array.from({ length: highest - lowest + 1 }, (_, index) => lowest + index);
     const choices = this.#points.map((point) => {
       const code = point === 10 && lowest > 0 ? "0" : null;
-      return option({ type: "radio", name, value: String(point), text: formatCount(point), code });
+      const text = formatCount(point);
+      return option({ type: "radio", name, value: String(point), text, code, description: ends[point] });
     });
     const list = element("div", { class: "choice-row points" }, choices);
     this.#radios = new RadioGroup(list, options);
-    this.parts = [question(t("answers.question.rating", { lowest, highest }), list)];
+    this.parts = [question(project, t("answers.question.rating", { lowest, highest }), list)];
   }
 
   get value() {

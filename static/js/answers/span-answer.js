@@ -5,11 +5,11 @@ import { fixedKeyList } from "../keys/shortcuts-dialog.js";
 import { chip } from "./chosen-labels.js";
 import { LabelList } from "./label-list.js";
 import { MarkedText } from "./marked-text.js";
-import { digitBadge, option, question } from "./option.js";
+import { digitBadge, labelText, option, question } from "./option.js";
 
 const COLORS = 8;
 
-/** The input for spans: mark part of the text, then choose its label. */
+/** The input for spans: pick a label and mark many parts of the text, or mark one and then choose its label. */
 export class SpanAnswer {
   parts;
   missingMessage = t("answers.missing.spans");
@@ -22,6 +22,9 @@ export class SpanAnswer {
   #status = element("p", { class: "muted span-status", role: "status" });
   #none;
   #onChange;
+  #buttons = new Map();
+  /** The label that every new mark gets, also in the next task, or null. */
+  #picked = null;
   /** Every state of the answer to this task, and the current one. A state is the spans, or null for no answer. */
   #history = [null];
   #position = 0;
@@ -32,23 +35,29 @@ export class SpanAnswer {
     this.#onChange = onChange;
     this.#text = new MarkedText({
       onMark: (text) => this.#announce(text === "" ? "" : t("answers.spans.marked", { text })),
+      onSelect: (isClick) => this.#applyPicked(isClick),
       onRemove: ({ start, end }) => this.#remove(this.#spans.findLast((span) => span.start < end && start < span.end)),
     });
     this.#list = new LabelList(project.labels, {
       row: (item) => this.#button(item),
-      onChoose: (label) => this.#add(label),
+      onChoose: (label) => this.#choose(label),
+      descriptions: project.label_descriptions,
     });
     this.#text.element.addEventListener("keydown", (event) => this.#list.pressKey(event));
+    root.addEventListener("keydown", (event) => this.#escape(event));
     const code = this.#list.hasDigits ? "0" : null;
     const none = option({ type: "checkbox", value: "", text: t("answers.spans.none"), code });
     this.#none = none.control;
     this.#none.addEventListener("change", () => this.#commit(this.#none.checked ? [] : null));
-    this.parts = [
-      question(t("answers.question.spans"), this.#text.element, this.#status, this.#list.element, none, this.#chips),
-    ];
+    const controls = [this.#status, this.#list.element, none, this.#chips];
+    this.parts = [question(project, t("answers.question.spans"), this.text, ...controls)];
     bindKey("undo-span", () => this.#travel(-1), { within: root, repeats: true });
     bindKey("redo-span", () => this.#travel(1), { within: root, repeats: true });
     addToShortcuts(root, spanKeys);
+  }
+
+  get text() {
+    return this.#text.element;
   }
 
   /** The spans in their stored form: JSON, sorted by start, end and label. */
@@ -79,23 +88,54 @@ export class SpanAnswer {
     return this.#history[this.#position] ?? [];
   }
 
-  #button({ label, text, code }) {
-    return element(
+  #button({ label, text, code, description }) {
+    const { content, attributes } = labelText({ text, description });
+    const button = element(
       "button",
       {
         class: `label-choice span-label color-${this.#colorOf(label)}`, type: "button",
+        "aria-pressed": "false", ...attributes,
         // Keep the click from clearing the text selection.
-        on: { pointerdown: (event) => event.preventDefault(), click: () => this.#add(label) },
+        on: { pointerdown: (event) => event.preventDefault(), click: () => this.#choose(label) },
       },
-      element("span", {}, element("bdi", {}, text)),
+      content,
       digitBadge(code),
     );
+    this.#buttons.set(label, button);
+    return button;
+  }
+
+  /** Labels the mark. Without one, picks the label or puts it down again. */
+  #choose(label) {
+    this.focus();
+    if (this.#text.mark) this.#add(label);
+    else this.#pick(label === this.#picked ? null : label);
+  }
+
+  #pick(label) {
+    this.#picked = label;
+    for (const [name, button] of this.#buttons) button.setAttribute("aria-pressed", String(name === label));
+    this.#announce("");
+  }
+
+  /** A click on a span only marks it, so that it can be deleted. */
+  #applyPicked(isClick) {
+    const { mark } = this.#text;
+    if (this.#picked === null || this.#root.disabled) return;
+    const isOnSpan = this.#spans.some((span) => span.start < mark.end && mark.start < span.end);
+    if (!isClick || !isOnSpan) this.#add(this.#picked);
+  }
+
+  /** Clears the mark, or else puts the picked label down. Only then is Esc left to the page. */
+  #escape(event) {
+    if (event.key !== "Escape" || event.defaultPrevented || (!this.#text.mark && this.#picked === null)) return;
+    event.preventDefault();
+    this.#pick(this.#text.mark ? this.#picked : null);
+    this.#text.clearMark();
   }
 
   #add(label) {
     const { mark } = this.#text;
-    this.focus();
-    if (!mark) return this.#announce(t("answers.spans.mark-first"));
     const isSame = (span) => span.start === mark.start && span.end === mark.end && span.label === label;
     const spans = [...this.#spans.filter((span) => !isSame(span)), { ...mark, label }];
     this.#announce(t("answers.spans.added", { text: this.#text.textOf(mark), label }));
@@ -127,8 +167,10 @@ export class SpanAnswer {
     this.#onChange();
   }
 
+  /** Without a text, says how to go on. */
   #announce(text) {
-    this.#status.textContent = text;
+    const hint = this.#picked === null ? t("answers.spans.hint") : t("answers.spans.picked", { label: this.#picked });
+    if (this.#status.textContent !== (text || hint)) this.#status.textContent = text || hint;
   }
 
   /** A label that is no longer offered gets the last colour. */
@@ -157,6 +199,7 @@ function spanKeys() {
     [arrows("Alt+"), t("answers.spans.keys.start")],
     [arrows("Alt+Shift+"), t("answers.spans.keys.end")],
     [["Alt"], t("answers.spans.keys.exact")],
+    [["Space"], t("answers.spans.keys.apply")],
     [["Delete"], t("answers.spans.keys.remove")],
   ]);
 }

@@ -4,6 +4,7 @@ import { addToShortcuts } from "../keys/keys.js";
 import { preferenceSwitch } from "../keys/preference-switch.js";
 import { fixedKeyList } from "../keys/shortcuts-dialog.js";
 import { languageTag } from "../ui/said.js";
+import { questionText } from "./option.js";
 import { snippetEditor } from "./snippets.js";
 import { TagBar } from "./tag-bar.js";
 import { insertWords } from "./text-editing.js";
@@ -28,7 +29,8 @@ export class TranscriptAnswer {
     this.#tags = new TagBar(root, (text) => insertWords(this.#field, text));
     this.#suggestions = new WordSuggestions(this.#field);
     this.#uncertain = new UncertainWords(this.#field, root);
-    const label = element("label", { class: "muted", for: this.#field.id }, t("answers.question.transcript"));
+    const question = questionText(project, t("answers.question.transcript"));
+    const label = element("label", { class: "muted", for: this.#field.id }, question);
     this.parts = [
       element(
         "div",

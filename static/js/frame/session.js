@@ -2,6 +2,7 @@ import { confirmLogOut } from "../annotate/log-out.js";
 import { API } from "../api.js";
 import { byId } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { guardDialogs } from "../ui/dialog-escape.js";
 import { Notice } from "../ui/notice.js";
 import { markTerms } from "../ui/term.js";
 import { showToast } from "../ui/toast.js";
@@ -33,6 +34,7 @@ export class Session {
   static async open(api = new API({ onLoggedOut: goToLogin })) {
     const { user } = await fetchSession(api);
     claimTab(user);
+    guardDialogs();
     const session = new Session(api, user);
     showHeader(accountLinks(session));
     markTerms();

@@ -65,7 +65,7 @@ export class ActionHistory {
       at: action.created_at,
       note: action.note,
       undone: isUndone && t("review.undone"),
-      action: !isUndone && undoButton(() => this.#undo(action)),
+      action: action.can_undo && !this.#page.project.archived_at && undoButton(() => this.#undo(action)),
     });
   }
 }

@@ -17,8 +17,8 @@ export const ACTIONS = {
 
   play: ["Tab", "Ctrl+Space", "Space", "MediaPlayPause"],
   "play-while-held": [],
-  back: ["Ctrl+ArrowLeft"],
-  forward: ["Ctrl+ArrowRight"],
+  back: ["Alt+J", "Ctrl+ArrowLeft"],
+  forward: ["Alt+K", "Ctrl+ArrowRight"],
   slower: ["Ctrl+ArrowDown"],
   faster: ["Ctrl+ArrowUp"],
   loop: ["Alt+L"],

@@ -55,7 +55,8 @@ export function digitOf(event) {
 
 /** Whether a text field needs the key for writing or for moving the caret. */
 export function isTypingKey(key) {
-  return /^(Shift\+)?(.|Plus|Space|Backspace|Delete|Home|End|Arrow\w+)$/u.test(key);
+  const movesByWord = /^Ctrl\+(Shift\+)?Arrow(Left|Right)$/.test(key);
+  return movesByWord || /^(Shift\+)?(.|Plus|Space|Backspace|Delete|Home|End|Arrow\w+)$/u.test(key);
 }
 
 /** The key as it is printed on a keyboard, such as "Strg ←" in German. */

@@ -128,6 +128,7 @@ function isNeededBy(target, key) {
   switch (key) {
     case "Tab": return !isInAnswer && target !== document.body;
     case "Enter": return !isInAnswer && target.matches(`${PRESSABLE}, ${TEXT_FIELD}`);
+    case "Escape": return document.querySelector(":popover-open") !== null;
     case "Space": return target.matches(`${PRESSABLE}, ${TEXT_FIELD}, input`);
     default: return isTypingKey(key) && target.matches(TEXT_FIELD);
   }

@@ -7,10 +7,12 @@ import { showToast } from "../ui/toast.js";
 
 /** Stands in for the name that the user has yet to enter. The preview is the same for every new name. */
 const PENDING_NAME = "\uFFFC";
+const APPLYING_INTERVAL_MS = 1_000;
 
 /** Changes a project's labels. A change that concerns existing answers is previewed first. */
 export class LabelEditor {
   #api;
+  #project;
   #path;
   #onChange;
   /** The latest request to reorder. Each waits for the one before it, so that the last order wins. */
@@ -19,6 +21,7 @@ export class LabelEditor {
   /** @param {() => Promise<void>} onChange reloads the labels */
   constructor(api, path, onChange) {
     this.#api = api;
+    this.#project = path;
     this.#path = `${path}/label-changes`;
     this.#onChange = onChange;
   }
@@ -47,8 +50,28 @@ export class LabelEditor {
     const title = t("labels.rename-title", { name });
     const to = await this.#confirm({ action: "rename", labels: [name] }, title, t("labels.new-name"));
     if (to === null) return;
-    showToast(t("labels.renamed", { name, to }), {
-      undo: () => this.#apply({ action: "rename", labels: [to], to: name }),
+    const undo = async () => {
+      // The server refuses a change while it is still applying the one before.
+      while ((await this.#api.get(`${this.#project}/labels`)).applying) {
+        await new Promise((resume) => setTimeout(resume, APPLYING_INTERVAL_MS));
+      }
+      await this.#apply({ action: "rename", labels: [to], to: name });
+    };
+    showToast(t("labels.renamed", { name, to }), { undo });
+  }
+
+  /** Asks what a label means. */
+  describe(name, description = "") {
+    const properties = { value: description, maxlength: 500, dir: "auto", hint: t("labels.description-hint") };
+    return openFormDialog({
+      title: t("labels.describe-one", { name }),
+      content: [field("label_descriptions", t("labels.description"), properties)],
+      action: t("common.save"),
+      submit: async ({ elements }) => {
+        const patch = { label_descriptions: { [name]: elements.label_descriptions.value } };
+        await this.#api.patch(this.#project, patch, "*");
+        await this.#onChange();
+      },
     });
   }
 

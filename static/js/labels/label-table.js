@@ -9,6 +9,7 @@ export class LabelTable {
   #project;
   #editor;
   #labels = [];
+  #descriptions = new Map();
   #isLocked = false;
   #selected = new Set();
 
@@ -25,8 +26,12 @@ export class LabelTable {
     );
   }
 
-  /** @param {object} usage the response of `GET /projects/:project/labels` */
-  show({ labels, estimated, applying }) {
+  /**
+   * @param {object} usage the response of `GET /projects/:project/labels`
+   * @param {Record<string, string>} descriptions by label
+   */
+  show({ labels, estimated, applying }, descriptions) {
+    this.#descriptions = new Map(Object.entries(descriptions));
     this.#labels = labels;
     this.#isLocked = applying || Boolean(this.#project.archived_at);
     this.#selected = new Set(this.#order.filter((name) => this.#selected.has(name)));
@@ -95,6 +100,7 @@ export class LabelTable {
     const formerly =
       formerNames.length > 0 &&
       element("span", { class: "muted note" }, t("labels.formerly", { names: formatList(formerNames) }));
+    const meaning = this.#descriptions.has(name) && element("bdi", { class: "meaning" }, this.#descriptions.get(name));
     const href = pageURL(this.#project, "tasks", { label: name });
     const description = t("labels.show-tasks", { count: tasks, name });
     const link = element("a", { href, "aria-label": description }, formatCount(tasks));
@@ -105,7 +111,7 @@ export class LabelTable {
       "tr",
       {},
       element("td", { class: "tight" }, !retired && this.#checkbox(name)),
-      element("th", { scope: "row" }, said(name), " ", formerly),
+      element("th", { scope: "row" }, said(name), " ", formerly, meaning),
       element("td", { class: "end" }, formatCount(answers)),
       element("td", { class: "end" }, tasks > 0 ? link : formatCount(0)),
       element("td", { class: "share" }, element("i", { style: { "--share": answers / max } })),
@@ -129,9 +135,11 @@ export class LabelTable {
 
   #actions(name, order) {
     const index = order.indexOf(name);
+    const describe = () => this.#editor.describe(name, this.#descriptions.get(name));
     return [
       this.#button("↑", t("labels.move-up", { name }), index > 0 && (() => this.#move(name, -1))),
       this.#button("↓", t("labels.move-down", { name }), index < order.length - 1 && (() => this.#move(name, 1))),
+      this.#button(t("labels.describe"), t("labels.describe-one", { name }), describe),
       this.#button(t("labels.rename"), t("labels.rename-one", { name }), () => this.#editor.rename(name)),
       this.#button(t("labels.retire"), t("labels.retire-one", { name }), () => this.#editor.retire([name], order)),
     ];

@@ -6,7 +6,8 @@ import { Form } from "../ui/form.js";
 import { withAction } from "../ui/row-action.js";
 import { showToast } from "../ui/toast.js";
 import { FormDraft } from "../ui/unsaved.js";
-import { readSettings, settingsFields } from "./settings-fields.js";
+import { settingsFields } from "./settings-fields.js";
+import { Trial } from "./trial.js";
 
 /** @param {"" | "primary" | "danger"} [kind] */
 export function actionButton(text, action, kind = "") {
@@ -29,12 +30,13 @@ export class ModelActions {
   /** The form for a project without a model. */
   connectForm() {
     const submit = element("button", { class: "button primary" }, t("model.connect"));
-    const content = [settingsFields(this.#page, null), element("div", { class: "row" }, submit)];
+    const trial = new Trial(this.#page.api, this.#path);
+    const content = [settingsFields(this.#page, null), trial.element, element("div", { class: "row" }, submit)];
     const form = element("form", { class: "stack", novalidate: true, autocomplete: "off" }, content);
     const draft = new FormDraft(form, "connect");
     new Form(form, {
       submit: async () => {
-        await this.#page.api.put(this.#path, readSettings(form));
+        await this.#page.api.put(this.#path, await trial.settingsOf(form));
         draft.markSaved();
         // The first model turns on prefilling.
         Object.assign(this.#page.project, await this.#page.api.get(this.#page.path));
@@ -54,12 +56,13 @@ export class ModelActions {
     const { body: { model }, etag } = await api.getWithETag(this.#path);
     if (model === null) return this.#refresh();
     const fields = settingsFields(this.#page, model);
+    const trial = new Trial(api, this.#path);
     const saving = openFormDialog({
       title: t("model.edit-title"),
-      content: [fields],
+      content: [fields, trial.element],
       action: thenStart ? t("model.save-and-continue") : t("common.save"),
       draftName: "settings",
-      submit: (form) => api.put(this.#path, readSettings(form), etag),
+      submit: async (form) => api.put(this.#path, await trial.settingsOf(form, model), etag),
     });
     const input = field && fields.closest("form").elements.namedItem(field);
     input?.closest("details")?.setAttribute("open", "");

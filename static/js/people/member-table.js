@@ -96,8 +96,10 @@ export class MemberTable {
   }
 
   async #changeRole(member, role) {
-    const { api } = this.#page;
-    const undo = () => api.put(this.#pathOf(member), { role: member.role }, "*").then(this.#reload);
+    const { api, session } = this.#page;
+    const restore = () => api.put(this.#pathOf(member), { role: member.role }, "*").then(this.#reload);
+    // Only an admin can take back a role that they gave up themselves.
+    const undo = member.id !== session.user.id || session.isAdmin ? restore : undefined;
     try {
       await api.put(this.#pathOf(member), { role }, member.etag);
       showToast(t("people.role-changed", { name: member.name, role: roleName(role) }), { undo });

@@ -3,6 +3,7 @@ import { t } from "../i18n/messages.js";
 import { openDialog } from "../ui/dialog.js";
 import { Notice } from "../ui/notice.js";
 import { showToast } from "../ui/toast.js";
+import { askBeforeClosing } from "../ui/unsaved.js";
 import { CutSlider } from "./cut-slider.js";
 import { Recording } from "./recording.js";
 import { pauseAllSounds } from "./sound.js";
@@ -74,6 +75,7 @@ class CutDialog {
     );
     this.#dialog = openDialog(t("cut.title"), form);
     this.#dialog.classList.add("cut-dialog");
+    askBeforeClosing(this.#dialog, () => this.#slider.shift !== 0 && this.#request === null);
     this.#choose(edges.at(-1));
     this.#slider.focus();
     this.outcome = new Promise((resolve) => this.#dialog.addEventListener("close", () => resolve(this.#finish())));

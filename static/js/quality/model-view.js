@@ -23,7 +23,7 @@ export class ModelView {
     this.#api = api;
     this.#path = `${path}/acceptances`;
     this.#isText = project.answer_shape === "text";
-    this.#mayAccept = may("curate");
+    this.#mayAccept = may("curate") && !project.archived_at;
     byId("accept-form").hidden = !this.#mayAccept;
     this.#form = new Form(byId("accept-form"), { submit: () => this.#accept() });
   }

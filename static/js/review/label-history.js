@@ -48,7 +48,7 @@ export function labelHistory(api, project, task, { onChange = () => {} } = {}) {
 }
 
 function entriesOf({ label, decisions, spot_check: check }, project, { chunk }, undo) {
-  const mayUndo = project.permissions.includes("adjudicate");
+  const mayUndo = project.permissions.includes("adjudicate") && !project.archived_at;
   const entries = decisions.map(({ decision, replaces, undone_by: name, can_undo: canUndo }) => ({
     ...decision,
     sentence: describeDecision(project, decision, { chunk, replaces }),

@@ -14,6 +14,19 @@ export function nameField(id) {
   return field("name", t("settings.name"), { id, maxlength: 100, dir: "auto", autocomplete: "off", required: true });
 }
 
+/** The project's own question. Its input is named `question`, as in the API. */
+export function questionField() {
+  const properties = { maxlength: 300, dir: "auto", autocomplete: "off", hint: t("settings.question-hint") };
+  return field("question", t("settings.question"), properties);
+}
+
+/** The words at the ends of a scale. The inputs are named by their paths in the API. */
+export function scaleEndFields(scale) {
+  const end = (name) =>
+    field(`scale_ends.${name}`, t("settings.scale-end", { rating: scale[name] }), { maxlength: 60, dir: "auto" });
+  return columns(end("lowest"), end("highest"));
+}
+
 export function guidelinesField(rows) {
   const hint = t("settings.guidelines-hint");
   return field("guidelines", t("settings.guidelines"), { tag: "textarea", rows, dir: "auto", hint });

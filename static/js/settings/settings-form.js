@@ -57,6 +57,8 @@ export class SettingsForm {
     this.#form.clear();
     fields.showSettings(this.#inputs, project);
     this.#inputs.error_kinds.value = project.adjudication.error_kinds.join("\n");
+    this.#inputs.question.value = project.question;
+    for (const [end, text] of Object.entries(project.scale_ends ?? {})) this.#inputs[`scale_ends.${end}`].value = text;
     this.#saved = this.#settings;
     if (this.#draft === null) this.#draft = new FormDraft(this.#element, "settings");
     else this.#draft.markSaved();
@@ -71,6 +73,11 @@ export class SettingsForm {
   get #settings() {
     const settings = fields.readSettings(this.#inputs);
     settings.adjudication.error_kinds = lines(this.#inputs.error_kinds.value);
+    settings.question = this.#form.text("question");
+    if (this.#inputs["scale_ends.lowest"]) {
+      const words = (end) => this.#form.text(`scale_ends.${end}`);
+      settings.scale_ends = { lowest: words("lowest"), highest: words("highest") };
+    }
     return settings;
   }
 
@@ -108,11 +115,12 @@ export class SettingsForm {
 
 function sections(project) {
   const name = fields.nameField("settings-name");
+  const question = [fields.questionField(), project.scale && fields.scaleEndFields(project.scale)];
   const errorKinds = field("error_kinds", t("settings.error-kinds"), { tag: "textarea", rows: 4, dir: "auto" });
   const chunking = section(t("settings.chunking"), t("settings.chunking-text"), fields.chunkingFields());
   chunking.hidden = kindOf(project).medium === "text";
   return [
-    section(t("settings.about"), t("settings.about-text"), name, fields.guidelinesField(8)),
+    section(t("settings.about"), t("settings.about-text"), name, question, fields.guidelinesField(8)),
     section(t("settings.quorum"), t("settings.quorum-text"), fields.quorumFields()),
     section(t("settings.dispatch"), t("settings.dispatch-text"), fields.dispatchFields(), errorKinds),
     section(t("settings.gold"), t("settings.gold-text"), fields.goldFields()),

@@ -24,7 +24,8 @@ export class Checker {
   #skipped = [];
   /** The ids of the tasks checked on this visit, oldest first. */
   #checked = [];
-  #isBusy = false;
+  /** The request that is under way, or null. */
+  #busy = null;
 
   /**
    * @param {ProjectPage} page
@@ -142,8 +143,11 @@ export class Checker {
     });
   }
 
-  #undo(id) {
+  async #undo(id) {
     if (id === undefined) return showToast(t("review.nothing-to-undo"));
+    await this.#busy;
+    if (!this.#checked.includes(id)) return;
+    if (this.#task !== null && this.#isCorrected && !(await confirmedDiscard())) return;
     return this.#exclusively(async () => {
       try {
         await this.#page.api.delete(`/tasks/${id}/spot-check`);
@@ -158,12 +162,7 @@ export class Checker {
 
   /** Ignores keys while a request is under way, so that a second Enter never confirms a label unseen. */
   async #exclusively(work) {
-    if (this.#isBusy) return;
-    this.#isBusy = true;
-    try {
-      await work();
-    } finally {
-      this.#isBusy = false;
-    }
+    this.#busy ??= work().finally(() => (this.#busy = null));
+    await this.#busy;
   }
 }

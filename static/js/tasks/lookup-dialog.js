@@ -29,7 +29,7 @@ export function openLookupDialog({ api, path, project }, address, droppedFile) {
   const takesAudio = kindOf(project).medium !== "text";
   const form = element(
     "form",
-    { class: "stack", novalidate: true, on: { submit: findText } },
+    { class: "stack", novalidate: true, "data-query": true, on: { submit: findText } },
     field(t("tasks.lookup.text"), text),
     address.isFiltered && element("label", { class: "check" }, onlyMatches, t("tasks.lookup.only-matches")),
     element(

@@ -186,7 +186,7 @@ export class TasksView {
 
   #press(event) {
     if (event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey) return;
-    if (event.target.closest(OWN_KEYS) || document.querySelector("dialog[open]")) return;
+    if (event.target.closest(OWN_KEYS) || document.querySelector("dialog[open], :popover-open")) return;
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     const usesSpace = event.target.matches("button, summary, input");
     if (step && !event.target.closest("#panel")) this.#move(step);

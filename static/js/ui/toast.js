@@ -28,10 +28,15 @@ export function showToast(text, { undo } = {}) {
   hideLater();
 }
 
+/** A modal dialog makes the rest of the page inert, so the Undo is hidden and waits. */
+function isUndoBlocked() {
+  return region.querySelector("button") !== null && document.querySelector("dialog[open]") !== null;
+}
+
 function hideLater() {
   clearTimeout(timer);
   timer = setTimeout(() => {
-    if (region.matches(":hover, :focus-within")) hideLater();
+    if (region.matches(":hover, :focus-within") || isUndoBlocked()) hideLater();
     else region.replaceChildren();
   }, VISIBLE_MS);
 }

@@ -1,0 +1,67 @@
+import { t } from "../i18n/messages.js";
+
+/** Counting many tasks takes the server longer, and colleagues change a large number by less. */
+const FEW_TASKS = 100;
+const INTERVAL_MS = { few: 3_000, many: 30_000 };
+
+/** Says how many tasks are left for the user. Their own steps change it at once, and the server corrects it later. */
+export class TasksLeft {
+  #api;
+  #path;
+  #outbox;
+  #element;
+  /** @type {{min: number, max: number | null}} */
+  #bounds = { min: 0, max: 0 };
+  #nextAt = 0;
+  #isScheduled = false;
+
+  /**
+   * @param {object} parts
+   * @param {import("../api.js").API} parts.api
+   * @param {string} parts.path the project's API path
+   * @param {import("./outbox.js").Outbox} parts.outbox
+   * @param {EventTarget} parts.queue
+   * @param {HTMLElement} parts.element
+   */
+  constructor({ api, path, outbox, queue, element }) {
+    this.#api = api;
+    this.#path = `${path}/tasks-left`;
+    this.#outbox = outbox;
+    this.#element = element;
+    queue.addEventListener("change", () => this.#schedule());
+    outbox.addEventListener("drained", () => this.#schedule());
+  }
+
+  /** @param {number} step -1 for a task that is done, and 1 for one that is back */
+  change(step) {
+    const { min, max } = this.#bounds;
+    if (min === max) this.#show({ min: min + step, max: min + step });
+  }
+
+  #schedule() {
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
+    setTimeout(() => this.#load().finally(() => (this.#isScheduled = false)), this.#nextAt - performance.now());
+  }
+
+  /** Does nothing while answers are on their way, because the server does not know them yet. */
+  async #load() {
+    const { revision, pending } = this.#outbox;
+    if (pending.length > 0) return;
+    // The queue and the outbox report a lost connection.
+    const bounds = await this.#api.get(this.#path).catch(() => null);
+    if (!bounds) return;
+    this.#nextAt = performance.now() + (bounds.min < FEW_TASKS ? INTERVAL_MS.few : INTERVAL_MS.many);
+    if (revision === this.#outbox.revision) this.#show(bounds);
+    else setTimeout(() => this.#schedule());
+  }
+
+  /** @param {{min: number, max: number | null}} bounds */
+  #show(bounds) {
+    const { min, max } = (this.#bounds = bounds);
+    this.#element.hidden = min <= 0;
+    if (min === max) this.#element.textContent = t("desk.left.exactly", { count: min });
+    else if (max !== null && min === 1) this.#element.textContent = t("desk.left.under", { limit: max + 1 });
+    else this.#element.textContent = t("desk.left.over", { limit: min });
+  }
+}
