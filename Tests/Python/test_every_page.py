@@ -76,7 +76,7 @@ SCENES = {
     "download": ("lead", "/projects/{speech}/download", "main h1 span"),
     "download-texts": ("lead", "/projects/{topics}/download", "#purposes input"),
     "versions": ("lead", "/projects/{topics}/versions", ".verdict"),
-    "report": ("lead", "/projects/{topics}/report?version=v1", ".finding .button"),
+    "report": ("lead", "/projects/{topics}/report?version=v1", ".finding a"),
     "report-unopened": ("lead", "/projects/{topics}/report", "#steps a"),
     "check-start": ("lead", "/check", "#earlier a"),
     "check": ("lead", "/check?id={check}", "#outcomes a"),

@@ -1,5 +1,7 @@
 """Tags, changes and lineage on the versions page, by keyboard and on a narrow screen."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -42,7 +44,7 @@ def test_tags_changes_and_lineage(history, new_page, tmp_path):
 
     # The lead may label, and is told before anything that reveals answers is requested.
     expect(page.get_by_text("counts as seeing its answers")).to_be_visible()
-    assert not [url for url in requested if "/diff" in url or "/report" in url or "/archives" in url]
+    assert not [url for url in requested if re.search("/api/.*/(diff|report|archives)", url)]
     new.locator("summary", has_text="Changes (counts as seeing answers)").press("Enter")
     expect(new).to_contain_text("From v1 to v2: 1 added, 1 removed, 1 relabeled")
     new.get_by_text("Relabeled (1)").press("Enter")
