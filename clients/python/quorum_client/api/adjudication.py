@@ -14,6 +14,9 @@ from .schemas import (
     SpotCheck,
     SpotCheckResults,
     Task,
+    TaskAction,
+    TaskActionAction,
+    TaskFilter,
 )
 
 
@@ -47,6 +50,28 @@ class LeaseSpotChecksResponse(TypedDict):
 
 class SetSpotCheckShareRequest(TypedDict):
     share: float
+
+
+class ListTaskActionsResponse(TypedDict):
+    actions: list[TaskAction]
+
+
+class ActOnTasksRequestLabelItem(TypedDict):
+    end: int
+    label: str
+    start: int
+
+
+class _ActOnTasksRequestRequired(TypedDict):
+    action: TaskActionAction
+
+
+class ActOnTasksRequest(_ActOnTasksRequestRequired, total=False):
+    filter: TaskFilter | None
+    label: str | int | list[str] | list[ActOnTasksRequestLabelItem] | None
+    note: str | None
+    tasks: list[int] | None
+    votes: int | None
 
 
 class AdjudicateTaskRequestLabelItem(TypedDict):
@@ -129,7 +154,7 @@ class AdjudicationAPI(Resource):
         return cast(Outcome, response.body)
 
     def list_contested_tasks(
-        self, project: int, *, after: int | None = None, limit: int | None = None
+        self, project: int, *, after: int | None = None, limit: int | None = None, task: int | None = None
     ) -> ListContestedTasksResponse:
         """List the contested tasks awaiting your decision.
 
@@ -137,7 +162,7 @@ class AdjudicationAPI(Resource):
         Project members with one of these roles: reviewer, manager, owner. API tokens need the scope read or annotate.
         """
         response = self._transport.request(
-            "GET", f"/api/v1/projects/{project}/adjudication", query={"after": after, "limit": limit}
+            "GET", f"/api/v1/projects/{project}/adjudication", query={"after": after, "limit": limit, "task": task}
         )
         return cast(ListContestedTasksResponse, response.body)
 
@@ -178,8 +203,44 @@ class AdjudicationAPI(Resource):
         response = self._transport.request("PUT", f"/api/v1/projects/{project}/spot-checks/share", body)
         return cast(SpotCheckResults, response.body)
 
+    def list_task_actions(self, project: int, *, limit: int | None = None) -> ListTaskActionsResponse:
+        """List the latest actions on tasks.
+
+        `GET /api/v1/projects/{project}/task-actions`
+        Project members with one of these roles: reviewer, manager, owner. API tokens need the scope read or annotate.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/task-actions", query={"limit": limit})
+        return cast(ListTaskActionsResponse, response.body)
+
+    def act_on_tasks(self, project: int, body: ActOnTasksRequest) -> TaskAction:
+        """Discard or label tasks, ask for more votes, or serve skipped ones again.
+
+        `POST /api/v1/projects/{project}/task-actions`
+        Project members with one of these roles: reviewer, manager, owner. API tokens need the scope annotate.
+        """
+        response = self._transport.request("POST", f"/api/v1/projects/{project}/task-actions", body)
+        return cast(TaskAction, response.body)
+
+    def get_task_action(self, project: int, action: int) -> TaskAction:
+        """Get the progress and result of an action on tasks.
+
+        `GET /api/v1/projects/{project}/task-actions/{action}`
+        Project members with one of these roles: reviewer, manager, owner. API tokens need the scope read or annotate.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/task-actions/{action}")
+        return cast(TaskAction, response.body)
+
+    def undo_task_action(self, project: int, action: int) -> TaskAction:
+        """Undo an action on tasks, and stop it if it is still running.
+
+        `DELETE /api/v1/projects/{project}/task-actions/{action}`
+        Project members with one of these roles: reviewer, manager, owner. API tokens need the scope annotate.
+        """
+        response = self._transport.request("DELETE", f"/api/v1/projects/{project}/task-actions/{action}")
+        return cast(TaskAction, response.body)
+
     def adjudicate_task(self, task: int, body: AdjudicateTaskRequest) -> Outcome:
-        """Decide or discard a contested task, or request more answers.
+        """Decide a contested task or request more answers to it, or discard any task.
 
         `POST /api/v1/tasks/{task}/adjudication`
         Project members with one of these roles: reviewer, manager, owner. API tokens need the scope annotate.
@@ -223,11 +284,13 @@ class AdjudicationAPI(Resource):
         response = self._transport.request("DELETE", f"/api/v1/tasks/{task}/spot-check")
         return cast(SpotCheckResults, response.body)
 
-    def iter_contested_tasks(self, project: int) -> Iterator[ListContestedTasksResponseTasksItem]:
+    def iter_contested_tasks(
+        self, project: int, *, task: int | None = None
+    ) -> Iterator[ListContestedTasksResponseTasksItem]:
         """Yield all tasks of `list_contested_tasks`, fetching pages as needed."""
         cursor = None
         while True:
-            page = self.list_contested_tasks(project=project, after=cursor, limit=100)
+            page = self.list_contested_tasks(project=project, task=task, after=cursor, limit=100)
             yield from page["tasks"]
             if (cursor := page.get("next")) is None:
                 return

@@ -19,6 +19,7 @@ from .schemas import (
     Submission,
     Task,
     TaskRow,
+    TasksLeft,
     TaskState,
     UncountedAnswer,
 )
@@ -110,6 +111,7 @@ class ListTaskFilterChoicesResponseSourcesItem(TypedDict):
 class ListTaskFilterChoicesResponse(TypedDict):
     annotators: list[ListTaskFilterChoicesResponseAnnotatorsItem]
     columns: list[str]
+    models: list[str]
     sources: list[ListTaskFilterChoicesResponseSourcesItem]
 
 
@@ -346,6 +348,10 @@ class LabelingAPI(Resource):
         before: str | None = None,
         flagged: Literal["true", "false"] | None = None,
         columns: str | None = None,
+        skipped: Literal["true", "false"] | None = None,
+        differs_from_model: str | None = None,
+        differs_from_annotator: int | None = None,
+        tasks: str | None = None,
     ) -> Lookup:
         """Find the tasks that contain a recording or a part of it, with their versions and splits.
 
@@ -369,6 +375,10 @@ class LabelingAPI(Resource):
                 "before": before,
                 "flagged": flagged,
                 "columns": columns,
+                "skipped": skipped,
+                "differs_from_model": differs_from_model,
+                "differs_from_annotator": differs_from_annotator,
+                "tasks": tasks,
             },
             headers={"Content-Type": "application/octet-stream"},
         )
@@ -391,6 +401,10 @@ class LabelingAPI(Resource):
         before: str | None = None,
         flagged: Literal["true", "false"] | None = None,
         columns: str | None = None,
+        skipped: Literal["true", "false"] | None = None,
+        differs_from_model: str | None = None,
+        differs_from_annotator: int | None = None,
+        tasks: str | None = None,
     ) -> Lookup:
         """Find the tasks that contain a text or a near copy, with their versions and splits.
 
@@ -414,6 +428,10 @@ class LabelingAPI(Resource):
                 "before": before,
                 "flagged": flagged,
                 "columns": columns,
+                "skipped": skipped,
+                "differs_from_model": differs_from_model,
+                "differs_from_annotator": differs_from_annotator,
+                "tasks": tasks,
             },
         )
         return cast(Lookup, response.body)
@@ -443,6 +461,10 @@ class LabelingAPI(Resource):
         before: str | None = None,
         flagged: Literal["true", "false"] | None = None,
         columns: str | None = None,
+        skipped: Literal["true", "false"] | None = None,
+        differs_from_model: str | None = None,
+        differs_from_annotator: int | None = None,
+        tasks: str | None = None,
         sort: Literal["id", "text", "label", "state", "source", "group", "agreement", "annotator", "answered", "column"]
         | None = None,
         sort_column: str | None = None,
@@ -450,6 +472,8 @@ class LabelingAPI(Resource):
         reveal: Literal["true", "false"] | None = None,
         after: str | None = None,
         limit: int | None = None,
+        show_model: str | None = None,
+        show_annotator: int | None = None,
     ) -> SearchTasksResponse:
         """Filter and sort a project's tasks.
 
@@ -472,18 +496,24 @@ class LabelingAPI(Resource):
                 "before": before,
                 "flagged": flagged,
                 "columns": columns,
+                "skipped": skipped,
+                "differs_from_model": differs_from_model,
+                "differs_from_annotator": differs_from_annotator,
+                "tasks": tasks,
                 "sort": sort,
                 "sort_column": sort_column,
                 "order": order,
                 "reveal": reveal,
                 "after": after,
                 "limit": limit,
+                "show_model": show_model,
+                "show_annotator": show_annotator,
             },
         )
         return cast(SearchTasksResponse, response.body)
 
     def list_task_filter_choices(self, project: int) -> ListTaskFilterChoicesResponse:
-        """List the imported columns, sources and annotators that tasks can be filtered by.
+        """List the imported columns, sources, annotators and models that tasks can be filtered by.
 
         `GET /api/v1/projects/{project}/task-search/choices`
         Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
@@ -507,6 +537,10 @@ class LabelingAPI(Resource):
         before: str | None = None,
         flagged: Literal["true", "false"] | None = None,
         columns: str | None = None,
+        skipped: Literal["true", "false"] | None = None,
+        differs_from_model: str | None = None,
+        differs_from_annotator: int | None = None,
+        tasks: str | None = None,
     ) -> CountTasksResponse:
         """Count the tasks that match a filter, by state.
 
@@ -529,6 +563,10 @@ class LabelingAPI(Resource):
                 "before": before,
                 "flagged": flagged,
                 "columns": columns,
+                "skipped": skipped,
+                "differs_from_model": differs_from_model,
+                "differs_from_annotator": differs_from_annotator,
+                "tasks": tasks,
             },
         )
         return cast(CountTasksResponse, response.body)
@@ -549,10 +587,14 @@ class LabelingAPI(Resource):
         before: str | None = None,
         flagged: Literal["true", "false"] | None = None,
         columns: str | None = None,
-        format: Literal["csv", "jsonl"] | None = None,
+        skipped: Literal["true", "false"] | None = None,
+        differs_from_model: str | None = None,
+        differs_from_annotator: int | None = None,
+        tasks: str | None = None,
+        format: Literal["csv", "jsonl", "table"] | None = None,
         reveal: Literal["true", "false"] | None = None,
     ) -> Iterator[bytes]:
-        """Download the tasks that match a filter as CSV or JSON Lines.
+        """Download the tasks that match a filter as CSV, JSON Lines or the imported table with its labels.
 
         `GET /api/v1/projects/{project}/task-search/download`
         Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
@@ -573,6 +615,10 @@ class LabelingAPI(Resource):
                 "before": before,
                 "flagged": flagged,
                 "columns": columns,
+                "skipped": skipped,
+                "differs_from_model": differs_from_model,
+                "differs_from_annotator": differs_from_annotator,
+                "tasks": tasks,
                 "format": format,
                 "reveal": reveal,
             },
@@ -590,6 +636,16 @@ class LabelingAPI(Resource):
             "GET", f"/api/v1/projects/{project}/tasks", query={"after": after, "limit": limit, "state": state}
         )
         return cast(ListTasksResponse, response.body)
+
+    def count_tasks_left(self, project: int) -> TasksLeft:
+        """Count the tasks that you can still answer.
+
+        `GET /api/v1/projects/{project}/tasks-left`
+        Project members with one of these roles: annotator, reviewer, manager, owner. API tokens need the scope read or
+        annotate.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/tasks-left")
+        return cast(TasksLeft, response.body)
 
     def get_task(self, task: int) -> Task:
         """Get a task with its answers and consensus.
@@ -723,11 +779,17 @@ class LabelingAPI(Resource):
         before: str | None = None,
         flagged: Literal["true", "false"] | None = None,
         columns: str | None = None,
+        skipped: Literal["true", "false"] | None = None,
+        differs_from_model: str | None = None,
+        differs_from_annotator: int | None = None,
+        tasks: str | None = None,
         sort: Literal["id", "text", "label", "state", "source", "group", "agreement", "annotator", "answered", "column"]
         | None = None,
         sort_column: str | None = None,
         order: Literal["asc", "desc"] | None = None,
         reveal: Literal["true", "false"] | None = None,
+        show_model: str | None = None,
+        show_annotator: int | None = None,
     ) -> Iterator[TaskRow]:
         """Yield all tasks of `search_tasks`, fetching pages as needed."""
         cursor = None
@@ -746,10 +808,16 @@ class LabelingAPI(Resource):
                 before=before,
                 flagged=flagged,
                 columns=columns,
+                skipped=skipped,
+                differs_from_model=differs_from_model,
+                differs_from_annotator=differs_from_annotator,
+                tasks=tasks,
                 sort=sort,
                 sort_column=sort_column,
                 order=order,
                 reveal=reveal,
+                show_model=show_model,
+                show_annotator=show_annotator,
                 after=cursor,
                 limit=500,
             )

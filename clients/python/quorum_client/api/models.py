@@ -11,6 +11,7 @@ from .schemas import (
     ModelReport,
     ModelRun,
     ModelStatus,
+    ModelTrial,
     Retraining,
 )
 
@@ -68,6 +69,41 @@ class ListModelRunsResponse(TypedDict):
 class StartModelRunRequest(TypedDict, total=False):
     max_tasks: int | None
     retry_failed: bool | None
+
+
+class TryModelRequestLimits(TypedDict, total=False):
+    batch_size: int | None
+    concurrency: int | None
+    requests_per_minute: int | None
+    spending: float | None
+    timeout: int | None
+    window: int | None
+
+
+class TryModelRequestPrices(TypedDict, total=False):
+    audio_minute: float | None
+    currency: str | None
+    million_input_tokens: float | None
+    million_output_tokens: float | None
+    request: float | None
+
+
+class _TryModelRequestRequired(TypedDict):
+    api: ModelApi
+    name: str
+    url: str
+
+
+class TryModelRequest(_TryModelRequestRequired, total=False):
+    automatic: bool | None
+    key: str | None
+    key_variable: str | None
+    label_config: str | None
+    limits: TryModelRequestLimits | None
+    prices: TryModelRequestPrices | None
+    prompt: str | None
+    quorum_url: str | None
+    version: str | None
 
 
 class ModelsAPI(Resource):
@@ -188,6 +224,15 @@ class ModelsAPI(Resource):
         """
         response = self._transport.request("DELETE", f"/api/v1/projects/{project}/model/runs/{run}")
         return cast(ModelRun, response.body)
+
+    def try_model(self, project: int, body: TryModelRequest) -> ModelTrial:
+        """Try a model's settings on a made-up item, without saving them.
+
+        `POST /api/v1/projects/{project}/model/trials`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        response = self._transport.request("POST", f"/api/v1/projects/{project}/model/trials", body)
+        return cast(ModelTrial, response.body)
 
     def iter_model_failures(self, project: int) -> Iterator[ModelFailure]:
         """Yield all failures of `list_model_failures`, fetching pages as needed."""

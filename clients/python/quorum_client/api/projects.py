@@ -72,6 +72,11 @@ class CreateProjectRequestScale(TypedDict):
     lowest: int
 
 
+class CreateProjectRequestScaleEnds(TypedDict, total=False):
+    highest: str | None
+    lowest: str | None
+
+
 class _CreateProjectRequestRequired(TypedDict):
     kind: ProjectKind
     name: str
@@ -84,11 +89,14 @@ class CreateProjectRequest(_CreateProjectRequestRequired, total=False):
     dispatch: CreateProjectRequestDispatch | None
     gold: CreateProjectRequestGold | None
     guidelines: str | None
+    label_descriptions: dict[str, str] | None
     labels: list[str] | None
     match: ProjectMatch | None
     normalisation: list[str] | None
     overlap: float | None
+    question: str | None
     scale: CreateProjectRequestScale | None
+    scale_ends: CreateProjectRequestScaleEnds | None
     tolerance: int | None
 
 
@@ -123,19 +131,27 @@ class UpdateProjectRequestScale(TypedDict):
     lowest: int
 
 
+class UpdateProjectRequestScaleEnds(TypedDict, total=False):
+    highest: str | None
+    lowest: str | None
+
+
 class UpdateProjectRequest(TypedDict, total=False):
     adjudication: UpdateProjectRequestAdjudication | None
     chunking: UpdateProjectRequestChunking | None
     dispatch: UpdateProjectRequestDispatch | None
     gold: UpdateProjectRequestGold | None
     guidelines: str | None
+    label_descriptions: dict[str, str] | None
     labels: list[str] | None
     match: ProjectMatch | None
     name: str
     normalisation: list[str] | None
     overlap: float | None
     policy: str
+    question: str | None
     scale: UpdateProjectRequestScale | None
+    scale_ends: UpdateProjectRequestScaleEnds | None
     tolerance: int | None
 
 

@@ -7,6 +7,7 @@ AdjudicationAction = Literal["decide", "more_votes", "discard"]
 AllocationBasis = Literal["any", "source", "language", "group", "column"]
 AllocationState = Literal["active", "done", "blocked", "returned", "overdue", "ended"]
 ConcernCode = Literal["paused", "fails_gold", "low_agreement", "faster_than_recording", "faster_than_others", "stopped"]
+DataCheckState = Literal["new", "checking", "correcting", "done", "failed"]
 DeliveryEvent = Literal[
     "task.settled",
     "task.contested",
@@ -78,6 +79,24 @@ ProjectAnswerShape = Literal["text", "label", "labels", "number", "spans"]
 ProjectKind = Literal["transcription", "classification", "multilabel", "rating", "span", "pairwise"]
 ProjectMatch = Literal["answer", "word", "label", "median", "overlap"]
 SourceState = Literal["queued", "chunking", "ready", "failed"]
+TaskActionAction = Literal["discard", "label", "more_votes", "serve_again"]
+TaskActionState = Literal["selecting", "applying", "applied", "undoing", "undone"]
+UnchangedTasksReason = Literal[
+    "not_found",
+    "gold",
+    "discarded",
+    "same_label",
+    "invalid_label",
+    "already_decided",
+    "already_open",
+    "no_content",
+    "nobody_left",
+    "too_few_votes",
+    "answer_limit",
+    "not_open",
+    "not_skipped",
+    "changed_since",
+]
 UncountedAnswerReason = Literal["late", "corrected", "withdrawn", "returned"]
 UserRole = Literal["admin", "member"]
 
@@ -150,7 +169,7 @@ class Activity(TypedDict):
     people_count: int
 
 
-class Adjudication(TypedDict):
+class _AdjudicationRequired(TypedDict):
     id: int
     action: AdjudicationAction
     created_at: str
@@ -162,6 +181,10 @@ class Adjudication(TypedDict):
     task: int
     undone_at: str | None
     votes: int | None
+
+
+class Adjudication(_AdjudicationRequired, total=False):
+    can_undo: bool | None
 
 
 class AllocationPeopleItem(TypedDict):
@@ -249,6 +272,11 @@ class Chunk(TypedDict):
     text: str | None
 
 
+class ComparedAnswer(TypedDict):
+    answer: str
+    differs: bool
+
+
 class Consensus(TypedDict):
     agreement: float
     label: str
@@ -263,6 +291,69 @@ class Counts(TypedDict):
     sources: int
     tasks: dict[str, int]
     versions: int
+    withheld: int
+
+
+class DataCheckCorrected(TypedDict):
+    changed: int
+    converted: list[str]
+    files: list[str]
+    settled: int
+
+
+class DataCheckFilesItem(TypedDict):
+    bytes: int
+    name: str
+
+
+class DataCheckOutcomeCleaned(TypedDict):
+    dropped: int
+    files: list[str]
+    moved: int
+    rows: dict[str, int]
+
+
+class _DataCheckOutcomeRequired(TypedDict):
+    doubted_rows: int
+    doubted_tasks: int
+
+
+class DataCheckOutcome(_DataCheckOutcomeRequired, total=False):
+    cleaned: DataCheckOutcomeCleaned | None
+    not_cleaned: str | None
+
+
+class DataCheckSettingsFilesItem(TypedDict):
+    name: str
+    split: SplitMoveAfter
+
+
+class _DataCheckSettingsRequired(TypedDict):
+    files: list[DataCheckSettingsFilesItem]
+
+
+class DataCheckSettings(_DataCheckSettingsRequired, total=False):
+    id: str | None
+    accept_loss: bool | None
+    divide: bool | None
+    group: str | None
+    keep_test: bool | None
+    label: str | None
+    text: str | None
+
+
+class DataCheck(TypedDict):
+    id: int
+    changed_at: str
+    corrected: DataCheckCorrected | None
+    expires_at: str | None
+    failure: str | None
+    files: list[DataCheckFilesItem]
+    outcome: DataCheckOutcome | None
+    progress: float | None
+    project: int | None
+    settings: DataCheckSettings | None
+    state: DataCheckState
 
 
 class Delivery(TypedDict):
@@ -475,7 +566,7 @@ class Group(TypedDict):
     tasks: int
 
 
-class GroupAct(TypedDict):
+class _GroupActRequired(TypedDict):
     id: int
     action: GroupActAction
     created_at: str
@@ -485,6 +576,10 @@ class GroupAct(TypedDict):
     note: str
     tasks: int
     undone_at: str | None
+
+
+class GroupAct(_GroupActRequired, total=False):
+    can_undo: bool | None
 
 
 class HistoricLabel(TypedDict):
@@ -532,6 +627,7 @@ class Invitation(_InvitationRequired, total=False):
 class Job(TypedDict):
     id: int
     attempt: int
+    checks: dict[str, str] | None
     created_at: str
     export_name: str | None
     failure: str | None
@@ -652,18 +748,25 @@ class TaskRowLeading(TypedDict):
 class TaskRow(TypedDict):
     id: int
     annotators: list[str]
+    answer: ComparedAnswer | None
     answered_at: str | None
     answers: int
     chunk: Chunk
     consensus: Consensus | None
+    extra_agree: int
     flags: int
     group: str | None
     hidden: bool
     item: str | None
     leading: TaskRowLeading | None
     max_answers: int
+    own_answer: str | None
+    prediction: ComparedAnswer | None
     replaced: bool
+    second_look: bool
+    skips: int
     state: TaskState
+    withheld: bool
 
 
 class LookupMatchesItemVersionsItem(TypedDict):
@@ -869,6 +972,10 @@ class ModelStatus(TypedDict):
     usage: ModelUsage
 
 
+class ModelTrial(TypedDict):
+    problem: ModelProblem | None
+
+
 class Outcome(TypedDict):
     adjudication: Adjudication
     task_state: TaskState
@@ -880,6 +987,7 @@ class PendingWork(TypedDict):
     project: int
     returned: int
     tasks: int | None
+    withheld: int
 
 
 class Preferences(TypedDict):
@@ -943,6 +1051,11 @@ class ProjectScale(TypedDict):
     lowest: int
 
 
+class ProjectScaleEnds(TypedDict):
+    highest: str
+    lowest: str
+
+
 class ProjectGold(TypedDict):
     feedback: bool
     min_accuracy: float | None
@@ -961,6 +1074,7 @@ class _ProjectRequired(TypedDict):
     guidelines: str
     guidelines_html: str
     kind: ProjectKind
+    label_descriptions: dict[str, str]
     labels: list[str]
     match: ProjectMatch
     name: str
@@ -968,8 +1082,10 @@ class _ProjectRequired(TypedDict):
     overlap: float
     permissions: list[Literal["see", "label", "results", "adjudicate", "curate", "people"]]
     policy: str
+    question: str
     role: MemberRole
     scale: ProjectScale | None
+    scale_ends: ProjectScaleEnds | None
     tolerance: int
 
 
@@ -1152,6 +1268,13 @@ class SplitMove(TypedDict):
     count: int
 
 
+class SplitTie(TypedDict):
+    id: int
+    created_at: str
+    finding: str | None
+    tasks: int
+
+
 class SpotCheckResults(TypedDict):
     by_origin: dict[str, ErrorRate]
     recent_errors: list[SpotCheck]
@@ -1197,6 +1320,38 @@ class Submission(_SubmissionRequired, total=False):
     task_state: TaskState | None
 
 
+class _TablePreviewRequired(TypedDict):
+    columns: list[str]
+    controls: list[str]
+    roles: dict[str, str]
+    rows: list[list[str]]
+    values: dict[str, list[str]]
+
+
+class TablePreview(_TablePreviewRequired, total=False):
+    tool: str | None
+
+
+class UnchangedTasks(TypedDict):
+    count: int
+    reason: UnchangedTasksReason
+    tasks: list[int]
+
+
+class TaskAction(TypedDict):
+    id: int
+    action: TaskActionAction
+    awaiting_expert: int
+    changed: int
+    created_at: str
+    expert: str
+    pending: int
+    second_look: int
+    state: TaskActionState
+    unchanged: list[UnchangedTasks]
+    undone: int
+
+
 class _TaskFilterColumnsItemRequired(TypedDict):
     name: str
 
@@ -1212,6 +1367,8 @@ class TaskFilter(TypedDict, total=False):
     annotator: int | None
     before: str | None
     columns: list[TaskFilterColumnsItem] | None
+    differs_from_annotator: int | None
+    differs_from_model: str | None
     flagged: bool | None
     group: str | None
     label: str | None
@@ -1219,8 +1376,15 @@ class TaskFilter(TypedDict, total=False):
     min_agreement: int | None
     q: str | None
     since: str | None
+    skipped: bool | None
     source: int | None
     state: TaskState | None
+    tasks: list[int] | None
+
+
+class TasksLeft(TypedDict):
+    max: int | None
+    min: int
 
 
 class TimelineDaysItem(TypedDict):

@@ -11,6 +11,7 @@ from .schemas import (
     ImportPreview,
     Source,
     SourceState,
+    TablePreview,
     Upload,
 )
 
@@ -81,6 +82,7 @@ class UploadsAPI(Resource):
         scores_column: str | None = None,
         model_column: str | None = None,
         ignore: str | None = None,
+        keep_table: Literal["true", "false"] | None = None,
     ) -> Imported:
         """Import a previewed table without sending it again.
 
@@ -109,6 +111,7 @@ class UploadsAPI(Resource):
                 "scores_column": scores_column,
                 "model_column": model_column,
                 "ignore": ignore,
+                "keep_table": keep_table,
             },
         )
         return cast(Imported, response.body)
@@ -136,6 +139,7 @@ class UploadsAPI(Resource):
         scores_column: str | None = None,
         model_column: str | None = None,
         ignore: str | None = None,
+        keep_table: Literal["true", "false"] | None = None,
     ) -> Imported:
         """Import items, predictions, annotations or gold labels from a table.
 
@@ -165,6 +169,7 @@ class UploadsAPI(Resource):
                 "scores_column": scores_column,
                 "model_column": model_column,
                 "ignore": ignore,
+                "keep_table": keep_table,
             },
             headers={"Content-Type": "application/octet-stream"},
         )
@@ -304,6 +309,27 @@ class UploadsAPI(Resource):
         return self._transport.request(
             "DELETE", f"/api/v1/projects/{project}/uploads/{upload}", headers={"Tus-Resumable": tus_resumable}
         ).headers
+
+    def preview_table(
+        self,
+        body: bytes | BinaryIO,
+        *,
+        filename: str,
+        format: Literal["label-studio", "prodigy", "doccano"] | None = None,
+    ) -> TablePreview:
+        """Show a table's columns and first rows before there is a project for it.
+
+        `POST /api/v1/table-previews`
+        Admins only. API tokens need the scope manage.
+        """
+        response = self._transport.request(
+            "POST",
+            "/api/v1/table-previews",
+            body,
+            query={"filename": filename, "format": format},
+            headers={"Content-Type": "application/octet-stream"},
+        )
+        return cast(TablePreview, response.body)
 
     def iter_sources_sources(
         self, project: int, *, q: str | None = None, state: SourceState | None = None

@@ -13,6 +13,7 @@ from .schemas import (
     Job,
     JobState,
     Lineage,
+    SplitTie,
     TaskFilter,
     Version,
     VersionDiff,
@@ -22,6 +23,18 @@ from .schemas import (
 class ListJobsResponse(TypedDict):
     jobs: list[Job]
     next: int | None
+
+
+class ListSplitTiesResponse(TypedDict):
+    ties: list[SplitTie]
+
+
+class _CreateSplitTieRequestRequired(TypedDict):
+    sets: list[list[int]]
+
+
+class CreateSplitTieRequest(_CreateSplitTieRequestRequired, total=False):
+    finding: str | None
 
 
 class ListVersionJobsResponse(TypedDict):
@@ -109,6 +122,32 @@ class VersionsAPI(Resource):
             query={"source": source, "group": group, "annotator": annotator, "example": example},
         )
         return cast(Lineage, response.body)
+
+    def list_split_ties(self, project: int) -> ListSplitTiesResponse:
+        """List the decisions that keep tasks in one split.
+
+        `GET /api/v1/projects/{project}/split-ties`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/split-ties")
+        return cast(ListSplitTiesResponse, response.body)
+
+    def create_split_tie(self, project: int, body: CreateSplitTieRequest) -> SplitTie:
+        """Keep sets of tasks in one split, from the next version on.
+
+        `POST /api/v1/projects/{project}/split-ties`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        response = self._transport.request("POST", f"/api/v1/projects/{project}/split-ties", body)
+        return cast(SplitTie, response.body)
+
+    def delete_split_tie(self, project: int, tie: int) -> Headers:
+        """Stop keeping tasks in one split.
+
+        `DELETE /api/v1/projects/{project}/split-ties/{tie}`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        return self._transport.request("DELETE", f"/api/v1/projects/{project}/split-ties/{tie}").headers
 
     def delete_tag(self, project: int, tag: str) -> Headers:
         """Remove a tag from its version.
@@ -221,6 +260,17 @@ class VersionsAPI(Resource):
         return self._transport.stream(
             "GET", f"/api/v1/projects/{project}/versions/{segment(version)}/exports/{segment(format)}/{quote(file)}"
         )
+
+    def get_findings(self, project: int, version: str) -> Any:
+        """Get the tasks behind the warnings and failures of a version's report.
+
+        `GET /api/v1/projects/{project}/versions/{version}/findings.json`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request(
+            "GET", f"/api/v1/projects/{project}/versions/{segment(version)}/findings.json"
+        )
+        return response.body
 
     def measure_version(self, project: int, version: str) -> Job:
         """Start a job that creates a version's quality report.
