@@ -4,7 +4,7 @@ import { language } from "../i18n/language.js";
 import { t } from "../i18n/messages.js";
 import { ALONE, TEAM } from "../projects/quorums.js";
 import { columns, field, lines, numberField, radio } from "../settings/controls.js";
-import { nameField } from "../settings/project-fields.js";
+import { nameField, questionField } from "../settings/project-fields.js";
 import { languageOptions } from "../sources/languages.js";
 import { previewTable } from "../sources/preview-table.js";
 import { Form } from "../ui/form.js";
@@ -83,6 +83,7 @@ export class ProposalForm {
     const settings = {
       name: inputs.name.value.trim(),
       kind: inputs.kind.value,
+      question: inputs.question.value.trim(),
       policy: isAlone ? ALONE : TEAM,
       labels: this.#minLabels > 0 ? lines(inputs.labels.value) : [],
       scale: this.#kind.shape === "number" ? { lowest, highest } : undefined,
@@ -110,6 +111,7 @@ export class ProposalForm {
         radio("people", "team", t("start.team"), t("start.team-text", { quorum: team }), false),
       ]),
       group(t("new-project.kind"), kinds),
+      questionField(),
       labelColumns.length > 0 && columnSelect("label_column", t("start.label-column"), labelColumns, labelColumn),
       field("labels", t("new-project.labels"), labelList),
       columns(
