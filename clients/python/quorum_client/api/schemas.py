@@ -1406,6 +1406,7 @@ class Timeline(TypedDict):
     stuck_tasks: int
     tasks: dict[str, int]
     today: str
+    withheld_tasks: int
     workers: int
 
 
