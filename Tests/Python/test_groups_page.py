@@ -100,3 +100,8 @@ def test_an_expert_settles_similar_tasks(site, new_page):
     page.get_by_role("dialog").get_by_label("We will come back").check()
     page.get_by_role("button", name="Merge", exact=True).click()
     expect(members).to_have_count(5)
+    # The merge depends on the confirmation, so only the merge offers an Undo.
+    page.locator("#history summary").click()
+    history = page.locator("#actions")
+    expect(history.get_by_role("listitem").first.get_by_role("button", name="Undo")).to_be_visible()
+    expect(history.get_by_role("button", name="Undo")).to_have_count(1)
