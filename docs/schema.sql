@@ -769,7 +769,7 @@ CREATE TABLE relabeling (
 CREATE INDEX relabeling_project ON relabeling (project, id);
 CREATE UNIQUE INDEX relabeling_unfinished ON relabeling (project) WHERE finished_at IS NULL;
 
--- The label that a correction replaced, for undoing it.
+-- The label that a correction, a discard or a request for votes replaced, for undoing it.
 CREATE TABLE replaced_label (
     correction INTEGER PRIMARY KEY REFERENCES adjudication (id) ON DELETE CASCADE,
     task INTEGER NOT NULL REFERENCES task (id),
@@ -957,6 +957,43 @@ CREATE INDEX task_gold ON task (project, id) WHERE gold = 1;
 CREATE UNIQUE INDEX task_item ON task (project, item) WHERE item IS NOT NULL;
 CREATE INDEX task_search ON task (project, id, chunk) WHERE chunk <> 0;
 CREATE INDEX task_state ON task (project, state, discarded, id);
+
+-- An expert's action on any number of tasks, and how far it has been applied or undone.
+CREATE TABLE task_action (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    project INTEGER NOT NULL REFERENCES project (id),
+    expert INTEGER NOT NULL REFERENCES account (id),
+    action TEXT NOT NULL CHECK (action IN ('discard', 'label', 'more_votes', 'serve_again')),
+    label TEXT NOT NULL,
+    votes INTEGER CHECK (votes > 0),
+    note TEXT NOT NULL,
+    state TEXT NOT NULL CHECK (state IN ('selecting', 'applying', 'applied', 'undoing', 'undone')),
+    missing INTEGER NOT NULL DEFAULT 0,
+    last_task INTEGER NOT NULL DEFAULT 0,
+    created_at INTEGER NOT NULL,
+    undone_by INTEGER REFERENCES account (id)
+);
+CREATE INDEX task_action_project ON task_action (project, id);
+CREATE INDEX task_action_unfinished ON task_action (project, id) WHERE state IN ('applying', 'undoing');
+
+-- A task of such an action, and what became of it.
+CREATE TABLE task_action_item (
+    task_action INTEGER NOT NULL REFERENCES task_action (id),
+    task INTEGER NOT NULL REFERENCES task (id),
+    outcome TEXT NOT NULL,
+    adjudication INTEGER,
+    PRIMARY KEY (task_action, task)
+);
+CREATE INDEX task_action_item_outcome ON task_action_item (task_action, outcome, task);
+CREATE INDEX task_action_item_task ON task_action_item (task);
+
+-- A skip that such an action ended, for undoing it.
+CREATE TABLE task_action_skip (
+    task INTEGER NOT NULL REFERENCES task (id),
+    task_action INTEGER NOT NULL REFERENCES task_action (id),
+    annotator INTEGER NOT NULL REFERENCES account (id),
+    PRIMARY KEY (task, task_action, annotator)
+);
 
 -- Similar tasks that an expert can label together.
 CREATE TABLE task_group (

@@ -34,9 +34,8 @@ def _shown_by(node: dict, event: Event):
         if node["consensus"] or any(vote["annotator"] != name for vote in node["annotations"]):
             yield node["id"]
     elif "consensus" in node and "leading" in node:
-        if node["consensus"] or node["leading"] and not vote_of(event.before.tasks[node["id"]], event.person.id):
-            yield node["id"]
-        elif node["answer"] and node["answer"]["answer"] != node["own_answer"]:
+        others_lead = node["leading"] and not vote_of(event.before.tasks[node["id"]], event.person.id)
+        if node["consensus"] or others_lead or node["answer"] and node["answer"]["answer"] != node["own_answer"]:
             yield node["id"]
     elif node.get("label") and node.get("expert", name) != name:
         if "task" in node:
