@@ -209,7 +209,7 @@ def test_the_table_shows_where_a_person_differs_and_the_tasks_that_an_address_li
     expect(page.locator("td.cell-answer").last).to_have_text("Answers hidden")
     expect(page.get_by_role("img", name="Differs from the label")).to_have_count(1)
     page.get_by_role("button", name="More filters").click()
-    page.get_by_label("Label differs from the answer of").select_option(label="bob-messages")
+    page.get_by_label("Label differs from person").select_option(label="bob-messages")
     page.get_by_role("dialog").locator(".primary").click()
     expect_rows(page, "b")
 
@@ -218,7 +218,7 @@ def test_somebody_alone_asks_again_and_is_served_the_task(site, new_page):
     tasks = create(site.lead, "alone", policy="1/1")
     tasks.add("items", [{"id": "a", "text": "Win a prize"}])
     page = new_page(site.base, viewport=WIDE)
-    log_in(page, "lead", f"/projects/{tasks.id}/annotate")
+    log_in(page, "lead", f"/annotate/{tasks.id}")
     for key, label in [("1", "ham"), ("2", "spam")]:
         expect(page.get_by_role("radio").first).to_be_visible()
         page.keyboard.press(key)
@@ -227,7 +227,7 @@ def test_somebody_alone_asks_again_and_is_served_the_task(site, new_page):
         expect(page.locator("td.cell-label")).to_have_text(label)
         page.locator("#panel").get_by_role("button", name="Ask again").click()
         expect(page.locator(".toast p")).to_have_text("1 task is back for you to label again.")
-        page.goto(f"/projects/{tasks.id}/annotate")
+        page.goto(f"/annotate/{tasks.id}")
 
 
 def test_a_task_flagged_as_private_is_discarded_or_released(site, new_page):
@@ -236,8 +236,8 @@ def test_a_task_flagged_as_private_is_discarded_or_released(site, new_page):
     site.lead.call("POST", f"/api/v1/tasks/{tasks.row('a')['id']}/flags", {"reason": "private"})
     page = open_tasks(site, new_page, tasks.id)
     expect(page.locator("td.cell-state")).to_have_text("Private")
-    for name, text in [("progress", "1 task is flagged as private"), ("annotate", "flagged as private")]:
-        page.goto(f"/projects/{tasks.id}/{name}")
+    for name, text in [("projects", "1 task is flagged as private"), ("annotate", "flagged as private")]:
+        page.goto(f"/{name}/{tasks.id}")
         expect(page.locator("main")).to_contain_text(text)
     page.get_by_role("link", name="Decide now").click()
     page.get_by_role("button", name="Discard the task").click()

@@ -22,6 +22,7 @@ UNREADABLE = {
     "model_run.problem_detail", "webhook.disabled_because", "webhook_delivery.failure",  # the server's own words
     "webhook_outbox.data",  # moves to webhook_delivery within a second
     "project.deleted_name",  # has the name only while the project is deleted
+    "task_action.label", "task_action.note",  # emptied when the action has reached its last task
 }
 
 

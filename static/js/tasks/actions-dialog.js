@@ -6,6 +6,13 @@ import { undoButton } from "../review/history-entry.js";
 import { openDialog } from "../ui/dialog.js";
 import { canUndo, describeResult, describeUnchanged, undoAction } from "./task-actions.js";
 
+const TITLES = {
+  discard: "adjudicate.discard",
+  label: "tasks.action.label",
+  more_votes: "adjudicate.ask-more",
+  serve_again: "tasks.action.serve-again",
+};
+
 /**
  * Lists the latest actions on tasks, so that one can be undone after its toast has gone.
  *
@@ -23,7 +30,8 @@ export async function openActionsDialog(page, onChange) {
     element(
       "li",
       { class: action.state === "undone" ? "undone" : null },
-      element("p", {}, describeResult(action).join(" ")),
+      element("p", {}, element("b", {}, t(TITLES[action.action]))),
+      describeResult(action).map((sentence) => element("p", {}, sentence)),
       action.unchanged.map((unchanged) => element("p", {}, describeUnchanged(unchanged), " ", link(page, unchanged))),
       element(
         "p",

@@ -22,8 +22,8 @@ export function openFilterDialog(address, choices) {
   const flags = [["", t("tasks.filter.either")], ["true", t("tasks.flagged")], ["false", t("tasks.not-flagged")]];
   const skips = [["", t("tasks.filter.either")], ["true", t("tasks.skipped")], ["false", t("tasks.not-skipped")]];
   const content = [
+    input("group", { dir: "auto", maxlength: 1000 }),
     pair(
-      input("group", { dir: "auto", maxlength: 1000 }),
       field(t("tasks.filter.flags"), select("flagged", flags, address.get("flagged"))),
       field(t("tasks.filter.skips"), select("skipped", skips, address.get("skipped"))),
     ),

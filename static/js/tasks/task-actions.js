@@ -68,7 +68,7 @@ export function describeResult({ action, state, changed, awaiting_expert: awaiti
   if (state === "applying") return [t("tasks.action.applying", { count: counts.pending })];
   if (state === "undoing") return [t("tasks.action.undoing", { count: changed })];
   if (state === "undone") return [t("tasks.action.undone", { count: counts.undone })];
-  if (changed === 0) return [t("tasks.action.nothing")];
+  if (changed === 0 && counts.unchanged.length === 0) return [t("tasks.action.nothing")];
   const parts = { [`done.${dashed(action)}`]: changed - awaiting - own, awaiting, "second-look": own };
   return Object.entries(parts).flatMap(([key, count]) => (count > 0 ? t(`tasks.action.${key}`, { count }) : []));
 }
