@@ -92,12 +92,14 @@ def classify(service: Deployment, webhook_url: str) -> str:
     cat, dog = f"{PROJECT} cat", f"{PROJECT} dog"
     root = service.project(f"{PROJECT} notes", {USER: "manager", "ann": "annotator"}, labels=[cat, dog])
     service.call("PATCH", root, {"guidelines": f"Ask {PROJECT}.", "labels": [cat, dog, f"{PROJECT} fox"]})
+    service.call("PATCH", root, {"question": f"{PROJECT}?", "label_descriptions": {cat: f"As {PROJECT} has one"}})
     service.call("POST", f"{root}/webhooks", {"url": f"{webhook_url}/{PROJECT}", "events": ["training.ready"]})
     rows = [
         {"id": f"{name}-{n}", "text": f"Text {n // 2} of {name}", "group": name, "email": f"{name}@example.org"}
         for name in (SPEAKER, "Other") for n in range(3)]
     service.load(root, rows, f"{SPEAKER} and others.jsonl", consent=f"{SPEAKER} and the others agreed")
-    service.load(root, [{"id": "f", "text": f"Text of {FILE}", "group": FILE, FILE: FILE}], f"{FILE}.jsonl")
+    service.load(root, [{"id": "f", "text": f"Text of {FILE}", "group": FILE, FILE: FILE}], f"{FILE}.jsonl",
+                 keep_table="true")
     service.upload(root, f"A letter from {FILE}.".encode(), f"{FILE}.txt", group=FILE)
     service.load(root, [{"id": "d", "text": "From doccano", "label": [cat]}], f"{USER}.jsonl", format="doccano")
     predictions = [{"id": row["id"], "label": cat, "score": 1} for row in rows[:4]]
@@ -136,6 +138,8 @@ def write_everywhere(service: Deployment, model_url: str, webhook_url: str) -> l
     talks, notes = transcribe(service, model_url), classify(service, webhook_url)
     pairs = service.project(f"{PROJECT} pairs", kind="pairwise", labels=[])
     service.load(pairs, [{"text": "Which?", "a": SPEAKER, "b": f"not {SPEAKER}", "group": SPEAKER}])
+    ends = {"lowest": f"not {PROJECT}", "highest": PROJECT}
+    ratings = service.project(f"{PROJECT} ratings", kind="rating", labels=[], scale_ends=ends)
     config = f'<View><Text name="text" value="$text"/><Choices name="{PROJECT}" toName="text"/></View>'
     ProjectModel(service.client(), {"id": notes.rpartition("/")[2]}).connect(
         model_url, "label-studio", quorum_url=f"{service.visitor.base}/{PROJECT}", label_config=config, automatic=False)
@@ -144,13 +148,13 @@ def write_everywhere(service: Deployment, model_url: str, webhook_url: str) -> l
     service.call("POST", f"{talks}/invitations", {"role": "viewer", "name": f"A friend of {USER}"}, by=USER)
     service.call("POST", f"{pairs}/invitations", {"role": "viewer", "name": USER})
     start_upload(service, talks, USER, by=USER)
-    return [talks, notes, pairs]
+    return [talks, notes, pairs, ratings]
 
 
 def test_no_marker_outlives_its_erasure(service):
     declared = inventory()
     with ModelServer(lambda _: (400, {"error": {"message": f"{SPEAKER}?"}})) as model, Receiver() as receiver:
-        talks, notes, pairs = write_everywhere(service, model.url, receiver.url)
+        talks, notes, pairs, ratings = write_everywhere(service, model.url, receiver.url)
 
     # The declaration is complete and true, and the markers are wherever it expects anything personal.
     columns = {place for place, entry in declared.items() if entry["kind"] == "column"}
@@ -167,7 +171,7 @@ def test_no_marker_outlives_its_erasure(service):
         assert name not in marked or entry["holds"] != "nothing personal"
     backup = service.back_up("backup")
 
-    for root in (talks, notes, pairs):
+    for root in (talks, notes, pairs, ratings):
         service.erase(root, speaker=SPEAKER)
     for source in service.call("GET", f"{notes}/sources")["sources"]:
         if FILE in source["filename"]:
@@ -190,7 +194,7 @@ def test_no_marker_outlives_its_erasure(service):
     check_people()
     service.restore(backup)
     check_people()
-    for root in (talks, notes, pairs):
+    for root in (talks, notes, pairs, ratings):
         service.purge(root)
     service.assert_erased("|".join([*MARKERS, KEPT]))
 
