@@ -200,7 +200,7 @@ def test_a_second_expert_learns_that_there_is_a_decision_but_not_which(site, new
     expect(page.get_by_text("Neither.")).to_have_count(0)
     page.keyboard.press("1")
     page.keyboard.press("Enter")
-    expect(page.get_by_text("Ask another reviewer to open this page.")).to_be_visible()
+    expect(page.get_by_text("Ask another expert to open this page.")).to_be_visible()
 
     page.get_by_role("button", name="Your decisions").click()
     page.get_by_role("dialog").get_by_role("button", name="Undo").click()

@@ -60,7 +60,7 @@ def test_drafts_reach_a_desk_that_was_opened_before_them_unless_the_answer_is_be
         site.upload(project, "tones.wav", bursts(3))
         page = new_page(site.base)
         log_in(page, "lead", f"/annotate/{project['id']}")
-        pending = page.get_by_text("The model is writing a draft")
+        pending = page.get_by_text("The model is writing a suggestion")
         expect(pending).to_be_visible()
         page.keyboard.type("my own words")
         expect(pending).to_be_hidden()

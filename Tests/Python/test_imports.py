@@ -195,7 +195,7 @@ def test_the_page_takes_the_output_of_predict_for_predictions(site, reviews, new
         page.get_by_role("button", name="Choose files").click()
     chooser.value.set_files(table)
     page.get_by_role("button", name="Import", exact=True).click()
-    expect(page.locator("#import-outcome")).to_contain_text("1 prediction")
+    expect(page.locator("#import-outcome")).to_contain_text("1 suggestion")
 
 
 def test_a_lead_chooses_the_columns_of_a_table_on_the_page(site, reviews, new_page, tmp_path):

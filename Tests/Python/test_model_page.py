@@ -60,7 +60,7 @@ def test_a_model_is_connected_and_an_upload_reaches_the_desk_with_drafts(site, n
     page.get_by_label("Model name").fill("tiny")
     page.get_by_label("API key").fill("sk-secret")
     press(page, "Connect")
-    expect(page.locator("h1")).to_have_text("tiny is connected. New tasks get drafts as they arrive.")
+    expect(page.locator("h1")).to_have_text("tiny is connected. New tasks get suggestions as they arrive.")
     expect(page.locator("#prefill-off")).to_be_empty()
     assert "sk-secret" not in page.content() + page.evaluate("JSON.stringify([sessionStorage, localStorage])")
 
@@ -70,7 +70,7 @@ def test_a_model_is_connected_and_an_upload_reaches_the_desk_with_drafts(site, n
     chooser.value.set_files({"name": "tones.wav", "mimeType": "audio/wav", "buffer": bursts(6)})
     expect(page.locator("#file-list")).to_contain_text("tones.wav")
     page.get_by_role("link", name="Model", exact=True).click()
-    expect(page.locator("h1")).to_contain_text("6 drafts have been written.")
+    expect(page.locator("h1")).to_contain_text("6 suggestions have been written.")
     assert server.requests[0].headers["Authorization"] == "Bearer sk-secret"
 
     # Otherwise, a random tenth of the tasks would come without a draft.
@@ -151,11 +151,11 @@ def test_a_wrong_key_stops_a_trial_which_continues_with_the_right_one(site, new_
     expect(page.get_by_label("API key")).to_be_focused()
     page.keyboard.type("sk-right")
     press(page.get_by_role("dialog"), "Save and continue")
-    expect(page.locator("h1")).to_have_text("10 drafts have been written. Other tasks may still need one.")
+    expect(page.locator("h1")).to_have_text("10 suggestions have been written. Other tasks may still need one.")
     expect(page.locator("#savings")).to_be_visible()
     assert server.requests[-1].headers["Authorization"] == "Bearer sk-right"
     press(page, "Write drafts for all waiting tasks")
-    expect(page.locator("h1")).to_have_text("12 drafts have been written. New tasks get drafts as they arrive.")
+    expect(page.locator("h1")).to_have_text("12 suggestions have been written. New tasks get suggestions as they arrive.")
     expect(page.locator("#runs tbody tr")).to_contain_text(["Done", "Done", "Stopped"])
 
 
@@ -176,7 +176,7 @@ def test_a_run_that_waits_says_why_and_can_be_cancelled(site, new_page, server):
     expect(page.locator("h1")).to_contain_text("1 of 3 tasks done.")
     press(page, "Cancel the run")
     expect(page.locator("#runs tbody tr")).to_contain_text(["Done", "Cancelled"])
-    expect(page.locator("h1")).to_have_text("2 drafts have been written. Other tasks may still need one.")
+    expect(page.locator("h1")).to_have_text("2 suggestions have been written. Other tasks may still need one.")
 
 
 def test_the_spending_limit_is_raised_and_a_failed_task_is_sent_again(site, new_page, server):
@@ -192,14 +192,14 @@ def test_the_spending_limit_is_raised_and_a_failed_task_is_sent_again(site, new_
     expect(page.get_by_label("Spending limit")).to_be_focused()
     page.get_by_label("Spending limit").fill("10")
     press(page.get_by_role("dialog"), "Save and continue")
-    expect(page.locator("h1")).to_contain_text("3 drafts have been written.")
+    expect(page.locator("h1")).to_contain_text("3 suggestions have been written.")
 
-    failures = page.get_by_role("region", name="1 task got no draft")
+    failures = page.get_by_role("region", name="1 task got no suggestion")
     expect(failures).to_contain_text("The model’s response is not a valid answer.")
     expect(failures).to_contain_text("may bill them again")
     expect(failures.get_by_role("link")).to_have_attribute("href", re.compile(f"task={model.failures()[0]['task']}$"))
     press(page, "Send again")
-    expect(page.locator("h1")).to_have_text("4 drafts have been written. New tasks get drafts as they arrive.")
+    expect(page.locator("h1")).to_have_text("4 suggestions have been written. New tasks get suggestions as they arrive.")
     expect(page.locator("#failures")).to_be_empty()
     expect(page.locator("#cost h2")).to_have_text("€2.50 spent, of a limit of €10.00")
 
@@ -233,7 +233,7 @@ def test_the_form_offers_what_fits_the_question_and_the_protocol(site, new_page,
     page.get_by_label("Send new tasks").uncheck()
     server.respond = lambda _: {"status": "UP"}
     press(page, "Connect")
-    expect(page.locator("h1")).to_have_text("backend is connected. Tasks get drafts when you start a run.")
+    expect(page.locator("h1")).to_have_text("backend is connected. Tasks get suggestions when you start a run.")
     saved = site.lead.call("GET", model.root)["model"]
     assert (saved["api"], saved["prompt"], saved["quorum_url"]) == ("label-studio", None, site.base)
 

@@ -32,9 +32,9 @@ def open_savings(new_page, project: Project, name: str = "lead", **options):
 
 def test_the_recommended_threshold_is_accepted_and_undone(project, new_page):
     page, savings = open_savings(new_page, project, viewport=WIDE)
-    expect(savings.locator("h2")).to_have_text(re.compile(r"A draft saves \W?[3-7]\.\d sec\W? per answer\."))
+    expect(savings.locator("h2")).to_have_text(re.compile(r"A suggestion saves \W?[3-7]\.\d sec\W? per answer\."))
     expect(savings).to_contain_text("<b>m1</b>")
-    expect(savings.locator(".notice.warn")).to_contain_text("better where people saw its draft")
+    expect(savings.locator(".notice.warn")).to_contain_text("better where people saw its suggestion")
     expect(savings.get_by_text("That covers")).to_be_visible()
     assert faults_of(page) == []
 

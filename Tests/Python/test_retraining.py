@@ -282,7 +282,7 @@ def test_the_model_page_leads_to_the_export_and_the_webhook(site, new_page):
     page = new_page(site.base, viewport=NARROW)
     log_in(page, "lead", f"/projects/{project.id}/model")
     section = page.locator("#retraining")
-    expect(section).to_contain_text(re.compile(r"4 labels since the model .?two.? first predicted"))
+    expect(section).to_contain_text(re.compile(r"4 labels since the model .?two.? made its first suggestion"))
     section.get_by_label("New labels per webhook message").fill("10")
     section.get_by_role("button", name="Save the threshold").click()
     expect(page.get_by_text("The threshold is saved.")).to_be_visible()
@@ -303,6 +303,6 @@ def test_the_model_page_leads_to_the_export_and_the_webhook(site, new_page):
     page.get_by_label("Export format").select_option("csv")
     page.get_by_role("button", name="Generate CSV").click()
     entry = page.get_by_role("listitem", name="CSV export")
-    expect(entry).to_contain_text("Only labels that correct a prediction")
+    expect(entry).to_contain_text("Only labels that correct a suggestion")
     expect(entry).to_contain_text("2 rows")
     assert faults_of(page) == []
