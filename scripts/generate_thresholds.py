@@ -17,16 +17,16 @@ The default values at which [checks](../checks.md) warn or fail. You can
 |---|---|---|---|"""
 
 
-def table_rows(yaml: str) -> list[str]:
-    """One row per threshold. Reads line by line, because a YAML parser would drop the explanatory comments."""
+def thresholds(yaml: str) -> list[tuple[str, str, str, str]]:
+    """Each threshold's check, name, default and meaning. A YAML parser would drop the meanings, which are comments."""
     rows = []
     check = meaning = ""
     for line in yaml.splitlines():
         if line.startswith("  # "):
-            meaning = line.removeprefix("  # ").replace("|", r"\|")
+            meaning = line.removeprefix("  # ")
         elif line.startswith("  "):
             name, default = line.strip().split(": ")
-            rows.append(f"| `{check}` | `{name}` | {default} | {meaning} |")
+            rows.append((check, name, default, meaning))
         else:
             check = line.removesuffix(":")
     return rows
@@ -36,7 +36,9 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("quorum", help="path of the program")
     yaml = subprocess.check_output([parser.parse_args().quorum, "measure", "--print-thresholds"], text=True)
-    print(HEADER, *table_rows(yaml), sep="\n")
+    print(HEADER)
+    for check, name, default, meaning in thresholds(yaml):
+        print(f"| `{check}` | `{name}` | {default} |", meaning.replace("|", r"\|"), "|")
 
 
 if __name__ == "__main__":

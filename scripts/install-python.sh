@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the Python packages into .venv: those of the tests, or with the argument `demo` only the demo's.
+# Installs the Python packages into .venv: those of the tests, or with the argument `demo` or `docs` only theirs.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . scripts/common.sh
@@ -16,14 +16,16 @@ install_torch() {
         say "no CPU build of $torch found; taking the default one"
 }
 
-wanted=$(cat Tests/requirements*.txt Tests/constraints.txt scripts/demo/requirements.txt | sha256sum)
+wanted=$(cat Tests/requirements*.txt Tests/constraints.txt scripts/*/requirements.txt | sha256sum)
 stamp=.venv/.installed${1:+-$1}
 ! grep -qsxF "$wanted" .venv/.installed "$stamp" || exit 0
 
 say "installing Python packages into .venv"
 [ -x .venv/bin/pip ] || /usr/bin/python3 -m venv .venv
-install_torch
-if [ "${1:-}" = demo ]; then
+[ "${1:-}" = docs ] || install_torch
+if [ "${1:-}" = docs ]; then
+    "${pip[@]}" --requirement scripts/docs_site/requirements.txt
+elif [ "${1:-}" = demo ]; then
     "${pip[@]}" --requirement scripts/demo/requirements.txt
 else
     "${pip[@]}" --requirement Tests/requirements.txt

@@ -1,0 +1,80 @@
+"""`make docs` builds a site that is complete, and whose search works without a server."""
+
+import json
+import os
+import re
+import subprocess
+import sys
+from urllib.parse import urlsplit
+
+import pytest
+from playwright.sync_api import expect
+
+from support.program import REPOSITORY, quorum_binary
+
+
+@pytest.fixture(scope="module")
+def built(tmp_path_factory):
+    """The build is strict: a broken link, a page outside the navigation or a field without a meaning fails it."""
+    folder = tmp_path_factory.mktemp("docs")
+    done = subprocess.run(
+        [sys.executable, "-m", "mkdocs", "build", "--site-dir", folder], cwd=REPOSITORY, capture_output=True, text=True,
+        env=os.environ | {"QUORUM": str(quorum_binary()), "NO_MKDOCS_2_WARNING": "1"}, check=False)
+    assert done.returncode == 0, done.stderr
+    return folder
+
+
+@pytest.fixture
+def page(new_page):
+    return new_page("file:///")
+
+
+def text_of(path):
+    article = re.search(r"<article.*</article>", path.read_text(), re.DOTALL)[0]
+    return " ".join(re.sub(r"<[^>]+>", "", article).split())
+
+
+def test_every_option_of_a_command_is_on_its_page(built):
+    for command in (["measure"], ["serve"], ["export", "publish"], ["version", "freeze"]):
+        printed = subprocess.check_output([quorum_binary(), *command, "--help"], text=True)
+        options = set(re.findall(r"^  (--[\w-]+)", printed, re.MULTILINE))
+        assert options and options <= set(re.findall(r"--[\w-]+", text_of(built / "commands" / f"{command[0]}.html")))
+
+
+def test_every_check_has_a_page_without_names_from_the_code(built):
+    command = [quorum_binary(), "measure", REPOSITORY / "examples/reviews.csv", "--json", "-", "--fail-on", "none"]
+    for check in json.loads(subprocess.check_output(command))["checks"]:
+        path = built / "check" / f"{check['id']}.html"
+        assert re.search(r"What it finds.{20,}What to do.{20,}How it works.{40,}Thresholds", text_of(path)), check["id"]
+        assert not re.findall(r"<code>[A-Z][a-z]+[A-Z]\w+", path.read_text()), check["id"]
+    assert "psi_warn 0.1 population stability index" in text_of(built / "check/drift.columns.html")
+
+
+def test_fields_have_types_and_meanings(built):
+    assert "gold.rate number The fraction of served tasks that are gold." in text_of(built / "api/objects.html")
+    assert "gold.rate? number or null The fraction of served tasks" in text_of(built / "api/projects.html")
+
+
+def test_a_field_without_a_comment_is_reported(tmp_path, monkeypatch):
+    monkeypatch.syspath_prepend(REPOSITORY / "scripts")
+    from docs_site.fields import Meanings
+    from docs_site.objects import Reference, UndescribedFields
+    from docs_site.swift_source import SwiftSource
+    from generate_api.openapi import Document
+
+    (tmp_path / "Box.swift").write_text(
+        'struct BoxJSON {\n    static let schemaName = "Box"\n    /// In metres.\n    let outerWidth: Int\n'
+        "    let depth: Int\n}\n")
+    box = {"properties": {"outer_width": {"type": "integer"}, "depth": {"type": "integer"}}}
+    with pytest.raises(UndescribedFields, match=r"comment:\n  \S+Box.swift:5: depth$"):
+        Reference(Document({}, {"Box": box}), Meanings(SwiftSource(tmp_path))).generate({})
+
+
+def test_search_works_from_a_file_and_nothing_comes_from_other_hosts(built, page):
+    schemes = set()
+    page.on("request", lambda request: schemes.add(urlsplit(request.url).scheme))
+    page.goto((built / "index.html").as_uri())
+    page.get_by_role("textbox", name="Search").press_sequentially("oversampling")
+    page.locator(".md-search-result__link", has_text="Oversampling before splitting").first.click()
+    expect(page.get_by_role("heading", level=1)).to_contain_text("Oversampling before splitting")
+    assert schemes <= {"file", "data"}

@@ -1,0 +1,46 @@
+"""The hooks through which MkDocs gets the generated pages. They need the program: $QUORUM, or the debug build."""
+
+import os
+from pathlib import Path
+
+from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.exceptions import PluginError
+from mkdocs.structure.files import File, Files
+
+from docs_site import checks, commands, markup, navigation
+from docs_site.fields import Meanings
+from docs_site.objects import Reference, UndescribedFields
+from docs_site.repository import LinkedFiles
+from docs_site.swift_source import SwiftSource
+from generate_api.openapi import Document, fetch_document
+
+REPOSITORY = Path(__file__).resolve().parents[1]
+ASSETS = [*(REPOSITORY / "scripts/docs_site/assets").iterdir(), REPOSITORY / "static/favicon.svg"]
+
+
+def on_config(config: MkDocsConfig) -> None:
+    config.mdx_configs["toc"]["slugify"] = markup.anchor
+
+
+def on_files(files: Files, config: MkDocsConfig) -> Files:
+    pages = all_pages({file.src_uri: file.content_string for file in files.documentation_pages()})
+    config.nav = navigation.expanded(config.nav or [], pages)
+    return Files([
+        *(file for file in files if file.src_uri not in pages),
+        *(File.generated(config, address, content=text) for address, text in pages.items()),
+        *(File.generated(config, f"assets/{path.name}", abs_src_path=str(path)) for path in ASSETS),
+    ])
+
+
+def all_pages(written: dict[str, str]) -> dict[str, str]:
+    program = Path(os.environ.get("QUORUM", REPOSITORY / ".build/debug/quorum")).resolve()
+    if not program.is_file():
+        raise PluginError(f"{program} does not exist; run `make docs`")
+    source = SwiftSource(REPOSITORY / "Sources")
+    document = Document.parse(fetch_document(program, working_directory=REPOSITORY))
+    try:
+        api = Reference(document, Meanings(source)).generate(written)
+    except UndescribedFields as error:
+        raise PluginError(str(error)) from error
+    generated = api | commands.generate(program) | checks.generate(program, source, written)
+    return LinkedFiles(REPOSITORY).complete(written | generated)
