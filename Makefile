@@ -1,7 +1,7 @@
 # Each target first installs what it needs (scripts/setup.sh).
 .PHONY: help demo test check test-all test-races test-readers test-spark test-install screenshots serve build package
 .PHONY: image generate format lint bench bench-audio bench-export bench-limits bench-measures bench-pages bench-server
-.PHONY: bench-spark chaos
+.PHONY: bench-spark chaos docs
 
 SWIFT_PATHS = Package.swift Sources Tests examples/swift/Package.swift examples/swift/Sources
 
@@ -37,10 +37,18 @@ test-spark: ## quorum_data.spark on two local executors
 	@scripts/build.sh debug
 	@.venv/readers/spark/bin/python -m pytest -q Tests/Spark
 
-screenshots: ## Every page for each role, wide and narrow, light and dark, in three languages, in .build/screenshots
+screenshots: ## Every page for each role, wide and narrow, light and dark, in three languages, in .build/screenshots; and the tutorials
 	@scripts/setup.sh
 	@scripts/build.sh debug
 	@QUORUM_TEST_ALL=1 QUORUM_SCREENSHOTS=.build/screenshots .venv/bin/python -m pytest -q Tests/Python/test_every_page.py
+	@QUORUM_SCREENSHOTS=1 .venv/bin/python -m pytest -q Tests/Python/pages/test_tutorials.py
+
+docs: ## The manual as a site with search, in .build/site
+	@scripts/setup.sh build
+	@scripts/install-python.sh docs
+	@scripts/build.sh debug
+	@NO_MKDOCS_2_WARNING=1 .venv/bin/mkdocs build
+	@echo "Open .build/site/index.html"
 
 serve: build ## The server on http://127.0.0.1:8080, data in quorum-data/
 	@.build/release/quorum serve --data quorum-data

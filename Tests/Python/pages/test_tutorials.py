@@ -1,0 +1,195 @@
+"""The tutorials, followed step by step. `make screenshots` takes their pictures here."""
+
+import json
+import subprocess
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import expect
+
+from support.program import REPOSITORY
+from support.server import PASSWORD
+from support.tutorial import TAKES_PICTURES, WINDOW, Tutorial
+
+SOUNDS = Path("/usr/share/asterisk/sounds/fr_CA_f_June")
+# From the script of asterisk-core-sounds-fr (CC BY-SA 3.0).
+ANNOUNCEMENTS = {
+    "agent-pass": "Composez votre mot de passe suivi du dièse.",
+    "agent-user": "Ouverture de session. Entrez votre numéro d'agent suivi du dièse.",
+    "conf-getchannel": "Veuillez composer votre numéro de canal suivi du dièse.",
+    "conf-getpin": "Veuillez composer le code d'accès de la conférence.",
+    "conf-now-muted": "La conférence est maintenant en mode discret.",
+    "conf-onlyone": "Il n'y a qu'un seul participant dans cette conférence.",
+    "conf-roll-callcomplete": "La liste des présences est maintenant complétée.",
+    "confbridge-removed": "Vous avez été retiré de cette conférence.",
+    "dir-nomatch": "Aucune entrée ne correspond à votre sélection.",
+    "privacy-prompt": "Veuillez entrer votre numéro de téléphone en commençant par l'indicatif régional.",
+    "privacy-unident": "Le numéro que vous tentez de joindre n'accepte pas les appels inconnus.",
+    "vm-helpexit": "Pour l'aide, appuyez sur étoile; pour quitter, appuyez sur dièse.",
+    "vm-invalidpassword": "Ceci n'est pas un mot de passe valide. Veuillez essayer de nouveau.",
+    "vm-nobodyavail": "Personne n'est en mesure de prendre votre appel en ce moment.",
+    "vm-passchanged": "Votre mot de passe a été changé.",
+    "vm-rec-temp": "Après le bip, enregistrez votre message temporaire, puis appuyez sur dièse.",
+    "vm-savefolder": "Dans quel dossier souhaitez-vous conserver ce message?",
+    "vm-sorry": "Désolé, je n'ai pas bien compris votre réponse.",
+    "vm-tempgreetactive": "Votre message temporaire est actuellement en fonction.",
+    "vm-whichbox": "Pour laisser un message, entrez le numéro de la boîte vocale.",
+}
+# What each person answers, by a word of the ticket. All three differ on the crushed box.
+TOPICS = {"charged": "billing", "delivered": "delivery", "lamp": "product", "invoice": "billing", "next": "delivery"}
+ON_THE_BOX = {"Amira": "delivery", "Ben": "product", "Chen": "billing"}
+
+
+def create_account(tutorial, new_page, base, link):
+    page = new_page(base, viewport=WINDOW)
+    page.goto(link)
+    page.get_by_label("Name").fill("Dana")
+    page.get_by_label("Password").fill(PASSWORD)
+    tutorial.press(page, "Create the account")
+    page.wait_for_url("**/new")
+    return page
+
+
+def drop(page, files):
+    page.locator("input[type=file]").first.set_input_files(files)
+
+
+def download(tutorial, page, name):
+    with page.expect_download(timeout=120_000) as started:
+        tutorial.press(page, name)
+    started.value.save_as(tutorial.folder / started.value.suggested_filename)
+
+
+def shown_task(page):
+    form = page.locator("#answer-form[data-task]")
+    expect(form).to_be_visible()
+    return form.get_attribute("data-task")
+
+
+def wait_until_gone(page, task):
+    expect(page.locator(f'#answer-form[data-task="{task}"]')).to_be_hidden()
+
+
+def label_tickets(page, topics, count):
+    for _ in range(count):
+        task = shown_task(page)
+        text = page.locator("#answer .passage").inner_text()
+        topic = next(topic for word, topic in topics.items() if word in text)
+        with page.expect_response("**/annotation"):
+            page.keyboard.press(str(["billing", "delivery", "product"].index(topic) + 1))
+        wait_until_gone(page, task)
+
+
+def download_transcripts(tutorial, new_page, count):
+    """Follows the tutorial of Whisper up to the training."""
+    with tutorial.serve() as (visitor, link):
+        page = create_account(tutorial, new_page, visitor.base, link)
+        drop(page, [SOUNDS / f"{name}.wav" for name in ANNOUNCEMENTS][:count])
+        page.get_by_label("Name", exact=True).fill("speech")
+        page.get_by_label("Language").fill("fr")
+        expect(page.get_by_role("radio", name="Just me")).to_be_checked()
+        tutorial.picture(page, "whisper-start", height=830)
+        tutorial.press(page, "Start labeling")
+        page.wait_for_url("**/annotate/*")
+        for number in range(count):
+            task = shown_task(page)
+            filename = page.request.get(f"/api/v1/tasks/{task}").json()["chunk"]["filename"]
+            page.get_by_role("textbox").first.fill(ANNOUNCEMENTS[filename.removesuffix(".wav")])
+            if number == 0:
+                tutorial.picture(page, "whisper-desk", height=520)
+            page.keyboard.press("Enter")
+            wait_until_gone(page, task)
+        tutorial.press(page, "Download")
+        expect(page.get_by_role("radio", name="Whisper")).to_be_checked()
+        download(tutorial, page, "Download")
+        expect(page.locator("#report a")).to_be_visible()
+        tutorial.picture(page, "whisper-download")
+        page.close()
+    tutorial.run("python -m zipfile")
+    tutorial.run("ls")
+
+
+def test_whisper_up_to_the_training(tmp_path, new_page):
+    tutorial = Tutorial("whisper", tmp_path)
+    download_transcripts(tutorial, new_page, len(ANNOUNCEMENTS) if TAKES_PICTURES else 3)
+    assert all(command.startswith("python examples/training/") for command, _ in tutorial.commands)
+    tutorial.commands.clear()
+    tutorial.finish()
+
+
+@pytest.mark.slow
+def test_whisper_with_the_training(tmp_path, new_page):
+    tutorial = Tutorial("whisper", tmp_path)
+    download_transcripts(tutorial, new_page, len(ANNOUNCEMENTS))
+    subprocess.run([REPOSITORY / "Tests/Readers/install.sh", "training"], check=True)
+    python = REPOSITORY / ".venv/readers/training/bin/python"
+    tutorial.run("python examples/training/train_whisper.py", python=python, figures_vary=True)
+    steps = [json.loads(line) for line in (tmp_path / "model/steps-0.jsonl").read_text().splitlines()]
+    first, second = (sum(step["loss"] for step in steps if step["epoch"] == epoch) for epoch in (0, 1))
+    assert second < first
+    tutorial.run("python examples/training/score_whisper.py", python=python, figures_vary=True)
+    tutorial.finish()
+
+
+def test_cleaning(tmp_path, new_page):
+    tutorial = Tutorial("cleaning", tmp_path)
+    tutorial.run("head")
+    tutorial.run("quorum measure", status=1)
+    report = new_page("file:///", viewport=WINDOW)
+    report.goto((tmp_path / "report.html").as_uri())
+    tutorial.picture(report, "cleaning-report", height=1000)
+    tutorial.run("quorum measure")
+    tutorial.run("cat")
+    tutorial.run("quorum measure clean")
+    with tutorial.serve() as (visitor, link):
+        page = create_account(tutorial, new_page, visitor.base, link)
+        tutorial.press(page, "Quorum")
+        tutorial.press(page, "Check a data set")
+        expect(page.get_by_role("button", name="Choose files")).to_be_visible()
+        drop(page, REPOSITORY / "examples/reviews.csv")
+        expect(page.get_by_text("Rows removed: 3.")).to_be_visible()
+        tutorial.picture(page, "cleaning-page", height=570)
+        download(tutorial, page, "Download cleaned train.csv")
+        download(tutorial, page, "Download cleaned test.csv")
+        page.close()
+    tutorial.run("quorum measure --train")
+    tutorial.finish()
+
+
+def test_team(tmp_path, new_page):
+    tutorial = Tutorial("team", tmp_path)
+    with tutorial.serve() as (visitor, link):
+        page = create_account(tutorial, new_page, visitor.base, link)
+        drop(page, REPOSITORY / "examples/tickets.csv")
+        page.get_by_role("radio", name="A team").check()
+        page.get_by_label("Labels, one per line").fill("billing\ndelivery\nproduct")
+        tutorial.picture(page, "team-start", height=1000)
+        tutorial.press(page, "Invite your team")
+        for name, on_the_box in ON_THE_BOX.items():
+            tutorial.press(page, "Invite somebody")
+            page.get_by_label("Who it is for").fill(name)
+            tutorial.press(page, "Create link")
+            guest = new_page(visitor.base)
+            guest.expected.append("401")
+            guest.goto(page.locator("code.secret").inner_text())
+            guest.get_by_label("Password").fill(PASSWORD)
+            tutorial.press(guest, "Create an account and join")
+            label_tickets(guest, TOPICS | {"crushed": on_the_box}, count=1 if name == "Chen" else 6)
+            guest.close()
+            page.reload()
+        tutorial.press(page, "Progress")
+        expect(page.get_by_role("link", name="Settle them")).to_be_visible()
+        tutorial.picture(page, "team-progress", height=400)
+        tutorial.press(page, "Settle them")
+        expect(page.get_by_text("crushed")).to_be_visible()
+        page.keyboard.press("2")
+        tutorial.picture(page, "team-settle")
+        tutorial.press(page, "Decide")
+        expect(page.get_by_text("Task 5 is settled.")).to_be_visible()
+        page.get_by_role("link", name="tickets", exact=True).click()
+        tutorial.press(page, "Download")
+        expect(page.get_by_role("radio", name="A spreadsheet")).to_be_checked()
+        download(tutorial, page, "Download")
+        page.close()
+    tutorial.run("cat tickets.csv")
+    tutorial.finish()
