@@ -51,6 +51,8 @@ extension Schema {
             )
             """,
             "CREATE INDEX flag_private ON flag (task) WHERE reason = 'private' AND resolved_at IS NULL",
+            // Replaced tasks were found among the discarded ones, of which there can now be a million.
+            "CREATE INDEX chunk_replaced ON chunk (replaced_at) WHERE replaced_at IS NOT NULL",
         ]
     }
 }

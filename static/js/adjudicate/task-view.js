@@ -65,7 +65,9 @@ export class TaskView {
     this.#showNeighbour("after", entry.label_after);
     this.#picker.show(task.words ?? []);
     const count = this.#picker.contestedCount;
-    byId("question").textContent = t(`adjudicate.question.${count > 0 ? "words" : "answers"}`, { count });
+    // Another expert may have decided the task before it had answers that differ.
+    const subject = count > 0 ? "words" : task.annotations.length > 1 ? "answers" : "second-opinion";
+    byId("question").textContent = t(`adjudicate.question.${subject}`, { count });
     byId("second-opinion").hidden = opinions === 0;
     byId("history").replaceChildren(...history.toReversed().map((decision) => this.#historyEntry(decision)));
     this.#reasons.value = draft;

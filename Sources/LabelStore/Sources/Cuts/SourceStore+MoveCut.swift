@@ -84,11 +84,9 @@ extension StoreError {
 }
 
 extension LabelingTask {
-    /// SQL that selects the tasks of project `$1` whose chunks were replaced. It reads only the discarded tasks.
+    /// SQL that selects the tasks of project `$1` whose chunks were replaced. It reads only replaced chunks.
     static let replaced = """
-        SELECT x.id FROM task x CROSS JOIN chunk y
-        WHERE x.project = $1 AND x.state = 'contested' AND x.discarded = 1 AND y.id = x.chunk
-            AND y.replaced_at IS NOT NULL
+        SELECT x.id FROM chunk y CROSS JOIN task x WHERE y.replaced_at IS NOT NULL AND x.chunk = y.id AND x.project = $1
         """
 }
 
