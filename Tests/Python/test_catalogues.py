@@ -67,7 +67,10 @@ def test_every_translated_server_message_is_one_that_the_server_has():
     # Join string literals that continue on the next line.
     source = re.sub(r'"\s*\+ "|\\\n\s*', "", source).replace('\\"', '"')
     english = json.loads((STATIC / "locales" / "en.json").read_text())
-    sentences = {key: english.get(f"sent.{key[7:]}", text) for key, text in english.items() if key.startswith("server.")}
+    sentences = {
+        key: english.get(key.replace("server.", "sent.", 1), text)
+        for key, text in english.items() if key.startswith("server.")
+    }
     assert [key for key, text in sentences.items() if not all(part in source for part in literals(key, text))] == []
 
 

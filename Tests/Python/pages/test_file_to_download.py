@@ -127,7 +127,8 @@ def test_files_and_rows_that_are_left_out_are_named(start):
     paper = {"name": "paper.pdf", "mimeType": "application/pdf", "buffer": b"%PDF-1.7"}
     start.locator("input[type=file]").set_input_files(paper)
     expect(start.get_by_role("alert")).to_contain_text("Quorum cannot label paper.pdf")
-    start.locator("input[type=file]").set_input_files([paper, as_file("gaps.csv", [["n", "Was"], [1, "Words"], [2, ""]])])
+    gaps = as_file("gaps.csv", [["n", "Was"], [1, "Words"], [2, ""]])
+    start.locator("input[type=file]").set_input_files([paper, gaps])
     expect(start.get_by_role("alert")).to_contain_text("Not included: paper.pdf")
     start.keyboard.type("yes 1\nno 2")
     start.get_by_role("radio", name="A team").check()

@@ -52,5 +52,6 @@ def test_a_page_that_was_seen_asks_only_for_itself_and_its_data_until_a_file_cha
 def test_files_are_compressed_on_request_and_an_outdated_address_is_not_kept(site):
     script = (REPOSITORY / "static" / "js" / "api.js").read_bytes()
     headers, content = get(site, "/static/@000000000000/js/api.js", "br, gzip;q=0.5")
-    assert (headers["Cache-Control"], headers["Vary"], gzip.decompress(content)) == ("no-cache", "Accept-Encoding", script)
+    assert (headers["Cache-Control"], headers["Vary"]) == ("no-cache", "Accept-Encoding")
+    assert gzip.decompress(content) == script
     assert get(site, "/static/js/api.js", "gzip;q=0")[1] == script
