@@ -154,8 +154,9 @@ def test_a_wrong_key_stops_a_trial_which_continues_with_the_right_one(site, new_
     expect(page.locator("h1")).to_have_text("10 suggestions have been written. Other tasks may still need one.")
     expect(page.locator("#savings")).to_be_visible()
     assert server.requests[-1].headers["Authorization"] == "Bearer sk-right"
-    press(page, "Write drafts for all waiting tasks")
-    expect(page.locator("h1")).to_have_text("12 suggestions have been written. New tasks get suggestions as they arrive.")
+    press(page, "Write suggestions for all waiting tasks")
+    expect(page.locator("h1")).to_have_text(
+        "12 suggestions have been written. New tasks get suggestions as they arrive.")
     expect(page.locator("#runs tbody tr")).to_contain_text(["Done", "Done", "Stopped"])
 
 
@@ -164,7 +165,7 @@ def test_a_run_that_waits_says_why_and_can_be_cancelled(site, new_page, server):
     model.connect(server.url, limits=ONE_CHUNK_A_REQUEST)
     server.faults = [None, (429, {"error": {"message": "Slow down"}}, {"Retry-After": "120"})]
     page = open_page(site, new_page, model)
-    press(page, "Write drafts for all waiting tasks")
+    press(page, "Write suggestions for all waiting tasks")
     expect(page.locator("h1")).to_have_text("The run is waiting for tiny. 1 of 3 tasks done.")
     expect(page.locator("#problem p")).to_contain_text(
         ["asks for fewer requests", "HTTP 429: Slow down", "Quorum tries again at"])
@@ -199,7 +200,8 @@ def test_the_spending_limit_is_raised_and_a_failed_task_is_sent_again(site, new_
     expect(failures).to_contain_text("may bill them again")
     expect(failures.get_by_role("link")).to_have_attribute("href", re.compile(f"task={model.failures()[0]['task']}$"))
     press(page, "Send again")
-    expect(page.locator("h1")).to_have_text("4 suggestions have been written. New tasks get suggestions as they arrive.")
+    expect(page.locator("h1")).to_have_text(
+        "4 suggestions have been written. New tasks get suggestions as they arrive.")
     expect(page.locator("#failures")).to_be_empty()
     expect(page.locator("#cost h2")).to_have_text("€2.50 spent, of a limit of €10.00")
 
