@@ -5,6 +5,7 @@ from playwright.sync_api import expect
 
 from support.browser import log_in
 from support.data_checks import TEST, TRAIN, as_csv
+from support.gate import sentence
 
 
 def drop(page, **files: bytes) -> None:
@@ -14,7 +15,8 @@ def drop(page, **files: bytes) -> None:
 
 def download(page, name: str) -> bytes:
     with page.expect_download() as started:
-        page.get_by_role("link", name=name).click()
+        page.get_by_role("link", name=f"Download {name}").click()
+    assert started.value.suggested_filename == name
     return started.value.path().read_bytes()
 
 
@@ -25,8 +27,9 @@ def test_splits_are_checked_cleaned_and_corrected(site, new_page):
     drop(page, **{"reviews_train.csv": as_csv(TRAIN), "reviews_test.csv": as_csv(TEST)})
     expect(page.get_by_role("heading", level=1)).to_contain_text("Do not train on this yet.")
     expect(page.get_by_role("article", name="Copies across splits")).to_contain_text("2 of 12, 17%")
-    assert download(page, "Download cleaned test.csv").replace(b'"', b"") == as_csv(TEST[2:])
+    assert download(page, "test-cleaned.csv").replace(b'"', b"") == as_csv(TEST[2:])
 
+    expect(page.get_by_role("article", name="Conflicting labels")).to_contain_text("row 31")
     page.get_by_role("button", name="Send the doubted rows to people").click()
     page.get_by_role("button", name="Create the project").click()
     page.get_by_role("link", name="Start labeling").click()
@@ -37,8 +40,23 @@ def test_splits_are_checked_cleaned_and_corrected(site, new_page):
     page.get_by_role("link", name="Get the corrected data set").click()
     page.get_by_role("button", name="Get the corrected files").click()
     corrected = [*TRAIN[:31], ["31", TRAIN[31][1], "yes", ""]]
-    assert download(page, "Download corrected reviews_train.csv") == as_csv(corrected)
-    assert download(page, "Download corrected reviews_test.csv") == as_csv(TEST)
+    assert download(page, "reviews_train-corrected.csv") == as_csv(corrected)
+    assert download(page, "reviews_test-corrected.csv") == as_csv(TEST)
+
+    page.get_by_role("button", name="Check and clean the corrected files").click()
+    assert download(page, "train-corrected-cleaned.csv").replace(b'"', b"") == as_csv(TRAIN[:30])
+    assert download(page, "test-corrected-cleaned.csv").replace(b'"', b"") == as_csv(TEST[2:])
+    expect(page.get_by_role("article", name="Conflicting labels")).to_have_count(0)
+
+
+def test_a_check_that_passes_says_what_it_found(site, new_page):
+    rows = [[str(row), sentence(-1 - row % 299), ["no", "yes"][row % 299 % 2], ""] for row in range(300)]
+    page = new_page(site.base)
+    log_in(page, "lead", "/check")
+    drop(page, **{"train.csv": as_csv(rows), "test.csv": as_csv([[f"9{row[0]}", *row[1:]] for row in TEST[2:]])})
+    expect(page.get_by_text("Rows removed: 1.")).to_be_visible()
+    expect(page.locator(".other-checks")).to_contain_text("Duplicates (2 examples, not enough for a warning)")
+    expect(page.get_by_role("region", name="Doubted labels")).to_contain_text("Other wrong labels are not found")
 
 
 @pytest.mark.slow

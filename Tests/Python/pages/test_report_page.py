@@ -33,11 +33,11 @@ def test_every_check_has_its_words():
 
 
 def test_copies_are_discarded_with_undo_and_the_next_version_is_fit(site, new_page):
-    project = Project(site.lead, site.data).add_items(items(leaks=True)).freeze()
+    project = Project(site.lead, site.data).add_items(items(leaks=True, count=26)).freeze()
     page = open_report(site, new_page, project)
     expect(page.get_by_role("heading", level=1)).to_contain_text("Do not train on this yet.")
     finding = page.get_by_role("article", name=COPIES)
-    expect(finding).to_contain_text("2 of 6, 33%")
+    expect(finding).to_contain_text("2 of 26, 7.7%")
     assert not re.search(r"--[a-z]|leakage\.[a-z]|[0-9a-f]{12}", page.locator("main").inner_text())
 
     finding.get_by_role("link", name="See the 4 tasks").click()
@@ -50,7 +50,7 @@ def test_copies_are_discarded_with_undo_and_the_next_version_is_fit(site, new_pa
     expect(finding).to_contain_text("2 copies are discarded.")
     page.reload()
     check_next_version(page, COPIES)
-    assert project.call("GET", "versions")["versions"][-1]["examples"] == 10
+    assert project.call("GET", "versions")["versions"][-1]["examples"] == 50
     expect(page.get_by_role("heading", level=1)).to_contain_text("This is fit to train on.")
 
 
@@ -96,6 +96,44 @@ def test_a_version_with_one_split_is_not_called_fit_on_any_page(site, new_page):
         expect(page.locator(".verdict.pass")).to_have_count(0)
 
 
+def test_a_small_version_is_not_called_fit_on_any_page(site, new_page):
+    project = Project(site.lead, site.data).add_items(items(leaks=False)).freeze()
+    page = open_report(site, new_page, project)
+    expect(page.get_by_role("heading", level=1)).to_contain_text("This is too small to tell.")
+    expect(page.locator("#status")).to_contain_text("at least 50 examples")
+    for address in (f"/projects/{project.id}/versions", f"/projects/{project.id}"):
+        page.goto(address)
+        expect(page.get_by_text("Too small to tell", exact=True).first).to_be_visible()
+        expect(page.locator("main")).not_to_contain_text("fit to train")
+        expect(page.locator(".verdict.pass")).to_have_count(0)
+
+
+def test_a_rarer_spelling_of_a_label_leads_to_merging(site, new_page):
+    project = Project(site.lead, site.data, labels=("no", "yes", "Yes"))
+    project.add_items([*items(leaks=False), {"text": sentence(99), "group": "ada", "label": "Yes"}]).freeze()
+    page = open_report(site, new_page, project)
+    merge = page.get_by_role("article", name="Inconsistent values").get_by_role("link", name="Merge the labels")
+    expect(merge).to_be_visible()
+    expect(page.get_by_role("button", name="Discard")).to_have_count(0)
+    merge.click()
+    expect(page.get_by_role("checkbox", name="Select Yes", exact=True)).to_be_visible()
+
+
+def test_low_agreement_says_what_experts_have_decided(site, new_page):
+    rows = items(leaks=False)
+    project = Project(site.lead, site.data, policy="2/2").add_items(rows)
+    others = {"no": "yes", "yes": "no"}
+    project.add_answers("di", [others[row["label"]] if at < 3 else row["label"] for at, row in enumerate(rows)])
+    project.call("POST", "task-actions", {"action": "label", "label": "no", "filter": {"state": "contested"}})
+    page = open_report(site, new_page, project.freeze())
+    finding = page.get_by_role("article", name="Low agreement")
+    expect(finding).to_contain_text("does not change them")
+    expect(finding).to_contain_text("Nothing is left to decide")
+    expect(finding.get_by_role("link", name="Download anyway")).to_be_visible()
+    finding.get_by_role("link", name="An expert has decided 3 tasks").click()
+    expect(page.locator("tbody tr")).to_have_count(3)
+
+
 @pytest.mark.slow
 def test_a_stopped_export_leads_to_the_recordings_in_german(site, new_page):
     project = Project(site.lead, site.data, "transcription").add_speech(leaks=True).freeze()
@@ -104,6 +142,7 @@ def test_a_stopped_export_leads_to_the_recordings_in_german(site, new_page):
     log_in(page, "lead", f"/projects/{project.id}/versions")
     page.get_by_role("link", name="Aufgaben im Bericht ansehen und beheben").click()
     finding = page.get_by_role("article", name="Gleiche Aufnahmen in mehreren Splits")
+    expect(page.locator("#status")).to_contain_text("nicht mit ihrem Ton verglichen")
     with page.expect_response(re.compile("/audio$")) as played:
         finding.get_by_role("button", name=re.compile("abspielen")).first.click()
     assert played.value.ok

@@ -28,13 +28,13 @@ def items(*, leaks: bool, count: int = 6) -> list[dict]:
 
 
 class Project:
-    """A project on a running server, where one answer settles a task."""
+    """A project on a running server, where by default one answer settles a task."""
 
-    def __init__(self, lead: Client, data: Path, kind: str = "classification"):
+    def __init__(self, lead: Client, data: Path, kind: str = "classification", policy="1/1", labels=("no", "yes")):
         self.lead = lead
-        draft = {"name": uuid.uuid4().hex, "kind": kind, "policy": "1/1", "chunking": {"min": 2, "max": 9, "pause": 1}}
-        labels = {"labels": ["no", "yes"]} if kind == "classification" else {}
-        self.id = lead.call("POST", "/api/v1/projects", draft | labels)["id"]
+        draft = {"name": uuid.uuid4().hex, "kind": kind, "policy": policy, "chunking": {"min": 2, "max": 9, "pause": 1}}
+        choices = {"labels": list(labels)} if kind == "classification" else {}
+        self.id = lead.call("POST", "/api/v1/projects", draft | choices)["id"]
         self.root = f"/api/v1/projects/{self.id}"
         self.frozen = LabeledProject(data, draft["name"], digest="")
 
@@ -43,10 +43,11 @@ class Project:
 
     def add_items(self, rows: list[dict]) -> "Project":
         unlabeled = [{name: value for name, value in row.items() if name != "label"} for row in rows]
-        answers = [{"annotator": "cy", "label": row["label"]} for row in rows]
-        for kind, table in (("items", unlabeled), ("annotations", answers)):
-            lines = "".join(json.dumps(row | {"id": f"item-{index}"}) + "\n" for index, row in enumerate(table))
-            self._send(f"imports?filename={kind}.jsonl&as={kind}", lines.encode())
+        self._import("items", unlabeled)
+        return self.add_answers("cy", [row["label"] for row in rows])
+
+    def add_answers(self, annotator: str, labels: list[str]) -> "Project":
+        self._import("annotations", [{"annotator": annotator, "label": label} for label in labels])
         return self
 
     def add_speech(self, *, leaks: bool) -> "Project":
@@ -78,6 +79,10 @@ class Project:
             return found["state"] not in ("queued", "running") and found
 
         return wait_for(poll, "the job to end")
+
+    def _import(self, kind: str, table: list[dict]) -> None:
+        lines = "".join(json.dumps(row | {"id": f"item-{index}"}) + "\n" for index, row in enumerate(table))
+        self._send(f"imports?filename={kind}.jsonl&as={kind}", lines.encode())
 
     def _send(self, path: str, content: bytes) -> None:
         self.lead.call("POST", f"{self.root}/{path}", content, "application/octet-stream")

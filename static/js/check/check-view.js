@@ -183,7 +183,8 @@ export class CheckView {
     const files = new Set(report.inputs.flatMap((/** @type {any} */ input) => input.files));
     const body = reportBody(report, findings, {
       locate: ({ file, row }) =>
-        files.size > 0 ? t("check.file-row", { file: String(file), row: row + 1 }) : t("check.row", { row: row + 1 }),
+        files.size > 0 ? t("check.file-row", { file: String(file), row }) : t("check.row", { row }),
+      numbering: t("check.numbering"),
       actions: ({ id }, rows) =>
         rows ? element("p", {}, link(`rows/${id}.csv`, t("check.flagged-rows", { count: rows.rows }))) : null,
     });
@@ -196,9 +197,10 @@ export class CheckView {
   async #showOutcomes(check) {
     const counts = check.project && (await this.#api.get(`/projects/${check.project}/counts`).catch(ignoreMissing));
     const context = { api: this.#api, path: this.#path, onChange: () => this.load(), failureText };
+    const hasModel = Boolean(this.#report?.settings.columns.probabilities);
     renderIfChanged(byId("outcomes"), [check, counts?.tasks], () => [
       cleanedSection(context, check),
-      doubtedSection(context, check, counts?.tasks),
+      doubtedSection(context, check, counts?.tasks, hasModel),
     ]);
   }
 

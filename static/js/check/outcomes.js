@@ -7,6 +7,7 @@ import { progressOf } from "../report/report-view.js";
 import { field, select } from "../ui/field.js";
 import { openFormDialog } from "../ui/form-dialog.js";
 import { withAction } from "../ui/row-action.js";
+import { checkCorrected, nameAfter, resultURL } from "./corrected.js";
 
 /**
  * @typedef {object} Context
@@ -22,7 +23,7 @@ const CHANGE_LOG = "clean/changes.csv";
  * @param {Context} context
  * @param {any} check
  */
-export function cleanedSection(context, { outcome: { cleaned, not_cleaned: reason }, project }) {
+export function cleanedSection(context, { outcome: { cleaned, not_cleaned: reason }, project, settings }) {
   const title = t("check.cleaned");
   if (!cleaned) {
     return section(title, note(t(`check.not-cleaned.${hasMessage(`check.not-cleaned.${reason}`) ? reason : "other"}`)));
@@ -33,13 +34,16 @@ export function cleanedSection(context, { outcome: { cleaned, not_cleaned: reaso
   const files = cleaned.files.filter((/** @type {string} */ file) => file !== CHANGE_LOG);
   // Training comes first, and the test split last.
   files.sort((a, b) => Number(a.includes("/test.")) - Number(b.includes("/test.")));
-  const links = files.map((file, at) => download(context, file, isChanged && at === 0 && project === null));
+  const isCorrected = settings.files.every((/** @type {any} */ { name }) => name === nameAfter(name, "corrected"));
+  const step = isCorrected ? "corrected-cleaned" : "cleaned";
+  const links = files.map((file, at) => download(context, file, step, isChanged && at === 0 && project === null));
+  const log = { href: resultURL(context, CHANGE_LOG), download: "changes.csv" };
   return section(
     title,
     note(isChanged ? t("check.cleaned.changes", { dropped, moved }) : t("check.cleaned.unchanged")),
     element("div", { class: "row" }, links),
-    isChanged && element("p", {}, element("a", fileLink(context, CHANGE_LOG), t("check.cleaned.log"))),
-    element("p", { class: "hint" }, t("check.cleaned.hint")),
+    isChanged && element("p", {}, element("a", log, t("check.cleaned.log"))),
+    element("p", { class: "hint" }, t(project === null ? "check.cleaned.hint" : "check.cleaned.old-labels")),
   );
 }
 
@@ -47,14 +51,17 @@ export function cleanedSection(context, { outcome: { cleaned, not_cleaned: reaso
  * @param {Context} context
  * @param {any} check
  * @param {Record<string, number> | undefined} tasks the project's counts; undefined if it has been deleted
+ * @param {boolean} hasModel whether the data has a model's probabilities, without which only conflicts are found
  */
-export function doubtedSection(context, check, tasks) {
+export function doubtedSection(context, check, tasks, hasModel) {
   const title = t("check.doubted");
   const { doubted_rows: rows, doubted_tasks: count } = check.outcome;
-  if (count === 0) return section(title, note(t("check.doubted.none")));
+  const limit = !hasModel && element("p", { class: "hint" }, t("check.doubted.only-conflicts"));
+  if (count === 0) return section(title, note(t("check.doubted.none")), limit);
   if (check.project === null) {
     const ask = button(t("check.ask"), false, () => openProjectDialog(context, check));
-    return section(title, note(t("check.doubted.rows", { count: rows })), element("div", { class: "row" }, ask));
+    const found = note(t("check.doubted.rows", { count: rows }));
+    return section(title, found, element("div", { class: "row" }, ask), limit);
   }
   if (!tasks) return section(title, note(t("check.project-deleted")));
   const project = { id: check.project };
@@ -73,7 +80,7 @@ export function doubtedSection(context, check, tasks) {
     note(t("check.settled", { settled: tasks.settled, total: count })),
     state === "correcting" && progressOf(t("check.correcting"), check.progress),
     state === "failed" && element("p", { class: "error", role: "alert" }, context.failureText(check.failure)),
-    corrected && correctedFiles(context, corrected, isCurrent),
+    corrected && state !== "correcting" && correctedFiles(context, check, isCurrent),
     element(
       "div",
       { class: "row" },
@@ -81,18 +88,23 @@ export function doubtedSection(context, check, tasks) {
       tasks.open > 0 && [link("annotate", t("check.label"), tasks.settled === 0), link("people", t("check.invite"))],
       link("progress", t("check.open-project")),
     ),
+    limit,
   );
 }
 
 /**
  * @param {Context} context
- * @param {{files: string[], converted: string[], changed: number}} corrected
+ * @param {any} check
  * @param {boolean} isCurrent
  */
-function correctedFiles(context, { files, converted, changed }, isCurrent) {
+function correctedFiles(context, check, isCurrent) {
+  /** @type {{files: string[], converted: string[], changed: number}} */
+  const { files, converted, changed } = check.corrected;
+  const clean = button(t("check.clean-corrected"), isCurrent, () => checkCorrected(context, check));
   return [
     note(t("check.corrected", { count: changed })),
-    element("div", { class: "row" }, files.map((file, at) => download(context, file, isCurrent && at === 0, true))),
+    note(t("check.corrected.not-cleaned")),
+    element("div", { class: "row" }, clean, files.map((file) => download(context, file, "corrected", false))),
     converted.length > 0 && element("p", { class: "hint" }, t("check.converted")),
   ];
 }
@@ -129,19 +141,14 @@ const note = (text) => element("p", {}, text);
 const button = (text, isPrimary, action) =>
   withAction(element("button", { class: isPrimary ? "button primary" : "button", type: "button" }, text), action);
 
-/** @type {(context: Context, file: string) => object} */
-const fileLink = ({ api, path }, file) => ({
-  href: api.url(`${path}/results/${file.split("/").map(encodeURIComponent).join("/")}`),
-  download: file.split("/")[1],
-});
-
 /**
  * @param {Context} context
  * @param {string} file
+ * @param {string} step what was done to it, which becomes part of its name
  * @param {boolean} isPrimary
- * @param {boolean} [isCorrected]
  */
-function download(context, file, isPrimary, isCorrected = false) {
-  const text = t(isCorrected ? "check.download-corrected" : "check.download-cleaned", { name: file.split("/")[1] });
-  return element("a", { class: isPrimary ? "button primary" : "button", ...fileLink(context, file) }, text);
+function download(context, file, step, isPrimary) {
+  const name = nameAfter(file.split("/")[1], step);
+  const link = { class: isPrimary ? "button primary" : "button", href: resultURL(context, file), download: name };
+  return element("a", link, t("check.download", { name }));
 }

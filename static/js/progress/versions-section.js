@@ -16,7 +16,7 @@ export function latestVersions(versions, jobs) {
     const exports = own.filter((job) => job.kind === "export" && !["failed", "cancelled"].includes(job.state));
     return {
       version,
-      verdict: verdictOfVersion(own),
+      verdict: verdictOfVersion(own, version),
       exports: exports.filter((job) => exports.find(({ format }) => format === job.format) === job),
     };
   });

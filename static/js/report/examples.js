@@ -9,6 +9,7 @@ import { splitName } from "./checks.js";
  * @typedef {import("./checks.js").Example} Example
  * @typedef {object} Origin how to reach the examples of a report
  * @property {(example: Example) => string | Node} locate names an example's task or row
+ * @property {string} [numbering] says how the rows are counted
  * @property {(example: Example) => string} [recordingURL]
  * @property {(label: string) => string} [labelText]
  */
@@ -32,7 +33,11 @@ export function exampleList(sets, origin) {
   const list = (set) => element("ul", {}, set.map((example) => exampleRow(example, origin)));
   const rest = sets.slice(first.length).map(list);
   const more = rest.length > 0 && element("details", {}, element("summary", {}, t("report.more-examples")), rest);
-  return [element("h3", {}, t("report.examples")), element("div", { class: "examples dense" }, first.map(list), more)];
+  return [
+    element("h3", {}, t("report.examples")),
+    element("div", { class: "examples dense" }, first.map(list), more),
+    origin.numbering && element("p", { class: "hint" }, origin.numbering),
+  ];
 }
 
 /**

@@ -21,11 +21,13 @@ const TASKS_PER_LINK = 500;
 const TASKS_PER_ACTION = 10_000;
 const TASKS_PER_TIE = 2000;
 const COPY_CHECKS = /^duplicates\.|overlap$|^leakage\.(audio|oversampling)$/;
-/** Dropping the tasks of these findings would only hide them. */
-const KEPT_CHECKS = /^labels\.|^splits\.|^leakage\.(group|index)$/;
+/** The flaws that leave nothing to learn from, by check. Other flagged tasks may be good, or need only a new label. */
+const USELESS = new Map([
+  ["stats.audio", ["silent", "unreadable"]],
+  ["stats.text", ["missing", "empty"]],
+]);
 /** @type {Record<string, [page: string, query?: object]>} Where the findings without tasks lead. */
 const PLACES = {
-  "labels.agreement": ["tasks", { state: "settled", max_agreement: 99, sort: "agreement" }],
   "labels.workers": ["quality"],
 };
 
@@ -46,17 +48,20 @@ export class Repairs {
    * @param {string} finding.version its name
    * @param {import("./checks.js").Report} finding.report
    * @param {import("./checks.js").Check} finding.check
-   * @param {import("./checks.js").Tasks} [finding.tasks]
+   * @param {import("./checks.js").Rows} [finding.rows]
    * @param {Set<number>} finding.doubted the tasks whose label any finding doubts
    * @param {() => Promise<unknown>} onChange
    */
-  constructor(page, { version, report, check, tasks, doubted }, onChange) {
+  constructor(page, { version, report, check, rows, doubted }, onChange) {
+    const tasks = rows?.tasks;
     this.#page = page;
     this.#onChange = onChange;
     this.element.append(this.#buttons, tasks ? this.#taskLinks(tasks.all) : this.#placeLink(check.id));
-    if (!tasks) return;
+    if (mergesLabels(check, report) && page.project.labels.length > 0) this.element.prepend(this.#mergeLink());
+    if (!rows || !tasks) return;
     const isCopy = COPY_CHECKS.test(check.id) && !comparesTranscripts(check, report);
-    const discards = KEPT_CHECKS.test(check.id) ? [] : tasks.surplus;
+    const isUseless = Object.keys(rows.kinds).every((kind) => USELESS.get(check.id)?.includes(kind));
+    const discards = isCopy || isUseless || check.id === "privacy.pii" ? tasks.surplus : [];
     const sets = isCopy && check.id.startsWith("leakage.") ? tasks.sets : [];
     this.#hidesConflict = isCopy && discards.some((task) => doubted.has(task));
     this.#repairs = [
@@ -64,6 +69,9 @@ export class Repairs {
       this.#tie(sets, `${version}/${check.id}`),
       this.#taskAction("ask", "more_votes", tasks.doubted),
     ].filter(({ count }) => count > 0);
+    if (this.#repairs.length === 0 && !mergesLabels(check, report) && page.may("adjudicate")) {
+      this.element.append(element("p", { class: "hint" }, t("repair.by-hand")));
+    }
   }
 
   /**
@@ -152,6 +160,12 @@ export class Repairs {
     return { name: "tie", count, isDone: (ties) => ties.some((tie) => tie.finding === finding), run };
   }
 
+  #mergeLink() {
+    const href = pageURL(this.#page.project, "labels");
+    const link = this.#page.may("curate") && element("a", { class: "button", href }, t("repair.merge"));
+    return element("div", { class: "stack" }, element("p", {}, t("repair.merge.text")), element("p", {}, link));
+  }
+
   /** @param {number[]} tasks */
   #taskLinks(tasks) {
     /** @type {(start: number, text: string) => HTMLElement} */
@@ -175,6 +189,19 @@ export class Repairs {
     const href = pageURL(this.#page.project, page, query);
     return element("p", {}, element("a", { href }, t(check in PLACES ? `report.see.${check}` : "report.see-settled")));
   }
+}
+
+/**
+ * Whether a finding may come from one label with several spellings, of which the rarer also looks like a rare label.
+ *
+ * @param {import("./checks.js").Check} check
+ * @param {import("./checks.js").Report} report
+ */
+function mergesLabels({ id }, { checks, settings }) {
+  /** @type {{column: string, variants: unknown[]}[]} */
+  const columns = checks.find((check) => check.id === "integrity.values")?.values.columns ?? [];
+  const labels = columns.find(({ column }) => column === settings.columns.label?.column);
+  return Boolean(labels?.variants.length) && ["integrity.values", "stats.labels", "splits.novel"].includes(id);
 }
 
 /**

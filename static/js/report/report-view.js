@@ -4,7 +4,16 @@ import { element, renderIfChanged } from "../dom.js";
 import { formatCount, formatList, formatUnit } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { verdict } from "../ui/status.js";
-import { describeCheck, isAlarm, leakageGap, reasonForSkipping, splitName } from "./checks.js";
+import {
+  MIN_EXAMPLES,
+  describeCheck,
+  isAlarm,
+  isTooSmall,
+  leakageGap,
+  reasonForSkipping,
+  splitName,
+  toleratedRows,
+} from "./checks.js";
 import { evidence } from "./evidence.js";
 import { exampleList } from "./examples.js";
 
@@ -18,13 +27,13 @@ import { exampleList } from "./examples.js";
 const MAX_NAMED_FINDINGS = 3;
 
 /**
- * Whether to train on the data. Data whose leakage was not checked is never fit.
+ * Whether to train on the data. Data that is too small, or whose leakage was not checked, is never fit.
  *
  * @param {Report} report
  */
 export function fitnessOf(report) {
   const worst = ["fail", "warn"].find((name) => report.checks.some((check) => check.verdict === name));
-  return worst ?? (leakageGap(report) ? "unchecked" : "pass");
+  return worst ?? (leakageGap(report) ? "unchecked" : isTooSmall(report) ? "small" : "pass");
 }
 
 /**
@@ -35,16 +44,19 @@ export function fitnessOf(report) {
  */
 export function showVerdict(heading, report) {
   const fitness = fitnessOf(report);
-  const total = report.checks.filter((check) => check.verdict !== "skipped").length;
-  const count = report.checks.filter((check) => check.verdict === fitness).length;
+  // As on the command line, a check that only repeats another is not counted.
+  const counted = report.checks.filter((check) => check.verdict !== "skipped" && !check.cause);
+  const total = counted.length;
+  const count = counted.filter((check) => check.verdict === fitness).length;
+  const look = { unchecked: "warn", small: "skipped" }[fitness] ?? fitness;
   renderIfChanged(heading, [fitness, count, total], () => [
-    verdict(/** @type {any} */ (fitness === "unchecked" ? "warn" : fitness), t(`report.verdict.${fitness}`)),
+    verdict(/** @type {any} */ (look), t(`report.verdict.${fitness}`)),
     element("span", {}, " ", t(`report.tally.${fitness}`, { count, total })),
   ]);
 }
 
 /**
- * The paragraphs below the headline: the main findings, and why leakage was not checked.
+ * The paragraphs below the headline: the main findings, and what the checks could not tell.
  *
  * @param {Report} report
  * @param {"version" | "files"} subject
@@ -59,6 +71,8 @@ export function reportSummary(report, subject) {
   return [
     found.length > 0 && [t(found.length > MAX_NAMED_FINDINGS ? "report.start-with" : "report.found"), " ", links],
     gap && t(gap === "one-split" ? `report.gap.one-split.${subject}` : `report.gap.${gap}`),
+    isTooSmall(report) && fitnessOf(report) !== "fail" && t("report.gap.small", { minimum: MIN_EXAMPLES }),
+    report.settings.text_is_the_answer && t("report.gap.transcripts"),
   ].flatMap((content) => (content ? [element("p", { class: "lead" }, content)] : []));
 }
 
@@ -162,11 +176,14 @@ export function comparesTranscripts({ id }, { settings }) {
 
 /** @param {Report} report */
 function otherChecks(report) {
-  /** @param {import("./checks.js").Verdict} kind */
-  const idsWith = (kind) => report.checks.filter((check) => check.verdict === kind).map(({ id }) => id);
   /** @param {string[]} ids */
   const names = (ids) => ids.map((id) => describeCheck(id, "name"));
-  const [passed, skipped] = [idsWith("pass"), idsWith("skipped")];
+  const skipped = report.checks.filter((check) => check.verdict === "skipped").map(({ id }) => id);
+  const passed = report.checks.filter((check) => check.verdict === "pass").map((check) => {
+    const count = toleratedRows(check);
+    const found = count > 0 && [" ", element("span", { class: "muted" }, t("report.tolerated", { count }))];
+    return element("li", {}, describeCheck(check.id, "name"), found);
+  });
   const reasons = [...new Set(skipped.map((id) => reasonForSkipping(id, report)))].map((reason) => {
     const ids = skipped.filter((id) => reasonForSkipping(id, report) === reason);
     return [element("dt", {}, reason), element("dd", { class: "muted" }, names(ids).join(" · "))];
@@ -178,7 +195,7 @@ function otherChecks(report) {
   return element(
     "section",
     { class: "other-checks" },
-    part("pass", passed.length, element("ul", {}, names(passed).map((name) => element("li", {}, name)))),
+    part("pass", passed.length, element("ul", {}, passed)),
     part("skipped", skipped.length, element("dl", {}, reasons)),
   );
 }

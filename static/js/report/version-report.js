@@ -7,6 +7,8 @@ import { showHeadline } from "../ui/headline.js";
 import { withAction } from "../ui/row-action.js";
 import { showToast } from "../ui/toast.js";
 import { isActive } from "../versions/verdict.js";
+import { isAlarm } from "./checks.js";
+import { disagreementAdvice } from "./disagreement.js";
 import { showResolved, showTies } from "./history.js";
 import { Repairs } from "./repairs.js";
 import { fitnessOf, progressOf, reportBody, reportSummary, showVerdict } from "./report-view.js";
@@ -121,6 +123,7 @@ export class VersionReport {
     const done = await Promise.all(shown.repairs.map((repairs) => repairs.refresh(ties, () => next(false))));
     const isRepaired = done.includes(true);
     const fitness = fitnessOf(shown.report);
+    const isFlawless = fitness === "pass" || fitness === "small";
     showVerdict(byId("headline"), shown.report);
     showResolved(this.#page, earlier, job.checks, tasks.open + tasks.contested);
     showTies(this.#page, ties, this.#reload);
@@ -130,8 +133,8 @@ export class VersionReport {
       element("a", { class: "button quiet", href: api.url(`${folder}/${file}`), download: true }, text);
     renderIfChanged(byId("steps"), [job.id, isRepaired], () =>
       [
-        may("curate") && !project.archived_at && fitness !== "pass" && next(isRepaired),
-        fitness !== "fail" && this.#link(t("report.to-download"), "download", {}, !isRepaired && fitness === "pass"),
+        may("curate") && !project.archived_at && !isFlawless && next(isRepaired),
+        fitness !== "fail" && this.#link(t("report.to-download"), "download", {}, !isRepaired && isFlawless),
         file("report.html", t("report.save-page")),
         file("report.json", t("report.save-json")),
       ].filter(Boolean),
@@ -152,13 +155,19 @@ export class VersionReport {
     /** @type {Repairs[]} */
     const repairs = [];
     const doubted = new Set(Object.values(findings.checks).flatMap((rows) => rows.tasks.doubted));
+    const agreement = report.checks.find((/** @type {any} */ { id }) => id === "labels.agreement");
+    const disagreement = isAlarm(agreement?.verdict) ? await disagreementAdvice(this.#page, version) : null;
     const body = reportBody(report, findings, {
-      locate: ({ task }) => element("a", { href: pageURL(project, "tasks", { q: `#${task}`, task }) }, String(task)),
+      locate: ({ task }) => {
+        const href = pageURL(project, "tasks", { q: `#${task}`, task });
+        return element("a", { href }, t("report.task", { task: String(task) }));
+      },
       recordingURL: ({ task }) => api.url(`/tasks/${task}/audio`),
       // A long answer is cut off, and is then no longer JSON.
       labelText: (label) => (label.endsWith("…") ? label : answerText(project, label)),
       actions: (check, rows) => {
-        const finding = { version: version.name, report, check, tasks: rows?.tasks, doubted };
+        if (check === agreement) return disagreement;
+        const finding = { version: version.name, report, check, rows, doubted };
         repairs.push(new Repairs(this.#page, finding, this.#reload));
         return repairs[repairs.length - 1].element;
       },

@@ -1,6 +1,7 @@
 import { byId, element, renderIfChanged } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
+import { MIN_EXAMPLES } from "../report/checks.js";
 import { showHeadline } from "../ui/headline.js";
 import { showToast } from "../ui/toast.js";
 import { isActive, verdictOfVersion } from "./verdict.js";
@@ -24,9 +25,12 @@ export function showNextStep({ api, path, project }, { latest, jobs, row, settle
   const reports = jobs.filter((job) => job.kind === "measure");
   const report = reports.find((job) => job.state === "done" && job.verdict);
   const exported = jobs.find((job) => job.kind === "export" && job.state === "done" && job.verdict);
-  const verdict = verdictOfVersion(jobs);
+  const verdict = verdictOfVersion(jobs, latest);
   const state = verdict === "unmeasured" && reports.some(isActive) ? "measuring" : verdict;
-  showHeadline(byId("headline"), t(`fitness.${state}`, { name }), t(`fitness-sequel.${state}`));
+  const hasNoFindings = ["pass", "small", "skipped", "unchecked"].includes(state);
+  const sequel = [t(`fitness-sequel.${state}`, { minimum: MIN_EXAMPLES })];
+  if (hasNoFindings && project.kind === "transcription") sequel.push(t("report.gap.transcripts"));
+  showHeadline(byId("headline"), t(`fitness.${state}`, { name }), sequel.join(" "));
 
   const mayMeasure = dialog !== null && !reports.some(isActive);
   const measure = mayMeasure && { text: t("versions.check", { name }), run: () => row.measure() };
@@ -38,7 +42,6 @@ export function showNextStep({ api, path, project }, { latest, jobs, row, settle
     download: true,
   };
   const startExport = dialog && { text: t("versions.export", { name }), run: () => row.focusExportForm() };
-  const hasNoFindings = ["pass", "skipped", "unchecked"].includes(state);
   showSteps([hasNoFindings ? download || startExport || read : read || measure, freeze], {
     hasPrimary: state !== "measuring",
   });

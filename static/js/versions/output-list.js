@@ -38,22 +38,23 @@ export class OutputList {
   }
 
   /**
+   * @param {object} version
    * @param {object[]} jobs the version's jobs, newest first
    * @param {object} choices the project's export options
    */
-  show(jobs, choices) {
+  show(version, jobs, choices) {
     if (this.#mayGenerate) {
       const onSubmit = (request) => this.#export(request);
       renderIfChanged(this.#form, choices, () => new ExportForm(this.#path, choices, onSubmit).element);
     }
-    this.#showReport(jobs.find((job) => job.kind === "measure"));
+    this.#showReport(jobs.find((job) => job.kind === "measure"), version);
     for (const job of jobs.toReversed()) {
       if (job.kind === "export" && !this.#exports.has(job.export_name)) this.#addExport(job, choices);
     }
     for (const [name, entry] of this.#exports) {
       const own = jobs.filter((job) => job.export_name === name);
       // A response that arrives late may not have the newest export yet.
-      if (own.length > 0) entry.show(own, verdictOfVersion(jobs));
+      if (own.length > 0) entry.show(own, verdictOfVersion(jobs, version));
     }
   }
 
@@ -80,12 +81,12 @@ export class OutputList {
     this.#exports.get(job.export_name)?.element.focus();
   }
 
-  #showReport(job) {
+  #showReport(job, version) {
     this.#reportButton.textContent = t(job && !isActive(job) ? "report.regenerate" : "report.generate");
     const isDone = job?.state === "done";
     renderIfChanged(this.#reportStatus, [job?.state, job?.verdict], () => {
       if (!job) return [];
-      return isDone ? checkVerdict(job.verdict ? verdictOfReport(job) : "outdated") : jobState(job);
+      return isDone ? checkVerdict(job.verdict ? verdictOfReport(job, version) : "outdated") : jobState(job);
     });
     renderIfChanged(this.#reportResult, [job?.id, job?.state], () => {
       if (!job || isActive(job)) return element("p", { class: "muted" }, t("report.contents"));

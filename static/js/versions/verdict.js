@@ -3,10 +3,10 @@
 
 import { element } from "../dom.js";
 import { t, translateServerMessage } from "../i18n/messages.js";
-import { describeCheck, isLeakageChecked, verdictsOf } from "../report/checks.js";
+import { MIN_EXAMPLES, describeCheck, isLeakageChecked, verdictsOf } from "../report/checks.js";
 import { verdict } from "../ui/status.js";
 
-/** @param {"pass" | "warn" | "fail" | "skipped" | "unchecked" | "unmeasured" | "outdated"} name */
+/** @param {"pass" | "warn" | "fail" | "skipped" | "small" | "unchecked" | "unmeasured" | "outdated"} name */
 export function checkVerdict(name) {
   return verdict(["pass", "warn", "fail"].includes(name) ? name : "skipped", t(`check-verdict.${name}`));
 }
@@ -22,20 +22,26 @@ export function gateVerdict(gate, versionVerdict) {
   return gate.verdict === "pass" ? verdict("pass", t("gate.passed")) : checkVerdict(gate.verdict);
 }
 
-/** The verdict of a version's report, or "fail" if the gate of one of its exports saw a check fail. */
-export function verdictOfVersion(jobs) {
+/**
+ * The verdict of a version's report, or "fail" if the gate of one of its exports saw a check fail.
+ *
+ * @param {Record<string, any>[]} jobs the version's
+ * @param {{examples: number, erased: number}} [version] tells whether it is too small to pass
+ */
+export function verdictOfVersion(jobs, version) {
   if (jobs.some((job) => job.gate?.checks.some((check) => check.verdict === "fail"))) return "fail";
   const report = jobs.find((job) => job.kind === "measure" && job.verdict);
-  return report ? verdictOfReport(report) : "unmeasured";
+  return report ? verdictOfReport(report, version) : "unmeasured";
 }
 
-/** The verdict of a finished report's job. It passes only if leakage was checked. */
-export function verdictOfReport({ verdict: name, checks }) {
+/** The verdict of a finished report's job. It passes only if leakage was checked, on enough examples. */
+export function verdictOfReport({ verdict: name, checks }, version) {
   if (name === "fail") return name;
   // An older release did not record which checks ran.
   if (!checks) return name === "pass" ? "unmeasured" : name;
   if (Object.values(checks).includes("warn")) return "warn";
-  return isLeakageChecked(checks) ? "pass" : "unchecked";
+  if (!isLeakageChecked(checks)) return "unchecked";
+  return version && version.examples - version.erased < MIN_EXAMPLES ? "small" : "pass";
 }
 
 /**

@@ -49,7 +49,7 @@ export class VersionRow {
     const { tags, filter } = state.version;
     const marks = filter ? [t("versions.filtered"), ...tags] : tags;
     this.#state = state;
-    renderIfChanged(this.#verdict, verdictOfVersion(state.jobs), checkVerdict);
+    renderIfChanged(this.#verdict, verdictOfVersion(state.jobs, state.version), checkVerdict);
     renderIfChanged(this.#tags, marks, () => marks.map((mark) => element("span", { class: "tag" }, mark)));
     this.#showBody();
   }
@@ -75,7 +75,7 @@ export class VersionRow {
     const others = versions.filter(({ id }) => id !== version.id);
     this.#parts ??= this.#buildBody(version.name);
     renderIfChanged(this.#facts, version, () => facts(this.#page, version));
-    this.#parts.outputs.show(jobs, choices);
+    this.#parts.outputs.show(version, jobs, choices);
     this.#parts.diff.show(version, others);
     this.#parts.tags.show(version, others);
     this.#parts.history.load();

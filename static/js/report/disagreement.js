@@ -1,0 +1,48 @@
+// The way on from low agreement. It is measured on people's answers, so no decision on a label removes the finding.
+
+import { element } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
+import { t } from "../i18n/messages.js";
+
+/** As many as one request lists. */
+const MAX_TASKS = 500;
+
+/**
+ * Says which of the tasks with differing answers an expert has decided, and what is left to do.
+ *
+ * @param {any} page
+ * @param {any} version
+ */
+export async function disagreementAdvice({ api, path, project, may }, version) {
+  // Listing a task counts as seeing its label, so those that were answered after the version are left out.
+  const before = new Date(Date.parse(version.created_at) + 1000).toISOString();
+  const query = new URLSearchParams({ state: "settled", max_agreement: "99", sort: "agreement", before });
+  const { tasks, next } = await api.get(`${path}/task-search?${query}&limit=${MAX_TASKS}`);
+  /** @type {(isDecided: boolean) => number[]} */
+  const ids = (isDecided) =>
+    tasks
+      .filter((/** @type {any} */ task) => (task.consensus?.method === "adjudicated") === isDecided)
+      .map((/** @type {any} */ task) => task.id);
+  const [decided, undecided] = [ids(true), ids(false)];
+  /** @type {(page: string, text: string, query?: object) => HTMLElement} */
+  const link = (page, text, query) => element("a", { href: pageURL(project, page, query) }, text);
+  /** @type {(list: number[], text: string) => HTMLElement | false} */
+  const taskLink = (list, text) => list.length > 0 && element("p", {}, link("tasks", text, { tasks: list.join(",") }));
+  const isAllDecided = decided.length > 0 && undecided.length === 0 && next === null;
+  const steps = [
+    may("curate") && link("settings", t("disagreement.guidelines")),
+    link("quality", t("report.see.labels.workers")),
+    may("adjudicate") && link("spot-checks", t("disagreement.spot-check")),
+    may("curate") && link("download", t("disagreement.download")),
+  ];
+  return element(
+    "div",
+    { class: "stack" },
+    element("p", {}, t("disagreement.stays")),
+    next !== null && element("p", { class: "muted" }, t("disagreement.first", { number: MAX_TASKS })),
+    taskLink(decided, t("disagreement.decided", { count: decided.length })),
+    taskLink(undecided, t("disagreement.undecided", { count: undecided.length })),
+    element("p", {}, t(isAllDecided ? "disagreement.all-decided" : "disagreement.decide")),
+    element("div", { class: "row" }, steps),
+  );
+}
