@@ -58,6 +58,8 @@ CREATE TABLE adjudication (
     group_act INTEGER REFERENCES group_act (id),
     taken_back_by INTEGER REFERENCES adjudication (id),
     is_correction INTEGER NOT NULL DEFAULT 0 CHECK (is_correction = 0 OR (is_correction = 1 AND action = 'decide')),
+    extra_agree INTEGER NOT NULL DEFAULT 0,
+    is_second_look INTEGER NOT NULL DEFAULT 0,
     CHECK ((action = 'decide') = (label IS NOT NULL)),
     CHECK ((action = 'decide') = (answer_key IS NOT NULL)),
     CHECK ((action = 'more_votes') = (votes IS NOT NULL)),
@@ -262,6 +264,7 @@ CREATE TABLE chunk (
     CHECK ((text IS NULL) <> (media_key IS NULL))
 );
 CREATE INDEX chunk_erasure ON chunk (erasure) WHERE erasure IS NOT NULL;
+CREATE INDEX chunk_replaced ON chunk (replaced_at) WHERE replaced_at IS NOT NULL;
 CREATE INDEX chunk_replacement ON chunk (source, original_ordinal) WHERE original_ordinal IS NOT NULL;
 CREATE TRIGGER label_tally_delete AFTER DELETE ON consensus BEGIN INSERT INTO label_tally (project, period, writer, labels, bulk) SELECT t.project, OLD.decided_at / 900000, 0, -(1), -(CASE WHEN OLD.method = 'prediction' OR (OLD.method <> 'adjudicated' AND NOT EXISTS (SELECT 1 FROM annotation a WHERE a.task = OLD.task AND a.knew_others = 0)) THEN 1 ELSE 0 END) FROM task t WHERE t.id = OLD.task AND OLD.method <> 'gold' ON CONFLICT (project, period, writer) DO UPDATE SET labels = label_tally.labels + excluded.labels, bulk = label_tally.bulk + excluded.bulk; END;
 CREATE TRIGGER label_tally_insert AFTER INSERT ON consensus BEGIN INSERT INTO label_tally (project, period, writer, labels, bulk) SELECT t.project, NEW.decided_at / 900000, 0, +(1), +(CASE WHEN NEW.method = 'prediction' OR (NEW.method <> 'adjudicated' AND NOT EXISTS (SELECT 1 FROM annotation a WHERE a.task = NEW.task AND a.knew_others = 0)) THEN 1 ELSE 0 END) FROM task t WHERE t.id = NEW.task AND NEW.method <> 'gold' ON CONFLICT (project, period, writer) DO UPDATE SET labels = label_tally.labels + excluded.labels, bulk = label_tally.bulk + excluded.bulk; END;
@@ -331,6 +334,7 @@ CREATE TABLE flag (
 );
 CREATE INDEX flag_author ON flag (author, project, id);
 CREATE INDEX flag_open ON flag (project, id) WHERE resolved_at IS NULL;
+CREATE INDEX flag_private ON flag (task) WHERE reason = 'private' AND resolved_at IS NULL;
 CREATE INDEX flag_project ON flag (project, id);
 
 -- The notes and replies on a flag.
@@ -945,6 +949,8 @@ CREATE TABLE task (
     gold INTEGER NOT NULL DEFAULT 0 CHECK (gold IN (0, 1)),
     allocation INTEGER NOT NULL DEFAULT 0,
     answered_at INTEGER,
+    extra_agree INTEGER NOT NULL DEFAULT 0,
+    second_look INTEGER,
     UNIQUE (project, chunk),
     CHECK (answers + leases <= max_answers),
     CHECK (state <> 'settled' OR leases = 0)

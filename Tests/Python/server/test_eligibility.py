@@ -124,3 +124,19 @@ def test_a_paused_reviewer_gets_no_spot_checks(crew):
     with refused(403, "paused"):
         project.call("rae", "POST", "/spot-checks/leases", {})
     assert len(project.call("lead", "POST", "/spot-checks/leases", {})["checks"]) == 1
+
+
+def test_an_answer_moves_with_its_task_to_another_allocation_and_can_be_withdrawn(crew):
+    project = crew.texts(1)
+    project.call("lead", "PUT", f"/members/{crew.ids['ann']}/skills", {"skills": ["law"]})
+    first, second = (project.call("lead", "POST", "/allocations", {"skill": "law", "permanent": True}) for _ in "12")
+    served = project.answer("ann", "cat")
+    project.call("lead", "PUT", f"/allocations/{first['id']}/end")
+
+    def answers():
+        allocations = project.call("lead", "GET", "/allocations")["allocations"]
+        return [person["answers"] for each in allocations if each["id"] == second["id"] for person in each["people"]]
+
+    assert answers() == [1]
+    project.send("ann", "DELETE", served)
+    assert answers() == [0]

@@ -66,15 +66,32 @@ extension TaskReserving {
             ? "source s CROSS JOIN chunk c CROSS JOIN task t" : "task t CROSS JOIN chunk c CROSS JOIN source s"
         // The unary plus makes SQLite read the range of IDs instead of an index of the project's tasks.
         let column = ids == nil ? "t.project" : "+t.project"
-        let count = try execute(
+        let moved = try query(
             """
             UPDATE task SET allocation = $3 WHERE id IN (
                 SELECT t.id FROM \(tables)
                 WHERE \(column) = $1 AND c.id = t.chunk AND s.id = c.source AND \(conditions.joined(separator: " AND "))
                 \(limit ?? ""))
-            """, arguments)
+            RETURNING id, CASE WHEN gold = 0 THEN answered_at END
+            """, arguments
+        ).decodeAll(TaskID.self, Timestamp?.self)
+        let count = moved.count
+        try tallyAnswers(to: moved.filter { $0.1.map { $0 >= allocation.createdAt } == true }.map(\.0), in: allocation)
         try run("UPDATE allocation SET reserved = reserved + $2 WHERE id = $1", allocation.id, count)
         return count
+    }
+
+    /// Counts the answers that tasks bring with them, as the triggers would have. They will subtract one that is
+    /// withdrawn.
+    private func tallyAnswers(to tasks: [TaskID], in allocation: Allocation) throws(StoreError) {
+        _ = try query(tasks, after: [allocation.id, allocation.createdAt]) {
+            """
+            INSERT INTO allocation_tally (allocation, account, answers)
+            SELECT CAST($1 AS BIGINT), annotator, COUNT(*) FROM annotation WHERE submitted_at >= $2 AND task IN \($0)
+            GROUP BY annotator
+            ON CONFLICT (allocation, account) DO UPDATE SET answers = allocation_tally.answers + excluded.answers
+            """
+        }
     }
 
     /// SQL condition: `allocation l` is neither ended nor overdue at the time `$2`.
