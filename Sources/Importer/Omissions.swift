@@ -16,8 +16,10 @@ package struct Omissions: Sendable, Equatable {
     private static let maxReasons = 50
 
     package private(set) var reasons: [Reason] = []
+    /// What the table's reader passed over, such as other sheets or a row of totals.
+    var notes: [String] = []
 
-    package var isEmpty: Bool { reasons.isEmpty }
+    package var isEmpty: Bool { reasons.isEmpty && notes.isEmpty }
 
     /// - Parameter row: zero-based.
     mutating func add(_ part: Part, row: Int, _ why: String) {
@@ -32,13 +34,16 @@ package struct Omissions: Sendable, Equatable {
 
     func only(_ part: Part) -> Omissions { Omissions(reasons: reasons.filter { $0.part == part }) }
 
-    static func + (lhs: Omissions, rhs: Omissions) -> Omissions { Omissions(reasons: lhs.reasons + rhs.reasons) }
+    static func + (lhs: Omissions, rhs: Omissions) -> Omissions {
+        Omissions(reasons: lhs.reasons + rhs.reasons, notes: lhs.notes + rhs.notes)
+    }
 
     /// A line for each reason.
     package var lines: [String] {
-        reasons.map { reason in
-            let subject = "\(reason.count) \(reason.part.rawValue)\(reason.count == 1 ? "" : "s")"
-            return "\(subject) left out: \(reason.why) (row \(reason.row)\(reason.count > 1 ? " first" : ""))"
-        }
+        notes
+            + reasons.map { reason in
+                let subject = "\(reason.count) \(reason.part.rawValue)\(reason.count == 1 ? "" : "s")"
+                return "\(subject) left out: \(reason.why) (row \(reason.row)\(reason.count > 1 ? " first" : ""))"
+            }
     }
 }

@@ -16,7 +16,9 @@ from export_trainer import Batch, ExportTrainer, Row, padded_labels, parse_argum
 
 
 def collate(processor: WhisperProcessor, rows: list[Row]) -> Batch:
-    tokens = processor.tokenizer([row["text"] for row in rows], padding=True, return_tensors="pt")
+    # For a recording without speech, the model should write nothing.
+    texts = [row["text"].replace("[silence]", "").strip() for row in rows]
+    tokens = processor.tokenizer(texts, padding=True, return_tensors="pt")
     return {
         "input_features": torch.stack([row["input_features"] for row in rows]),
         # The model puts the start token back when it shifts the labels.

@@ -26,6 +26,7 @@ final class TableItemReader: ItemReader {
     private var sourcePredictions: [SourcePrediction] = []
     /// How often each content without an ID has occurred, by the hash of its reference.
     private var occurrences: [Int: Int] = [:]
+    private var unread = Omissions()
     private(set) var header: [HeaderColumn] = []
 
     /// Tools with their own table layout.
@@ -64,7 +65,7 @@ final class TableItemReader: ItemReader {
         self.batchSize = batchSize
     }
 
-    var leftOut: Omissions { converter.leftOut }
+    var leftOut: Omissions { converter.leftOut + unread }
 
     private var keepsTable: Bool { fields.settings.keepsTable && fields.settings.subject == .items && tool == nil }
 
@@ -159,6 +160,10 @@ final class TableItemReader: ItemReader {
         let columns = ItemColumns(table, fields.settings.columns)
         if row == 0, tool == nil { try check(columns, table) }
         if keepsTable {
+            for note in table.notes
+            where [.part, .skippedLines].contains(note.code) && !unread.notes.contains(note.message) {
+                unread.notes.append(note.message)
+            }
             let known = Set(header.map(\.name))
             header += table.columns.filter { !known.contains($0.name) && !$0.isBinary }.map {
                 HeaderColumn(name: $0.name, role: columns.contentRole(of: $0.name, in: fields.project.kind))

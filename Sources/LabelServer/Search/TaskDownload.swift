@@ -8,13 +8,17 @@ import QuorumCore
 struct TaskDownload: Sendable {
     enum Format: String, CaseIterable, Sendable {
         case csv, jsonl
-        /// CSV in the layout of `LabeledTable`.
+        /// CSV in the layout of `LabeledTable`, without discarded tasks.
         case table
 
         var mediaType: String { self == .jsonl ? "application/x-ndjson" : "text/csv; charset=utf-8" }
     }
 
+    /// Excel expects semicolons where numbers have a decimal comma.
+    enum Separator: String, CaseIterable, Sendable { case comma, semicolon }
+
     let format: Format
+    let separator: Separator
     /// The imported columns, which follow the others in a CSV file.
     let columns: [String]
     let table: LabeledTable
@@ -29,13 +33,13 @@ struct TaskDownload: Sendable {
         guard format != .jsonl else { return [] }
         let imported = columns.map { Self.names.contains($0) ? "metadata.\($0)" : $0 }
         let names = format == .table ? table.names : Self.names + imported
-        return Array("\u{FEFF}".utf8) + Self.csvLine(names.map(JSONValue.string))
+        return Array("\u{FEFF}".utf8) + csvLine(names.map(JSONValue.string))
     }
 
     func lines(of tasks: [FoundTask], names: UserNames) throws -> [UInt8] {
         let encoder = JSONEncoder.api
         func line(_ cells: [JSONValue]) throws -> [UInt8] {
-            Self.csvLine(
+            csvLine(
                 try cells.map { value -> JSONValue in
                     switch value {
                     case .array, .object: .string(String(decoding: try encoder.encode(value), as: UTF8.self))
@@ -44,7 +48,7 @@ struct TaskDownload: Sendable {
                 })
         }
         var bytes: [UInt8] = []
-        for task in tasks {
+        for task in tasks where format != .table || task.detail.task.state != .discarded {
             let row = TaskRowJSON(task, names: names)
             let values = Self.values(of: row) + [Self.answers(to: task, names: names)]
             switch format {
@@ -88,10 +92,10 @@ struct TaskDownload: Sendable {
             })
     }
 
-    private static func csvLine(_ cells: [JSONValue]) -> [UInt8] {
+    private func csvLine(_ cells: [JSONValue]) -> [UInt8] {
         var line: [UInt8] = []
         for (index, cell) in cells.enumerated() {
-            if index > 0 { line.append(UInt8(ascii: ",")) }
+            if index > 0 { line.append(UInt8(ascii: separator == .comma ? "," : ";")) }
             switch cell {
             case .string(let text): line.appendSpreadsheetCell(text)
             case .integer(let number): line += String(number).utf8

@@ -24,6 +24,7 @@ struct TaskSearchController: Controller {
     private let after = QueryParameter.string("after")
     private let limit = QueryParameter.limit(max: 500, default: 100)
     private let format = QueryParameter.choice("format", of: TaskDownload.Format.self)
+    private let separator = QueryParameter.choice("separator", of: TaskDownload.Separator.self)
 
     var endpoints: [Endpoint] {
         Endpoint(
@@ -68,7 +69,7 @@ struct TaskSearchController: Controller {
             .get, "projects/:project/task-search/download", name: "download_tasks",
             summary: "Download the tasks that match a filter as CSV, JSON Lines or the imported table with its labels",
             access: .member(.results, scopes: [.read]),
-            query: filters.all + [format, reveal],
+            query: filters.all + [format, separator, reveal],
             response: .file("*/*")
         ) { request, context in
             try await download(request, context)
@@ -101,7 +102,8 @@ struct TaskSearchController: Controller {
         let table = try await LabeledTable(
             store.sources.headers(in: context.project), imported: columns,
             kind: store.projects.project(context.project).kind)
-        let download = try TaskDownload(format: request[format] ?? .csv, columns: columns, table: table)
+        let download = try TaskDownload(
+            format: request[format] ?? .csv, separator: request[separator] ?? .comma, columns: columns, table: table)
         // A page names the labeled table after its project, which it can only do if the header has no name.
         let name = "; filename=\"tasks-\(context.project).\(download.format.rawValue)\""
         let headers: HTTPFields = [

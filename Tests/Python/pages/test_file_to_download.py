@@ -159,6 +159,17 @@ def test_somebody_alone_under_a_quorum_is_shown_the_way_out_and_can_bring_in_a_t
     assert site.lead.call("GET", f"/api/v1/projects/{project['id']}")["policy"] == "2/3"
 
 
+def test_somebody_alone_gets_a_skipped_task_back(site, start):
+    rows = [["text", "label"], ["Hard", "a"], ["", "b"]]
+    start.locator("input[type=file]").set_input_files(as_file("skipped.csv", rows))
+    start.get_by_role("button", name="Start labeling").click()
+    start.get_by_role("link", name="Start labeling").click()
+    expect(start.locator(".passage")).to_have_text("Hard")
+    start.locator("#skip").click()
+    start.get_by_role("button", name="Label the skipped tasks").click()
+    expect(start.locator(".passage:visible")).to_have_text("Hard")
+
+
 def test_a_term_is_explained_where_it_first_appears(site, start):
     project = site.create_project("Words")
     start.goto(f"/projects/{project['id']}")

@@ -3,6 +3,7 @@
 import csv
 import io
 import urllib.request
+import zipfile
 
 import pytest
 
@@ -25,11 +26,12 @@ class Table:
         served = self.site.lead.call("POST", f"{self.path}/assignments")
         self.site.lead.call("POST", f"/api/v1/assignments/{served['assignment']['id']}/annotation", {"answer": answer})
 
-    def download(self):
+    def download(self, separator="comma"):
         headers = {"Authorization": f"Bearer {self.site.lead.token}"}
-        request = urllib.request.Request(f"{self.site.base}{self.path}/task-search/download?format=table", None, headers)
-        with urllib.request.urlopen(request) as response:
-            return list(csv.reader(io.StringIO(response.read().decode("utf-8-sig"))))
+        url = f"{self.site.base}{self.path}/task-search/download?format=table&separator={separator}"
+        with urllib.request.urlopen(urllib.request.Request(url, None, headers)) as response:
+            text = io.StringIO(response.read().decode("utf-8-sig"))
+        return list(csv.reader(text, delimiter={"comma": ",", "semicolon": ";"}[separator]))
 
 
 def test_a_longer_file_and_a_copy_keep_repeated_rows_apart(table):
@@ -56,3 +58,27 @@ def test_a_table_without_a_recorded_header_has_its_other_columns_after_the_text(
     table.add("year,id,text\n1897,r1,First\n", "filename=t.csv")
     table.label("a")
     assert table.download() == [["file", "item", "text", "year", "label"], ["t.csv", "r1", "First", "1897", "a"]]
+
+
+def test_a_discarded_row_is_left_out_and_cells_can_be_separated_by_semicolons(table):
+    table.add('text,price\nCall me at 555-0100,1\n"Good; cheap","2,50"\n')
+    first = table.site.lead.call("GET", f"{table.path}/task-search")["tasks"][0]["id"]
+    table.site.lead.call("POST", f"{table.path}/task-actions", {"action": "discard", "tasks": [first]})
+    assert table.download("semicolon") == [["text", "price", "label"], ["Good; cheap", "2,50", ""]]
+
+
+def test_the_import_names_the_sheets_that_it_did_not_read(table):
+    link = '<Relationship Id="{0}" Type="x/{1}" Target="{2}"/>'.format
+    cells = "".join(f'<row><c t="str"><v>{text}</v></c><c t="str"><v>n</v></c></row>' for text in ("text", "A", "B"))
+    sheets = "".join(f'<sheet name="{name}" id="{name}"/>' for name in ("January", "February"))
+    file = io.BytesIO()
+    with zipfile.ZipFile(file, "w") as parts:
+        parts.writestr("_rels/.rels", f"<Relationships>{link('b', 'officeDocument', 'xl/book.xml')}</Relationships>")
+        links = link("January", "worksheet", "1.xml") + link("February", "worksheet", "2.xml")
+        parts.writestr("xl/_rels/book.xml.rels", f"<Relationships>{links}</Relationships>")
+        parts.writestr("xl/book.xml", f"<workbook><sheets>{sheets}</sheets></workbook>")
+        for number in (1, 2):
+            parts.writestr(f"xl/{number}.xml", f"<worksheet><sheetData>{cells}</sheetData></worksheet>")
+    path = f"{table.path}/imports?filename=t.xlsx&keep_table=true"
+    notes = table.site.lead.call("POST", path, file.getvalue(), "application/octet-stream")["left_out"]
+    assert "there are also 'February'" in notes[0]

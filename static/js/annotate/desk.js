@@ -1,5 +1,6 @@
 import { t } from "../i18n/messages.js";
 import { confirmed } from "../ui/confirm.js";
+import { ALONE } from "../projects/quorums.js";
 import { showToast } from "../ui/toast.js";
 import { confirmedDiscard } from "../ui/unsaved.js";
 import { HistoryView, isSameAnswer } from "./history-view.js";
@@ -86,8 +87,10 @@ export class Desk {
     this.#parts.tasksLeft.change(-1);
     // A flag cannot be taken back.
     this.#skipped = isFlagged ? null : held;
-    if (isFlagged) showToast(t("desk.flagged"));
-    else showToast(t("desk.skipped"), { undo: () => this.#unskip(held) });
+    const { policy, permissions } = this.#parts.project;
+    const isAlone = policy === ALONE && permissions.includes("curate");
+    if (isFlagged) showToast(t(isAlone ? "desk.flagged-alone" : "desk.flagged"));
+    else showToast(t(isAlone ? "desk.skipped-alone" : "desk.skipped"), { undo: () => this.#unskip(held) });
     this.#render();
   }
 

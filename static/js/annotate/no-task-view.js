@@ -2,6 +2,7 @@ import { byId, element, renderIfChanged } from "../dom.js";
 import { mayOpen, pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { ALONE, quorumButton } from "../projects/quorums.js";
+import { withAction } from "../ui/row-action.js";
 import { emptyState } from "../ui/status.js";
 
 /** What the desk shows without a task: why there is none, and the next step. */
@@ -74,9 +75,18 @@ export class NoTaskView {
       needsPeople && link("people", t("start.invite")),
       needsPeople && quorumButton(this.#api, project, ALONE, t("quorum.alone")),
       tasks?.settled > 0 && link("download", t("download.start")),
+      state === "passed-over" && this.#serveSkippedButton(),
       state === "passed-over" && link("tasks", t("desk.none.open-tasks"), { state: "open" }),
       state === "empty" && tasks && link("sources", t("desk.none.upload")),
     ].filter(Boolean);
+  }
+
+  #serveSkippedButton() {
+    return withAction(element("button", { class: "button", type: "button" }, t("desk.none.skipped")), async () => {
+      const request = { action: "serve_again", filter: { skipped: true } };
+      await this.#api.post(`/projects/${this.#project.id}/task-actions`, request);
+      location.reload();
+    });
   }
 
   #checkButton() {

@@ -29,7 +29,11 @@ export class Delivery {
     const { api, path, project } = this.#page;
     this.#export = null;
     byId("export").hidden = true;
-    if (request === null) save(api.url(`${path}/task-search/download?format=table`), `${project.name}.csv`);
+    byId("contents").replaceChildren();
+    // Excel splits a CSV file at semicolons where numbers have a decimal comma.
+    const separator = new Intl.NumberFormat(navigator.language).format(0.5).includes(",") ? "semicolon" : "comma";
+    const table = api.url(`${path}/task-search/download?format=table&separator=${separator}`);
+    if (request === null) save(table, `${project.name}.csv`);
     byId("status").textContent = t(request === null ? "download.started" : "download.freezing");
     try {
       await this.#freeze();
@@ -86,14 +90,17 @@ export class Delivery {
     const own = jobs.filter((job) => job.export_name === current?.name && job.id >= (current?.job ?? 0));
     if (current === null || own.length === 0) return;
     const [job] = own;
-    byId("export").hidden = isActive(job);
+    // The report says all that the entry would say of a finished export.
+    byId("export").hidden = isActive(job) || job.state === "done";
     current.entry.show(own, verdictOfVersion(jobs));
     const share = formatPercent(job.progress);
     const progress = job.stage === "writing" ? t("download.writing", { share }) : t("download.checking");
     byId("status").textContent = isActive(job) ? progress : job.state === "done" ? t("download.started") : "";
     if (job.state !== "done" || current.isSaved) return;
     current.isSaved = true;
-    save(this.#page.api.url(`${this.#page.path}/versions/${this.#version}/archives/${current.name}`));
+    const href = this.#page.api.url(`${this.#page.path}/versions/${this.#version}/archives/${current.name}`);
+    byId("contents").replaceChildren(t("download.contents"), " ", element("a", { href }, t("download.again")));
+    save(href);
   }
 
   /** @returns {Promise<Record<string, any>[]>} */

@@ -16,7 +16,6 @@ const PURPOSES = [
   },
   { name: "voice", kinds: ["transcription"], request: { format: "ljspeech" } },
   { name: "nemo", kinds: ["transcription"], request: { format: "nemo" } },
-  { name: "subtitles", kinds: ["transcription"], request: { format: "srt" } },
   { name: "classifier", kinds: ["classification"], request: { format: "parquet", columns: ["soft-labels", "weight"] } },
   { name: "classifier", kinds: ["multilabel", "rating"], request: { format: "parquet" } },
   { name: "tagger", kinds: ["span"], request: { format: "conll" } },

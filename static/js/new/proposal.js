@@ -56,7 +56,9 @@ export function answersIn(values) {
   if (values.length > 0 && lists.every((list) => list !== null)) {
     return { kind: "multilabel", labels: [...new Set(/** @type {string[][]} */ (lists).flat())].sort() };
   }
-  const labels = [...new Set(values.map((value) => value.trim()))].filter((label) => label !== "");
+  // Of spellings that differ only in case, the last is kept, which is the one in small letters.
+  const spellings = new Map(values.map((value) => [value.trim().toLowerCase(), value.trim()]));
+  const labels = [...spellings.values()].filter((label) => label !== "").sort();
   const [lowest, highest] = [Math.min(...labels.map(Number)), Math.max(...labels.map(Number))];
   // Numbers from 0 are more often the indices of classes.
   const isScale = labels.length > 2 && labels.every((label) => /^[1-9]\d*$/.test(label));

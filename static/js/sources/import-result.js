@@ -1,5 +1,5 @@
 import { formatList } from "../i18n/format.js";
-import { t } from "../i18n/messages.js";
+import { t, translateServerMessage } from "../i18n/messages.js";
 import { translateOmissions } from "./omissions.js";
 
 /** The counts of an import's result that also have a `…_present` count. */
@@ -19,12 +19,13 @@ export function describeImport(name, result) {
         t(`import-count.${kind}`, { count: result[kind + suffix] }),
       ),
     );
+  const reasons = translateOmissions(result.left_out.map(translateServerMessage).join("; "));
   const [added, present] = [list(""), list("_present")];
   return [
     added ? t("import.added", { name, rows: added }) : t("import.nothing-added", { name }),
     present && t("import.present", { rows: present }),
     result.people > 0 && t("import.accounts", { count: result.people }),
     result.settled > 0 && t("import.settled", { count: result.settled }),
-    result.left_out.length > 0 && t("import.left-out", { reasons: translateOmissions(result.left_out.join("; ")) }),
+    reasons !== "" && t("import.left-out", { reasons }),
   ].filter(Boolean).join(" ");
 }

@@ -6,6 +6,7 @@ import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { saidInOneLine } from "../ui/said.js";
 import { taskState, voteDots } from "../ui/status.js";
+import { ownName } from "./own-names.js";
 
 /** A line shows less than this, and laying out the rest of a long text would be slow. */
 const MAX_LENGTH = 300;
@@ -17,9 +18,9 @@ const excerpt = (text) => saidInOneLine(text.slice(0, MAX_LENGTH));
 
 /** `room` is the class that hides a default column where the table is too narrow for it. */
 const OPTIONAL = [
-  { id: "item", sort: null, cell: (row) => name(row.item) },
+  { id: "item", sort: null, cell: (row) => name(ownName(row.item)) },
   { id: "source", room: "if-wide", cell: (row) => name(row.chunk.filename) },
-  { id: "group", cell: (row) => name(row.group) },
+  { id: "group", cell: (row) => name(ownName(row.group)) },
   { id: "annotator", room: "if-wider", cell: (row) => name(row.annotators.join(", ")) },
   { id: "answered", room: "if-wider", cell: (row) => row.answered_at && formatDateTime(row.answered_at) },
 ];

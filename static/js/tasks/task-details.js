@@ -15,6 +15,7 @@ import { votes } from "./columns.js";
 import { contestedWords } from "./contested-words.js";
 import { explanation } from "./explanation.js";
 import { isSkipped } from "./selection.js";
+import { ownName } from "./own-names.js";
 
 const section = (title, ...content) => element("div", { class: "stack tight" }, element("h3", {}, title), content);
 
@@ -102,8 +103,8 @@ export function factsOf({ project, may }, row) {
     [t("tasks.panel.chunk"), formatCount(chunk.ordinal + 1)],
     [t("tasks.panel.time"), times && t("tasks.panel.span", times)],
     [t("tasks.panel.cut"), chunk.cut === "forced" && t("tasks.panel.forced")],
-    [t("tasks.column.group"), row.group && link({ group: row.group }, row.group)],
-    [t("tasks.column.item"), row.item],
+    [t("tasks.column.group"), ownName(row.group) && link({ group: row.group }, row.group)],
+    [t("tasks.column.item"), ownName(row.item)],
     [t("tasks.column.annotator"), formatList(row.annotators)],
     [t("tasks.column.answered"), row.answered_at && formatDateTime(row.answered_at)],
     [t("tasks.filter.skips"), row.skips > 0 && formatCount(row.skips)],
