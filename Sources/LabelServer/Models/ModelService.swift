@@ -51,9 +51,9 @@ struct ModelService: Sendable {
         let question = ModelQuestion(
             project: project.id.value, createdAt: project.createdAt, schema: project.answers,
             guidelines: try await store.projects.instructions(for: project))
-        let firstMedium = try await store.models.mediumOfFirstSource(in: project.id)
+        let hasRecordings = try await store.sources.mediaKinds(in: project.id).contains(.audio)
         let trial = ModelTrial(
-            settings: settings, question: question, medium: project.kind.medium ?? firstMedium ?? .text)
+            settings: settings, question: question, medium: project.kind.medium ?? (hasRecordings ? .audio : .text))
         do {
             var key: String?
             if let stored { key = try await keys.open(stored, for: project.id, origin: url.origin) }

@@ -34,14 +34,6 @@ extension LabelingTask {
 }
 
 extension ModelStore {
-    /// Whether a project that may have either began with recordings or with texts. nil if it has no source.
-    package func mediumOfFirstSource(in project: ProjectID) async throws(StoreError) -> MediaKind? {
-        try await read { (db) throws(StoreError) in
-            try db.first("SELECT kind FROM source WHERE project = $1 ORDER BY id LIMIT 1", project)?.decode(
-                MediaKind.self)
-        }
-    }
-
     package func countUnpredictedTasks(
         in project: ProjectID, by model: String, after: TaskID
     ) async throws(StoreError) -> Int {
