@@ -10,7 +10,7 @@ import { reportLine } from "./report-line.js";
 export class Delivery {
   #page;
   #refresh;
-  /** The name of the version that was frozen here, or null. */
+  /** @type {Record<string, any> | null} the version that was frozen here */
   #version = null;
   /** @type {{name: string, job: number, entry: ExportEntry, isSaved: boolean} | null} */
   #export = null;
@@ -44,7 +44,7 @@ export class Delivery {
     }
     const jobs = await this.#jobs();
     const isMeasured = jobs.some((job) => job.kind === "measure" && (isActive(job) || job.verdict));
-    if (!isMeasured) await api.post(`${path}/versions/${this.#version}/report`);
+    if (!isMeasured) await api.post(`${path}/versions/${this.#version?.name}/report`);
     await this.#refresh();
   }
 
@@ -56,7 +56,7 @@ export class Delivery {
     const report = jobs.find((job) => job.kind === "measure");
     byId("report").hidden = !report;
     renderIfChanged(byId("report"), jobs.map(({ id, state }) => [id, state]), () =>
-      report ? reportLine(this.#page.project, report, jobs) : [],
+      report ? reportLine(this.#page.project, report, verdictOfVersion(jobs, this.#version)) : [],
     );
     return jobs.some(isActive);
   }
@@ -66,7 +66,7 @@ export class Delivery {
     const { api, path } = this.#page;
     const { versions } = await api.get(`${path}/versions`);
     const { ratios, seed } = versions.filter((/** @type {any} */ { filter }) => filter === null).at(-1) ?? {};
-    this.#version = (await api.post(`${path}/versions`, { ratios, seed })).name;
+    this.#version = await api.post(`${path}/versions`, { ratios, seed });
   }
 
   /**
@@ -75,10 +75,10 @@ export class Delivery {
    */
   async #startExport(request, title) {
     const { api, path } = this.#page;
-    const versionPath = `${path}/versions/${this.#version}`;
+    const versionPath = `${path}/versions/${this.#version?.name}`;
     const job = await api.post(`${versionPath}/exports`, request);
     const again = (/** @type {object} */ next) => this.#startExport(next, title).then(this.#refresh);
-    const reportURL = pageURL(this.#page.project, "report", { version: this.#version });
+    const reportURL = pageURL(this.#page.project, "report", { version: this.#version?.name });
     const entry = new ExportEntry(api, versionPath, title, reportURL, again);
     this.#export = { name: job.export_name, job: job.id, entry, isSaved: false };
     byId("export").replaceChildren(entry.element);
@@ -92,13 +92,13 @@ export class Delivery {
     const [job] = own;
     // The report says all that the entry would say of a finished export.
     byId("export").hidden = isActive(job) || job.state === "done";
-    current.entry.show(own, verdictOfVersion(jobs));
+    current.entry.show(own, verdictOfVersion(jobs, this.#version));
     const share = formatPercent(job.progress);
     const progress = job.stage === "writing" ? t("download.writing", { share }) : t("download.checking");
     byId("status").textContent = isActive(job) ? progress : job.state === "done" ? t("download.started") : "";
     if (job.state !== "done" || current.isSaved) return;
     current.isSaved = true;
-    const href = this.#page.api.url(`${this.#page.path}/versions/${this.#version}/archives/${current.name}`);
+    const href = this.#page.api.url(`${this.#page.path}/versions/${job.version}/archives/${current.name}`);
     byId("contents").replaceChildren(t("download.contents"), " ", element("a", { href }, t("download.again")));
     save(href);
   }
@@ -106,7 +106,7 @@ export class Delivery {
   /** @returns {Promise<Record<string, any>[]>} */
   async #jobs() {
     const { jobs } = await this.#page.api.get(`${this.#page.path}/version-jobs`);
-    return jobs.filter((/** @type {any} */ job) => job.version === this.#version);
+    return jobs.filter((/** @type {any} */ job) => job.version === this.#version?.name);
   }
 }
 

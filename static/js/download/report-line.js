@@ -1,20 +1,22 @@
 import { element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
-import { checkVerdict, failureMessage, isActive, verdictOfVersion } from "../versions/verdict.js";
+import { checkVerdict, failureMessage, isActive } from "../versions/verdict.js";
 
 /**
  * Says what the checks of a version found, with a link to its report.
  *
- * @param {{id: number}} project
+ * @param {{id: number, kind: string}} project
  * @param {Record<string, any>} report the job that measures the version
- * @param {Record<string, any>[]} jobs all jobs of the version
+ * @param {any} verdict the version's
  * @returns {Node[]}
  */
-export function reportLine(project, report, jobs) {
+export function reportLine(project, report, verdict) {
   const title = element("strong", {}, t("report.name"));
   if (isActive(report)) return [title, element("span", { class: "muted" }, t("download.checking"))];
   if (report.state !== "done") return [title, failureMessage(report.failure)];
   const href = pageURL(project, "report", { version: report.version });
-  return [title, checkVerdict(verdictOfVersion(jobs)), element("a", { href }, t("report.open"))];
+  const gap = element("span", { class: "hint" }, t("report.gap.transcripts"));
+  const line = [title, checkVerdict(verdict), element("a", { href }, t("report.open"))];
+  return project.kind === "transcription" ? [...line, gap] : line;
 }

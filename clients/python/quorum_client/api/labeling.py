@@ -592,6 +592,7 @@ class LabelingAPI(Resource):
         differs_from_annotator: int | None = None,
         tasks: str | None = None,
         format: Literal["csv", "jsonl", "table"] | None = None,
+        separator: Literal["comma", "semicolon"] | None = None,
         reveal: Literal["true", "false"] | None = None,
     ) -> Iterator[bytes]:
         """Download the tasks that match a filter as CSV, JSON Lines or the imported table with its labels.
@@ -620,6 +621,7 @@ class LabelingAPI(Resource):
                 "differs_from_annotator": differs_from_annotator,
                 "tasks": tasks,
                 "format": format,
+                "separator": separator,
                 "reveal": reveal,
             },
         )
