@@ -10,7 +10,7 @@ import { reportLine } from "./report-line.js";
 export class Delivery {
   #page;
   #refresh;
-  /** @type {Record<string, any> | null} the version that was frozen here */
+  /** @type {any} the version that was frozen here, or null */
   #version = null;
   /** @type {{name: string, job: number, entry: ExportEntry, isSaved: boolean} | null} */
   #export = null;
