@@ -25,6 +25,8 @@ package struct ServerSettings: Sendable {
     /// Whether password login and sign-up are enabled. Creating the first admin works either way.
     package var allowsPasswords = true
     var feedTiming = FeedTiming.default
+    /// How long a connection stays open without a request.
+    var idleSeconds: Int64 = 75
     package var passwordCost = PasswordCost.default
 
     package init(work: WorkerSettings, pages: String?) {

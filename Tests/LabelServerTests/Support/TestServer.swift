@@ -28,6 +28,8 @@ struct TestServer {
             work: WorkerSettings(data: folder.appendingPathComponent("data").path, executable: executable),
             pages: pages.path)
         settings.port = 0
+        // The client does not reconnect, and on a busy machine a test can wait minutes for a thread.
+        settings.idleSeconds = 3600
         settings.passwordCost = PasswordCost(logRounds: 4, blockSize: 8, parallelism: 1)
         configure(&settings)
         let fixed = settings
