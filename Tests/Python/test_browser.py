@@ -52,7 +52,7 @@ def test_first_admin_is_made_through_the_link(tmp_path, new_page):
         expect(page.locator(".error")).to_be_visible()
         page.get_by_label("Password").fill(PASSWORD)
         page.get_by_role("button", name="Create the account").click()
-        expect(page.get_by_role("heading", name="Projects", exact=True)).to_be_visible()
+        expect(page.get_by_role("heading", name="What do you want to label?")).to_be_visible()
         expect(page.get_by_text("first (admin)")).to_be_visible()
 
 

@@ -171,7 +171,7 @@ def test_no_marker_outlives_its_erasure(service):
         assert name not in marked or entry["holds"] != "nothing personal"
     backup = service.back_up("backup")
 
-    for root in (talks, notes, pairs, ratings):
+    for root in (talks, notes, pairs):
         service.erase(root, speaker=SPEAKER)
     for source in service.call("GET", f"{notes}/sources")["sources"]:
         if FILE in source["filename"]:

@@ -73,10 +73,10 @@ def test_the_import_names_the_sheets_that_it_did_not_read(table):
     sheets = "".join(f'<sheet name="{name}" id="{name}"/>' for name in ("January", "February"))
     file = io.BytesIO()
     with zipfile.ZipFile(file, "w") as parts:
-        parts.writestr("_rels/.rels", f"<Relationships>{link('b', 'officeDocument', 'xl/book.xml')}</Relationships>")
+        parts.writestr("_rels/.rels", f"<Relationships>{link('b', 'officeDocument', 'xl/workbook.xml')}</Relationships>")
         links = link("January", "worksheet", "1.xml") + link("February", "worksheet", "2.xml")
-        parts.writestr("xl/_rels/book.xml.rels", f"<Relationships>{links}</Relationships>")
-        parts.writestr("xl/book.xml", f"<workbook><sheets>{sheets}</sheets></workbook>")
+        parts.writestr("xl/_rels/workbook.xml.rels", f"<Relationships>{links}</Relationships>")
+        parts.writestr("xl/workbook.xml", f"<workbook><sheets>{sheets}</sheets></workbook>")
         for number in (1, 2):
             parts.writestr(f"xl/{number}.xml", f"<worksheet><sheetData>{cells}</sheetData></worksheet>")
     path = f"{table.path}/imports?filename=t.xlsx&keep_table=true"
