@@ -1,12 +1,13 @@
 import Foundation
 import Hummingbird
 import HummingbirdTesting
-import LabelServer
 import LabelServices
 import LabelStore
 import LabelWorker
 import Logging
 import MediaStorage
+
+@testable import LabelServer
 
 /// Runs a server and its job workers on a free port, with an empty data folder.
 struct TestServer {
