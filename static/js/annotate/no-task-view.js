@@ -76,7 +76,7 @@ export class NoTaskView {
       needsPeople && quorumButton(this.#api, project, ALONE, t("quorum.alone")),
       tasks?.settled > 0 && link("download", t("download.start")),
       state === "passed-over" && this.#serveSkippedButton(),
-      state === "passed-over" && link("tasks", t("desk.none.open-tasks"), { state: "open" }),
+      (state === "passed-over" || needsPeople) && link("tasks", t("desk.none.open-tasks"), { state: "open" }),
       state === "empty" && tasks && link("sources", t("desk.none.upload")),
     ].filter(Boolean);
   }
