@@ -276,3 +276,15 @@ def test_bad_requests_are_explained(crew):
     assert unchanged(act(project, "discard", tasks=[rows(other)[0]["id"]])) == {"not_found": 1}
     with refused(404, "no action"):
         undo(project, act(other, "discard"))
+
+
+def test_undoing_a_correction_does_not_restore_a_label_whose_vote_was_set_aside_meanwhile(crew):
+    project = crew.texts(1, policy="2/3")
+    for name in ("ann", "bob"):
+        task = project.answer(name, "cat")["task"]["id"]
+    correction = crew.call("rae", "POST", f"/tasks/{task}/corrections", {"replaces": "cat", "label": "dog"})
+    sent_back = project.call("rae", "POST", "/task-actions", {"action": "more_votes", "tasks": [task]})
+    project.call("lead", "POST", f"/members/{crew.ids['ann']}/pause")
+    project.call("rae", "DELETE", f"/task-actions/{sent_back['id']}")
+    outcome = crew.call("rae", "DELETE", f"/adjudications/{correction['adjudication']['id']}")
+    assert outcome["task_state"] == "open"

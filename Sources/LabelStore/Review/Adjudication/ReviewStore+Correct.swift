@@ -126,8 +126,11 @@ extension ReviewStore.Transaction {
                 "SELECT 1 FROM adjudication WHERE task = $1 AND answer_key = $2 AND undone_at IS NULL", task.id,
                 label.key)
         default:
-            // The answers to a settled or discarded task cannot have changed.
-            guard task.state == .open || task.state == .contested else { return true }
+            // The answers to a settled or discarded task change only if it is sent back for a while.
+            let wasSentBack = try exists(
+                "SELECT 1 FROM adjudication WHERE task = $1 AND action = 'more_votes' AND created_at >= $2", task.id,
+                label.decidedAt)
+            guard wasSentBack || task.state == .open || task.state == .contested else { return true }
             let (counted, retracted) = try one(
                 """
                 SELECT (SELECT COUNT(*) FROM annotation WHERE task = $1 AND pause IS NULL AND submitted_at <= $2),
