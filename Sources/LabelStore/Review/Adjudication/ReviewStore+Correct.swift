@@ -131,13 +131,13 @@ extension ReviewStore.Transaction {
                 "SELECT 1 FROM adjudication WHERE task = $1 AND action = 'more_votes' AND created_at >= $2", task.id,
                 label.decidedAt)
             guard wasSentBack || task.state == .open || task.state == .contested else { return true }
-            let (counted, retracted) = try one(
+            let (setAside, retracted) = try one(
                 """
-                SELECT (SELECT COUNT(*) FROM annotation WHERE task = $1 AND pause IS NULL AND submitted_at <= $2),
+                SELECT (SELECT COUNT(*) FROM annotation WHERE task = $1 AND pause IS NOT NULL AND submitted_at <= $2),
                     (SELECT COUNT(*) FROM uncounted_answer WHERE task = $1 AND reason <> 'late' AND recorded_at > $2)
                 """, task.id, label.decidedAt
             ).decode(Int.self, Int.self)
-            return counted >= label.votes && retracted == 0
+            return setAside == 0 && retracted == 0
         }
     }
 }
