@@ -73,7 +73,8 @@ def test_the_import_names_the_sheets_that_it_did_not_read(table):
     sheets = "".join(f'<sheet name="{name}" id="{name}"/>' for name in ("January", "February"))
     file = io.BytesIO()
     with zipfile.ZipFile(file, "w") as parts:
-        parts.writestr("_rels/.rels", f"<Relationships>{link('b', 'officeDocument', 'xl/workbook.xml')}</Relationships>")
+        book = link("book", "officeDocument", "xl/workbook.xml")
+        parts.writestr("_rels/.rels", f"<Relationships>{book}</Relationships>")
         links = link("January", "worksheet", "1.xml") + link("February", "worksheet", "2.xml")
         parts.writestr("xl/_rels/workbook.xml.rels", f"<Relationships>{links}</Relationships>")
         parts.writestr("xl/workbook.xml", f"<workbook><sheets>{sheets}</sheets></workbook>")
