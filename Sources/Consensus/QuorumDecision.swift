@@ -21,6 +21,14 @@ public struct QuorumDecision: Sendable, Equatable {
         case spanQuorum = "span-quorum"
         /// Each question of a form has enough votes.
         case formQuorum = "form-quorum"
+        /// Each frame of each speaker or label has enough votes.
+        case segmentQuorum = "segment-quorum"
+        /// Each preference has enough votes.
+        case rankingQuorum = "ranking-quorum"
+        /// Each relation has enough votes.
+        case relationQuorum = "relation-quorum"
+        /// Each node of the tree has enough votes.
+        case pathQuorum = "path-quorum"
     }
 
     public let outcome: QuorumOutcome

@@ -74,6 +74,17 @@ public enum QuorumReason {
         }
     }
 
+    static func waiting(for policy: QuorumPolicy, answers: Int) -> String {
+        answers == 0
+            ? Self.answers(keys: [], policy: policy)
+            : "\(count(answers, "answer")) so far; \(policy.agree - answers) more could settle the task."
+    }
+
+    /// Explains the test of whether whole answers resemble what their parts settled on.
+    static func resemblance(_ resembling: Int, of answers: Int, policy: QuorumPolicy) -> String {
+        "The result of the vote resembles \(resembling) of \(count(answers, "answer")); the quorum is \(policy.agree)."
+    }
+
     private static func described(_ slot: WordStanding.Slot) -> String {
         slot.candidates.map { ($0.text.isEmpty ? "no word" : "“\($0.text)”") + " \($0.votes)" }.joined(separator: ", ")
     }

@@ -77,7 +77,7 @@ package struct TaskVerdict: Sendable {
     private static func decided(
         by experts: Int, _ history: TaskHistory, _ question: any Question
     ) -> (TaskState, Label?) {
-        var countByKey: [String: Int] = [:]
+        var keys: [String] = []
         var discards = 0
         for decision in history.decisions {
             switch decision {
@@ -85,8 +85,8 @@ package struct TaskVerdict: Sendable {
                 discards += 1
                 if discards >= experts { return (.discarded, nil) }
             case .label(let text, let key):
-                countByKey[key, default: 0] += 1
-                guard countByKey[key, default: 0] >= experts else { continue }
+                keys.append(key)
+                guard keys.count(where: { question.confirms(key, decision: $0) }) >= experts else { continue }
                 let label = Label(
                     text: text, key: key, support: history.answers.count { question.matches($0.key, label: key) },
                     votes: history.answers.count, method: ConsensusLabel.adjudicated)

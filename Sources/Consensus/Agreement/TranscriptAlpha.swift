@@ -28,11 +28,18 @@ public struct TranscriptAlpha: Equatable, Sendable {
     ///   - seed: The same seed and votes always give the same result.
     /// - Complexity: O(*p l*²) for *p* pairs of answers of *l* words, counting pairs within items and `chancePairs`.
     public init(_ votes: CodedVotes, texts: [String], seed: UInt64 = 1) {
-        var sampler = Resampler(seed: seed, count: votes.itemCount)
         var words = WordSequences(texts)
+        self.init(votes, seed: seed, pairLimit: Self.pairLimit) { words.difference($0, $1) }
+    }
+
+    /// The same for any distance from 0 to 1 between two labels.
+    ///
+    /// - Parameter pairLimit: How many pairs to draw for the expected disagreement, if there are more.
+    package init(_ votes: CodedVotes, seed: UInt64 = 1, pairLimit: Int, distance: (Int32, Int32) -> Double) {
+        var sampler = Resampler(seed: seed, count: votes.itemCount)
         var items = (0..<votes.itemCount).filter { votes.votes(of: $0).count > 1 }
         let answers = items.flatMap { votes.labels[votes.votes(of: $0)] }
-        let chance = Self.chance(answers, &words, &sampler)
+        let chance = Self.chance(answers, pairLimit, distance, &sampler)
         (chancePairs, isSampled) = (chance.pairs, chance.isSampled)
         guard chance.difference > 0 else {
             (value, interval) = (nil, nil)
@@ -41,7 +48,7 @@ public struct TranscriptAlpha: Equatable, Sendable {
         if items.count > Self.itemLimit {
             items = (0..<Self.itemLimit).map { _ in items[sampler.randomIndex(items.count)] }.sorted()
         }
-        let observed = items.map { Self.difference(votes.labels[votes.votes(of: $0)], &words) }
+        let observed = items.map { Self.difference(votes.labels[votes.votes(of: $0)], distance) }
         let sizes = items.map { Double(votes.votes(of: $0).count) }
         let alpha = 1 - observed.reduce(0, +) / sizes.reduce(0, +) / chance.difference
         value = alpha
@@ -50,30 +57,30 @@ public struct TranscriptAlpha: Equatable, Sendable {
 
     /// Returns the expected disagreement: the mean distance between two answers to any items.
     private static func chance(
-        _ answers: [Int32], _ words: inout WordSequences, _ sampler: inout Resampler
+        _ answers: [Int32], _ pairLimit: Int, _ distance: (Int32, Int32) -> Double, _ sampler: inout Resampler
     ) -> (difference: Double, pairs: Int, isSampled: Bool) {
         let pairCount = answers.count * (answers.count - 1) / 2
         guard pairCount > 0 else { return (0, 0, false) }
         var sum = 0.0
         guard pairCount > pairLimit else {
             for second in answers.indices {
-                for first in 0..<second { sum += words.difference(answers[first], answers[second]) }
+                for first in 0..<second { sum += distance(answers[first], answers[second]) }
             }
             return (sum / Double(pairCount), pairCount, false)
         }
         for _ in 0..<pairLimit {
             let first = sampler.randomIndex(answers.count)
             let second = (first + 1 + sampler.randomIndex(answers.count - 1)) % answers.count
-            sum += words.difference(answers[first], answers[second])
+            sum += distance(answers[first], answers[second])
         }
         return (sum / Double(pairLimit), pairLimit, true)
     }
 
     /// Sums, over one item's answers, each answer's mean distance from the others.
-    private static func difference(_ labels: ArraySlice<Int32>, _ words: inout WordSequences) -> Double {
+    private static func difference(_ labels: ArraySlice<Int32>, _ distance: (Int32, Int32) -> Double) -> Double {
         var sum = 0.0
         for second in labels.indices {
-            for first in labels.startIndex..<second { sum += words.difference(labels[first], labels[second]) }
+            for first in labels.startIndex..<second { sum += distance(labels[first], labels[second]) }
         }
         return 2 * sum / Double(labels.count - 1)
     }

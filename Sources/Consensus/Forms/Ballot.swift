@@ -14,8 +14,6 @@ struct Ballot {
     let isOnAnswering: Bool
     /// With this question's own quorum and answer limit. nil if too few were asked to reach the quorum.
     let policy: QuorumPolicy?
-    /// Whether everybody marked something, and each region was outvoted. That is no quorum for "nothing".
-    private var isEmptyByDisagreement = false
 
     /// The value that it settled on.
     var label: KeyedAnswer? {
@@ -46,17 +44,15 @@ struct Ballot {
         }
         let policy = QuorumPolicy(clampingAgree: agree, max: answers.count + remaining, matching: matching)
         let (decision, count) = question.replay(answers, policy: policy, openPrefix: min(agree, answers.count) - 1)
-        isEmptyByDisagreement =
-            question is any RegionQuestion && decision.label == "[]"
-            && !answers.prefix(count).contains { $0.key == "[]" }
-        self.decision = isEmptyByDisagreement ? QuorumDecision(.contested, by: decision.method) : decision
+        self.decision = decision
         self.policy = policy
-        votes = isEmptyByDisagreement || decision.outcome.key == nil ? answers : Array(answers.prefix(count))
+        votes = decision.outcome.key == nil ? answers : Array(answers.prefix(count))
     }
+
+    var details: JSONTree? { isOnAnswering ? nil : policy.flatMap { settings.question.details(of: votes, policy: $0) } }
 
     var reason: String {
         guard let policy else { return "Too few of the answers have this question to reach its quorum." }
-        if isEmptyByDisagreement { return "Everybody marked something, but nothing has enough votes." }
         guard isOnAnswering else { return settings.question.reason(for: votes, policy: policy) }
         return "Left blank in \(votes.count { $0.key == "blank" }) of \(votes.count) answers."
     }

@@ -32,23 +32,35 @@ package struct FormAnswer: Sendable, Equatable {
         return members[question.name]?.elements?.dropFirst(element).first?.answer
     }
 
-    /// Whether these values meet the question's `when`.
+    /// Whether these values meet the question's `when`, and have what its relations would link.
     ///
     /// - Parameter isPartial: Whether a missing value may be anything.
     package func asks(_ question: QuestionSettings, about element: Int, of form: Form, isPartial: Bool = false) -> Bool
     {
-        question.when.allSatisfy { name, values in
-            guard let parent = form[question: name], let answer = self[parent, element] else { return isPartial }
-            return parent.kind.hasLabels
-                ? !parent.question.labels(in: answer).isDisjoint(with: values) : values.contains(answer)
+        if let linked = question.on, question.kind == .relations, form[question: linked] != nil, members[linked] == nil
+        {
+            return false
+        }
+        return question.when.allSatisfy { name, values in
+            guard let parent = form[question: name] else { return isPartial }
+            // A question about each span or segment depends on that one's own label.
+            let answer =
+                question.each == name
+                ? members[name]?.elements?.dropFirst(element).first.map { JSONTree.array([$0]).json }
+                : self[parent, element]
+            guard let answer else { return isPartial }
+            guard parent.kind.hasLabels else { return values.contains(answer) }
+            let labels = parent.question.labels(in: answer)
+            return !(parent.matching.match == .path ? Set(labels.flatMap(LabelPath.nodes)) : labels).isDisjoint(
+                with: values)
         }
     }
 }
 
 extension Form {
-    /// The earlier question about each of whose regions this one is asked.
+    /// The earlier question about each of whose regions this one is asked, or whose regions it links.
     package func regions(of question: QuestionSettings) -> (settings: QuestionSettings, question: any RegionQuestion)? {
-        guard let parent = question.each.flatMap({ self[question: $0] }),
+        guard let parent = (question.each ?? question.on).flatMap({ self[question: $0] }),
             let regions = parent.question as? any RegionQuestion
         else { return nil }
         return (parent, regions)

@@ -31,6 +31,14 @@ extension FormQuestion {
         }
     }
 
+    package func confirms(_ key: String, decision: String) -> Bool {
+        key == decision
+            || aligned(FormAnswer(key), with: FormAnswer(decision)).allSatisfy { compared, _ in
+                guard let key = compared.key, let label = compared.label else { return compared.isMatch }
+                return compared.settings.question.confirms(key, decision: label)
+            }
+    }
+
     /// The mean over the questions.
     package func similarity(_ key: String, label: String) -> Double {
         if key == label { return 1 }
@@ -56,21 +64,26 @@ extension FormQuestion {
 
     private func aligned(_ key: FormAnswer, with label: FormAnswer) -> [(comparison: Comparison, isAskedOfBoth: Bool)] {
         form.questions.filter(\.isVoted).flatMap { settings in
-            positions(of: settings, in: key, along: label).enumerated().map { element, own in
-                let compared = Comparison(
-                    settings: settings, key: own.flatMap { key[settings, $0] }, label: label[settings, element])
-                let isAsked = own.map { key.asks(settings, about: $0, of: form) } ?? false
+            values(of: settings, in: key, along: label).enumerated().map { element, own in
+                let compared = Comparison(settings: settings, key: own?.value, label: label[settings, element])
+                let isAsked = own.map { key.asks(settings, about: $0.position, of: form) } ?? false
                 return (compared, isAsked && label.asks(settings, about: element, of: form))
             }
         }
     }
 
-    /// For each element that the label has for a question, the position of the same element in the answer.
-    package func positions(of settings: QuestionSettings, in answer: FormAnswer, along label: FormAnswer) -> [Int?] {
-        guard settings.each != nil else { return [0] }
+    /// For each element that the label has for a question, what the answer says about the same element.
+    package func values(of settings: QuestionSettings, in answer: FormAnswer, along label: FormAnswer)
+        -> [AlignedValue?]
+    {
         guard let (parent, regions) = form.regions(of: settings) else {
-            return Array(0..<max(answer[settings].count, label[settings].count))
+            let count = settings.each == nil ? 1 : max(answer[settings].count, label[settings].count)
+            return (0..<count).map { AlignedValue(position: $0, value: answer[settings, $0]) }
         }
-        return regions.positions(of: label[parent, 0] ?? "[]", in: answer[parent, 0] ?? "[]")
+        let marked = [label, answer].map { $0[parent, 0] ?? "[]" }
+        let alignment = RegionAlignment(
+            regions: regions, label: marked[0], marked: marked,
+            positions: [[], regions.positions(of: marked[0], in: marked[1])], guides: 1)
+        return alignment.values(of: settings, in: [label, answer])[1]
     }
 }

@@ -62,8 +62,16 @@ package struct FormQuestion: Question {
                 let inPlace = (old.members[parent.name]?.elements ?? []).flatMap {
                     JSONTree(regions.replacingLabels(in: JSONTree.array([$0]).json, by: names))?.elements ?? []
                 }
-                values = regions.positions(of: sorted, in: JSONTree.array(inPlace).json).map {
-                    $0.flatMap { old[settings, $0] }
+                let sources = regions.positions(of: sorted, in: JSONTree.array(inPlace).json)
+                if let relations = settings.question as? RelationQuestion {
+                    let texts = inPlace.map(\.json)
+                    let moved = Dictionary(zip(sources.map { $0.map { texts[$0] } }, 0...), uniquingKeysWith: min)
+                    // An end that is out of range stays so, for validation to refuse.
+                    values = values.map { value in
+                        value.map { relations.renumbering($0) { texts.indices.contains($0) ? moved[texts[$0]] : $0 } }
+                    }
+                } else {
+                    values = sources.map { $0.flatMap { old[settings, $0] } }
                 }
             }
             new[settings] = values.map { $0.map { settings.question.replacingLabels(in: $0, by: own) } }
@@ -89,7 +97,8 @@ package struct FormQuestion: Question {
 extension QuestionSettings {
     /// The type of its member in a `FormAnswer`.
     package var memberType: ValueType {
-        let type = isOptional || !when.isEmpty ? .optional(question.valueType) : question.valueType
+        let type =
+            isOptional || !when.isEmpty || kind == .relations ? .optional(question.valueType) : question.valueType
         return self.each == nil ? type : .optional(.list(type))
     }
 

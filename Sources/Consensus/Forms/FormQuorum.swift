@@ -10,7 +10,7 @@ struct FormQuorum {
     private(set) var ballots: [Ballot] = []
     /// The values that have settled.
     private(set) var label = FormAnswer()
-    private var key = FormAnswer()
+    private(set) var key = FormAnswer()
     private let form: Form
     private let answers: [(answer: FormAnswer, key: FormAnswer)]
 
@@ -20,12 +20,14 @@ struct FormQuorum {
             let answer = FormAnswer($0.answer)
             return (answer, $0.key == $0.answer ? answer : FormAnswer($0.key))
         }
-        for settings in form.questions where settings.isVoted {
+        for var settings in form.questions where settings.isVoted {
+            let name = settings.name
+            settings.matching.keepsSplits = form.questions.contains { $0.each == name || $0.on == name }
             let agree = max((settings.agree ?? question.agree) + policy.agree - question.agree, 1)
-            let own = positions(of: settings).enumerated().map { element, positions -> Ballot? in
+            let own = votes(on: settings).enumerated().map { element, values -> Ballot? in
                 guard label.asks(settings, about: element, of: form) else { return nil }
                 return Ballot(
-                    settings, element: element, values: values(of: settings, at: positions), agree: agree,
+                    settings, element: element, values: values, agree: agree,
                     remaining: policy.max - self.answers.count)
             }
             label[settings] = own.map { $0?.label?.answer }
@@ -62,34 +64,41 @@ struct FormQuorum {
         }
     }
 
-    /// For each element of a question and each answer, where that answer has the element.
-    private func positions(of settings: QuestionSettings) -> [[Int?]] {
-        guard let (parent, regions) = form.regions(of: settings) else {
-            // While no answer has a value for any element, one ballot stands for them all.
-            let siblings = form.questions.filter {
-                $0.each != nil && ($0.each, $0.role) == (settings.each, settings.role)
-            }
-            let counts = siblings.flatMap { sibling in
-                answers.compactMap { $0.answer.members[sibling.name]?.elements?.count }
-            }
-            return (0..<(counts.max() ?? 1)).map { Array(repeating: $0, count: answers.count) }
+    /// For each element of a question, what those who were asked about it said.
+    private func votes(on settings: QuestionSettings) -> [[KeyedAnswer?]] {
+        if let (parent, regions) = form.regions(of: settings) { return votes(on: settings, about: parent, regions) }
+        // While no answer has a value for any element, one ballot stands for them all.
+        let siblings = form.questions.filter { $0.each != nil && ($0.each, $0.role) == (settings.each, settings.role) }
+        let counts = siblings.flatMap { sibling in
+            answers.compactMap { $0.answer.members[sibling.name]?.elements?.count }
         }
-        guard let ballot = ballots.first(where: { $0.settings.name == parent.name }), let settled = ballot.label,
-            let policy = ballot.policy
-        else { return [] }
-        let marked = answers.map { $0.answer[parent, 0] }
-        var supporters = regions.supporters(
-            of: settled.answer, among: marked.compactMap { $0 }, votes: ballot.votes.count, policy: policy)[...]
-        let byAnswer = marked.map { $0 == nil ? nil : supporters.popFirst() }
-        return (label.members[parent.name]?.elements ?? []).indices.map { region in byAnswer.map { $0?[region] } }
+        return (0..<(counts.max() ?? 1)).map { element in
+            answers.filter { $0.answer.asks(settings, about: element, of: form) }.map { given in
+                given.answer[settings, element].map { ($0, given.key[settings, element] ?? $0) }
+            }
+        }
     }
 
-    private func values(of settings: QuestionSettings, at positions: [Int?]) -> [KeyedAnswer?] {
-        var values: [KeyedAnswer?] = []
-        for case (let given, let position?) in zip(answers, positions)
-        where given.answer.asks(settings, about: position, of: form) {
-            values.append(given.answer[settings, position].map { ($0, given.key[settings, position] ?? $0) })
+    private func votes(
+        on settings: QuestionSettings, about parent: QuestionSettings, _ regions: any RegionQuestion
+    ) -> [[KeyedAnswer?]] {
+        guard let ballot = ballots.first(where: { $0.settings.name == parent.name }), let settled = ballot.label?.key,
+            let policy = ballot.policy
+        else { return [] }
+        let voters = answers.filter { $0.key.members[parent.name] != nil }
+        let marked = voters.compactMap { $0.key[parent, 0] }
+        let aligned = RegionAlignment(
+            regions: regions, label: settled, marked: marked,
+            positions: regions.supporters(of: settled, among: marked, policy: policy), guides: ballot.votes.count
+        ).values(of: settings, in: voters.map(\.answer))
+        let question = settings.question
+        var votes = [[KeyedAnswer?]](repeating: [], count: aligned.first?.count ?? 0)
+        for (voter, values) in zip(voters, aligned) {
+            for case (let element, let own?) in values.enumerated()
+            where voter.answer.asks(settings, about: own.position, of: form) {
+                votes[element].append(own.value.map { ($0, question.key(of: $0)) })
+            }
         }
-        return values
+        return votes
     }
 }

@@ -14,6 +14,7 @@ struct FormValidation {
     private var submitted = FormAnswer()
     private let form: Form
     private let fields: TaskFields
+    private let duration: Int?
     private let purpose: AnswerContext.Purpose
 
     private var isPartial: Bool { purpose == .prediction || purpose == .gold }
@@ -21,7 +22,7 @@ struct FormValidation {
     init(of answer: String, to form: Form, in context: AnswerContext) throws(AnswerError) {
         self.form = form
         fields = TaskFields(of: form, text: context.text, metadata: context.metadata)
-        purpose = context.purpose
+        (duration, purpose) = (context.duration, context.purpose)
         var names: String { form.questions.map(\.name).joined(separator: ", ") }
         guard let members = JSONTree(answer)?.members else {
             throw AnswerError("answer", "The answer to a form is a JSON object; send one with the members \(names).")
@@ -49,9 +50,8 @@ struct FormValidation {
         let text = TaskFields.text(of: question.on.flatMap { fields.values[$0] })
         guard let list = question.each else { return [Element(position: 0, text: text)] }
         let elements: [Element]
-        if let (parent, regions) = form.regions(of: question) {
-            elements = regions.positions(of: canonical[parent, 0] ?? "[]", in: submitted[parent, 0] ?? "[]")
-                .compactMap { $0.map { Element(position: $0, text: text) } }
+        if let positions = submittedRegions(of: question) {
+            elements = positions.map { Element(position: $0, text: text) }
         } else {
             elements = fields.elements(of: list, role: question.role).enumerated().map {
                 Element(position: $0, text: question.on == list ? TaskFields.text(of: $1) : text)
@@ -64,6 +64,26 @@ struct FormValidation {
             )
         }
         return elements
+    }
+
+    /// Where each stored region stood when it was submitted. nil unless the question is about regions.
+    private func submittedRegions(of question: QuestionSettings) -> [Int]? {
+        guard let (parent, regions) = form.regions(of: question) else { return nil }
+        return regions.positions(of: canonical[parent, 0] ?? "[]", in: submitted[parent, 0] ?? "[]").compactMap { $0 }
+    }
+
+    private func stored(_ answer: String, to settings: QuestionSettings, about element: Element) throws(AnswerError)
+        -> String
+    {
+        var context = AnswerContext(text: element.text, duration: duration, purpose: purpose)
+        guard let relations = settings.question as? RelationQuestion else {
+            context.elementCount = fields.options(of: settings).count
+            return try settings.question.canonical(answer, in: context)
+        }
+        let ends = submittedRegions(of: settings) ?? Array(fields.elements(of: settings.on ?? "").indices)
+        context.elementCount = ends.count
+        let moved = Dictionary(zip(ends, 0...), uniquingKeysWith: min)
+        return relations.renumbering(try relations.canonical(answer, in: context)) { moved[$0] }
     }
 
     private func value(of settings: QuestionSettings, at index: Int, _ element: Element) throws(AnswerError) -> String?
@@ -89,7 +109,7 @@ struct FormValidation {
             }
         }
         do {
-            return try question.canonical(answer, in: AnswerContext(text: element.text, purpose: purpose))
+            return try stored(answer, to: settings, about: element)
         } catch {
             throw AnswerError(path + error.field.dropFirst("answer".count), error.message)
         }

@@ -15,6 +15,9 @@ package struct QuestionStanding: Sendable {
     fileprivate let ballot: Ballot?
 
     package var reason: String { ballot?.reason ?? "\(support) of \(votes) answers match." }
+
+    /// See `Question.details`.
+    package var details: JSONTree? { ballot?.details }
 }
 
 extension FormQuestion {
@@ -35,22 +38,23 @@ extension FormQuestion {
         for settings in form.questions where settings.isVoted {
             let ballots = Dictionary(
                 grouping: quorum.ballots.filter { $0.settings.name == settings.name }, by: \.element)
-            let votersPositions = given.map { positions(of: settings, in: $0, along: keys) }
-            for (element, position) in positions(of: settings, in: quorum.label, along: keys).enumerated()
+            let aligned = given.map { self.values(of: settings, in: $0, along: keys) }
+            for (element, voted) in self.values(of: settings, in: quorum.key, along: keys).enumerated()
             where keys[settings, element] != nil || settings.isOptional && keys.asks(settings, about: element, of: form)
             {
                 let key = keys[settings, element]
-                if let ballot = position.flatMap({ ballots[$0]?.first }), ballot.decision.outcome.state == .settled,
-                    ballot.label?.key == key
+                if let ballot = voted.flatMap({ ballots[$0.position]?.first }),
+                    ballot.decision.outcome.state == .settled,
+                    voted?.value == key
                 {
                     standings.append(QuestionStanding(ballot, element: element, label: values[settings, element]))
                     continue
                 }
-                let votes = zip(given, votersPositions).compactMap { answer, positions -> Comparison? in
-                    guard let own = positions.dropFirst(element).first ?? element,
-                        answer.asks(settings, about: own, of: form)
+                let votes = zip(given, aligned).compactMap { answer, values -> Comparison? in
+                    guard let own = values.dropFirst(element).first ?? AlignedValue(position: element, value: nil),
+                        answer.asks(settings, about: own.position, of: form)
                     else { return nil }
-                    return Comparison(settings: settings, key: answer[settings, own], label: key)
+                    return Comparison(settings: settings, key: own.value, label: key)
                 }
                 standings.append(
                     QuestionStanding(

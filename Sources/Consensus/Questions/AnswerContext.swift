@@ -14,11 +14,16 @@ package struct AnswerContext: Sendable {
     package var text: String?
     /// The chunk's metadata, which holds the other fields (see `TaskFields`).
     package var metadata: String?
+    /// The milliseconds of the chunk's recording, if they are known.
+    package var duration: Int?
     package var purpose: Purpose
+    /// How many options the task has, or how many parts relations can link.
+    package var elementCount = 0
 
-    package init(text: String? = nil, metadata: String? = nil, purpose: Purpose = .vote) {
+    package init(text: String? = nil, metadata: String? = nil, duration: Int? = nil, purpose: Purpose = .vote) {
         self.text = text
         self.metadata = metadata
+        self.duration = duration
         self.purpose = purpose
     }
 }

@@ -1,10 +1,10 @@
 internal import QuorumCore
 
-/// Exactly one label, or the better of two texts.
+/// Exactly one label.
 struct ChoiceQuestion: Question {
     let settings: QuestionSettings
 
-    var valueType: ValueType { .choice(settings.kind.fixedLabels ?? settings.labels) }
+    var valueType: ValueType { .choice(settings.labels) }
 
     func canonical(_ answer: String, in context: AnswerContext) throws(AnswerError) -> String {
         try settings.schema.choice(answer)
@@ -16,11 +16,6 @@ struct ChoiceQuestion: Question {
 
     func reason(for answers: [KeyedAnswer], policy: QuorumPolicy) -> String {
         QuorumReason.answers(keys: answers.map(\.key), policy: policy)
-    }
-
-    /// Every disagreement in a comparison is between the same two sides, which says nothing.
-    func confusions(_ key: String, _ other: String) -> [(String, String)] {
-        key == other || !settings.kind.hasLabels ? [] : [(key, other)]
     }
 
     func labels(in answer: String) -> Set<String> { settings.kind.hasLabels ? [answer] : [] }

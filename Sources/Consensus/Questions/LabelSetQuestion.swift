@@ -20,15 +20,10 @@ struct LabelSetQuestion: Question {
         return LabelQuorum.decide(answers.map(\.answer), policy: policy).reason
     }
 
-    func similarity(_ key: String, label: String) -> Double {
-        let (chosen, correct) = (labels(in: key), labels(in: label))
-        return Self.f1(matches: chosen.intersection(correct).count, total: chosen.count + correct.count)
-    }
+    func similarity(_ key: String, label: String) -> Double { Self.f1(labels(in: key), labels(in: label)) }
 
     func confusions(_ key: String, _ other: String) -> [(String, String)] {
-        let (first, second) = (labels(in: key), labels(in: other))
-        let (onlyFirst, onlySecond) = (first.subtracting(second), second.subtracting(first))
-        return onlyFirst.count == 1 && onlySecond.count == 1 ? Array(zip(onlyFirst, onlySecond)) : []
+        Self.soleDifference(labels(in: key), labels(in: other))
     }
 
     func labels(in answer: String) -> Set<String> { Set(CanonicalAnswer.labels(answer) ?? []) }

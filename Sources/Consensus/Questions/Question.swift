@@ -32,11 +32,17 @@ package protocol Question: Sendable {
     /// Why these answers settle it, contest it or leave it open.
     func reason(for answers: [KeyedAnswer], policy: QuorumPolicy) -> String
 
+    /// What an expert needs beside the answers to see where they differ.
+    func details(of answers: [KeyedAnswer], policy: QuorumPolicy) -> JSONTree?
+
     /// Whether an answer agrees with a label. Both are keys, here and below.
     func matches(_ key: String, label: String) -> Bool
 
     /// Whether an answer to a gold task is right.
     func matches(_ key: String, gold: String) -> Bool
+
+    /// Whether one expert's label confirms another's.
+    func confirms(_ key: String, decision: String) -> Bool
 
     /// From 0 to 1, with partial credit for answers that have several parts.
     func similarity(_ key: String, label: String) -> Double
@@ -62,6 +68,10 @@ extension Question {
         QuorumDecision.replay(answers, openPrefix: openPrefix) { decide($0, policy: policy) }
     }
 
+    package func details(of answers: [KeyedAnswer], policy: QuorumPolicy) -> JSONTree? { nil }
+
+    package func confirms(_ key: String, decision: String) -> Bool { key == decision }
+
     package func matches(_ key: String, label: String) -> Bool { key == label }
 
     package func matches(_ key: String, gold: String) -> Bool { matches(key, label: gold) }
@@ -78,17 +88,32 @@ extension Question {
 
     /// The F1 score of two answers that have `total` parts together.
     static func f1(matches: Int, total: Int) -> Double { total == 0 ? 1 : Double(2 * matches) / Double(total) }
+
+    static func f1<Part>(_ parts: Set<Part>, _ others: Set<Part>) -> Double {
+        f1(matches: parts.intersection(others).count, total: parts.count + others.count)
+    }
+
+    /// The two labels in which two sets differ, if each has one that the other lacks.
+    static func soleDifference(_ first: Set<String>, _ second: Set<String>) -> [(String, String)] {
+        let (onlyFirst, onlySecond) = (first.subtracting(second), second.subtracting(first))
+        return onlyFirst.count == 1 && onlySecond.count == 1 ? Array(zip(onlyFirst, onlySecond)) : []
+    }
 }
 
 extension QuestionSettings {
     package var question: any Question {
-        switch kind.answerShape {
-        case .text: TextQuestion(settings: self)
+        switch kind {
+        case _ where kind.isChoice && !options.isEmpty: OptionQuestion(settings: self)
+        case _ where matching.match == .path: TaxonomyQuestion(settings: self)
+        case .transcription, .text: TextQuestion(settings: self)
         // Without their form, its answers can only be compared as a whole.
-        case .label, .form: ChoiceQuestion(settings: self)
-        case .labels: LabelSetQuestion(settings: self)
-        case .number: RatingQuestion(settings: self)
-        case .spans: SpanQuestion(settings: self)
+        case .classification, .form: ChoiceQuestion(settings: self)
+        case .multilabel: LabelSetQuestion(settings: self)
+        case .rating: RatingQuestion(settings: self)
+        case .span: SpanQuestion(settings: self)
+        case .segments: SegmentQuestion(settings: self)
+        case .pairwise, .ranking: RankingQuestion(settings: self)
+        case .relations: RelationQuestion(settings: self)
         }
     }
 }

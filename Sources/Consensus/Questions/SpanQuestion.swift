@@ -19,12 +19,14 @@ struct SpanQuestion: RegionQuestion {
 
     func decide(_ answers: [KeyedAnswer], policy: QuorumPolicy) -> QuorumDecision {
         guard policy.match == .overlap else { return QuorumDecision(whole: answers, policy: policy) }
-        return QuorumDecision(SpanQuorum.decide(answers.map(\.answer), policy: policy).outcome, by: .spanQuorum)
+        let voted = SpanQuorum.decide(answers.map(\.answer), policy: policy).outcome
+        return QuorumDecision(Resemblance(of: answers, to: voted, by: self, policy: policy).outcome, by: .spanQuorum)
     }
 
     func reason(for answers: [KeyedAnswer], policy: QuorumPolicy) -> String {
         guard policy.match == .overlap else { return QuorumReason.answers(keys: answers.map(\.key), policy: policy) }
-        return SpanQuorum.decide(answers.map(\.answer), policy: policy).reason
+        let quorum = SpanQuorum.decide(answers.map(\.answer), policy: policy)
+        return Resemblance(of: answers, to: quorum.outcome, by: self, policy: policy).objection ?? quorum.reason
     }
 
     func matches(_ key: String, label: String) -> Bool {
@@ -65,8 +67,9 @@ struct SpanQuestion: RegionQuestion {
         return wanted.indices.map { partners[$0] }
     }
 
-    func supporters(of label: String, among answers: [String], votes: Int, policy: QuorumPolicy) -> [[Int?]] {
+    func supporters(of label: String, among answers: [String], policy: QuorumPolicy) -> [[Int?]] {
         guard policy.match == .overlap else { return answers.map { positions(of: label, in: $0) } }
+        let votes = SpanQuorum.decide(answers, policy: policy).answerCount
         var parts = SpanParts(policy)
         var votedFor = answers.prefix(votes).map { parts.elementOfEachSpan(in: $0) }
         let elements = parts.elements(behind: spans(label))

@@ -42,6 +42,9 @@ public struct PartQuorum<Parts: AnswerParts>: Sendable {
         if case .settled(let key, _) = outcome { key } else { nil }
     }
 
+    /// How many answers were counted.
+    var answerCount: Int { votes.answers }
+
     /// Why the task is settled, contested or open.
     public var reason: String {
         QuorumReason.elements(

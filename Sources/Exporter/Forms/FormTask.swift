@@ -58,10 +58,9 @@ final class FormTask: Sendable {
     func votes(on question: QuestionSettings) -> [[VersionVote]] {
         var votes = [[VersionVote]](repeating: [], count: elementCount(of: question))
         for own in given {
-            let positions = view.rule.positions(of: question, in: own.answer, along: answer)
-            for case (let element, let position?) in zip(votes.indices, positions) {
-                guard let value = own.answer[question, position] else { continue }
-                votes[element].append(own.vote.answering(value, key: own.key[question, position] ?? value))
+            let values = view.rule.values(of: question, in: own.answer, along: answer).map { $0?.value }
+            for case (let element, let value?) in zip(votes.indices, values) {
+                votes[element].append(own.vote.answering(value, key: question.question.key(of: value)))
             }
         }
         return votes

@@ -4,7 +4,6 @@ import QuorumCore
 
 /// Validates the fields that experts' decisions, corrections and group actions share.
 enum DecisionRules {
-    private static let maxLabelLength = 100_000
     private static let maxNoteLength = 2_000
     private static let maxErrorKinds = 20
 
@@ -25,7 +24,7 @@ enum DecisionRules {
     }
 
     static func label(_ text: String) throws -> String {
-        let label = try FieldRules.text(text, field: "label", maxLength: maxLabelLength)
+        let label = try FieldRules.text(text, field: "label", maxLength: APIDecoder.maxBodyBytes)
         guard !FieldRules.trimmed(label).isEmpty else {
             throw DomainError.invalid("label", "The label is empty; write one, or choose an answer.")
         }

@@ -11,8 +11,6 @@ struct AssignmentController: Controller {
     /// How long an annotator keeps a task without a heartbeat.
     let lease: Duration
 
-    private static let maxAnswerLength = 100_000
-
     /// How many tasks to lease. A client that takes several can prefetch them and work offline.
     private let take = QueryParameter.integer("take", in: 1...ServeOptions.maxTasks, default: 1)
 
@@ -112,7 +110,7 @@ struct AssignmentController: Controller {
     }
 
     private func validated(_ answer: AnswerText) throws -> String {
-        let answer = try FieldRules.text(answer.text, field: "answer", maxLength: Self.maxAnswerLength)
+        let answer = try FieldRules.text(answer.text, field: "answer", maxLength: APIDecoder.maxBodyBytes)
         guard !FieldRules.trimmed(answer).isEmpty else {
             throw DomainError.invalid(
                 "answer", "The answer is empty; write one, or skip the task. If nobody speaks, write [silence].")

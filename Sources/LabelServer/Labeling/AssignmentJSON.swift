@@ -47,6 +47,8 @@ struct ServedTaskJSON: Codable, Sendable {
         var mayGetSuggestion: Bool?
         /// Only for comparisons: whether to show `b` first.
         let swapped: Bool?
+        /// For each ranking, the positions of its options in the order to show them in.
+        let order: [String: [Int]]?
         /// The language of a recording, if its source states one.
         var language: String?
         /// For each question that is verified, the texts written so far, shuffled. With `each`, a list for each element.
@@ -56,7 +58,8 @@ struct ServedTaskJSON: Codable, Sendable {
             _ task: LabelingTask, kind: TaskKind, form: Form?, content: ChunkContent, suggestion: Suggestion?,
             for annotator: UserID
         ) {
-            swapped = form?.hasSides ?? kind.hasTextPair ? PairSides.areSwapped(in: task.id, for: annotator) : nil
+            swapped = form?.hasSides ?? kind.hasTextPair ? ShownOrder.areSwapped(in: task.id, for: annotator) : nil
+            order = form.flatMap { ShownOrder.rankings(of: $0, content, in: task.id, for: annotator) }
             self.suggestion = suggestion?.label
             suggestionWords = suggestion?.wordsIfAny
             id = task.id
@@ -90,7 +93,7 @@ struct ServedTaskJSON: Codable, Sendable {
         task.drafts = served.drafts?.reduce(into: [:]) { drafts, entry in
             let lists = entry.value.map {
                 JSONValue.array(
-                    PairSides.shuffled($0, in: served.task.id, for: served.assignment.annotator).map(JSONValue.string))
+                    ShownOrder.shuffled($0, in: served.task.id, for: served.assignment.annotator).map(JSONValue.string))
             }
             drafts[entry.key] =
                 served.form?[question: entry.key]?.each == nil ? lists.first ?? .array([]) : .array(lists)

@@ -8,7 +8,7 @@ struct QuestionStandingJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "QuestionStanding"
 
     struct Element: Codable, Sendable {
-        /// Its position among the items, the turns that are asked about, or the settled spans.
+        /// Its position among the items, the turns that are asked about, or the settled spans or segments.
         let position: Int
         /// Whether it is open, settled or contested.
         let state: TaskState
@@ -38,6 +38,8 @@ struct QuestionStandingJSON: Codable, Sendable, NamedSchema {
     let reason: String
     /// The vote on each active element. Omitted without `each`.
     let elements: [Element]?
+    /// Only for contested segments and rankings: what has a quorum (`draft`), and what is `undecided`.
+    let details: JSONValue?
 
     static func all(of question: FormQuestion, in detail: TaskDetail, policy: QuorumPolicy) -> [String: Self] {
         let answers = detail.annotations.filter { !$0.isSetAside }.map { ($0.answer, $0.key) }
@@ -63,6 +65,8 @@ struct QuestionStandingJSON: Codable, Sendable, NamedSchema {
                     method: $0.method, reason: $0.reason)
             }
         }
+        let differences = weakest.state == .contested && question.each == nil ? weakest.details : nil
+        details = differences.map { JSONValue($0) }
         method = weakest.method
         guard undecided == nil else { return }
         var values = [String?](repeating: nil, count: (standings.last?.element ?? 0) + 1)

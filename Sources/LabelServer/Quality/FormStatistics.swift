@@ -76,8 +76,8 @@ struct FormStatistics: Sendable {
                 continue
             }
             for (vote, key) in zip(votes, keys) {
-                for (element, position) in question.positions(of: settings, in: key, along: reference).enumerated() {
-                    guard let position, let value = key[settings, position] else { continue }
+                for (element, own) in question.values(of: settings, in: key, along: reference).enumerated() {
+                    guard let value = own?.value else { continue }
                     counts[settings.name, default: Counts()].votes.add(
                         value, by: vote.annotator, on: Unit(task: vote.task, element: element))
                 }

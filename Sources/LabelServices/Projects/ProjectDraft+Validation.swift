@@ -34,7 +34,7 @@ extension ProjectDraft {
             name: "", kind: kind ?? TaskKind.form.rawValue, title: question, labels: labels,
             labelDescriptions: labelDescriptions, scale: scale, scaleEnds: scaleEnds, match: match,
             tolerance: tolerance,
-            overlap: overlap, normalisation: normalisation)
+            overlap: overlap, similarity: similarity, normalisation: normalisation)
         if form == nil, flat.kind == TaskKind.form.rawValue {
             let field = kind == nil ? "kind" : "form"
             throw DomainError.invalid(field, "The field \"\(field)\" is missing; send it.")

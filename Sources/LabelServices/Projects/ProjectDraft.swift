@@ -74,6 +74,7 @@ package struct ProjectDraft: Decodable, Sendable, ConstrainedSchema {
     let match: String?
     let tolerance: Int?
     let overlap: Double?
+    let similarity: Double?
     let normalisation: [String]?
     let chunking: Chunking?
     let dispatch: Dispatch?

@@ -97,6 +97,8 @@ package struct ProjectJSON: Codable, Sendable {
     let tolerance: Int
     /// The minimum intersection over union of matching spans.
     let overlap: Double
+    /// Only for spans: how similar a quorum of answers must be to the spans that settle. 0 waives the test.
+    let similarity: Double?
     /// The rules applied to text answers before they are compared.
     let normalisation: [String]
     /// How recordings are cut, in seconds.
@@ -127,6 +129,7 @@ package struct ProjectJSON: Codable, Sendable {
         match = project.policy.match
         tolerance = project.policy.tolerance
         overlap = project.policy.overlap
+        similarity = soleQuestion.matching.hasSimilarity ? project.policy.similarity : nil
         normalisation = project.policy.normalisation.names
         chunking = Chunking(
             min: project.chunking.minimum, max: project.chunking.maximum, pause: project.chunking.pause)

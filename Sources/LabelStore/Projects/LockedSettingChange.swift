@@ -23,6 +23,7 @@ struct LockedSettingChange {
             }
             var rest = new
             (rest.labels, rest.wording, rest.agree) = (old.labels, old.wording, old.agree)
+            (rest.matching.similarity, rest.matching.collar) = (old.matching.similarity, old.matching.collar)
             if rest != old { return comparisonSetting(path) }
         }
         return nil
@@ -35,6 +36,7 @@ struct LockedSettingChange {
         if after.tolerance != before.tolerance { return comparisonSetting("tolerance") }
         if after.overlap != before.overlap { return comparisonSetting("overlap") }
         if after.normalisation != before.normalisation { return comparisonSetting("normalisation") }
+        if !old.hasLabels, new.labels != old.labels { return comparisonSetting("labels") }
         guard new.labels.starts(with: old.labels) else {
             return LockedSettingChange(
                 "labels", "existing answers use them; keep their order and add new labels at the end")

@@ -41,6 +41,12 @@ extension Form {
     }
 }
 
+extension AnswerContext {
+    /// The text, the metadata and the duration of `chunk c`.
+    static let columns: ColumnList =
+        "c.text, c.metadata, ((c.end_unit - c.first_unit) * 1000 + c.sample_rate - 1) / c.sample_rate"
+}
+
 extension ProjectReading {
     func answerContext(
         of task: TaskID, for question: any Question, as purpose: AnswerContext.Purpose
@@ -48,9 +54,9 @@ extension ProjectReading {
         var context = AnswerContext(purpose: purpose)
         if question.needsContent,
             let row = try first(
-                "SELECT c.text, c.metadata FROM task t JOIN chunk c ON c.id = t.chunk WHERE t.id = $1", task)
+                "SELECT \(AnswerContext.columns) FROM task t JOIN chunk c ON c.id = t.chunk WHERE t.id = $1", task)
         {
-            (context.text, context.metadata) = try row.decode(String?.self, String?.self)
+            (context.text, context.metadata, context.duration) = try row.decode(String?.self, String?.self, Int?.self)
         }
         return context
     }

@@ -73,7 +73,7 @@ extension ProjectStore.Transaction {
                 min_chunk = $7, max_chunk = $8, pause = $9, task_order = $10, order_seed = $11, own_uploads = $12,
                 experts = $13, match_rule = $14, scale_lowest = $15, scale_highest = $16, tolerance = $17,
                 overlap = $18, prefill = $19, gold_rate = $20, gold_feedback = $21, gold_accuracy = $22,
-                gold_answers = $23, holdout = $24, form = $25
+                gold_answers = $23, holdout = $24, form = $25, similarity = $26
             WHERE id = $1
             """,
             new.id, new.name, new.guidelines, new.policy.agree, new.policy.max, new.policy.normalisation.rawValue,
@@ -81,7 +81,7 @@ extension ProjectStore.Transaction {
             String(new.dispatch.seed), new.dispatch.servesOwnUploads, new.adjudication.experts,
             new.policy.match.rawValue, new.scale?.lowest, new.scale?.highest, new.policy.tolerance,
             new.policy.overlap, new.dispatch.showsPredictions, new.gold.rate, new.gold.givesFeedback,
-            new.gold.minAccuracy, new.gold.minAnswers, new.dispatch.holdout, new.form?.json)
+            new.gold.minAccuracy, new.gold.minAnswers, new.dispatch.holdout, new.form?.json, new.policy.similarity)
         if new.labels != old.labels { try setLabels(new.labels, of: new.id) }
         // A former name that a form uses again is a new label.
         for label in Set(new.form?.labels ?? []).subtracting(old.form?.labels ?? []) {

@@ -168,7 +168,8 @@ extension QuorumPolicy {
         switch match {
         case .answer: description
         case .median: "\(description) by \(match.rawValue) within \(tolerance)"
-        case .overlap: "\(description) by \(match.rawValue) from \(overlap)"
+        case .overlap:
+            "\(description) by \(match.rawValue) from \(overlap)" + (similarity > 0 ? " resembling \(similarity)" : "")
         default: "\(description) by \(match.rawValue)"
         }
     }

@@ -26,11 +26,12 @@ public struct AnswerSchema: Sendable, Hashable {
     }
 
     /// Returns the label with exactly the bytes that the project uses for it.
-    private func label(_ submitted: String, at field: String) throws(AnswerError) -> String {
+    package func label(_ submitted: String, at field: String) throws(AnswerError) -> String {
         guard let label = labels.first(where: { $0 == submitted }) else {
             throw AnswerError(
                 field,
-                "\"\(submitted)\" is not a label of this project; choose one of: \(labels.joined(separator: ", ")).")
+                "\"\(submitted.prefix(200))\" is not a label of this project; choose one of: \(labels.joined(separator: ", "))."
+            )
         }
         return label
     }
@@ -56,7 +57,7 @@ public struct AnswerSchema: Sendable, Hashable {
         guard let rating = Int(answer), points.contains(rating) else {
             throw AnswerError(
                 "answer",
-                "\"\(answer)\" is not on the scale; send a whole number from \(points.lowerBound) to "
+                "\"\(answer.prefix(200))\" is not on the scale; send a whole number from \(points.lowerBound) to "
                     + "\(points.upperBound).")
         }
         return rating
@@ -66,7 +67,7 @@ public struct AnswerSchema: Sendable, Hashable {
         guard let choices = kind.fixedLabels else { return try label(answer, at: "answer") }
         guard let choice = choices.first(where: { $0 == answer }) else {
             let list = "\(choices.dropLast().joined(separator: ", ")) or \(choices.last ?? "")"
-            throw AnswerError("answer", "\"\(answer)\" is not a valid choice; answer \(list).")
+            throw AnswerError("answer", "\"\(answer.prefix(200))\" is not a valid choice; answer \(list).")
         }
         return choice
     }

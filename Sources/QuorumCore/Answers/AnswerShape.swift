@@ -14,6 +14,12 @@ public enum AnswerShape: String, Sendable, Codable, CaseIterable {
     case spans
     /// An object with the answers to several questions.
     case form
+    /// Stretches of a recording, each with a speaker or a label.
+    case segments
+    /// Tiers of options, the best first.
+    case ranking
+    /// Links between spans or other parts of a task.
+    case relations
 
     /// The ways to compare answers of this shape. The first is the default.
     public var matches: [QuorumMatch] {
@@ -23,6 +29,9 @@ public enum AnswerShape: String, Sendable, Codable, CaseIterable {
         case .labels: [.label, .answer]
         case .number: [.median, .answer]
         case .spans: [.overlap, .answer]
+        case .segments: [.frame]
+        case .ranking: [.pair]
+        case .relations: [.link]
         }
     }
 }

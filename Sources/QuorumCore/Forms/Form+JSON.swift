@@ -56,7 +56,12 @@ extension QuestionSettings {
         }
         if matching.match == .median { members["tolerance"] = .number("\(matching.tolerance)") }
         if matching.match == .overlap { members["overlap"] = .number("\(matching.overlap)") }
+        if matching.similarity > 0 { members["similarity"] = .number("\(matching.similarity)") }
+        if matching.match == .frame { members["collar"] = JSONTree(integer: matching.collar) }
+        members["symmetric"] = .bool(matching.isSymmetric)
+        members["transitive"] = .bool(matching.isTransitive)
         members = members.filter { !$0.value.isBlank }
+        if matching.match == .pair { members["ties"] = .bool(matching.allowsTies) }
         if kind.answerShape == .text { members["normalisation"] = JSONTree(strings: matching.normalisation.names) }
         return .object(members)
     }
@@ -72,6 +77,11 @@ extension QuestionSettings {
         matching.match = match
         matching.tolerance = tree["tolerance"]?.integer ?? matching.tolerance
         matching.overlap = tree["overlap"]?.numeral.flatMap { Double($0) } ?? matching.overlap
+        matching.similarity = tree["similarity"]?.numeral.flatMap { Double($0) } ?? 0
+        matching.collar = tree["collar"]?.integer ?? matching.collar
+        matching.allowsTies = tree["ties"] != .bool(false)
+        matching.isSymmetric = tree["symmetric"] == .bool(true)
+        matching.isTransitive = tree["transitive"] == .bool(true)
         if let names = tree["normalisation"]?.strings {
             matching.normalisation = TextNormalisation(names.compactMap { TextNormalisation.named[$0] })
         }

@@ -8,16 +8,16 @@ package struct QuestionSettings: Sendable, Hashable {
     package var wording = QuestionWording()
     /// How many answers must match, or nil for the project's number.
     package var agree: Int?
-    /// The field to mark or transcribe.
+    /// The field to mark or transcribe. For relations, the question, chat or list whose parts they link.
     package var on: String?
-    /// What a comparison compares: two fields, or one list of two.
+    /// What is compared, ranked or chosen from: several fields, or one list.
     package var options: [String] = []
     /// The field whose text a written answer starts from.
     package var prefill: String?
     /// It is asked only if each of these earlier questions has one of the listed values.
     package var when: [String: [String]] = [:]
     package var isOptional = false
-    /// The list, chat or earlier span question about each of whose elements it is asked.
+    /// The list, chat, spans or segments about each of whose elements it is asked.
     package var each: String?
     /// Limits `each` to the turns of this role.
     package var role: String?
@@ -39,6 +39,9 @@ package struct QuestionSettings: Sendable, Hashable {
 
     /// False for a comment.
     package var isVoted: Bool { matching.match != .unvoted }
+
+    /// Whether it has labels that can be added to, renamed and counted. Those of a ranking are fixed.
+    package var hasLabels: Bool { kind.hasLabels && !labels.isEmpty }
 
     package var schema: AnswerSchema { AnswerSchema(kind: kind, labels: labels, scale: scale) }
 

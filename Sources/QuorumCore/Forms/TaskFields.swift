@@ -23,6 +23,11 @@ package struct TaskFields: Sendable, Equatable {
         (values[field]?.elements ?? []).filter { role == nil || $0["role"]?.text == role }
     }
 
+    /// What a question compares, ranks or chooses from in this task.
+    package func options(of question: QuestionSettings) -> [JSONTree] {
+        question.options.count == 1 ? elements(of: question.options[0]) : question.options.map { values[$0] ?? .null }
+    }
+
     /// The text of a field, an item or a turn.
     package static func text(of value: JSONTree?) -> String? { value?.text ?? value?["content"]?.text }
 }

@@ -26,6 +26,8 @@ package enum JSONTree: Sendable, Equatable {
         self = tree
     }
 
+    package init(integer: Int) { self = .number(String(integer)) }
+
     package subscript(_ name: String) -> JSONTree? {
         if case .object(let members) = self { members[name] } else { nil }
     }

@@ -33,6 +33,12 @@ public enum ChunkContent: Sendable, Hashable {
         if case .text(let span) = self { span.text } else { nil }
     }
 
+    /// The length of a recording, rounded up.
+    package var milliseconds: Int? {
+        guard case .audio(let span) = self else { return nil }
+        return (Int(span.endSample - span.startSample) * 1000 + span.sampleRate - 1) / span.sampleRate
+    }
+
     /// The remaining fields of an imported item or clip, as a JSON object.
     public var metadata: String? {
         switch self {

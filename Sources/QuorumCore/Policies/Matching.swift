@@ -1,9 +1,25 @@
-/// The part of a `QuorumPolicy` that says when answers match.
+/// When answers match. A `QuorumPolicy` holds the part that a project without a form can set.
 package struct Matching: Sendable, Hashable {
+    package static let defaultSimilarity = 0.7
+
     package var match = QuorumMatch.answer
     package var normalisation = TextNormalisation.default
     package var tolerance = 0
     package var overlap = QuorumPolicy.defaultOverlap
+    /// Spans, segments and relations settle only if a quorum of answers is this similar to the result. 0 waives that.
+    package var similarity = 0.0
+    /// The longest disagreement at the edge of a segment that is forgiven, in milliseconds.
+    package var collar = 500
+    package var allowsTies = true
+    package var isSymmetric = false
+    package var isTransitive = false
+    /// Whether segments that touch stay apart if a quorum has them apart. It is not stored, but follows from the form.
+    package var keepsSplits = false
+
+    package var hasSimilarity: Bool { [.overlap, .frame, .pair, .link].contains(match) }
+
+    /// The similarity from which segments, rankings and relations count as agreeing with a label.
+    package var minSimilarity: Double { similarity > 0 ? similarity : Self.defaultSimilarity }
 
     package init() {}
 
@@ -12,6 +28,7 @@ package struct Matching: Sendable, Hashable {
         normalisation = policy.normalisation
         tolerance = policy.tolerance
         overlap = policy.overlap
+        similarity = policy.similarity
     }
 }
 
@@ -24,5 +41,6 @@ extension QuorumPolicy {
         normalisation = matching.normalisation
         tolerance = matching.tolerance
         overlap = matching.overlap
+        similarity = matching.similarity
     }
 }

@@ -14,6 +14,14 @@ public enum QuorumMatch: String, Sendable, Codable, CaseIterable {
     case verify
     /// Nothing, because the answer is a comment.
     case unvoted = "none"
+    /// Each node on the way to a label such as `Fluency/Grammar`.
+    case path
+    /// Each 10 ms of each speaker or label.
+    case frame
+    /// Each pair of a ranking's options.
+    case pair
+    /// Each relation separately.
+    case link
 }
 
 /// The number of matching answers that settle a task, and the maximum number of answers it may get.
@@ -33,6 +41,8 @@ public struct QuorumPolicy: Hashable, Sendable, CustomStringConvertible {
     public let tolerance: Int
     /// The minimum intersection over union, in (0, 1], of two spans that match under `.overlap`.
     public let overlap: Double
+    /// See `Matching.similarity`.
+    package var similarity = 0.0
 
     public static let defaultOverlap = 0.5
     public static let answerLimit = 101
@@ -73,9 +83,8 @@ public struct QuorumPolicy: Hashable, Sendable, CustomStringConvertible {
     ///
     /// The maximum is raised to `agree` if necessary, because the task may have been decided under a smaller quorum.
     public func allowing(_ max: Int) throws(QuorumPolicyError) -> QuorumPolicy {
-        try QuorumPolicy(
-            agree: agree, max: Swift.max(agree, max), match: match, normalisation: normalisation, tolerance: tolerance,
-            overlap: overlap)
+        guard max <= Self.answerLimit else { throw .maxTooLarge(max) }
+        return QuorumPolicy(clampingAgree: agree, max: max, matching: Matching(self))
     }
 }
 

@@ -17,6 +17,8 @@ public struct Project: Sendable, Hashable {
     public let createdAt: Timestamp
     /// nil unless the kind is `form`.
     package var form: Form?
+    /// The question of a form that this project stands for.
+    private var original: QuestionSettings?
 
     public init(
         id: ProjectID, name: String, kind: TaskKind, guidelines: String, labels: [String],
@@ -43,7 +45,10 @@ public struct Project: Sendable, Hashable {
 
     /// What a project without a form asks.
     package var soleQuestion: QuestionSettings {
-        QuestionSettings(kind: kind, labels: labels, scale: scale, matching: Matching(policy))
+        var question = QuestionSettings(
+            kind: kind, labels: labels, scale: scale, matching: original?.matching ?? Matching(policy))
+        if let original, !kind.hasTextPair { question.options = original.options }
+        return question
     }
 
     package var questions: [QuestionSettings] { form?.questions ?? [soleQuestion] }
@@ -53,11 +58,13 @@ public struct Project: Sendable, Hashable {
 
     /// One of its questions as a project of that kind.
     package func asking(only question: QuestionSettings) -> Project {
-        Project(
+        var project = Project(
             id: id, name: name, kind: question.kind, guidelines: guidelines, labels: question.labels,
             scale: question.scale,
             policy: QuorumPolicy(
                 clampingAgree: question.agree ?? policy.agree, max: policy.max, matching: question.matching),
             chunking: chunking, dispatch: dispatch, adjudication: adjudication, gold: gold, createdAt: createdAt)
+        project.original = question
+        return project
     }
 }

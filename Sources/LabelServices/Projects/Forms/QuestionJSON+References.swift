@@ -6,8 +6,9 @@ extension QuestionJSON {
     /// - Parameter form: All fields, and the questions before this one.
     func link(_ question: inout QuestionSettings, to form: Form) throws {
         let regions = form.questions.filter { $0.each == nil && $0.question is any RegionQuestion }.map(\.name)
-        question.each = try Self.reference(
-            self.each, "each", among: form.fields.filter(\.hasElements).map(\.name) + regions)
+        let lists = form.fields.filter(\.hasElements).map(\.name)
+        let isAskedOnce = [.pairwise, .segments, .relations].contains(question.kind)
+        question.each = try Self.reference(self.each, "each", among: isAskedOnce ? [] : lists + regions)
         let list = question.each.flatMap { form[field: $0] }
         question.role = try FieldRules.optionalName(role, field: "role", maxLength: ProjectDraft.maxLabelLength)
         if question.role != nil, list?.isList != false { throw Self.inapplicable("role") }
@@ -16,37 +17,54 @@ extension QuestionJSON {
         let single = (list.map { [$0] } ?? []) + form.fields.filter { !$0.hasElements }
         let texts = single.filter { $0.type.isText || $0.type == .chat && !$0.isList }.map(\.name)
         let medium = question.kind.hasTextPair ? nil : question.kind.medium
-        let subjects = medium == nil ? [] : medium == .text ? texts : single.filter { $0.type == .audio }.map(\.name)
+        var subjects = medium == nil ? [] : medium == .text ? texts : single.filter { $0.type == .audio }.map(\.name)
         if let medium, subjects.isEmpty {
             throw DomainError.invalid("on", "This question needs a field of the type \(medium.rawValue); add one.")
+        }
+        if question.kind == .segments {
+            guard form.medium == .audio else {
+                throw DomainError.invalid(
+                    "on", "Segments are marked on the main field; make the recording the first field.")
+            }
+            subjects = [form.fields[0].name]
+        } else if question.kind == .relations {
+            subjects = regions.reversed() + lists
+            guard !subjects.isEmpty else {
+                throw DomainError.invalid("on", "Relations link spans, segments, turns or items; ask for spans first.")
+            }
         }
         question.on = try Self.reference(on, "on", among: subjects) ?? subjects.first
         question.prefill = try Self.reference(
             prefill, "prefill", among: question.kind.answerShape == .text ? texts : [])
-        question.options = try sides(of: question, in: form)
+        question.options = try optionFields(of: question, in: form)
         for (name, list) in (when ?? [:]).sorted(by: { $0.key < $1.key }) {
             question.when[name] = try Self.condition(on: name, list.values, of: question, in: form)
         }
 
-        // Everybody marks their own spans, so there are no texts to offer for them.
+        // Everybody marks their own regions, so there are no texts to offer for them.
         guard question.matching.match == .verify, form.regions(of: question) != nil else { return }
         _ = try Self.reference(match, "match", among: question.kind.matches.dropFirst().map(\.rawValue))
         question.matching.match = .answer
     }
 
-    private func sides(of question: QuestionSettings, in form: Form) throws -> [String] {
-        guard question.kind.hasTextPair else {
+    private func optionFields(of question: QuestionSettings, in form: Form) throws -> [String] {
+        guard let counts = question.kind.optionCounts, question.labels.isEmpty else {
             guard options == nil else { throw Self.inapplicable("options") }
             return []
         }
-        guard question.each == nil else { throw Self.inapplicable("each") }
         let lists = form.fields.filter(\.isList)
-        let names = options?.values ?? (lists.count == 1 ? lists : form.fields.suffix(2)).map(\.name)
-        let shape = Set(names).compactMap { form[field: $0]?.isList }
-        guard shape.count == names.count, shape == [true] || shape == [false, false] else {
-            throw DomainError.invalid("options", "A comparison needs two fields, or one list of two; name them.")
-        }
-        return names
+        let last = form.fields.suffix(min(max(form.fields.count - 1, 2), counts.upperBound))
+        let names = options?.values ?? (lists.count == 1 ? lists : Array(last)).map(\.name)
+        let fields = Set(names).compactMap { form[field: $0] }
+        let isValid =
+            fields.count == 1
+            ? fields[0].isList || fields[0].hasElements && question.kind.isChoice
+            : counts.contains(fields.count) && !fields.contains(where: \.isList)
+        guard fields.count != names.count || !isValid else { return names }
+        throw counts == 2...2
+            ? DomainError.invalid("options", "A comparison needs two fields, or one list of two; name them.")
+            : DomainError.invalid(
+                "options", "The options are one list, or 2 to \(counts.upperBound) fields; name them.")
     }
 
     private static func condition(
@@ -72,12 +90,14 @@ extension QuestionJSON {
         return try FieldRules.choice(name, field: field, among: names)
     }
 
-    private static func inapplicable(_ field: String) -> DomainError {
+    static func inapplicable(_ field: String) -> DomainError {
         .invalid(field, "\"\(field)\" does not apply to this question and these fields; leave it out.")
     }
 }
 
 extension QuestionSettings {
     /// What a later question's `when` can list.
-    fileprivate var conditionValues: [String] { scale?.points.map(String.init) ?? kind.fixedLabels ?? labels }
+    fileprivate var conditionValues: [String] {
+        scale?.points.map(String.init) ?? kind.fixedLabels ?? (hasLabels ? labels : [])
+    }
 }

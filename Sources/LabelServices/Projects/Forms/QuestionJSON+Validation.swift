@@ -7,27 +7,36 @@ extension QuestionJSON {
     /// Validates the settings that a form's question shares with a project of one kind, and fills in the defaults.
     func settings(policy: String, isInForm: Bool) throws -> (question: QuestionSettings, policy: QuorumPolicy) {
         let kind = try FieldRules.choice(kind, field: "kind", from: isInForm ? Self.kinds : ProjectDraft.kinds)
-        let (labels, scale) = try (Self.labels(labels ?? [], for: kind), Self.scale(scale, for: kind))
-        let policy = try Self.policy(policy, of: self, for: kind, isInForm: isInForm)
-        var question = QuestionSettings(kind: kind, labels: labels, scale: scale, matching: Matching(policy))
+        let (labels, scale) = try (validLabels(for: kind), Self.scale(scale, for: kind))
+        var policy = try Self.policy(policy, of: self, for: kind, isInForm: isInForm)
+        var question = QuestionSettings(kind: kind, labels: labels, scale: scale, matching: try matching(of: policy))
+        policy.similarity = question.matching.similarity
         question.wording = try wording(for: kind, labels: labels, titleField: isInForm ? "title" : "question")
         return (question, policy)
     }
 
-    private static func labels(_ input: [String], for kind: TaskKind) throws -> [String] {
-        guard kind.hasLabels else {
-            guard input.isEmpty else {
-                throw DomainError.invalid("labels", "A \(kind.rawValue) project has no labels; leave them out.")
-            }
-            return []
-        }
-        guard (kind.minLabels...maxLabels).contains(input.count) else {
+    private func validLabels(for kind: TaskKind) throws -> [String] {
+        let input = labels ?? []
+        // Without labels, segments have speakers, relations have no type, and the others take options from each task.
+        let needsNone = [.segments, .relations, .ranking].contains(kind) || kind.isChoice && options != nil
+        if input.isEmpty, needsNone || !kind.hasLabels { return [] }
+        guard let counts = kind == .ranking ? kind.optionCounts : kind.hasLabels ? kind.minLabels...Self.maxLabels : nil
+        else { throw DomainError.invalid("labels", "A \(kind.rawValue) project has no labels; leave them out.") }
+        func counted(_ labels: [String]) throws -> [String] {
+            guard !counts.contains(labels.count) else { return labels }
             throw DomainError.invalid(
                 "labels",
-                "A \(kind.rawValue) project needs \(kind.minLabels) to \(maxLabels) labels to choose from; "
-                    + "got \(input.count).")
+                "A \(kind.rawValue) project needs \(counts.lowerBound) to \(counts.upperBound) labels to choose from; "
+                    + "got \(labels.count).")
         }
-        return try ProjectDraft.validLabels(input)
+        let labels = try ProjectDraft.validLabels(counted(input))
+        guard match == QuorumMatch.path.rawValue else { return labels }
+        if let index = labels.firstIndex(where: { !LabelPath.isWellFormed($0) }) {
+            throw DomainError.invalid(
+                "labels.\(index)",
+                "\"\(labels[index])\" is no path; join its levels with / alone, as in Fluency/Grammar.")
+        }
+        return try counted(LabelPath.addingAncestors(to: labels))
     }
 
     private static func scale(_ draft: ProjectDraft.Scale?, for kind: TaskKind) throws -> RatingScale? {
@@ -48,7 +57,7 @@ extension QuestionJSON {
     private static func policy(_ text: String, of draft: Self, for kind: TaskKind, isInForm: Bool) throws
         -> QuorumPolicy
     {
-        let match = try match(draft.match, for: kind)
+        let match = try match(draft.match, for: kind, mayBeTree: isInForm && draft.options == nil)
         try rejectIneffectiveSettings(of: draft, on: kind, match: match, isInForm: isInForm)
         let normalisation = try normalisation(draft.normalisation, of: kind, match: match)
         do {
@@ -96,15 +105,16 @@ extension QuestionJSON {
         }
     }
 
-    private static func match(_ input: String?, for kind: TaskKind) throws -> QuorumMatch {
+    private static func match(_ input: String?, for kind: TaskKind, mayBeTree: Bool) throws -> QuorumMatch {
         // The first method that the kind supports is its default.
         guard let input else { return kind.matches[0] }
         let match = try FieldRules.choice(input, field: "match", of: QuorumMatch.self)
-        guard kind.matches.contains(match) else {
+        let matches = kind.matches + (mayBeTree && kind.isChoice ? [.path] : [])
+        guard matches.contains(match) else {
             throw DomainError.invalid(
                 "match",
                 "A \(kind.rawValue) project cannot match answers by \"\(match.rawValue)\"; use one of: "
-                    + kind.matches.map(\.rawValue).joined(separator: ", ") + ".")
+                    + matches.map(\.rawValue).joined(separator: ", ") + ".")
         }
         return match
     }

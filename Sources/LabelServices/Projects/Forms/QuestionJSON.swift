@@ -28,13 +28,23 @@ struct QuestionJSON: Codable, Sendable, NamedSchema, ConstrainedSchema {
     var tolerance: Int?
     /// The minimum intersection over union of matching spans.
     var overlap: Double?
+    /// How similar a quorum of answers must be to the spans, segments or relations that settle. 0 waives the test.
+    var similarity: Double?
+    /// The longest disagreement at the edge of a segment that is forgiven, in milliseconds.
+    var collar: Int?
+    /// Whether a ranking may have ties.
+    var ties: Bool?
+    /// Whether relations have no direction.
+    var symmetric: Bool?
+    /// Whether relations form groups, as in coreference.
+    var transitive: Bool?
     /// The rules applied to texts before they are compared.
     var normalisation: [String]?
     /// How many answers must match, if not as many as the project's policy says.
     var agree: Int?
-    /// The field to mark or transcribe.
+    /// The field to mark or transcribe. For relations, the question, chat or list whose parts they link.
     var on: String?
-    /// What a comparison compares: two fields, or one list of two.
+    /// What is compared, ranked or chosen from: several fields, or one list.
     var options: ValueList?
     /// The field whose text a written answer starts from.
     var prefill: String?
@@ -42,7 +52,7 @@ struct QuestionJSON: Codable, Sendable, NamedSchema, ConstrainedSchema {
     var when: [String: ValueList]?
     /// Whether it may be left blank.
     var optional: Bool?
-    /// The list, chat or earlier span question about each of whose elements it is asked.
+    /// The list, chat, spans or segments about each of whose elements it is asked.
     var each: String?
     /// Limits `each` to the turns of this role.
     var role: String?
@@ -55,13 +65,12 @@ extension QuestionJSON {
             name: question.name, kind: question.kind.rawValue, title: wording.question, match: matching.match.rawValue,
             agree: question.agree, on: question.on, prefill: question.prefill, optional: question.isOptional,
             each: question.each, role: question.role)
-        if question.kind.hasLabels { (labels, labelDescriptions) = (question.labels, wording.labelDescriptions) }
+        if !question.labels.isEmpty { (labels, labelDescriptions) = (question.labels, wording.labelDescriptions) }
         if let points = question.scale {
             scale = .init(lowest: points.lowest, highest: points.highest)
             scaleEnds = .init(lowest: wording.lowestRating, highest: wording.highestRating)
         }
-        if matching.match == .median { tolerance = matching.tolerance }
-        if matching.match == .overlap { overlap = matching.overlap }
+        describe(matching)
         if question.kind.answerShape == .text { normalisation = matching.normalisation.names }
         if !question.options.isEmpty { options = ValueList(values: question.options) }
         guard !question.when.isEmpty else { return }

@@ -19,7 +19,7 @@ struct PlannedLabelChange {
             self.project = project.withLabels(after.current)
             return
         }
-        guard question.kind.hasLabels else {
+        guard question.hasLabels else {
             throw StoreError(.invalid, "The question \"\(question.name)\" has no labels to change.", field: "question")
         }
         let old = before.named(by: question.unqualified)

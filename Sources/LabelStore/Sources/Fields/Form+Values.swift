@@ -28,8 +28,14 @@ extension Form {
             return (empty.name, "it is empty; fill it in, or leave the row out")
         }
         for question in questions {
-            if question.options.count == 1, let count = values[question.options[0]]?.elements?.count, count != 2 {
-                return (question.options[0], "\"\(question.name)\" compares two items, and it has \(count); give two")
+            if question.options.count == 1, let count = values[question.options[0]]?.elements?.count,
+                let allowed = question.kind.optionCounts, !allowed.contains(count)
+            {
+                let message =
+                    allowed == 2...2
+                    ? "compares two items, and it has \(count); give two"
+                    : "cannot take \(count) options; give \(allowed.lowerBound) to \(allowed.upperBound)"
+                return (question.options[0], "\"\(question.name)\" \(message)")
             }
             if let name = question.prefill, case .text(let limit) = question.question.valueType,
                 let length = values[name]?.text?.unicodeScalars.count, length > limit

@@ -22,7 +22,9 @@ extension ProjectStore.Transaction {
             throw refusal("\"\(field.name)\" was not imported as \(field.type.rawValue)")
         }
         func references(_ form: Form) -> [[String?]] {
-            form.questions.map { [$0.on, $0.each, $0.role, $0.prefill, $0.options.first, $0.options.last] }
+            form.questions.map {
+                [$0.on, $0.each, $0.role, $0.prefill, $0.kind.optionCounts?.description] + $0.options.map(Optional.some)
+            }
         }
         guard !added.isEmpty || references(new) != references(old) else { return }
         var last: Int64? = 0

@@ -6,6 +6,7 @@ private struct ExistingItem {
     let task: TaskID
     let text: String?
     let metadata: String?
+    let duration: Int?
     let pair: TextPair?
 
     func hasText(of content: ImportedContent) -> Bool {
@@ -15,10 +16,10 @@ private struct ExistingItem {
 
 extension ExistingItem: RowRecord {
     /// Columns of `task t` and `chunk c`.
-    static let columns: ColumnList = "t.id, c.text, c.metadata, \(TextPair.columns)"
+    static let columns: ColumnList = "t.id, \(AnswerContext.columns), \(TextPair.columns)"
 
     init(row: inout Row) throws(StoreError) {
-        try self.init(task: row.next(), text: row.next(), metadata: row.next(), pair: row.next())
+        try self.init(task: row.next(), text: row.next(), metadata: row.next(), duration: row.next(), pair: row.next())
     }
 }
 
@@ -65,7 +66,7 @@ extension PredictionWriting {
             checked.append(
                 try ValidatedItem(
                     item, task: stored?.task, isNew: isNew, of: item.content?.text ?? stored?.text,
-                    metadata: stored?.metadata ?? item.content?.metadata, in: project,
+                    metadata: stored?.metadata ?? item.content?.metadata, duration: stored?.duration, in: project,
                     labels: labels))
         }
         return checked
@@ -125,7 +126,8 @@ extension SourceStore.Transaction {
 
 extension ValidatedItem {
     fileprivate init(
-        _ item: ImportedItem, task: TaskID?, isNew: Bool, of text: String?, metadata: String?, in project: Project,
+        _ item: ImportedItem, task: TaskID?, isNew: Bool, of text: String?, metadata: String?, duration: Int?,
+        in project: Project,
         labels: ProjectLabels
     ) throws(StoreError) {
         row = item.row
@@ -137,7 +139,8 @@ extension ValidatedItem {
             answer: String, key: String
         ) {
             try Self.canonical(
-                answer, in: AnswerContext(text: text, metadata: metadata, purpose: purpose), in: project, labels,
+                answer, in: AnswerContext(text: text, metadata: metadata, duration: duration, purpose: purpose),
+                in: project, labels,
                 field: field, row: item.row)
         }
         predictions = try item.predictions.map { (prediction) throws(StoreError) in
