@@ -30,6 +30,20 @@ extension RecordingImporter {
             }
         }
     }
+
+    package func reconcile(_ files: [NewFieldFile]) async throws {
+        guard !files.isEmpty else { return }
+        let sha256s = Array(Set(files.map(\.file.sha256)))
+        try await withPreparedMedia { media in
+            let blobs = BlobStore(data: data, media: media, store: store)
+            do {
+                try await blobs.keeping(sha256s) {}
+            } catch let error as MediaError where error.code == .missing {
+                _ = try await keep(files) { ImportCounts() }
+            }
+            for sha256 in sha256s { try await blobs.removeIfUnused(sha256: sha256) }
+        }
+    }
 }
 
 extension NewFieldFile.Content {

@@ -68,6 +68,7 @@ package struct Importer: Sendable {
         var seenItems = SeenItems()
         let (account, header) = try await forEachBatch(of: input, format, .check) { items in
             try await store.sources.check(items, into: project, &seenItems)
+            try await checkTypes(of: items.flatMap { $0.content?.files ?? [] }, in: input.path)
             rows += items.count
         }
         guard rows > 0 || account.keepsMore else {

@@ -8,7 +8,8 @@ import subprocess
 
 import pytest
 
-from support.exports import files_of, lineage_of, manifest_of
+from support.exports import LabeledProject, files_of, lineage_of, manifest_of
+from support.forms import FormTeam
 from support.program import quorum_binary
 
 
@@ -26,14 +27,20 @@ def suggested_formats(done):
     return done.stderr.strip().split("choose one of ")[1].split(", ")
 
 
-def test_every_format_gives_the_same_bytes_on_any_number_of_threads(speech, text_projects, tmp_path):
+def test_every_format_gives_the_same_bytes_on_any_number_of_threads(site, speech, text_projects, tmp_path):
     projects = {}
     for kind in ("classification", "span", "pairwise"):
         project = text_projects[kind]
         projects |= dict.fromkeys(suggested_formats(project.export("kaldi", tmp_path / "refused")), project)
     projects |= dict.fromkeys(suggested_formats(speech.export("conll", tmp_path / "refused")), speech)
     # Only a form has a question beside its passage.
-    assert sorted([*projects, "squad"]) == sorted(all_formats())
+    passages = [{"context": f"Oslo {n}", "question": "Where?"} for n in range(20)]
+    form = FormTeam(site, [{"name": "found", "kind": "span", "labels": ["answer"]}], passages, policy="1/1")
+    answer = {"annotator": "old", "found": [{"start": 0, "end": 4, "label": "answer"}]}
+    form.import_rows([row | answer for row in passages], "&as=annotations")
+    form.call("lead", "POST", f"{form.path}/versions", {})
+    projects["squad"] = LabeledProject(site.data, str(form.id), "")
+    assert sorted(projects) == sorted(all_formats())
 
     for format, project in projects.items():
         one, four = (tmp_path / format / threads for threads in ("1", "4"))

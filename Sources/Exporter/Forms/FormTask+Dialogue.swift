@@ -19,7 +19,7 @@ extension FormTask {
         return [ChatMessage(role: "system", content: system)] + turns
     }
 
-    /// Whether the question's text follows a finished chat. It is then about that chat, like a label, and no reply.
+    /// Whether the question's text follows a finished chat. It is then about that chat, and no reply.
     var isTextAboutChat: Bool { view.question?.kind == .text && dialogue.last?.role == "assistant" }
 
     var isWrittenReply: Bool { view.question?.kind == .text && !isTextAboutChat }
@@ -34,7 +34,7 @@ extension FormTask {
 extension Example {
     /// The imported definitions of the tools that a form's reply may call, as JSON text.
     var tools: String? {
-        guard let form, form.view.question?.kind == .pairwise || form.isWrittenReply else { return nil }
+        guard let form, let kind = form.view.question?.kind, kind == .pairwise || kind == .text else { return nil }
         let value = importedFields["tools"]
         let json = value.text ?? value.json
         return json.first == "[" && json.contains("{") ? json : nil

@@ -23,10 +23,23 @@ final class FormTask: Sendable {
         answer = FormAnswer(row.label.label)
         key = FormAnswer(row.label.key)
         given = votes.map { ($0, FormAnswer($0.answer), FormAnswer($0.key)) }
-        standings = view.rule.standings(
-            of: votes.map { ($0.answer, $0.key) }, policy: view.whole.policy, label: row.label
-        )
-        .reduce(into: [:]) { $0[$1.name, default: [:]][$1.element] = $1 }
+        standings = Self.standings(behind: row.label, votes: votes, in: view)
+            .reduce(into: [:]) { $0[$1.name, default: [:]][$1.element] = $1 }
+    }
+
+    /// A version does not record that a task's quorum was raised, but a voted label has its weakest question's support.
+    private static func standings(behind label: ConsensusLabel, votes: [VersionVote], in view: FormView)
+        -> [QuestionStanding]
+    {
+        func vote(extraAgree: Int) -> [QuestionStanding] {
+            let policy = view.whole.policy.allowing(max(view.whole.policy.max, label.votes), extraAgree: extraAgree)
+            return view.rule.standings(of: votes.map { ($0.answer, $0.key) }, policy: policy, label: label)
+        }
+        for extra in 0..<label.support where label.method != ConsensusLabel.adjudicated {
+            let found = vote(extraAgree: extra)
+            if found.allSatisfy({ $0.support >= label.support }) { return found }
+        }
+        return vote(extraAgree: 0)
     }
 
     /// Why the view has no row for the task.

@@ -30,6 +30,7 @@ struct CorpusImporter {
         var corpus = corpus
         corpus.fitTimes(to: try await Self.durations(of: corpus.timedRecordings, uploads: usable, importer))
         plan = try CorpusPlan(corpus, in: set, fields) { usable.find($0).file }
+        try await importer.checkTypes(of: corpus.clips.flatMap(\.files), in: set.origin)
         var seen = SeenItems()
         let texts = plan.entries.compactMap { entry in
             if case .text(let text) = entry.origin { (text: text, example: entry.examples[0]) } else { nil }
@@ -112,8 +113,9 @@ struct CorpusImporter {
         of entries: [CorpusPlan.Entry], details: SourceDetails, by actor: UserID?
     ) async throws -> [[TaskID?]] {
         let recordings = entries.compactMap { Self.recording(of: $0, details) }
+        let files = entries.flatMap(\.examples).flatMap(\.clip.files)
         // Adding the recordings takes the same locks, so these cannot be held meanwhile.
-        _ = try await importer.keep(entries.flatMap(\.examples).flatMap(\.clip.files)) { ImportCounts() }
+        _ = try await importer.keep(files) { ImportCounts() }
         var outcomes = try await importer.addRecordings(recordings, by: actor)[...]
         var all: [[TaskID?]] = []
         for entry in entries {
@@ -147,6 +149,7 @@ struct CorpusImporter {
             }
             all.append(try await withoutOtherFields(tasks, of: entry))
         }
+        try await importer.recordings?.reconcile(files)
         return all
     }
 

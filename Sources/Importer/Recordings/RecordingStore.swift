@@ -23,6 +23,10 @@ package protocol RecordingStore: Sendable {
     func keep(_ files: [NewFieldFile], while record: @Sendable () async throws -> ImportCounts) async throws
         -> ImportCounts
 
+    /// Follows `keep` if the files were recorded only after it. Stores again those that an erasure removed in between,
+    /// and removes those that no task shows.
+    func reconcile(_ files: [NewFieldFile]) async throws
+
     /// The length of each local file in seconds, or nil if it cannot be read.
     func durations(ofFiles paths: [String]) async throws -> [Double?]
 

@@ -15,6 +15,8 @@ struct ImportController: Controller {
     private let columns = TableImport.Column.allCases.map { (role: $0, name: QueryParameter.string($0.field)) }
     /// Comma-separated roles that get no column, even if one has a matching name.
     private let ignore = QueryParameter.string("ignore")
+    /// A JSON object with the column for each field or question of a form that is not named like it.
+    private let formColumns = QueryParameter.string("form_columns")
     private let keepTable = QueryParameter.choice("keep_table", of: TaskFilterParameters.Switch.self)
 
     /// A prefix or an object in S3 to import instead of the body.
@@ -35,6 +37,7 @@ struct ImportController: Controller {
     private var options: [any QueryParameterProtocol] {
         [filename, content, tool, model] + columns.map(\.name) + [
             ignore, keepTable, cut, recording, author, tiers, translation, channels, group, language, licence, consent,
+            formColumns,
         ]
     }
 
@@ -107,6 +110,7 @@ struct ImportController: Controller {
         table.ignoredRoles = try (request[ignore] ?? "").split(separator: ",").map {
             try FieldRules.choice(String($0), field: "ignore")
         }
+        table.formColumns = try request[formColumns]
         table.keepsTable = try request[keepTable] == .true
         (table.cut, table.recording, table.author) = try (request[cut], request[recording], request[author])
         (table.channels, table.group, table.language) = try (request[channels], request[group], request[language])

@@ -205,7 +205,21 @@ struct ImportService: Sendable {
                 arguments.append("\(column.option)=\(name)")
             }
         }
+        if let json = table.formColumns { arguments += try Self.columnArguments(json) }
         return (arguments + table.ignoredRoles.map { "--ignore=\($0.rawValue)" }, file.environment)
+    }
+
+    private static func columnArguments(_ json: String) throws -> [String] {
+        let field = "form_columns"
+        guard let columns = try? JSONDecoder().decode([String: String].self, from: Data(json.utf8)) else {
+            throw DomainError.invalid(field, "Give a JSON object with the name of a column for each field or question.")
+        }
+        return try columns.map { pair in
+            let sides = try [pair.key, pair.value].map {
+                try FieldRules.name($0, field: field, maxLength: maxNameLength)
+            }
+            return "--column=" + sides.joined(separator: "=")
+        }
     }
 
     /// - Parameter crashAdvice: What to do if the command ends without reporting why. It is also logged.

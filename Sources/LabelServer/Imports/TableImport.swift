@@ -33,6 +33,8 @@ struct TableImport: Sendable {
     /// The name of the model that made the predictions.
     let model: String?
     var columnNames: [Column: String] = [:]
+    /// A JSON object of columns, by the names of the fields and questions that they fill.
+    var formColumns: String?
     /// The roles that get no column, even if one has a matching name.
     var ignoredRoles: [Column] = []
     /// Whether to keep every row and column, so that the table can be downloaded with its labels.

@@ -1,3 +1,4 @@
+import Consensus
 import LabelServices
 import LabelStore
 import QuorumCore
@@ -67,6 +68,8 @@ struct TaskRowJSON: Codable, Sendable, NamedSchema {
     let extraAgree: Int
     /// Whether the task waits for the expert who sent it back, because nobody else could answer it.
     let secondLook: Bool
+    /// The vote on each active question. Only in a search, for a form's open or contested task with visible answers.
+    var questions: [String: QuestionStandingJSON]?
 
     init(
         _ found: FoundTask, of form: Form?, names: UserNames, for reader: UserID? = nil,
@@ -146,6 +149,14 @@ struct TaskFilterChoicesJSON: Codable, Sendable {
 }
 
 extension TaskRowJSON {
+    func withQuestions(of detail: TaskDetail, in project: Project) -> Self {
+        guard leading != nil, state != .discarded, let form = project.question as? FormQuestion else { return self }
+        var row = self
+        row.questions = QuestionStandingJSON.all(
+            of: form, in: detail, policy: project.policy.allowing(maxAnswers, extraAgree: extraAgree))
+        return row
+    }
+
     /// The label's value for each question that is voted on.
     func labels(in form: Form) -> [JSONValue] {
         let label = consensus.flatMap { JSONTree($0.label) }

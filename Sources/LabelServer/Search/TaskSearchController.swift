@@ -44,10 +44,11 @@ struct TaskSearchController: Controller {
                 for: context)
             let annotator = try request[showAnnotator].map { UserID(Int64($0)) }
             let names = try await search.store.accounts.userNames()
-            let form = try await search.store.projects.project(context.project).form
+            let project = try await search.store.projects.project(context.project)
             return TaskRowPageJSON(
                 tasks: page.tasks.map {
-                    TaskRowJSON($0, of: form, names: names, for: context.user.id, showing: annotator)
+                    TaskRowJSON($0, of: project.form, names: names, for: context.user.id, showing: annotator)
+                        .withQuestions(of: $0.detail, in: project)
                 },
                 next: page.next?.description)
         }

@@ -36,7 +36,8 @@ struct VersionController: Controller {
             return VersionJSON(
                 version, in: try await store.versions.versionHistory(of: context.project),
                 notes: try await versions.notes(
-                    on: version, keepsSplits: draft.keepSplits == true, option: "keep_splits"))
+                    on: version, includesGold: draft.includeGold == true, keepsSplits: draft.keepSplits == true,
+                    option: "keep_splits"))
         }
 
         Endpoint(

@@ -43,7 +43,11 @@ package struct OperatorProjects: Sendable {
             let (user, _) = try await store.actor(named: actor, requiring: .curate, in: project)
             let versions = VersionService(store: store, onJobQueued: {})
             let version = try await versions.freeze(project, draft, by: user)
-            return (version, try await versions.notes(on: version, keepsSplits: keepsSplits, option: "--keep-splits"))
+            return (
+                version,
+                try await versions.notes(
+                    on: version, includesGold: includesGold, keepsSplits: keepsSplits, option: "--keep-splits")
+            )
         }
     }
 }

@@ -9,7 +9,7 @@ package struct VersionDraft: Decodable, Sendable {
     let ratios: Ratios?
     package let seed: Seed?
     /// Whether gold tasks become examples too. The default is false.
-    let includeGold: Bool?
+    package let includeGold: Bool?
     /// Whether examples keep the splits that they were imported with, in the field `split` of their metadata. The
     /// ratios then divide only the others. The default is false.
     package let keepSplits: Bool?

@@ -2,10 +2,19 @@ import LabelStore
 package import QuorumCore
 
 extension VersionService {
-    /// What the person who froze a version should know about the splits that its examples were imported with.
+    /// What the person who froze a version should know about its gold and its imported splits.
     ///
-    /// - Parameter option: What the caller calls the option that keeps them.
-    package func notes(on version: DatasetVersion, keepsSplits: Bool, option: String) async throws -> [String] {
+    /// - Parameter option: What the caller calls the option that keeps those splits.
+    package func notes(
+        on version: DatasetVersion, includesGold: Bool, keepsSplits: Bool, option: String
+    ) async throws -> [String] {
+        let notes = try await splitNotes(on: version, keepsSplits: keepsSplits, option: option)
+        let partial = try await includesGold ? store.versions.partialGoldCount(in: version.project) : 0
+        guard partial > 0 else { return notes }
+        return notes + ["Gold tasks that were left out because they do not answer every question: \(partial)."]
+    }
+
+    private func splitNotes(on version: DatasetVersion, keepsSplits: Bool, option: String) async throws -> [String] {
         let found = try await store.versions.compareImportedSplits(of: version)
         let imported = found.counts.named.values.reduce(0, +)
         guard keepsSplits else {

@@ -1,4 +1,4 @@
-internal import QuorumCore
+package import QuorumCore
 
 /// The tasks that go into a version, ordered by source and then by position in the source.
 struct SettledTasks {
@@ -71,7 +71,7 @@ struct SettledTasks {
     }
 
     /// The gold tasks whose correct answer leaves out a question of the form, and so is no label.
-    private static func partialGold(in project: Project, _ db: VersionStore.Transaction) throws(StoreError) -> Set<
+    fileprivate static func partialGold(in project: Project, _ db: VersionStore.Transaction) throws(StoreError) -> Set<
         TaskID
     > {
         guard project.form != nil else { return [] }
@@ -159,6 +159,13 @@ struct SettledTasks {
             let (task, id, model, label) = try row.decode(TaskID.self, Int64.self, String.self, String.self)
             tasks[task]?.predictions.append(.init(id: id, author: model, text: label))
         }
+    }
+}
+
+extension VersionStore {
+    /// The number of gold tasks that no version can include, because they leave out a question.
+    package func partialGoldCount(in project: ProjectID) async throws(StoreError) -> Int {
+        try await read { (db) throws(StoreError) in try SettledTasks.partialGold(in: db.project(project), db).count }
     }
 }
 

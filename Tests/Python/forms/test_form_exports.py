@@ -126,7 +126,7 @@ def test_formats_of_one_label_take_a_question(replies, tmp_path):
     assert "several labels" in replies.export("csv", tmp_path / "no", "--question", "clarity").stderr
 
 
-def test_replies_keep_their_tools_and_a_quoted_chat_is_reported(site, tmp_path):
+def test_replies_keep_their_tools_and_a_finished_chat_keeps_its_turns(site, tmp_path):
     tools = [{"type": "function", "function": {"name": "look"}}]
     rows = [chat(n, n) | {"tools": tools} for n in range(4)]
     rows[1]["dialog"].append({"role": "assistant", "content": "Four"})
@@ -136,8 +136,11 @@ def test_replies_keep_their_tools_and_a_quoted_chat_is_reported(site, tmp_path):
     assert "warnings" not in manifest_of(tmp_path / "pairs")
     done = frozen.export("chat", tmp_path / "chat", "--question", "best", "--fail-on", "none")
     assert "warning: In 1 of the rows, the chat already ends" in done.stderr
-    reply, quoted = map(json.loads, (tmp_path / "chat/data/train.jsonl").read_text().splitlines())
-    assert (json.loads(reply["tools"]), quoted["tools"]) == (tools, None)
+    reply, finished = map(json.loads, (tmp_path / "chat/data/train.jsonl").read_text().splitlines())
+    assert json.loads(reply["tools"]) == json.loads(finished["tools"]) == tools
+    turns = [(turn["role"], turn["content"]) for turn in finished["messages"]]
+    guidelines = frozen.call("lead", "GET", frozen.path)["guidelines"]
+    assert turns[3:] == [("tool", "4"), ("assistant", "Four"), ("user", guidelines), ("assistant", "4")]
 
 
 @pytest.mark.parametrize("kind, row", [
@@ -245,3 +248,15 @@ def test_the_pages_offer_what_fits(site, replies, new_page):
     expect(page.locator("[name=question] option:enabled")).to_have_text(["safe", "better"])
     page.goto(f"{site.base}{replies.path}/report?version=v1")
     expect(page.get_by_text("Question: clarity").first).to_be_attached()
+
+
+def test_support_follows_a_raised_quorum(site, tmp_path):
+    team = FormTeam(site, [choice("safe"), choice("kind", agree=2)], policy="1/2")
+    answer = {"safe": "yes", "kind": "no"}
+    task = team.vote(answer, answer)
+    team.call("lead", "POST", f"{team.path}/task-actions", {"action": "more_votes", "tasks": [task["id"]]})
+    team.vote(answer)
+    team.call("lead", "POST", f"{team.path}/versions", {"ratios": {"train": 1, "validation": 0, "test": 0}})
+    LabeledProject(site.data, str(team.id), "").export("jsonl", tmp_path / "out", "--fail-on", "none")
+    [row] = datasets.load_dataset(str(tmp_path / "out"), split="train", cache_dir=str(tmp_path / "cache"))
+    assert (row["safe_support"], row["kind_support"]) == (2, 3)

@@ -1,13 +1,14 @@
 """Forms on the desk and on the experts' pages."""
 
 import json
-import os
+from urllib.parse import quote
 
+import pytest
 from playwright.sync_api import expect
 
-from support.browser import NARROW, WIDE, faults_of, layout_faults_of, log_in
+from support.browser import log_in
 from support.form_imports import EmptyForm, lines, zipped
-from support.form_pages import answer_form, fill_form, open_form, slot
+from support.form_pages import answer_form, answers, check_look, fill_form, open_form, slot
 from support.forms import FormTeam, choice
 from support.pictures import encoded, scene
 from support.recordings import recording
@@ -36,20 +37,6 @@ QUESTIONS = [
 def replies(site, tasks: int, policy: str) -> FormTeam:
     rows = [ROW | {"dialog": [{"role": "system", "content": f"Chat *{n}*"}, *ROW["dialog"]]} for n in range(tasks)]
     return FormTeam(site, QUESTIONS, rows, FIELDS, policy)
-
-
-def check_look(page, name: str) -> None:
-    faults = []
-    for window, find in [(NARROW, layout_faults_of), (WIDE, faults_of)]:
-        page.set_viewport_size(window)
-        faults += find(page)
-        if folder := os.environ.get("QUORUM_SCREENSHOTS"):
-            page.screenshot(path=f"{folder}/form-{name}-{window['width']}.png", full_page=window is NARROW)
-    assert faults == []
-
-
-def answers(team: FormTeam) -> list[dict]:
-    return [json.loads(answer) for votes in team.votes() for answer in votes]
 
 
 def test_keys_drafts_offline_work_and_the_way_back(site, new_page):
@@ -179,7 +166,7 @@ def test_a_finished_chat_in_tasks_settings_and_the_download(site, new_page):
     page.goto(f"{team.path}/download")
     page.get_by_role("radio", name="A chat model").first.check()
     page.locator("#download-form .primary").click()
-    expect(page.locator("#warnings")).to_contain_text("quoted in one user message")
+    expect(page.locator("#warnings")).to_contain_text("follows as a user message")
 
 
 def test_recordings_and_pictures_on_the_desk_and_with_a_flag(site, new_page):
@@ -213,3 +200,34 @@ def test_suggestions_and_gold_may_cover_only_some_questions(site, new_page):
     page.keyboard.type("12\n")
     expect(page.locator("#feedback")).to_contain_text("“clear: no” was checked. The correct answer was: clear: yes")
     expect(page.locator(".form-slot :checked")).to_have_value("no")
+
+
+def test_the_table_shows_what_a_contested_task_has_settled(site, new_page):
+    team = FormTeam(site, [choice("safe"), {"name": "stars", "kind": "rating"}])
+    team.vote({"safe": "no", "stars": 1}, {"safe": "yes", "stars": 3}, {"safe": "yes", "stars": 5})
+    [found] = team.call("lead", "GET", f"{team.path}/task-search")["tasks"]
+    assert (found["state"], found["questions"]["safe"]["label"]) == ("contested", "yes")
+    page = new_page(site.base)
+    log_in(page, "lead", f"{team.path}/tasks")
+    row = page.get_by_role("row").filter(has_text="Ada met")
+    expect(row.get_by_text("yes", exact=True)).to_be_visible()
+    expect(row).not_to_contain_text("Pending")
+
+
+def test_columns_of_other_names_fill_fields_and_questions(site, new_page, tmp_path):
+    form = EmptyForm(site, premise="text", hypothesis="text")
+    row = {"premise": "One", "b=2, c": "Two", "verdict": "no", "annotator": "old"}
+    for columns, message in [("[]", "JSON object"), ('{"other":"verdict"}', "no such field")]:
+        with pytest.raises(AssertionError, match=message):
+            form.import_rows([row], f"&form_columns={quote(columns)}")
+    (tmp_path / "rows.jsonl").write_text(lines(row))
+    page = new_page(site.base)
+    log_in(page, "lead", f"{form.path}/sources")
+    expect(page.locator("#drop")).to_contain_text("premise")
+    page.locator("#files").set_input_files(tmp_path / "rows.jsonl")
+    page.locator("#import-form [name=as]").select_option("annotations")
+    page.get_by_label("hypothesis").select_option("b=2, c")
+    page.get_by_label("good").select_option("verdict")
+    page.locator("#import-submit").click()
+    expect(page.locator("#import-outcome")).to_contain_text("1 item")
+    assert (form.fields(), form.answers()) == ([{"premise": "One", "hypothesis": "Two"}], [{"good": "no"}])

@@ -18,6 +18,8 @@ export class ColumnRoles {
   #preview;
   /** The column for each role, or "" for none. It outlasts a change of what the rows are. */
   #chosen;
+  /** The columns that were chosen for a form's fields and questions, by their names. */
+  #formColumns = new Map();
 
   constructor(project) {
     this.#kind = kindOf(project);
@@ -34,6 +36,7 @@ export class ColumnRoles {
     const { as, format } = this.#inputs;
     this.#preview = this.#form ? withoutOwnColumns(preview, this.#form) : preview;
     this.#chosen = { ...this.#preview.roles };
+    this.#formColumns.clear();
     const formats = preview.format === null ? ["table", "prodigy", "doccano"] : [preview.format];
     format.replaceChildren(...formats.map((value) => element("option", { value }, formatName(value, preview.read_as))));
     for (const option of as.options) option.disabled = !preview.subjects.includes(option.value);
@@ -56,6 +59,8 @@ export class ColumnRoles {
     }
     const ignored = Object.keys(inferred).filter((role) => !columnOf(role));
     if (offered.length > 0 && ignored.length > 0) query.ignore = ignored.join(",");
+    const filled = this.#unmatched.map(({ name }) => [name, this.#formColumns.get(name)]).filter(([, own]) => own);
+    if (filled.length > 0) query.form_columns = JSON.stringify(Object.fromEntries(filled));
     if (this.#tool !== null && this.#tool !== this.#preview.format) query.format = this.#tool;
     if (this.#tool === null && query.as === "items") query.keep_table = "true";
     for (const name of ["model", "label_column", "cut"]) {
@@ -116,7 +121,7 @@ export class ColumnRoles {
     }
   }
 
-  /** A form's fields and questions take the columns of their names. Only the main field can take another. */
+  /** The role `text` stands for a main field without a column of its name. */
   get #formRoles() {
     const has = ({ name }) => this.#preview.columns.includes(name);
     const main = this.#isAudio || has(this.#form.fields[0]) ? [] : ["text"];
@@ -136,10 +141,18 @@ export class ColumnRoles {
     return this.#inputs.as.value === "items" ? fields : questions;
   }
 
+  /** The further fields, and the questions, that have no column of their name. */
+  get #unmatched() {
+    if (!this.#form || this.#tool !== null) return [];
+    const questions = this.#inputs.as.value === "items" ? [] : this.#form.questions;
+    return [...this.#form.fields.slice(1), ...questions].filter(({ name }) => !this.#preview.columns.includes(name));
+  }
+
   #render() {
     const { as, format, model } = this.#inputs;
     const { columns, controls } = this.#preview;
     const selects = this.#roles().map(([role, isRequired]) => this.#roleField(role, isRequired, columns));
+    selects.push(...this.#unmatched.map((part) => this.#partField(part, columns)));
     if (controls.length > 1 && !this.#form) {
       selects.push(field(t("import.control"), "label_column", select(controls, "", true)));
     }
@@ -173,11 +186,20 @@ export class ColumnRoles {
     return field(label, `column-${role}`, choice);
   }
 
+  #partField(part, columns) {
+    const choice = select(columns, this.#formColumns.get(part.name), false);
+    choice.addEventListener("change", () => {
+      this.#formColumns.set(part.name, choice.value);
+      this.#update();
+    });
+    return field(titleOf(part), `part-${part.name}`, choice);
+  }
+
   /** Marks the chosen columns in the preview, and asks for the model's name if no column has it. */
   #update() {
     const roles = this.#roles().map(([role]) => role).filter((role) => this.#chosen[role]);
     const chosen = Object.fromEntries(roles.map((role) => [role, this.#chosen[role]]));
-    const titles = new Map(this.#formParts.map((part) => [part.name, titleOf(part)]));
+    const titles = new Map(this.#formParts.map((part) => [this.#formColumns.get(part.name) || part.name, titleOf(part)]));
     byId("import-preview").replaceChildren(previewTable(this.#preview, chosen, undefined, titles));
     const hasPredictions =
       this.#inputs.as.value === "predictions" || roles.includes("prediction") || roles.includes("scores");

@@ -1,7 +1,7 @@
 // The columns of the table: what each shows, and how it is sorted.
 
 import { partsOf, questionAsProject, readValues, valueAt } from "../answers/forms.js";
-import { answerText } from "../answers/shapes.js";
+import { answerText, shapeOf } from "../answers/shapes.js";
 import { element } from "../dom.js";
 import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
@@ -39,7 +39,7 @@ export const BY_NUMBER = { sort: "", sort_column: "", sort_question: "" };
 
 /** The columns that follow the task's number and recording. */
 export function fixedColumns(project, { hasText }) {
-  const labelTitle = project.answer_shape === "text" && t("tasks.column.transcript");
+  const labelTitle = shapeOf(project).isTranscript && t("tasks.column.transcript");
   const questions = votedQuestions(project).map((question) => questionColumn(project, question));
   return [
     hasText && { id: "text", cell: (row) => row.chunk.text !== null && excerpt(mainText(project, row.chunk)) },
@@ -108,22 +108,35 @@ function mainText({ form }, { text, a }) {
 
 function questionColumn(project, question) {
   const own = questionAsProject(project, question);
-  const describe = (answer, { fields }) => {
-    const values = readValues(project.form, answer);
+  const describe = (values, { fields }) => {
     const parts = partsOf(project.form, question, new Map(Object.entries(fields)), values);
-    return parts.map(({ position, text }) => {
-      const value = valueAt(values, question, position);
-      return value === "" ? "–" : answerText(own, value, { text });
+    return parts.map((part) => {
+      const value = valueAt(values, question, part.position);
+      return value === "" ? "–" : answerText(own, value, part);
     }).join(" · ");
   };
-  // `leading` is one whole answer. Without a majority, each question may have gone another way.
-  const isSplit = ({ leading, answers }) => leading && leading.support * 2 <= answers;
+  const cell = (row) => {
+    const standing = row.questions?.[question.name]?.state;
+    if (standing === "settled") return excerpt(describe(settledValues(project.form, row.questions), row.chunk));
+    if (standing === "contested") return taskState(standing);
+    // `leading` is one whole answer. Without a majority, each question may have gone another way.
+    if (row.leading && row.leading.support * 2 <= row.answers) return muted("tasks.pending");
+    return label(project, row, (answer) => describe(readValues(project.form, answer), row.chunk));
+  };
   return {
     id: `label:${question.name}`,
     title: question.name,
     order: { sort: "label", sort_column: "", sort_question: question.name },
-    cell: (row) => (isSplit(row) ? muted("tasks.pending") : label(project, row, (each) => describe(each, row.chunk))),
+    cell,
   };
+}
+
+function settledValues(form, standings) {
+  const settled = form.questions.flatMap((question) => {
+    const value = standings[question.name]?.label ?? null;
+    return value === null ? [] : [[question.name, question.each ? JSON.parse(value) : value]];
+  });
+  return readValues(form, JSON.stringify(Object.fromEntries(settled)));
 }
 
 function compared(project, row, field, title) {

@@ -19,8 +19,8 @@ struct ChatFormat: FineTuningFormat {
 
     static func caveat(for example: Example) -> String? {
         guard example.form?.isTextAboutChat == true else { return nil }
-        return "the chat already ends with the assistant, so it is quoted in one user message. If the written text "
-            + "should replace the last reply, import the chat without that reply"
+        return "the chat already ends with the assistant, so the question follows as a user message. If the written "
+            + "text should replace the last reply, import the chat without that reply"
     }
 
     init(_ context: ExportContext) {
@@ -46,6 +46,10 @@ struct ChatFormat: FineTuningFormat {
         if let task = example.form, task.isWrittenReply { return task.dialogue + [reply] }
         let instruction = [guidelines, question?.wording.question ?? ""].filter { !$0.isEmpty }.joined(
             separator: "\n\n")
+        if let task = example.form, let question, task.isTextAboutChat {
+            let request = ChatMessage(role: "user", content: instruction.isEmpty ? question.name : instruction)
+            return task.dialogue + [request, reply]
+        }
         let system = instruction.isEmpty ? [] : [ChatMessage(role: "system", content: instruction)]
         let text = example.form.map { $0.fields.plainText(of: $0.view.context) } ?? example.passage?.text
         return system + [ChatMessage(role: "user", content: text ?? ""), reply]

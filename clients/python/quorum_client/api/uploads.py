@@ -149,6 +149,7 @@ class UploadsAPI(Resource):
         language: str | None = None,
         licence: str | None = None,
         consent: str | None = None,
+        form_columns: str | None = None,
     ) -> Imported:
         """Import a previewed table without sending it again.
 
@@ -189,6 +190,7 @@ class UploadsAPI(Resource):
                 "language": language,
                 "licence": licence,
                 "consent": consent,
+                "form_columns": form_columns,
             },
         )
         return cast(Imported, response.body)
@@ -255,6 +257,7 @@ class UploadsAPI(Resource):
         language: str | None = None,
         licence: str | None = None,
         consent: str | None = None,
+        form_columns: str | None = None,
         from_: str | None = None,
     ) -> Imported:
         """Import items, predictions, annotations or gold labels from a table.
@@ -297,6 +300,7 @@ class UploadsAPI(Resource):
                 "language": language,
                 "licence": licence,
                 "consent": consent,
+                "form_columns": form_columns,
                 "from": from_,
             },
             headers={"Content-Type": "application/octet-stream"},
