@@ -141,7 +141,8 @@ let package = Package(
         ),
 
         // Model inputs from recordings: resampling, Whisper's log-mel spectrogram, wav2vec2's waveform.
-        .target(name: "AudioFeatures", dependencies: ["CLibAV", "CSndfile"], swiftSettings: computeHeavy),
+        .target(name: "CSoxr", dependencies: ["CDynamicLoad"]),
+        .target(name: "AudioFeatures", dependencies: ["CSndfile", "CSoxr"], swiftSettings: computeHeavy),
 
         // Infers splits, column roles and value types.
         .target(

@@ -10,8 +10,6 @@ FORWARD(avutil, int, av_strerror, (int error, char *text, size_t capacity), (err
 FORWARD(avutil, int, av_dict_set,
     (AVDictionary **options, const char *key, const char *value, int flags), (options, key, value, flags))
 FORWARD(avutil, void, av_dict_free, (AVDictionary **options), (options))
-FORWARD(avutil, int, av_opt_set,
-    (void *object, const char *name, const char *value, int flags), (object, name, value, flags))
 FORWARD(avutil, AVFrame *, av_frame_alloc, (void), ())
 FORWARD(avutil, void, av_frame_free, (AVFrame **frame), (frame))
 FORWARD(avutil, void, av_frame_unref, (AVFrame *frame), (frame))

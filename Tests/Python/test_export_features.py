@@ -5,6 +5,7 @@ import io
 import json
 import math
 import shutil
+import subprocess
 import tarfile
 from functools import cache
 
@@ -17,11 +18,18 @@ from support.recordings import SOUNDS
 
 RATE = 16_000
 OTHER_RATES = [8_000, 22_050, 44_100, 44_101, 48_000]
+SWEPT_RATES = [44_100, 48_000]
 NO_GATE = ["--fail-on", "none"]
 
 
 def tone(frequency, rate, count):
     return 0.4 * numpy.sin(2 * numpy.pi * frequency * numpy.arange(count) / rate)
+
+
+def sweep(rate):
+    """Rises by 4 kHz a second up to 22 kHz, in samples that 24 bits hold exactly."""
+    seconds = numpy.arange(int(5.5 * rate)) / rate
+    return numpy.round(0.9 * numpy.sin(numpy.pi * 4000 * seconds**2) * 2**23) / 2**23
 
 
 @cache
@@ -48,6 +56,7 @@ def project(tmp_path_factory):
     for rate in OTHER_RATES:
         aliasing = tone(8_200, rate, rate + 1) if rate > RATE else 0
         uploads.append(upload(str(rate), tone(0.44 * min(rate, RATE), rate, rate + 1) + aliasing, rate, "PCM_24"))
+    uploads += [upload(f"sweep {rate}", sweep(rate), rate, "PCM_24") for rate in SWEPT_RATES]
     settings = {"name": "Features", "kind": "transcription", "guidelines": "", "labels": [], "policy": "1/1",
                 "chunking": {"min": 40, "max": 80, "pause": 0.3}}
     return label_project(tmp_path_factory.mktemp("features") / "data", settings, uploads, lambda *_: "words")
@@ -110,6 +119,22 @@ def test_resampling_adds_no_delay_and_no_aliases(features, rate):
     gain, offset = numpy.polyfit(expected, actual, 1)
     assert gain == pytest.approx(1 / expected.std(), rel=0.01)
     assert numpy.abs(gain * expected + offset - actual).max() < 1e-5
+
+
+@pytest.mark.parametrize("rate", SWEPT_RATES)
+def test_a_sweep_is_as_clean_as_with_soxr_at_high_quality(features, rate):
+    def faults(values):
+        """The error up to 7.2 kHz and the aliases from 8.05 kHz on, in dB relative to the sweep."""
+        passed, stopped = slice(1000, 28_800), slice(32_200, -1000)
+        actual, ideal = values.astype("float64"), sweep(RATE)[passed]
+        gain, offset = numpy.polyfit(ideal, actual[passed], 1)
+        actual = (actual - offset) / gain
+        return 10 * numpy.log10(numpy.array([(actual[passed] - ideal).var(), actual[stopped].var()]) / ideal.var())
+
+    command = f"ffmpeg -v error -f f32le -ar {rate} -i - -af aresample={RATE}:resampler=soxr:precision=20 -f f32le -"
+    done = subprocess.run(command.split(), input=sweep(rate).astype("<f4").tobytes(), capture_output=True, check=True)
+    ours, theirs = faults(features("wav2vec2")[f"sweep {rate}"]), faults(numpy.frombuffer(done.stdout, "<f4"))
+    assert (ours < theirs + 1).all() and ours[1] < -120, (ours, theirs)
 
 
 def test_threads_do_not_change_the_bytes(project, tmp_path):

@@ -9,7 +9,7 @@ from .inputs import Inputs
 from .tools import REPOSITORY, BuildError, run
 
 # The program opens these with dlopen, as it does FFmpeg, PDFium and its own libraries, so ldd does not list them.
-LOADED_ON_DEMAND = ["libarchive.so.13", "libcld2.so.0", "libexpat.so.1", "libpq.so.5"]
+LOADED_ON_DEMAND = ["libarchive.so.13", "libcld2.so.0", "libexpat.so.1", "libpq.so.5", "libsoxr.so.0"]
 # Every manylinux system has these.
 SYSTEM_LIBRARY = re.compile(r"(ld-linux.*|lib(c|dl|gcc_s|m|pthread|resolv|rt|stdc\+\+|util|z))\.so\.\d+")
 

@@ -22,7 +22,7 @@ extension MediaFile {
             case .resamplingFailed(let reason):
                 throw ExportError(
                     .format, chunk, "its recording cannot be resampled (\(reason))",
-                    remedy: "check that FFmpeg's libswresample is installed and that there is free memory")
+                    remedy: "check that libsoxr is installed and that there is free memory")
             }
         }
     }

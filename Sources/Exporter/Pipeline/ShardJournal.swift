@@ -1,3 +1,4 @@
+internal import AudioFeatures
 internal import CoreAlgorithms
 internal import Crypto
 internal import DurableFiles
@@ -12,6 +13,7 @@ struct ShardJournal: Sendable {
     /// Everything that the bytes of a shard depend on.
     private struct Identity: Encodable {
         let generator = Manifest.generatorName
+        let resampler = Waveform.resampler
         let project: String
         let version: Manifest.VersionInfo
         let format: ExportFormat
