@@ -166,9 +166,12 @@ let package = Package(
         ),
 
         // Levels, loudness and fingerprints of decoded audio.
+        .target(name: "CSignal"),
         .target(
             name: "AudioAnalysis",
-            dependencies: ["CoreAlgorithms", "Statistics", .product(name: "Crypto", package: "swift-crypto")],
+            dependencies: [
+                "CoreAlgorithms", "CSignal", "Statistics", .product(name: "Crypto", package: "swift-crypto"),
+            ],
             swiftSettings: computeHeavy),
 
         // Perceptual hashes and the search for copies. Only the decoder needs FFmpeg.
@@ -419,7 +422,7 @@ let package = Package(
             dependencies: [
                 "QuorumCore", "AudioChunker", "AudioImport", "AudioMeasures", "BoundedMemory", "Consensus",
                 "PictureAnalysis", "PictureDecoder",
-                "CoreAlgorithms",
+                "AudioAnalysis", "CoreAlgorithms",
                 "CSystemCalls", "DataGenerator", "DataMeasures", "DatasetReader", "DurableFiles", "Exporter",
                 "Importer", "LabelServer", "LabelServices", "LabelStore", "LabelWorker", "LoopbackAudio", "MapReduce",
                 "MediaStorage", "ModelClient", "OTLPTracing", "OutboundHTTP", "Publishing", "TableIO", "Documents",

@@ -1,10 +1,12 @@
 """What the benchmarks share: the binary under test, timed child processes, a table of results."""
 
 import json
+import math
 import os
 import resource
 import subprocess
 import sys
+import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -63,6 +65,15 @@ def best(command: Command, rounds: int = 3, before: Callable[[], object] = lambd
         before()
         runs.append(timed(command))
     return min(runs, key=lambda run: getattr(run, by))
+
+
+def cpu_seconds(action: Callable[[], object], rounds: int) -> float:
+    fastest = math.inf
+    for _ in range(rounds):
+        start = time.process_time()
+        action()
+        fastest = min(fastest, time.process_time() - start)
+    return fastest
 
 
 def require_binary() -> Path:

@@ -10,8 +10,9 @@ from pathlib import Path
 from common import ROOT, best, report, require_binary, timed
 from export_data import ClipPool, frozen_project
 from export_features import measure_end_to_end, measure_kernels
+from export_gate import measure_gate, measure_gate_memory
 
-PARTS = ["kernels", "features", "shards", "gate", "memory"]
+PARTS = ["kernels", "features", "shards", "gate", "gate-memory", "memory"]
 FORMATS = ["webdataset", "parquet"]
 PEERS = {"floor": "floor: read, SHA-256 and write on one thread", "webdataset": "webdataset, no hashes",
          "datasets": "datasets, no hashes"}
@@ -49,18 +50,6 @@ def measure_shards(work: Path, out: Path, pool: ClipPool, gigabytes: float, roun
             for name, (seconds, cpu, peak) in results.items()])
 
 
-def measure_gate(work: Path, out: Path, pool: ClipPool, rounds: int) -> None:
-    clips = len(pool.paths)
-    project = frozen_project(work / "data-gate", pool, clips)
-    plain, gated = (best(project.export("parquet", out, gate=gate), rounds, before=partial(remove, out))
-                    for gate in (False, True))
-    report(f"The gate on {clips:,} distinct clips ({clips * pool.seconds / 60:.0f} minutes)",
-           ["", "seconds", "CPU seconds", "peak MB"],
-           [["export without the gate", plain.wall, plain.cpu, round(plain.peak_mb)],
-            ["export with the gate", gated.wall, gated.cpu, round(gated.peak_mb)],
-            ["the gate", gated.wall - plain.wall, gated.cpu - plain.cpu, ""]])
-
-
 def measure_memory(work: Path, pool: ClipPool, gigabytes: float) -> None:
     clips, out = pool.clips_for(gigabytes), work / "large"
     project = frozen_project(work / "data-memory", pool, clips)
@@ -80,6 +69,8 @@ def main() -> None:
     parser.add_argument("--feature-clips", type=int, default=200, help="clips of 30 s to compute features of")
     parser.add_argument("--distinct-clips", type=int, default=900,
                         help="clips of 4 s that the gate checks and the larger tests repeat")
+    parser.add_argument("--gate-hours", type=int, default=1000, help="audio for the gate's memory test")
+    parser.add_argument("--gate-clip-seconds", type=int, default=30, help="the length of that test's clips")
     parser.add_argument("--shard-gb", type=float, default=1, help="audio for the throughput test")
     parser.add_argument("--memory-gb", type=float, default=20, help="audio for the memory test, written to $TMPDIR")
     parser.add_argument("--rounds", type=int, default=3, help="repetitions, of which the fastest counts")
@@ -101,7 +92,9 @@ def main() -> None:
             for each in (pool, ClipPool(work / "long-clips", options.distinct_clips, seconds=30)):
                 measure_shards(work, out, each, options.shard_gb, options.rounds)
         if "gate" in options.only:
-            measure_gate(work, out, pool, options.rounds)
+            measure_gate(work, out, options.distinct_clips * pool.seconds, options.rounds)
+        if "gate-memory" in options.only:
+            measure_gate_memory(work, options.gate_hours, options.gate_clip_seconds)
         if "memory" in options.only:
             measure_memory(work, pool, options.memory_gb)
 

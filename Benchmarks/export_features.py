@@ -1,10 +1,7 @@
 """The export benchmark's features, beside `transformers` on one thread: the kernels alone, and from FLAC to tar."""
 
-import math
 import shutil
 import subprocess
-import time
-from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -15,7 +12,7 @@ import torch
 import transformers
 import webdataset
 
-from common import ROOT, Command, best, report, timed
+from common import ROOT, Command, best, cpu_seconds, report, timed
 from export_data import ClipPool, frozen_project, speech
 
 RATE = 16_000
@@ -31,15 +28,6 @@ def extractor_of(kind: str) -> Any:
 
 def extract(extractor: Any, samples: Any) -> Any:
     return extractor(samples, sampling_rate=RATE)[extractor.model_input_names[0]][0]
-
-
-def cpu_seconds(action: Callable[[], object], rounds: int) -> float:
-    fastest = math.inf
-    for _ in range(rounds):
-        start = time.process_time()
-        action()
-        fastest = min(fastest, time.process_time() - start)
-    return fastest
 
 
 def measure_kernels(work: Path) -> None:
@@ -79,7 +67,7 @@ def export_with_peers(clips: list[Path], kind: str, dtype: str, target: Path) ->
 def measure_end_to_end(work: Path, out: Path, clips: int, rounds: int) -> None:
     torch.set_num_threads(1)
     cases = {RATE: [("whisper-80", "float32"), ("whisper-128", "float16"), ("wav2vec2", "float32")],
-             44_100: [("whisper-80", "float32")]}
+             44_100: [("whisper-80", "float32")], 48_000: [("whisper-80", "float32")]}
     rows = []
     for rate, features in cases.items():
         pool = ClipPool(work / f"clips-{rate}", min(clips, 20), CLIP_SECONDS, rate)
@@ -94,4 +82,4 @@ def measure_end_to_end(work: Path, out: Path, clips: int, rounds: int) -> None:
                          f"{clips * CLIP_SECONDS / run.wall:,.0f}", round(run.peak_mb)])
     report(f"Features of {clips:,} FLAC clips of 30 s into a tar, times real time per core "
            "(peers: datasets, transformers and webdataset)",
-           ["features", "Quorum", "peers", "ratio", "Quorum on all cores", "peak MB"], rows)
+           ["features", "Quorum", "peers", "ratio (target 2)", "Quorum on all cores", "peak MB"], rows)

@@ -280,6 +280,13 @@ CREATE TABLE chunk_file (
 );
 CREATE INDEX chunk_file_sha256 ON chunk_file (sha256);
 
+-- The levels and the fingerprint of a chunk's recording, which the quality gate keeps for later exports.
+CREATE TABLE chunk_profile (
+    chunk INTEGER PRIMARY KEY REFERENCES chunk (id) ON DELETE CASCADE,
+    stamp TEXT NOT NULL,
+    profile TEXT NOT NULL
+);
+
 -- The hashed names of the recordings that an uploaded transcript waits for.
 CREATE TABLE companion_name (
     source INTEGER NOT NULL REFERENCES source (id) ON DELETE CASCADE,

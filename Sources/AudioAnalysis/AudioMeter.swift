@@ -1,3 +1,4 @@
+internal import CSignal
 internal import Crypto
 internal import Foundation
 internal import Statistics
@@ -28,9 +29,10 @@ package final class AudioMeter {
     package func add(_ block: [Float], channels blockChannels: Int, rate blockRate: Int) {
         if rate == 0 { begin(rate: blockRate, channels: blockChannels) }
         block.withUnsafeBytes { digest.update(bufferPointer: $0) }
-        block.withUnsafeBufferPointer { samples in
-            loudness?.add(samples)
-            measure(samples)
+        block.withUnsafeBufferPointer { loudness?.add($0) }
+        for channel in 0..<channels {
+            let indices = stride(from: channel, to: block.count, by: channels)
+            measure(channels == 1 ? block : indices.map { block[$0] }, of: channel)
         }
         frames += block.count / channels
         let mono = downmix(block)
@@ -41,7 +43,7 @@ package final class AudioMeter {
 
     /// Finishes measuring. Returns nil if no samples were added.
     package func profile() -> AudioProfile? {
-        guard frames > 0, var levels, let bandwidthMeter, var fingerprinter else { return nil }
+        guard frames > 0, var levels, var bandwidthMeter, var fingerprinter else { return nil }
         let count = frames * channels
         let (silence, range) = levels.finish()
         withUnsafeBytes(of: (Int64(rate).littleEndian, Int64(channels).littleEndian)) {
@@ -52,7 +54,9 @@ package final class AudioMeter {
             peak: 20 * log10(Double(peak)), rms: 10 * log10(sumOfSquares / Double(count)),
             clipping: Double(clipped) / Double(count),
             dcOffset: channelSums.map { ($0 / Double(frames)).magnitude }.max() ?? 0, silence: silence, range: range,
-            bandwidth: bandwidthMeter.finish(), digest: Array(digest.finalize()), fingerprint: fingerprinter.finish())
+            bandwidth: bandwidthMeter.finish(),
+            digest: digest.finalize().withUnsafeBytes { $0.loadUnaligned(as: AudioProfile.Digest.self) },
+            fingerprint: fingerprinter.finish())
     }
 
     private func begin(rate: Int, channels: Int) {
@@ -65,24 +69,18 @@ package final class AudioMeter {
         fingerprinter = Fingerprinter(rate: rate)
     }
 
-    private func measure(_ samples: UnsafeBufferPointer<Float>) {
-        for channel in 0..<channels {
-            var sum = 0.0
-            for index in stride(from: channel, to: samples.count, by: channels) {
-                let sample = samples[index]
-                let size = sample.magnitude
-                peak = max(peak, size)
-                sum += Double(sample)
-                sumOfSquares += Double(sample) * Double(sample)
-                if size >= Self.fullScale {
-                    clipRuns[channel] += 1
-                    if clipRuns[channel] == 3 { clipped += 3 } else if clipRuns[channel] > 3 { clipped += 1 }
-                } else {
-                    clipRuns[channel] = 0
-                }
-            }
-            channelSums[channel] += sum
+    private func measure(_ samples: [Float], of channel: Int) {
+        let totals = signal_total(samples, samples.count)
+        peak = max(peak, totals.peak)
+        channelSums[channel] += totals.sum
+        sumOfSquares += totals.squares
+        var run = clipRuns[channel]
+        // Without a sample at full scale, the first one ends the run and the others change nothing.
+        for sample in samples.prefix(totals.peak < Self.fullScale ? 1 : .max) {
+            run = sample.magnitude >= Self.fullScale ? run + 1 : 0
+            if run >= 3 { clipped += run == 3 ? 3 : 1 }
         }
+        clipRuns[channel] = run
     }
 
     /// Averages the channels. If stereo channels cancel out because one is inverted (their mean keeps under 5 % of the
@@ -118,9 +116,12 @@ private struct FrameLevels {
     init(rate: Int) { length = max(1, rate / 50) }
 
     mutating func add(_ samples: [Float]) {
-        for sample in samples {
-            power += Double(sample) * Double(sample)
-            filled += 1
+        var rest = samples[...]
+        while !rest.isEmpty {
+            let part = rest.prefix(length - filled)
+            rest = rest.dropFirst(part.count)
+            power += part.withUnsafeBufferPointer { signal_total($0.baseAddress, $0.count).squares }
+            filled += part.count
             if filled == length {
                 powers.append(power / Double(length))
                 (power, filled) = (0, 0)
@@ -149,34 +150,28 @@ private struct BandwidthMeter {
     private static let minRelativePower: Float = 1e-7
 
     private let rate: Int
-    private let spectrum: PowerSpectrum
-    private var buffer: [Float] = []
-    private var powers: [Float]
-    private var count = 0
+    private var spectrum: PowerSpectrum
+    private var sums: [PowerSpectrum.Lanes]
 
     init(rate: Int) {
         self.rate = rate
         var length = 256
         while length * 2 <= rate / 16 { length *= 2 }
-        spectrum = PowerSpectrum(length: length)
-        powers = Array(repeating: 0, count: length / 2 + 1)
+        sums = Array(repeating: .zero, count: length / 2 + 1)
+        spectrum = PowerSpectrum(length: length, hop: length / 2, bins: sums.count)
     }
 
-    mutating func add(_ samples: [Float]) {
-        buffer.append(contentsOf: samples)
-        var start = 0
-        buffer.withUnsafeBufferPointer { buffer in
-            while start + spectrum.length <= buffer.count {
-                spectrum.add(buffer.baseAddress! + start, to: &powers)
-                start += spectrum.length / 2
-                count += 1
-            }
+    mutating func add(_ samples: [Float], isAtEnd: Bool = false) {
+        spectrum.append(samples)
+        spectrum.drain(isAtEnd: isAtEnd) { powers, _ in
+            sums.withUnsafeMutableBufferPointer { for bin in $0.indices { $0[bin] += powers[bin] } }
         }
-        buffer.removeFirst(start)
     }
 
-    func finish() -> Double? {
-        guard count > 0, let strongest = powers.dropFirst().max(), strongest > 0,
+    mutating func finish() -> Double? {
+        add([], isAtEnd: true)
+        let powers = sums.map { $0.sum() }
+        guard let strongest = powers.dropFirst().max(), strongest > 0,
             let last = powers.lastIndex(where: { $0 >= strongest * Self.minRelativePower })
         else { return nil }
         return Double(last) * Double(rate) / Double(spectrum.length)

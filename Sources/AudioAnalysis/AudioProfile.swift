@@ -1,5 +1,7 @@
 /// The measurements of one recording.
 package struct AudioProfile: Sendable {
+    package typealias Digest = SIMD4<UInt64>
+
     package let rate: Int
     package let channels: Int
     /// The number of samples per channel.
@@ -22,7 +24,7 @@ package struct AudioProfile: Sendable {
     /// The highest frequency within 70 dB of the strongest, in Hz, or nil if the recording is silent or too short.
     package let bandwidth: Double?
     /// The SHA-256 of the samples, channel count and sample rate. Lossless re-encoding does not change it.
-    package let digest: [UInt8]
+    package let digest: Digest
     package var fingerprint: Fingerprint
 
     package var seconds: Double { Double(frames) / Double(rate) }

@@ -1,20 +1,22 @@
+internal import CSignal
 internal import Foundation
 
 /// A streaming polyphase resampler with a Blackman-windowed sinc of 24 zero crossings. The output does not depend on
 /// how the input is split into blocks.
 struct Downsampler {
     private static let zeroCrossingsPerSide = 12.0
+    private static let cache = TableCache<[Int], [Float]>()
 
     /// The output rate is the input rate times `up` / `down`.
     private let up: Int
     private let down: Int
-    /// The number of taps on each side of an output sample.
-    private let radius: Int
-    /// The `2 * radius` filter coefficients of each phase.
-    private let weights: [[Float]]
+    /// The length of the filter, with leading zeros that fill whole vectors.
+    private let taps: Int
+    /// The `taps` coefficients of each phase.
+    private let weights: [Float]
     private var buffer: [Float]
-    /// The position of the next output sample in `buffer`, in units of 1 / `up` input samples.
-    private var position: Int
+    /// Where in `buffer` the next output sample's filter starts, in units of 1 / `up` input samples.
+    private var position = 0
 
     init(from rate: Int, to target: Int) {
         let divisor = Self.gcd(rate, target)
@@ -23,11 +25,13 @@ struct Downsampler {
         let cutoff = 0.94 * min(1, Double(target) / Double(rate))
         let width = Self.zeroCrossingsPerSide / cutoff
         let radius = Int(width.rounded(.up))
-        self.radius = radius
-        let phases = up
-        weights = (0..<phases).map { phase in
-            (0..<2 * radius).map { tap in
-                let distance = Double(tap - radius + 1) - Double(phase) / Double(phases)
+        let (phases, taps) = (up, (2 * radius + SIGNAL_LANES - 1) / SIGNAL_LANES * SIGNAL_LANES)
+        let centre = taps - radius - 1
+        self.taps = taps
+        weights = Self.cache.table(for: [rate, target]) {
+            (0..<phases * taps).map { index -> Float in
+                let (phase, tap) = index.quotientAndRemainder(dividingBy: taps)
+                let distance = Double(tap - centre) - Double(phase) / Double(phases)
                 guard distance.magnitude < width else { return 0 }
                 let x = Double.pi * distance * cutoff
                 let sinc = x == 0 ? 1 : sin(x) / x
@@ -35,27 +39,20 @@ struct Downsampler {
                 return Float(cutoff * sinc * (0.42 + 0.5 * cos(angle) + 0.08 * cos(2 * angle)))
             }
         }
-        buffer = Array(repeating: 0, count: radius)
-        position = radius * phases
+        buffer = Array(repeating: 0, count: centre)
     }
 
-    /// Appends to `results` every output sample that the input so far determines.
-    mutating func add(_ samples: [Float], to results: inout [Float]) {
+    /// Returns every new output sample that the input so far determines.
+    mutating func add(_ samples: [Float]) -> [Float] {
         buffer.append(contentsOf: samples)
-        buffer.withUnsafeBufferPointer { buffer in
-            while position / up + radius < buffer.count {
-                let first = position / up - radius + 1
-                var sum: Float = 0
-                weights[position % up].withUnsafeBufferPointer { weights in
-                    for tap in 0..<weights.count { sum += weights[tap] * buffer[first + tap] }
-                }
-                results.append(sum)
-                position += down
-            }
-        }
-        let consumed = max(0, position / up - radius)
-        buffer.removeFirst(consumed)
-        position -= consumed * up
+        let end = (buffer.count - taps + 1) * up
+        let count = max(0, (end - position + down - 1) / down)
+        var results = [Float](repeating: 0, count: count)
+        signal_polyphase(buffer, position, up, down, weights, taps, &results, count)
+        position += count * down
+        buffer.removeFirst(position / up)
+        position %= up
+        return results
     }
 
     private static func gcd(_ a: Int, _ b: Int) -> Int { b == 0 ? a : gcd(b, a % b) }

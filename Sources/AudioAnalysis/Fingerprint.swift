@@ -1,43 +1,78 @@
+internal import CSignal
+
 /// An acoustic fingerprint with 32 bits per 16 ms (Haitsma and Kalker, ISMIR 2002).
 ///
 /// Each bit records whether the power difference between two adjacent bands rose or fell since the previous frame. Gain
 /// has no effect, lossy encoding flips few bits, and trimming only shifts the frames.
 package struct Fingerprint: Sendable {
-    /// One 32-bit word per frame.
-    let words: ArraySlice<UInt32>
-    /// Whether each frame is within 40 dB of the loudest. It has the same indices as `words`.
-    let isActive: ArraySlice<Bool>
+    private enum Storage {
+        case memory(FingerprintFrames)
+        case file(SpillFile, offset: Int, length: Int)
+    }
 
-    package var activeFrameCount: Int { isActive.count { $0 } }
+    private var storage: Storage
+    package let activeFrameCount: Int
 
-    /// Moves fingerprints into shared storage. A memory limit can page out large blocks, but not many small ones.
-    package static func sharingStorage(_ fingerprints: [Fingerprint]) -> [Fingerprint] {
-        let (words, isActive) = (fingerprints.flatMap(\.words), fingerprints.flatMap(\.isActive))
-        var start = 0
-        return fingerprints.map { fingerprint in
-            let frames = start..<start + fingerprint.words.count
-            start = frames.upperBound
-            return Fingerprint(words: words[frames], isActive: isActive[frames])
+    init(_ frames: FingerprintFrames) {
+        storage = .memory(frames)
+        activeFrameCount = frames.activeCount
+    }
+
+    /// - Complexity: O(*n*) after `move(to:)`.
+    var frames: FingerprintFrames {
+        switch storage {
+        case .memory(let frames): frames
+        case .file(let file, let offset, let length): FingerprintFrames(bytes: file.read(length, at: offset))
+        }
+    }
+
+    /// Frees the memory of the frames.
+    package mutating func move(to file: SpillFile) {
+        let bytes = frames.bytes
+        storage = .file(file, offset: file.append(bytes), length: bytes.count)
+    }
+}
+
+/// The content of a fingerprint.
+struct FingerprintFrames: Sendable {
+    /// Each frame's 32-bit word, then a byte for each that is 1 if it is active: within 40 dB of the loudest.
+    let bytes: [UInt8]
+
+    init(bytes: [UInt8]) { self.bytes = bytes }
+
+    init(words: ArraySlice<UInt32>, isActive: [Bool]) {
+        bytes = words.withUnsafeBytes { Array($0) } + isActive.map { $0 ? 1 : 0 }
+    }
+
+    private var count: Int { bytes.count / 5 }
+
+    var activeCount: Int { bytes[(4 * count)...].count { $0 != 0 } }
+
+    func forEachActive(_ body: (_ frame: Int, _ word: UInt32) -> Void) {
+        let count = count
+        bytes.withUnsafeBytes { bytes in
+            for frame in 0..<count where bytes[4 * count + frame] != 0 {
+                body(frame, bytes.loadUnaligned(fromByteOffset: 4 * frame, as: UInt32.self))
+            }
         }
     }
 
     /// Aligns frame `i` with frame `i + shift` of `other`.
     ///
     /// - Returns: The number of overlapping frames that are active in either recording, and their bit error rate.
-    func compare(_ other: Fingerprint, shift: Int) -> (frames: Int, errors: Double) {
-        let first = words.startIndex + max(0, -shift)
-        let end = words.startIndex + min(words.count, other.words.count - shift)
-        let offset = other.words.startIndex - words.startIndex + shift
-        var frames = 0
-        var bits = 0
-        var frame = first
-        while frame < end {
-            if isActive[frame] || other.isActive[frame + offset] {
-                frames += 1
-                bits += (words[frame] ^ other.words[frame + offset]).nonzeroBitCount
-            }
-            frame += 1
+    func compare(_ other: FingerprintFrames, shift: Int) -> (frames: Int, errors: Double) {
+        let (first, end) = (max(0, -shift), min(count, other.count - shift))
+        guard first < end else { return (0, 1) }
+        let difference = withFrames(from: first) { words, flags in
+            other.withFrames(from: first + shift) { signal_compare(words, flags, $0, $1, end - first) }
         }
-        return (frames, frames == 0 ? 1 : Double(bits) / Double(32 * frames))
+        let frames = difference.words
+        return (frames, frames == 0 ? 1 : Double(difference.bits) / Double(32 * frames))
+    }
+
+    private func withFrames<Result>(
+        from first: Int, _ body: (_ words: UnsafePointer<UInt8>, _ flags: UnsafePointer<UInt8>) -> Result
+    ) -> Result {
+        bytes.withUnsafeBufferPointer { body($0.baseAddress! + 4 * first, $0.baseAddress! + (4 * count + first)) }
     }
 }

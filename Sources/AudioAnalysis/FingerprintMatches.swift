@@ -35,102 +35,85 @@ package struct FingerprintMatches {
     private static let maxAlignments = 64
     /// Each occurrence of a word is paired with at most this many of the following ones.
     private static let maxNeighbours = 24
+    /// Pairs are divided by their first recording. A fixed number keeps the result independent of the threads.
+    private static let partCount = 32
+    /// A part forgets its failed alignments at this number. It may then try more of them, but never fewer.
+    private static let maxRemembered = 12_000
 
     package private(set) var pairs: [Pair] = []
 
-    /// - Complexity: O(*n* log *n*) in the total number of frames, plus O(*m*) in the frames of each candidate pair. A
+    /// - Complexity: O(*n*) in the total number of frames, plus O(*m*) in the frames of each candidate pair. A
     ///   frame proposes at most 24 pairs.
     package init(_ fingerprints: [Fingerprint], threads: Int) {
-        let index = WordIndex(fingerprints)
-        // Each pair belongs to one part, so the alignments that are tried do not depend on the number of threads.
-        let parts = parallelMap(threads, threads: threads) { part in
-            Self.pairs(in: index, part: part, of: threads, fingerprints)
+        var parts = (0..<min(Self.partCount, fingerprints.count)).map { Part(number: $0) }
+        WordIndex(fingerprints, minFrames: Self.minFrames).forEachBatchOfSharedWords { occurrences in
+            parts.withUnsafeMutableBufferPointer { buffer in
+                // Only one thread works on each part.
+                nonisolated(unsafe) let parts = buffer
+                _ = parallelMap(parts.count, threads: threads) { parts[$0].search(occurrences, fingerprints) }
+            }
         }
-        pairs = parts.joined().sorted { ($0.a, $0.b) < ($1.a, $1.b) }
+        pairs = parts.flatMap(\.found.values).sorted { ($0.a, $0.b) < ($1.a, $1.b) }
     }
 
-    /// Finds one thread's share of the matches: those whose first recording is `part` modulo `parts`.
-    private static func pairs(in index: WordIndex, part: Int, of parts: Int, _ fingerprints: [Fingerprint]) -> [Pair] {
+    /// The search for the matches whose first recording is `number` modulo `partCount`.
+    private struct Part {
+        let number: Int
         var found: [UInt64: Pair] = [:]
-        // These are flat tables rather than a set for each pair, so that a memory limit can page them out.
         var tried: Set<Alignment> = []
         var triedCounts: [UInt64: Int] = [:]
-        var start = 0
-        while start < index.count {
-            let end = index.endOfWord(at: start)
-            for first in start..<end - 1 where Int(index.occurrence(first).recording) % parts == part {
-                for second in (first + 1)..<max(first + 1, min(end, first + 1 + maxNeighbours)) {
-                    let (a, b) = (index.occurrence(first), index.occurrence(second))
-                    guard a.recording != b.recording else { continue }
-                    let key = CodePair.pack(a.recording, b.recording)
-                    guard found[key] == nil else { continue }
-                    let shift = Int(b.frame) - Int(a.frame)
-                    guard triedCounts[key, default: 0] < maxAlignments,
-                        tried.insert(Alignment(pair: key, shift: shift)).inserted
-                    else { continue }
-                    triedCounts[key, default: 0] += 1
-                    if let pair = verify(a.recording, b.recording, shift, fingerprints) { found[key] = pair }
+
+        mutating func search(_ occurrences: [WordIndex.Occurrence], _ fingerprints: [Fingerprint]) {
+            for (index, a) in occurrences.enumerated() where Int(a.recording) % partCount == number {
+                let first = fingerprints[Int(a.recording)]
+                lazy var frames = first.frames
+                for b in occurrences[(index + 1)...].prefix(maxNeighbours) {
+                    guard b.word == a.word else { break }
+                    let (key, shift) = (CodePair.pack(a.recording, b.recording), Int(b.frame - a.frame))
+                    guard a.recording != b.recording, admit(Alignment(pair: key, shift: shift)) else { continue }
+                    let second = fingerprints[Int(b.recording)]
+                    let shorter = min(first.activeFrameCount, second.activeFrameCount)
+                    if let errors = verify(frames, second.frames, shift: shift, shorter: shorter) {
+                        found[key] = Pair(a: a.recording, b: b.recording, errors: errors)
+                    }
                 }
             }
-            start = end
         }
-        return Array(found.values)
+
+        /// Returns whether an alignment is worth trying, and if so, counts it as tried.
+        private mutating func admit(_ alignment: Alignment) -> Bool {
+            if tried.count >= maxRemembered {
+                tried.removeAll(keepingCapacity: true)
+                triedCounts.removeAll(keepingCapacity: true)
+            }
+            guard found[alignment.pair] == nil, triedCounts[alignment.pair, default: 0] < maxAlignments,
+                tried.insert(alignment).inserted
+            else { return false }
+            triedCounts[alignment.pair, default: 0] += 1
+            return true
+        }
     }
 
     /// Checks an alignment and its neighbours, because adjacent frames often have the same word.
-    private static func verify(_ a: Int32, _ b: Int32, _ shift: Int, _ fingerprints: [Fingerprint]) -> Pair? {
-        let (x, y) = (fingerprints[Int(a)], fingerprints[Int(b)])
-        let shorter = min(x.activeFrameCount, y.activeFrameCount)
+    ///
+    /// - Parameter shorter: The active frames of the recording that has fewer.
+    /// - Returns: The bit error rate, if the recordings match.
+    private static func verify(_ x: FingerprintFrames, _ y: FingerprintFrames, shift: Int, shorter: Int) -> Double? {
         let needed = max(minFrames, Int(minCoverage * Double(shorter)))
-        guard shorter >= minFrames else { return nil }
         let around = (shift - 2...shift + 2).map { x.compare(y, shift: $0) }
         guard let best = around.indices.min(by: { around[$0].errors < around[$1].errors }),
             around[best].frames >= needed, around[best].errors <= maxErrorRate,
             around[best].errors <= maxRelativeErrorRate
                 * baselineErrorRate(x, y, near: shift - 2 + best, frames: needed / 2)
         else { return nil }
-        return Pair(a: a, b: b, errors: around[best].errors)
+        return around[best].errors
     }
 
     /// The lowest bit error rate at unrelated alignments near `shift`.
-    private static func baselineErrorRate(_ x: Fingerprint, _ y: Fingerprint, near shift: Int, frames: Int) -> Double {
+    private static func baselineErrorRate(_ x: FingerprintFrames, _ y: FingerprintFrames, near shift: Int, frames: Int)
+        -> Double
+    {
         let others = baselineOffsets.flatMap { [shift - $0, shift + $0] }.map { x.compare(y, shift: $0) }
         return others.filter { $0.frames >= max(minFrames / 2, frames) }.map(\.errors).min() ?? 0.5
-    }
-}
-
-/// An inverted index from fingerprint words to active frames. The occurrences of a word are ordered by recording.
-private struct WordIndex {
-    struct Occurrence {
-        let recording: Int32
-        let frame: Int32
-    }
-
-    private let words: [UInt32]
-    private let occurrences: [Occurrence]
-
-    init(_ fingerprints: [Fingerprint]) {
-        var entries: [(word: UInt32, occurrence: Occurrence)] = []
-        for (recording, fingerprint) in fingerprints.enumerated()
-        where fingerprint.activeFrameCount >= FingerprintMatches.minFrames {
-            for (frame, index) in fingerprint.words.indices.enumerated() where fingerprint.isActive[index] {
-                entries.append((fingerprint.words[index], Occurrence(recording: Int32(recording), frame: Int32(frame))))
-            }
-        }
-        // Sort by word. The low half of a key is the entry's index, which keeps the recordings in order.
-        var keys = entries.indices.map { UInt64(entries[$0].word) << 32 | UInt64($0) }
-        RadixSort.sort(&keys)
-        words = keys.map { UInt32($0 >> 32) }
-        occurrences = keys.map { entries[Int($0 & 0xFFFF_FFFF)].occurrence }
-    }
-
-    var count: Int { words.count }
-
-    func occurrence(_ index: Int) -> Occurrence { occurrences[index] }
-
-    func endOfWord(at start: Int) -> Int {
-        var end = start + 1
-        while end < words.count, words[end] == words[start] { end += 1 }
-        return end
     }
 }

@@ -18,65 +18,54 @@ struct Fingerprinter {
         return Int((range.lowerBound * exp2(octaves) * Double(length) / Double(rate)).rounded())
     }
 
-    private var downsampler: Downsampler
-    private let spectrum = PowerSpectrum(length: length)
-    /// The pending samples. Half a frame of silence pads each end of the recording.
-    private var buffer: [Float] = Array(repeating: 0, count: length / 2)
-    private var bins: [Float] = Array(repeating: 0, count: length / 2 + 1)
-    /// The power differences between adjacent bands in the previous frame. Empty before the first frame.
-    private var differences: [Float] = []
-    private var words: [UInt32] = []
-    private var powers: [Float] = []
+    /// Half a frame of silence pads each end of the recording.
+    private static let padding = [Float](repeating: 0, count: length / 2)
 
-    init(rate: Int) { downsampler = Downsampler(from: rate, to: Self.rate) }
+    private var downsampler: Downsampler
+    private var spectrum = PowerSpectrum(length: length, hop: hop, bins: edges[bands])
+    private var frames = Frames()
+
+    init(rate: Int) {
+        downsampler = Downsampler(from: rate, to: Self.rate)
+        spectrum.append(Self.padding)
+    }
 
     mutating func add(_ samples: [Float]) {
-        downsampler.add(samples, to: &buffer)
-        processFullFrames()
+        spectrum.append(downsampler.add(samples))
+        spectrum.drain(isAtEnd: false) { frames.append($0, count: $1) }
     }
 
     mutating func finish() -> Fingerprint {
-        buffer.append(contentsOf: repeatElement(0, count: Self.length / 2))
-        processFullFrames()
+        spectrum.append(Self.padding)
+        spectrum.drain(isAtEnd: true) { frames.append($0, count: $1) }
+        // The first frame has none to be compared with.
+        let (words, powers) = (frames.words.dropFirst(), frames.powers.dropFirst())
         let loudest = powers.max() ?? 0
         // An active frame is within 40 dB of the loudest and above an absolute floor.
-        return Fingerprint(words: words[...], isActive: powers.map { $0 > loudest * 1e-4 && $0 > 1e-6 }[...])
+        return Fingerprint(.init(words: words, isActive: powers.map { $0 > loudest * 1e-4 && $0 > 1e-6 }))
     }
 
-    private mutating func processFullFrames() {
-        var start = 0
-        while start + Self.length <= buffer.count {
-            for index in bins.indices { bins[index] = 0 }
-            buffer.withUnsafeBufferPointer { spectrum.add($0.baseAddress! + start, to: &bins) }
-            appendFrame()
-            start += Self.hop
+    /// The word and the power of each frame so far.
+    private struct Frames {
+        private(set) var words: [UInt32] = []
+        private(set) var powers: [Float] = []
+        /// The power differences between adjacent bands in the previous frame.
+        private var differences = [Float](repeating: 0, count: bands - 1)
+
+        mutating func append(_ bins: UnsafeBufferPointer<PowerSpectrum.Lanes>, count: Int) {
+            let bandPowers = (0..<bands).map { bins[edges[$0]..<edges[$0 + 1]].reduce(.zero, +) }
+            let totals = bandPowers.reduce(.zero, +)
+            var batch = SIMD8<UInt32>.zero
+            for band in differences.indices {
+                let now = bandPowers[band] - bandPowers[band + 1]
+                let before = SIMD8(differences[band], now[0], now[1], now[2], now[3], now[4], now[5], now[6])
+                batch |= SIMD8<UInt32>.zero.replacing(with: 1 << UInt32(band), where: now .> before)
+                differences[band] = now[count - 1]
+            }
+            for frame in 0..<count {
+                words.append(batch[frame])
+                powers.append(totals[frame])
+            }
         }
-        buffer.removeFirst(start)
-    }
-
-    /// Appends the word for the spectrum in `bins`.
-    private mutating func appendFrame() {
-        let isFirst = differences.isEmpty
-        if isFirst { differences = Array(repeating: 0, count: Self.bands - 1) }
-        var word: UInt32 = 0
-        var upper = power(0)
-        var sum = upper
-        for band in 0..<Self.bands - 1 {
-            let lower = upper
-            upper = power(band + 1)
-            sum += upper
-            let difference = lower - upper
-            if difference > differences[band] { word |= 1 << UInt32(band) }
-            differences[band] = difference
-        }
-        guard !isFirst else { return }
-        words.append(word)
-        powers.append(sum)
-    }
-
-    private func power(_ band: Int) -> Float {
-        var sum: Float = 0
-        for bin in Self.edges[band]..<Self.edges[band + 1] { sum += bins[bin] }
-        return sum
     }
 }

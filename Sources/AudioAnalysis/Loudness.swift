@@ -8,8 +8,10 @@ struct Loudness {
     private struct Filter {
         private let shelf: Biquad
         private let highPass: Biquad
-        private var shelfState = (0.0, 0.0)
-        private var highPassState = (0.0, 0.0)
+        /// The last two values before, between and after the stages.
+        private var inputs = (0.0, 0.0)
+        private var shelved = (0.0, 0.0)
+        private var outputs = (0.0, 0.0)
 
         init(rate: Int) {
             shelf = .headShelf(rate: Double(rate))
@@ -17,7 +19,10 @@ struct Loudness {
         }
 
         mutating func weigh(_ sample: Double) -> Double {
-            highPass.apply(shelf.apply(sample, &shelfState), &highPassState)
+            let middle = shelf.apply(sample, inputs: inputs, outputs: shelved)
+            let result = highPass.apply(middle, inputs: shelved, outputs: outputs)
+            (inputs, shelved, outputs) = ((sample, inputs.0), (middle, shelved.0), (result, outputs.0))
+            return result
         }
     }
 
@@ -25,13 +30,15 @@ struct Loudness {
     private let weights: [Double]
     private var filters: [Filter]
     private var filled = 0
-    private var energy = 0.0
+    /// The weighted energy of each channel in the current step.
+    private var energies: [Double]
     /// The weighted energy of each 100 ms step.
     private var steps: [Double] = []
 
     init(rate: Int, channels: Int) {
         stepLength = max(1, (rate + 5) / 10)
         filters = Array(repeating: Filter(rate: rate), count: channels)
+        energies = Array(repeating: 0, count: channels)
         weights = (0..<channels).map { channel in
             guard channels >= 5 else { return 1 }
             return channels >= 6 && channel == 3 ? 0 : channel >= channels - 2 ? 1.41 : 1
@@ -43,15 +50,21 @@ struct Loudness {
         let channels = filters.count
         var index = 0
         while index + channels <= samples.count {
+            let frames = min(stepLength - filled, (samples.count - index) / channels)
             for channel in 0..<channels {
-                let filtered = filters[channel].weigh(Double(samples[index + channel]))
-                energy += weights[channel] * filtered * filtered
+                let weight = weights[channel]
+                var (filter, sum) = (filters[channel], energies[channel])
+                for frame in 0..<frames {
+                    let filtered = filter.weigh(Double(samples[index &+ frame &* channels &+ channel]))
+                    sum += weight * filtered * filtered
+                }
+                (filters[channel], energies[channel]) = (filter, sum)
             }
-            index += channels
-            filled += 1
+            index += frames * channels
+            filled += frames
             if filled == stepLength {
-                steps.append(energy)
-                (energy, filled) = (0, 0)
+                steps.append(energies.reduce(0, +))
+                (energies, filled) = (energies.map { _ in 0 }, 0)
             }
         }
     }
@@ -76,17 +89,15 @@ struct Loudness {
     }
 }
 
-/// A second-order IIR filter in transposed direct form II.
+/// A second-order IIR filter in direct form I, where a result waits only two operations for the previous one.
 private struct Biquad {
     let b: (Double, Double, Double)
     let a: (Double, Double)
 
     @inline(__always)
-    func apply(_ sample: Double, _ state: inout (Double, Double)) -> Double {
-        let result = b.0 * sample + state.0
-        state.0 = b.1 * sample - a.0 * result + state.1
-        state.1 = b.2 * sample - a.1 * result
-        return result
+    func apply(_ sample: Double, inputs: (Double, Double), outputs: (Double, Double)) -> Double {
+        let forward: Double = b.0 * sample + b.1 * inputs.0 + b.2 * inputs.1
+        return forward - a.1 * outputs.1 - a.0 * outputs.0
     }
 
     /// The first K-weighting stage at any sample rate, from the bilinear transform of its analogue prototype. The

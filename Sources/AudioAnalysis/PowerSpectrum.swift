@@ -1,88 +1,65 @@
+internal import CSignal
 internal import Foundation
 
-/// Computes power spectra of Hann-windowed frames with a radix-2 FFT.
-final class PowerSpectrum {
+/// Computes the power spectra of a stream's Hann-windowed frames, eight frames at a time.
+struct PowerSpectrum {
+    /// One value for each frame of a batch. Lanes without a frame are 0.
+    typealias Lanes = SIMD8<Float>
+
+    private struct Tables {
+        let window: [Float]
+        let twiddles: [Float]
+        let order: [Int32]
+
+        init(length: Int) {
+            let angles = (0..<length).map { 2 * Double.pi * Double($0) / Double(length) }
+            window = angles.map { Float(0.5 - 0.5 * cos($0)) }
+            twiddles = angles.flatMap { [Float(cos($0)), Float(-sin($0))] }
+            var order: [Int32] = [0]
+            while order.count < length / 2 {
+                let doubled = order.map { 2 * $0 }
+                order = doubled + doubled.map { $0 + 1 }
+            }
+            self.order = order
+        }
+    }
+
+    private static let cache = TableCache<Int, Tables>()
+    private static let cacheLine = 64
+
     let length: Int
-    private let window: [Float]
-    /// The twiddle factors: cos and -sin of 2πk / length.
-    private let cosines: [Float]
-    private let sines: [Float]
-    private let bitReversed: [Int]
-    private let real: UnsafeMutablePointer<Float>
-    private let imaginary: UnsafeMutablePointer<Float>
+    private let hop: Int
+    private let bins: Int
+    private let tables: Tables
+    private var pending: [Float] = []
 
-    /// - Precondition: `length` is a power of two.
-    init(length: Int) {
-        self.length = length
-        let turn = 2 * Double.pi / Double(length)
-        window = (0..<length).map { Float(0.5 - 0.5 * cos(turn * Double($0))) }
-        cosines = (0..<length / 2).map { Float(cos(turn * Double($0))) }
-        sines = (0..<length / 2).map { Float(-sin(turn * Double($0))) }
-        let bits = length.trailingZeroBitCount
-        bitReversed = (0..<length).map { index in
-            (0..<bits).reduce(0) { $0 | (index >> $1 & 1) << (bits - 1 - $1) }
-        }
-        real = .allocate(capacity: length)
-        imaginary = .allocate(capacity: length)
+    /// - Parameter length: The samples in a frame, a power of two.
+    /// - Parameter bins: How many frequencies to compute, from 0 Hz on.
+    init(length: Int, hop: Int, bins: Int) {
+        (self.length, self.hop, self.bins) = (length, hop, bins)
+        tables = Self.cache.table(for: length) { Tables(length: length) }
     }
 
-    deinit {
-        real.deallocate()
-        imaginary.deallocate()
-    }
+    mutating func append(_ samples: [Float]) { pending += samples }
 
-    /// Adds the power of each of the first `length / 2 + 1` frequencies to `powers`.
-    ///
-    /// - Parameter frame: `length` samples.
-    func add(_ frame: UnsafePointer<Float>, to powers: inout [Float]) {
-        window.withUnsafeBufferPointer { window in
-            bitReversed.withUnsafeBufferPointer { bitReversed in
-                for index in 0..<length {
-                    real[bitReversed[index]] = frame[index] * window[index]
-                    imaginary[index] = 0
-                }
+    /// Calls `body` with the powers of each full batch of frames and, at the end of the stream, of the remaining ones.
+    mutating func drain(isAtEnd: Bool, _ body: (_ powers: UnsafeBufferPointer<Lanes>, _ frames: Int) -> Void) {
+        let available = pending.count < length ? 0 : (pending.count - length) / hop + 1
+        let count = isAtEnd ? available : available - available % Lanes.scalarCount
+        guard count > 0 else { return }
+        let work = UnsafeMutableRawPointer.allocate(
+            byteCount: (length + bins) * MemoryLayout<Lanes>.stride, alignment: Self.cacheLine
+        ).bindMemory(to: Lanes.self, capacity: length + bins)
+        defer { work.deallocate() }
+        for first in stride(from: 0, to: count, by: Lanes.scalarCount) {
+            let frames = min(Lanes.scalarCount, count - first)
+            pending.withUnsafeBufferPointer {
+                signal_power_spectra(
+                    $0.baseAddress! + first * hop, hop, frames, length, tables.window, tables.twiddles, tables.order,
+                    work, work + length, bins)
             }
+            body(UnsafeBufferPointer(start: work + length, count: bins), frames)
         }
-        transform()
-        powers.withUnsafeMutableBufferPointer { powers in
-            for index in powers.indices {
-                powers[index] += real[index] * real[index] + imaginary[index] * imaginary[index]
-            }
-        }
-    }
-
-    /// Runs the iterative Cooley–Tukey FFT in place. `real` and `imaginary` must be in bit-reversed order.
-    private func transform() {
-        cosines.withUnsafeBufferPointer { cosines in
-            sines.withUnsafeBufferPointer { sines in
-                var half = 1
-                while half < length {
-                    let step = length / (2 * half)
-                    var start = 0
-                    while start < length {
-                        butterflies(start, half, step, cosines.baseAddress!, sines.baseAddress!)
-                        start += 2 * half
-                    }
-                    half *= 2
-                }
-            }
-        }
-    }
-
-    @inline(__always)
-    private func butterflies(
-        _ start: Int, _ half: Int, _ step: Int, _ cosines: UnsafePointer<Float>, _ sines: UnsafePointer<Float>
-    ) {
-        for offset in 0..<half {
-            let (c, s) = (cosines[offset &* step], sines[offset &* step])
-            let low = start &+ offset
-            let high = low &+ half
-            let x = real[high] * c - imaginary[high] * s
-            let y = real[high] * s + imaginary[high] * c
-            real[high] = real[low] - x
-            imaginary[high] = imaginary[low] - y
-            real[low] += x
-            imaginary[low] += y
-        }
+        pending.removeFirst(count * hop)
     }
 }

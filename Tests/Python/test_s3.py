@@ -17,7 +17,7 @@ from support.program import quorum_binary
 from support.recordings import recording
 from support.s3_server import MEDIA, PREFIX, Service, admin, answer, answer_upload
 from support.server import Client, Server, wait_for
-from support.storage import SECRET_KEY
+from support.storage import SECRET_KEY, changed
 from test_uploads import client as tus_client
 
 MIB = 1 << 20
@@ -137,10 +137,10 @@ def assert_sent_to_the_storage(service, audio: str, stored: bytes) -> None:
     assert SECRET_KEY not in address
     with urllib.request.urlopen(address, timeout=30) as found:
         assert (found.read(), found.headers["Content-Type"]) == (stored, "audio/flac")
-    for changed in (address.replace("chunk-00000", "chunk-00001"), address.replace("Expires=300", "Expires=3000")):
-        assert changed != address
+    for altered in (address.replace("chunk-00000", "chunk-00001"), address.replace("Expires=300", "Expires=3000")):
+        assert altered != address
         with pytest.raises(urllib.error.HTTPError, match="403"):
-            urllib.request.urlopen(changed, timeout=30)
+            urllib.request.urlopen(altered, timeout=30)
     assert answer(Client(service.base), "GET", audio, **{"Sec-Fetch-Mode": "no-cors"})[0] == 401
 
 
@@ -170,9 +170,21 @@ def unfinished(service, root: str) -> list[dict]:
     return [job for job in jobs if job["state"] != "done"]
 
 
-def test_the_gate_and_the_report_compare_stored_recordings(service, worker):
+def test_the_gate_and_the_report_compare_stored_recordings(service, worker, tmp_path):
     project = Project(service.lead, service.data, "transcription").add_speech(leaks=True).freeze()
     assert [failure["check"] for failure in project.export()["gate"]["failures"]] == ["leakage.audio"]
+    methods = []
+
+    def note(request, body):
+        if request.path.endswith(".flac"):
+            methods.append(request.command)
+        return body, len(body)
+
+    # The second time, the gate downloads nothing.
+    with changed(service.storage, note) as environment:
+        command = project.frozen.export_command("parquet", tmp_path / "out")
+        again = subprocess.run(command, env=os.environ | environment, capture_output=True, text=True, check=False)
+    assert "leakage.audio" in again.stderr and (again.returncode, methods) == (1, ["HEAD", "HEAD"])
     assert project.ended(project.call("POST", "versions/v1/report"))["verdict"] == "fail"
     checks = project.call("GET", "versions/v1/report.json")["checks"]
     assert {check["id"]: check["verdict"] for check in checks}["leakage.audio"] == "fail"

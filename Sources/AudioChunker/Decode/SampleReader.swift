@@ -65,9 +65,18 @@ public enum SampleReader {
     private static func floats(_ bytes: [UInt8], _ layout: SampleLayout) -> [Float] {
         bytes.withUnsafeBytes { bytes in
             switch layout.depth {
-            case .sixteen: bytes.assumingMemoryBound(to: Int16.self).map { Float($0) * 0x1p-15 }
-            case .twentyFour: bytes.assumingMemoryBound(to: Int32.self).map { Float($0) * 0x1p-31 }
+            case .sixteen: scaled(bytes.assumingMemoryBound(to: Int16.self), by: 0x1p-15)
+            case .twentyFour: scaled(bytes.assumingMemoryBound(to: Int32.self), by: 0x1p-31)
             }
+        }
+    }
+
+    /// Unlike `map`, this loop is vectorised.
+    private static func scaled(_ samples: UnsafeBufferPointer<some BinaryInteger>, by factor: Float) -> [Float] {
+        Array(unsafeUninitializedCapacity: samples.count) { floats, count in
+            guard let source = samples.baseAddress, let target = floats.baseAddress else { return }
+            for index in 0..<samples.count { target[index] = Float(Int32(truncatingIfNeeded: source[index])) * factor }
+            count = samples.count
         }
     }
 }

@@ -23,7 +23,7 @@ struct RecordingGroups: Sendable {
 
     init(_ recordings: SplitRecordings, threads: Int) {
         undecoded = recordings.failures.count
-        var groupsByDigest: [[UInt8]: Int32] = [:]
+        var groupsByDigest: [AudioProfile.Digest: Int32] = [:]
         var fingerprints: [Fingerprint] = []
         exact = recordings.profiles.map { profiles in
             profiles.map { profile in

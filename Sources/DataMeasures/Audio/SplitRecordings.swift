@@ -19,8 +19,10 @@ struct SplitRecordings: Sendable {
         let span: RecordingSpan
     }
 
-    /// The fingerprints of this many files share their storage, which is large even for clips of a second.
-    private static let filesPerBatch = 8192
+    private typealias Outcome = Result<AudioProfile?, DatasetError>
+
+    /// Only the fingerprints of this many files are in memory.
+    private static let filesPerBatch = 512
 
     /// Indexed by split and row. An entry is nil if the recording is missing or cannot be decoded.
     let profiles: [[AudioProfile?]]
@@ -34,23 +36,18 @@ struct SplitRecordings: Sendable {
         let files = Self.files(splits, column)
         var profiles = splits.map { [AudioProfile?](repeating: nil, count: $0.rowCount) }
         var failures: [Failure] = []
+        let fingerprints = SpillFile()
         for start in stride(from: 0, to: files.count, by: Self.filesPerBatch) {
             let batch = Array(files[start...].prefix(Self.filesPerBatch))
-            let results = parallelMap(batch.count, threads: data.settings.threads) { index in
-                Self.measure(batch[index], splits[batch[index][0].split], column, reader)
-            }
-            var measured: [(segment: Segment, profile: AudioProfile)] = []
+            let results = Self.recallOrMeasure(batch, data, reader)
             for (segment, result) in zip(batch.joined(), results.joined()) {
                 switch result {
-                case .success(let profile): if let profile { measured.append((segment, profile)) }
+                case .success(var profile):
+                    profile?.fingerprint.move(to: fingerprints)
+                    profiles[segment.split][segment.row] = profile
                 case .failure(let error):
                     failures.append(Failure(split: segment.split, row: segment.row, reason: error.description))
                 }
-            }
-            let fingerprints = Fingerprint.sharingStorage(measured.map(\.profile.fingerprint))
-            for ((segment, profile), fingerprint) in zip(measured, fingerprints) {
-                profiles[segment.split][segment.row] = profile
-                profiles[segment.split][segment.row]?.fingerprint = fingerprint
             }
         }
         self.profiles = profiles
@@ -82,10 +79,35 @@ struct SplitRecordings: Sendable {
         return files
     }
 
+    /// Measures the files whose profiles the reader has not kept.
+    private static func recallOrMeasure(
+        _ files: [[Segment]], _ data: MeasuredData, _ reader: any AudioReading
+    ) -> [[Outcome]] {
+        let (splits, column, keeper) = (data.splits, data.roles.audio?.column, reader as? any ProfileKeeping)
+        let paths = files.map { segments -> String? in
+            guard keeper != nil, segments.allSatisfy({ $0.span == .whole }),
+                case .file(let path) = splits[segments[0].split].recording(of: segments[0].row, column: column)
+            else { return nil }
+            return path
+        }
+        let kept = keeper?.keptProfiles(of: paths.compactMap { $0 }) ?? [:]
+        let results = parallelMap(files.count, threads: data.settings.threads) { index -> [Outcome] in
+            let segments = files[index]
+            if let path = paths[index], let profile = kept[path] { return segments.map { _ in .success(profile) } }
+            return measure(segments, splits[segments[0].split], column, reader)
+        }
+        var measured: [String: AudioProfile] = [:]
+        for case (let path?, let outcomes) in zip(paths, results) where kept[path] == nil {
+            measured[path] = try? outcomes[0].get()
+        }
+        keeper?.keep(measured)
+        return results
+    }
+
     /// Measures segments that all belong to one recording.
     private static func measure(
         _ segments: [Segment], _ split: Dataset.Split, _ column: String?, _ reader: any AudioReading
-    ) -> [Result<AudioProfile?, DatasetError>] {
+    ) -> [Outcome] {
         guard let recording = split.recording(of: segments[0].row, column: column) else {
             return segments.map { _ in .success(nil) }
         }

@@ -264,6 +264,9 @@ extension DeclaredTable {
             "chunk_file", [.nothingPersonal: "sha256"],
             .delete(with: .tasks, where: "chunk IN (SELECT id FROM chunk WHERE erasure = $1)")),
         DeclaredTable(
+            "chunk_profile", [.item: "profile", .nothingPersonal: "stamp"],
+            .delete(with: .tasks, where: "chunk IN (SELECT id FROM chunk WHERE erasure = $1)")),
+        DeclaredTable(
             "chunk", [.item: "text option_a option_b group_name speaker metadata", .nothingPersonal: "cut media_key"],
             .delete(with: .tasks, where: "erasure = $1")),
     ]

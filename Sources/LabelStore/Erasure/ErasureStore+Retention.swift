@@ -124,6 +124,7 @@ extension ErasureStore.Transaction {
                 // Chunks without text are the recordings.
                 try recordExportLosses(where: "c.source = $1 AND c.text IS NULL", sourceID)
                 try run("UPDATE source SET media_erased_at = $2 WHERE id = $1", sourceID, at)
+                try run("DELETE FROM chunk_profile WHERE chunk IN (SELECT id FROM chunk WHERE source = $1)", sourceID)
             }
             audit(
                 "source.expired", "source \(sourceID)", detail: "\(entry.scope.rawValue) erasure \(id)", by: nil, at: at

@@ -27,6 +27,7 @@ enum Schema {
         sql(v58ModelDownloads),
         sql(v59Forms),
         sql(v60FieldFiles),
+        sql(v61ChunkProfiles),
     ]
 
     /// A migration that only runs statements.

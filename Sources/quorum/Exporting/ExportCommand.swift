@@ -119,7 +119,7 @@ struct ExportCommand: AsyncParsableCommand {
         let resolved = requested
         let recordings: any RecordingFiles =
             media.isRemote ? RemoteRecordings(media) : MediaFolder(path: "\(media.name)/\(MediaKey.media.dropLast())")
-        let gate = try gate.makeGate(media: media, threads: threads.count, isQuiet: json)
+        let gate = try gate.makeGate(store: store, media: media, threads: threads.count, isQuiet: json)
         let identity = ExportIdentity(
             project: settings.name, version: frozen.name, digest: frozen.digest,
             format: format.rawValue, options: resolved)

@@ -2,6 +2,7 @@ import ArgumentParser
 import DataMeasures
 import Exporter
 import Foundation
+import LabelStore
 import MediaStorage
 
 /// Options that decide which findings stop an export.
@@ -30,10 +31,10 @@ struct GateOptions: ParsableArguments {
         }
     }
 
-    func makeGate(media: any MediaStore, threads: Int, isQuiet: Bool) throws -> any ExportGate {
+    func makeGate(store: LabelStore, media: any MediaStore, threads: Int, isQuiet: Bool) throws -> any ExportGate {
         MeasuringGate(
-            rules: try rules(), failOn: failOn, reason: accept?.trimmingCharacters(in: .whitespaces), media: media,
-            threads: threads, isQuiet: isQuiet)
+            rules: try rules(), failOn: failOn, reason: accept?.trimmingCharacters(in: .whitespaces), store: store,
+            media: media, threads: threads, isQuiet: isQuiet)
     }
 
     private func rules() throws -> Gate {

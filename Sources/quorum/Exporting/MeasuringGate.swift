@@ -3,6 +3,7 @@ import DatasetReader
 import DurableFiles
 import Exporter
 import Foundation
+import LabelStore
 import MediaStorage
 import PictureDecoder
 
@@ -16,6 +17,7 @@ struct MeasuringGate: ExportGate {
     let failOn: String
     /// The user's reason for exporting despite failures, from `--accept`.
     let reason: String?
+    let store: LabelStore
     let media: any MediaStore
     let threads: Int
     let isQuiet: Bool
@@ -33,6 +35,7 @@ struct MeasuringGate: ExportGate {
 
     private func measure(_ table: VersionTable) async throws(ExportError) -> GateResult {
         let recordings = StoredRecordings(of: table, in: media)
+        let profiles = KeptProfiles(of: table, reading: recordings, in: store, threads: threads)
         let result: GateResult
         do {
             let copies = try await ScratchFolder.copyingFields(of: table, from: media)
@@ -40,7 +43,7 @@ struct MeasuringGate: ExportGate {
             let input = MeasureInput(table, media: recordings.folder, copies: copies?.path)
             result = try await withTaskCancellationHandler {
                 try await withTaskExecutorPreference(BlockingIOExecutor()) {
-                    try runChecks(on: input, recordings: recordings)
+                    try runChecks(on: input, recordings: recordings, profiles: profiles)
                 }
             } onCancel: {
                 recordings.cancel()
@@ -60,11 +63,13 @@ struct MeasuringGate: ExportGate {
         return result
     }
 
-    private func runChecks(on input: MeasureInput, recordings: StoredRecordings) throws -> GateResult {
+    private func runChecks(on input: MeasureInput, recordings: StoredRecordings, profiles: KeptProfiles) throws
+        -> GateResult
+    {
         // Different recordings of the same words are not a leak, so transcripts are compared only on request.
         let omitted = input.roles.textIsAnswer ? Self.textOverlapChecks.subtracting(rules.requiredChecks) : []
         var settings = MeasureSettings(
-            checks: rules.coveredChecks.subtracting(omitted), threads: threads, audio: recordings)
+            checks: rules.coveredChecks.subtracting(omitted), threads: threads, audio: profiles)
         settings.pictures = FFmpegPictureReader()
         let status = StatusLine(isShown: !isQuiet, printsLines: false)
         defer { status.clear() }

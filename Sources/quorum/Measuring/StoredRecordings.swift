@@ -1,7 +1,6 @@
 import AudioMeasures
 import DataMeasures
 import DatasetReader
-import Dispatch
 import Exporter
 import MediaStorage
 import QuorumCore
@@ -13,9 +12,9 @@ import Synchronization
 /// so it must not run on the cooperative pool.
 final class StoredRecordings: AudioReading {
     private struct State {
-        /// The number of `keys` whose download has started.
-        var started = 0
-        var downloads: [String: Download] = [:]
+        /// The keys whose download has not started, in the order that checks read them.
+        var upcoming: ArraySlice<String>
+        var downloads: [String: AwaitedTask<Recording>] = [:]
         var isCancelled = false
         var storageError: (any Error)?
         var unreadable: [String] = []
@@ -25,13 +24,11 @@ final class StoredRecordings: AudioReading {
 
     /// What the paths of the recordings start with.
     let folder: String
-    private let media: any MediaStore
-    /// The recordings in the order that checks read them.
-    private let keys: [String]
-    private let state = Mutex(State())
+    let media: any MediaStore
+    private let state: Mutex<State>
 
     init(_ keys: [String], in media: any MediaStore) {
-        self.keys = keys
+        state = Mutex(State(upcoming: keys[...]))
         self.media = media
         folder = "\(media.name)/\(MediaKey.media.dropLast())"
     }
@@ -42,6 +39,14 @@ final class StoredRecordings: AudioReading {
 
     /// The paths of the recordings that were missing or could not be decoded.
     var unreadable: [String] { state.withLock { $0.unreadable }.sorted() }
+
+    /// The key of a recording; nil for a path outside the store.
+    func key(of path: String) -> String? {
+        path.hasPrefix(folder + "/") ? String(path.utf8.dropFirst(folder.utf8.count + 1)) : nil
+    }
+
+    /// Says which recordings are read next, so that no others are downloaded.
+    func expect(_ keys: [String]) { state.withLock { $0.upcoming = keys[...] } }
 
     /// Skips the remaining recordings.
     func cancel() { state.withLock { $0.isCancelled = true } }
@@ -54,12 +59,12 @@ final class StoredRecordings: AudioReading {
     }
 
     func read(_ recording: Recording, _ body: (AudioBlock) -> Void) throws(MeasureError) {
-        guard case .file(let path) = recording, path.hasPrefix(folder + "/") else {
+        guard case .file(let path) = recording, let key = key(of: path) else {
             return try AudioFileReader().read(recording, body)
         }
         do {
             try checkComplete()
-            let content: Recording = media.isRemote ? try download(String(path.dropFirst(folder.count + 1))) : recording
+            let content: Recording = media.isRemote ? try download(key) : recording
             try AudioFileReader().read(content, body)
         } catch {
             state.withLock { state in
@@ -76,40 +81,22 @@ final class StoredRecordings: AudioReading {
     /// Waits for one recording, after starting the downloads up to it and a few beyond.
     private func download(_ key: String) throws -> Recording {
         let download = state.withLock { state in
-            while state.started < keys.count, state.downloads[key] == nil || state.downloads.count < Self.maxPrefetched
+            while state.downloads[key] == nil || state.downloads.count < Self.maxPrefetched,
+                let next = state.upcoming.popFirst()
             {
-                state.downloads[keys[state.started]] = Download(keys[state.started], from: media)
-                state.started += 1
+                state.downloads[next] = startDownload(next)
             }
             return state.downloads.removeValue(forKey: key)
         }
-        return try (download ?? Download(key, from: media)).wait()
+        return try (download ?? startDownload(key)).wait()
     }
-}
 
-/// A download that a thread can wait for, once.
-private final class Download: Sendable {
-    private let finished = DispatchSemaphore(value: 0)
-    private let result = Mutex<Result<Recording, any Error>>(.failure(CancellationError()))
-
-    init(_ key: String, from media: any MediaStore) {
-        Task.detached { [self] in
-            do {
-                let recording: Recording =
-                    switch try await media.content(of: MediaKey.chunk(key)) {
-                    case .file(let path): .file(path)
-                    case .stream(let stream): .bytes(try await stream.collect())
-                    }
-                result.withLock { $0 = .success(recording) }
-            } catch {
-                result.withLock { $0 = .failure(error) }
+    private func startDownload(_ key: String) -> AwaitedTask<Recording> {
+        AwaitedTask { [media] in
+            switch try await media.content(of: MediaKey.chunk(key)) {
+            case .file(let path): .file(path)
+            case .stream(let stream): .bytes(try await stream.collect())
             }
-            finished.signal()
         }
-    }
-
-    func wait() throws -> Recording {
-        finished.wait()
-        return try result.withLock { $0 }.get()
     }
 }

@@ -1,0 +1,107 @@
+"""The levels and fingerprints that the quality gate keeps between exports."""
+
+import base64
+import json
+import os
+import struct
+import subprocess
+import uuid
+from concurrent.futures import ThreadPoolExecutor
+
+import numpy
+import pytest
+
+from support.erasure import Deployment, deployment
+from support.gate import Project
+from support.server import wait_for
+
+ON_SQLITE = pytest.mark.parametrize("service", ["sqlite"], indirect=True)
+
+
+@pytest.fixture(scope="module", params=["sqlite", "postgres"])
+def service(request, tmp_path_factory):
+    with deployment(tmp_path_factory.mktemp("profiles"), request.param) as running:
+        yield running
+
+
+class Speech:
+    """A version with one chunk in each of two splits. No profiles are kept at first."""
+
+    def __init__(self, service: Deployment, *, leaks: bool):
+        self.service = service
+        self.project = Project(service.client(), service.data, "transcription").add_speech(leaks=leaks).freeze()
+        self.root = f"/projects/{self.project.id}"
+        service.sql("DELETE FROM chunk_profile")
+
+    def gate(self, checks="leakage.audio", **environment) -> dict:
+        out = self.service.folder / uuid.uuid4().hex
+        command = self.project.frozen.export_command(
+            "parquet", out, "--json", "--fail-on", checks, "--accept", "A test", *self.service.database)
+        done = subprocess.run(command, capture_output=True, check=True, timeout=60, env=os.environ | environment)
+        return json.loads(done.stdout)["gate"]
+
+    def kept(self) -> list[tuple]:
+        return self.service.sql("SELECT chunk, stamp, profile FROM chunk_profile ORDER BY chunk")
+
+
+def test_concurrent_and_later_exports_find_the_same(service):
+    speech, checks = Speech(service, leaks=True), "leakage.audio,stats.audio"
+    with ThreadPoolExecutor() as pool:
+        first, second = pool.map(speech.gate, [checks] * 2)
+    assert len(speech.kept()) == 2
+    assert first == second == speech.gate(checks)
+    assert any("0 of them with identical samples" in failure["summary"] for failure in first["failures"])
+
+
+def test_a_profile_is_used_unless_it_is_outdated_or_incomplete(service):
+    speech = Speech(service, leaks=False)
+    assert speech.gate()["verdict"] == "pass"
+    kept = speech.kept()
+    make_equal = f"UPDATE chunk_profile SET profile = '{kept[0][2]}'"
+    service.sql(make_equal)
+    assert speech.gate()["verdict"] == "fail"
+    for change in ["stamp = '0' || SUBSTR(stamp, 2)", "profile = SUBSTR(profile, 1, 400)"]:
+        service.sql(make_equal)
+        service.sql(f"UPDATE chunk_profile SET {change}")
+        assert speech.gate()["verdict"] == "pass"
+        assert speech.kept() == kept
+
+
+@ON_SQLITE
+def test_a_changed_file_is_measured_again(service):
+    speech = Speech(service, leaks=False)
+    assert speech.gate()["verdict"] == "pass"
+    keys = service.sql("SELECT media_key FROM chunk JOIN chunk_profile ON chunk = id")
+    first, second = (service.data / "media" / key for (key,) in keys)
+    second.write_bytes(first.read_bytes())
+    assert speech.gate()["verdict"] == "fail"
+
+
+@ON_SQLITE
+def test_one_equal_word_reveals_a_copy_among_fingerprints_on_disk(service, tmp_path):
+    speech = Speech(service, leaks=False)
+    speech.gate()
+    original = numpy.random.default_rng(0).integers(2**31, size=900_000, dtype="uint32") * 2
+    copy = original[7:] + 1
+    copy[-1] = original[-1]
+    for (chunk, _, profile), words in zip(speech.kept(), [original, copy], strict=True):
+        frames = words.tobytes() + b"\1" * len(words)
+        longer = base64.b64encode(struct.pack("<q", len(frames)) + base64.b64decode(profile)[8:128] + frames).decode()
+        service.sql(f"UPDATE chunk_profile SET profile = '{longer}' WHERE chunk = {chunk}")
+    for folder in (tmp_path, tmp_path / "missing"):
+        assert speech.gate(TMPDIR=str(folder))["verdict"] == "fail"
+    assert list(tmp_path.iterdir()) == []
+
+
+@pytest.mark.parametrize("end", ["retention", "purge"])
+def test_profiles_go_with_their_recordings(service, end):
+    speech = Speech(service, leaks=False)
+    speech.gate()
+    service.erase(speech.root, speaker="ada")
+    assert len(speech.kept()) == 1
+    if end == "purge":
+        service.purge(speech.root)
+    else:
+        service.call("PUT", f"{speech.root}/storage/rules", {"retention": {"media_days": 0}})
+    service.restart()
+    wait_for(lambda: not speech.kept(), "the profile to go", seconds=30)
