@@ -237,6 +237,11 @@ extension ErasureStore.Transaction {
             try clearVersion(row.decode(), at: at)
         }
         try removeMarkedAudio(of: erasure, besides: whole, at: at)
+        try removeMarkedChunks(of: erasure, at: at)
+    }
+
+    /// Deletes the rows of marked chunks, and schedules the deletion of the files in their fields.
+    func removeMarkedChunks(of erasure: Int64, at: Timestamp) throws(StoreError) {
         for row in try all(
             "SELECT DISTINCT f.sha256 FROM chunk c JOIN chunk_file f ON f.chunk = c.id WHERE c.erasure = $1", erasure)
         {

@@ -96,7 +96,7 @@ extension ErasureStore.Transaction {
             UPDATE chunk SET erasure = $2 WHERE id IN (
                 SELECT c.id FROM source s JOIN chunk c ON c.source = s.id WHERE s.project = $1 LIMIT \(batchSize))
             """, project, erasure)
-        try applyRules(of: .tasks, to: erasure, at: at)
+        try removeMarkedChunks(of: erasure, at: at)
         return marked
     }
 

@@ -1,9 +1,12 @@
 """Pictures and recordings in a form's fields, from their import to their erasure."""
 
+import fcntl
 import hashlib
 import subprocess
+import time
 import urllib.error
 import urllib.request
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
@@ -12,7 +15,8 @@ from support.forms import choice
 from support.pictures import encoded, scene
 from support.program import quorum_binary
 from support.recordings import recording
-from support.server import Client, wait_for
+from support.s3_server import MEDIA, Service, admin
+from support.server import Client, Server, wait_for
 
 
 def download(client: Client, path: str) -> tuple[str, bytes]:
@@ -99,3 +103,48 @@ def test_answers_never_go_to_a_recording_with_other_fields(site):
     done = form.load(zipped(clip | {"metadata.csv": "file_name,said,good\n1.wav,won,no\n"}), "set.zip", "annotations")
     assert "already has a task with other fields" in done["left_out"][0]
     assert ([fields["said"] for fields in form.fields()], form.answers()) == (["one"], [])
+
+
+@pytest.mark.parametrize("main", ["text", "audio"])
+def test_files_need_an_allowed_type_whatever_their_name(site, main):
+    form = EmptyForm(site, clip=main, photo="image")
+    site.lead.call("PUT", f"/api/v1{form.path}/storage/rules", {"types": ["wav", "jpg"]}, headers={"If-Match": "*"})
+    files = {"rows.jsonl": lines({"clip": "1.wav", "photo": "a.jpg"}), "1.wav": recording(["digits/1"], 4)}
+    with pytest.raises(AssertionError, match="image/png, which the project does not accept"):
+        form.load(zipped(files | {"a.jpg": encoded(scene(7))}), "set.zip")
+    assert form.load(zipped(files | {"a.jpg": encoded(scene(7), "JPEG")}), "set.zip")["items"] == 1
+
+
+def test_a_file_that_is_erased_while_its_corpus_is_cut_is_stored_again(site):
+    form = EmptyForm(site, clip="audio", photo="image")
+    clip, picture = recording(["digits/1"], 5), encoded(scene(8))
+    files = {"rows.jsonl": lines({"clip": "1.wav", "photo": "a.png"}), "1.wav": clip, "a.png": picture}
+    digest = hashlib.sha256(picture).hexdigest()
+    # The recording's lock holds the import between storing the picture and recording it.
+    with ThreadPoolExecutor() as pool, (site.data / "locks" / hashlib.sha256(clip).hexdigest()[:2]).open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        importing = pool.submit(form.load, zipped(files), "set.zip")
+        wait_for((site.data / "blobs" / digest[:2] / digest).exists, "the picture", 20)
+        time.sleep(1)
+        (site.data / "blobs" / digest[:2] / digest).unlink()
+    assert importing.result()["items"] == 1
+    assert download(site.lead, form.fields()[0]["photo"])[1] == picture
+
+
+def test_a_picture_in_s3_is_served_and_goes_with_its_purged_project(storage, tmp_path):
+    picture = encoded(scene(9))
+    with Server(tmp_path / "data", ["--media", MEDIA], storage.environment) as visitor:
+        service = Service(visitor.base, admin(visitor, tmp_path / "data"), tmp_path / "data", storage)
+        call, name = service.lead.call, {"name": "Photos"}
+        form = {"fields": [{"name": "photo", "type": "image"}], "questions": [choice("good")]}
+        project = call("POST", "/api/v1/projects", name | {"form": form, "policy": "1/1"})
+        root = "/api/v1/projects/{id}".format(**project)
+        call("POST", f"{root}/imports?filename=set.zip", zipped({"a.png": picture}), "application/octet-stream")
+        [task] = call("GET", f"{root}/tasks")["tasks"]
+        assert download(service.lead, task["chunk"]["fields"]["photo"])[1] == picture
+        assert [key[-64:] for key in service.keys("blobs/")] == [hashlib.sha256(picture).hexdigest()]
+        call("POST", f"{root}/deletion", name)
+        call("POST", root.replace("/projects", "/deleted-projects") + "/purge", name)
+    # Housekeeping runs when a server starts.
+    with Server(tmp_path / "data", ["--media", MEDIA], storage.environment):
+        wait_for(lambda: not service.keys("blobs/"), "the purge", 20)
