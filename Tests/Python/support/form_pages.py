@@ -1,8 +1,12 @@
 """Answering a form in Chromium, with the mouse."""
 
+import json
+import os
+
 from playwright.sync_api import expect
 
-from support.browser import log_in
+from support.browser import NARROW, WIDE, faults_of, layout_faults_of, log_in
+from support.forms import FormTeam
 
 # Selects code points of a text to mark, as dragging with Alt does.
 SELECT = """(text, { start, end }) => {
@@ -28,12 +32,20 @@ def slot(page, question: str, position: int = 0):
     return page.locator(f'.form-slot[data-question="{question}"][data-position="{position}"]')
 
 
+def press(page, keys: str) -> None:
+    for key in keys.split():
+        page.keyboard.press(key)
+
+
 def fill_form(page, form: dict, answer: dict) -> None:
     """Enters an answer, given as the API takes it. `form` is the project's."""
+    timed = {question["name"] for question in form["questions"] if question["kind"] == "segments"}
     for question in form["questions"]:
         value = answer.get(question["name"])
         for position, own in enumerate((value or []) if question.get("each") else [value]):
             if own is not None:
+                if question.get("each") in timed:
+                    _select_segment(slot(page, question["each"]), position, len(value))
                 _fill(slot(page, question["name"], position), form, question, own)
 
 
@@ -46,12 +58,41 @@ def answer_form(page, form: dict, answer: dict) -> None:
     assert sent.value.ok, sent.value.text()
 
 
+def check_look(page, name: str) -> None:
+    faults = []
+    for window, find in [(NARROW, layout_faults_of), (WIDE, faults_of)]:
+        page.set_viewport_size(window)
+        faults += find(page)
+        if folder := os.environ.get("QUORUM_SCREENSHOTS"):
+            page.screenshot(path=f"{folder}/form-{name}-{window['width']}.png", full_page=window is NARROW)
+    assert faults == []
+
+
+def answers(team: FormTeam) -> list[dict]:
+    return [json.loads(answer) for votes in team.votes() for answer in votes]
+
+
 def _fill(place, form: dict, question: dict, value) -> None:
     expect(place).to_be_visible()
     inputs = place.locator("[type=radio], [type=checkbox]")
     values = inputs.evaluate_all("(inputs) => inputs.map(({ value }) => value)")
     if question["kind"] == "pairwise":
         place.get_by_role("radio", name=f"{_side(form, question, value)} is better", exact=True).check()
+    elif question["kind"] == "segments" and value:
+        for segment in value:
+            _mark_segment(place, segment)
+    elif question["kind"] == "ranking":
+        _rank(place, [[question["labels"].index(n) if isinstance(n, str) else n for n in tier] for tier in value])
+    elif question["kind"] == "relations" and value:
+        for link in value:
+            for end in ("from", "to"):
+                place.locator(f'[data-end="{link[end]}"]').first.click()
+            if len(question.get("labels", [])) > 1:
+                place.get_by_role("button", name=link["label"], exact=True).click()
+    elif question["match"] == "path":
+        for label in value if isinstance(value, list) else [value]:
+            place.get_by_role("combobox").fill(label)
+            place.get_by_role("option").first.click()
     elif question["kind"] == "span" and value:
         for span in value:
             place.locator(".marked-text").evaluate(SELECT, span)
@@ -61,6 +102,29 @@ def _fill(place, form: dict, question: dict, value) -> None:
     else:
         for choice in (value or [""]) if isinstance(value, list) else [str(value)]:
             inputs.nth(values.index(choice)).check()
+
+
+def _mark_segment(place, segment: dict) -> None:
+    """Drags a segment at the start of its lane, and then types its times."""
+    lane = place.locator(f'[data-track="{segment.get("speaker") or segment["label"]}"]')
+    lane.drag_to(lane, source_position={"x": 1, "y": 9}, target_position={"x": 20, "y": 9})
+    for name, edge in [("To second", "end"), ("From second", "start")]:
+        place.get_by_label(name).fill(str(segment[edge] / 1000))
+        place.get_by_label(name).press("Enter")
+
+
+def _select_segment(place, position: int, count: int) -> None:
+    for key in ["ArrowUp"] * count + ["ArrowDown"] * position:
+        place.get_by_role("application").press(key)
+
+
+def _rank(place, tiers: list[list[int]]) -> None:
+    for tier in tiers:
+        for option in tier:
+            row = place.locator(f'[data-option="{option}"]')
+            row.press(row.locator("kbd").text_content())
+            if option != tier[0]:
+                row.press("=")
 
 
 def _side(form: dict, question: dict, value: str) -> str:

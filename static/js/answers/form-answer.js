@@ -1,12 +1,13 @@
 import { element } from "../dom.js";
 import { FieldLoader } from "../fields/field-loader.js";
 import { FieldsView } from "../fields/fields-view.js";
-import { comparedFields, fieldValues, titleOf } from "../fields/values.js";
+import { fieldValues, formAsShown, itemOrder, titleOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 import { FormVotes } from "../review/form-votes.js";
+import { SegmentQuestions } from "../segments/segment-questions.js";
 import { FormCursor } from "./form-cursor.js";
 import { FormSlot } from "./form-slot.js";
-import { isAsked, partsOf, partTitle, questionAsProject, readValues, valueAt, writeValues } from "./forms.js";
+import { commonPart, isAsked, markedField, partsOf, partTitle, questionAsProject, readValues, valueAt, writeValues } from "./forms.js";
 import { answerText, shapeOf } from "./shapes.js";
 
 /**
@@ -25,16 +26,24 @@ export class FormAnswer {
    * @param {{form: import("./forms.js").Form}} project
    * @param {string} answer
    * @param {object} chunk
-   * @param {{limitedTo?: string}} options
+   * @param {{limitedTo?: string} & import("../fields/values.js").Shuffle} options
    */
-  static describe(project, answer, chunk, { limitedTo = answer }) {
-    const { form } = project;
+  static describe(project, answer, chunk, { limitedTo = answer, ...task }) {
+    const form = formAsShown(project.form, task);
     const [values, shown] = [answer, limitedTo].map((each) => readValues(form, each));
     const fields = fieldValues(form, { chunk });
-    const lines = form.questions.filter(({ name }) => shown.get(name)?.some(Boolean)).map((question) => {
+    const answered = form.questions.filter(({ name }) => shown.get(name)?.some(Boolean));
+    // What is said about a segment stands with it.
+    const timed = answered.filter((question) => shapeOf(question).isTimed).map(({ name }) => name);
+    const lines = answered.filter(({ each }) => !timed.includes(each)).map((question) => {
+      const about = (/** @type {number} */ position) => answered
+        .filter((child) => child.each === question.name && valueAt(values, child, position) !== "")
+        .map((child) => answerText(
+          questionAsProject(project, child), valueAt(values, child, position), commonPart(form, child, fields, values),
+        )).join(", ");
       const [own, parts] = [questionAsProject(project, question), partsOf(form, question, fields, values)];
       const texts = (values.get(question.name) ?? []).map((value, position) =>
-        value === "" ? "–" : answerText(own, value, { text: parts[position]?.text }),
+        value === "" ? "–" : answerText(own, value, parts[position], { about }),
       );
       return `${titleOf(question).replace(/(?<![?:؟？])$/, ":")} ${texts.join(" | ")}`;
     });
@@ -51,6 +60,8 @@ export class FormAnswer {
   #cursor;
   /** @type {Map<string, {slots: FormSlot[], used: Map<string, FormSlot>}>} by question; `used` is by a part's key */
   #pools = new Map();
+  /** @type {Map<string, SegmentQuestions>} by the question that asks for the segments */
+  #segments = new Map();
   /** @type {any} */
   #task = null;
   /** @type {FieldsView | null} */
@@ -62,9 +73,10 @@ export class FormAnswer {
 
   /**
    * @param {{form: import("./forms.js").Form}} project
-   * @param {{api: any, root: HTMLElement, onChange: () => void, isLabel?: boolean, showsVotes?: boolean}} options
+   * @param {{api: any, player?: any, root: HTMLElement, onChange: () => void, isLabel?: boolean,
+   *   showsVotes?: boolean}} options
    */
-  constructor(project, { api, root, onChange, isLabel = false, showsVotes = false }) {
+  constructor(project, { api, player, root, onChange, isLabel = false, showsVotes = false }) {
     this.#project = project;
     this.#form = project.form;
     this.#cursor = new FormCursor(root, this.#fieldPane, () => this.#task?.chunk.duration > 0);
@@ -72,13 +84,14 @@ export class FormAnswer {
       this.#update();
       onChange();
     };
-    this.#options = { api, isLabel, showsVotes, onChange: changed, onChosen: () => this.#cursor.moveOn() };
+    this.#options = { api, player, isLabel, showsVotes, onChange: changed, onChosen: () => this.#cursor.moveOn() };
     const panes = element("div", { class: "form-panes" }, this.#fieldPane, this.#questionPane);
+    panes.classList.toggle("has-segments", this.#form.questions.some((question) => shapeOf(question).isTimed));
     this.parts = [element("div", { class: "form-answer" }, panes)];
   }
 
   get value() {
-    return this.#missing ? "" : writeValues(this.#form, this.#values);
+    return this.#missing || this.#unfinishedSegments ? "" : writeValues(this.#form, this.#values);
   }
 
   get draft() {
@@ -87,12 +100,14 @@ export class FormAnswer {
 
   get missingMessage() {
     const slot = this.#missing;
-    return slot ? t("answers.missing.form", { question: partTitle(slot.part), hint: slot.widget.missingMessage }) : "";
+    if (!slot) return this.#unfinishedSegments?.missingMessage ?? "";
+    return t("answers.missing.form", { question: partTitle(slot.part), hint: slot.widget.missingMessage });
   }
 
   /** @param {boolean} isLocked */
   set isLocked(isLocked) {
-    for (const { slots } of this.#pools.values()) for (const slot of slots) slot.isLocked = isLocked;
+    const groups = [...this.#pools.values(), ...this.#segments.values()];
+    for (const { slots } of groups) for (const slot of slots) slot.isLocked = isLocked;
   }
 
   /**
@@ -108,6 +123,7 @@ export class FormAnswer {
       this.#fieldPane.scrollTop = 0;
     }
     this.#task = task;
+    this.#form = formAsShown(this.#project.form, task);
     this.#votes = this.#options.showsVotes ? new FormVotes(this.#project, task) : null;
     for (const { used } of this.#pools.values()) used.clear();
     this.#update(value || this.#votes?.settled);
@@ -116,12 +132,13 @@ export class FormAnswer {
 
   focus() {
     // An annotator starts by reading, and an expert at what is contested.
-    if (this.#votes) this.#cursor.goTo();
-    else this.#cursor.focus();
+    if (!this.#votes) this.#cursor.focus();
+    else if (![...this.#segments.values()].some((own) => own.focusFirstGap())) this.#cursor.goTo();
   }
 
   focusMissing() {
-    this.#cursor.goTo(this.#missing);
+    if (this.#missing || !this.#unfinishedSegments) this.#cursor.goTo(this.#missing);
+    else this.#unfinishedSegments.focusMissing();
   }
 
   /** @param {string} digit */
@@ -132,6 +149,10 @@ export class FormAnswer {
   /** @param {any[]} tasks */
   async prefetch(tasks) {
     for (const task of tasks) await new FieldLoader(this.#options.api, this.#form, task).prefetch();
+  }
+
+  get #unfinishedSegments() {
+    return [...this.#segments.values()].find(({ missingMessage }) => missingMessage !== "");
   }
 
   get #missing() {
@@ -152,12 +173,19 @@ export class FormAnswer {
     this.#values = new Map();
     for (const [number, question] of form.questions.entries()) {
       if (!question.each || question.each !== form.questions[number - 1]?.each) runs.push([]);
+      const aboutSegments = this.#segments.get(question.each)
+        ?.ask(commonPart(form, question, fields, this.#values), this.#values);
+      if (aboutSegments) {
+        runs[runs.length - 1].push(...aboutSegments.slots);
+        this.#values.set(question.name, aboutSegments.values);
+        continue;
+      }
       // What somebody has left blank on purpose stays blank.
       const prefills = !this.#options.isLabel && !(isOwn && question.optional);
       const values = partsOf(form, question, fields, this.#values).map((part) => {
         const [value, asked] = [valueAt(initial, question, part.position), isAsked(form, part, this.#values)];
         if (!asked && value === "") return "";
-        const slot = this.#slot(part, value, prefills ? part.prefill : "");
+        const slot = this.#slot(part, value, prefills ? part.prefill : "", initial);
         if (asked && !slot.isEmpty) runs[runs.length - 1].push(slot);
         return asked ? slot.value : "";
       });
@@ -170,17 +198,32 @@ export class FormAnswer {
    * @param {Part} part
    * @param {string} value
    * @param {string} prefill
+   * @param {Values} initial
    */
-  #slot(part, value, prefill) {
+  #slot(part, value, prefill, initial) {
     const pool = this.#pools.get(part.question.name) ?? { slots: /** @type {FormSlot[]} */ ([]), used: new Map() };
     const { slots, used } = pool;
     this.#pools.set(part.question.name, pool);
     const slot = used.get(part.key) ?? (slots[used.size] ??= new FormSlot(this.#project, part, this.#options));
     slot.part = part;
     slot.element.dataset.position = part.position;
-    if (!used.has(part.key)) slot.show(this.#task, value, { prefill, votes: this.#votes });
+    if (used.has(part.key)) slot.followEnds();
+    else {
+      const around = { votes: this.#votes, fields: this.#fields };
+      slot.show(this.#task, value, { prefill, ...around });
+      if (shapeOf(part.question).isTimed) this.#about(slot).start(this.#task, initial, around);
+    }
     used.set(part.key, slot);
     return slot;
+  }
+
+  /** @param {FormSlot} slot one that asks for segments */
+  #about(slot) {
+    const { name } = slot.part.question;
+    const form = { cursor: this.#cursor, options: this.#options, onSelect: () => this.#update() };
+    const questions = this.#segments.get(name) ?? new SegmentQuestions(this.#project, slot, form);
+    this.#segments.set(name, questions);
+    return questions;
   }
 
   /**
@@ -189,8 +232,8 @@ export class FormAnswer {
    * @param {Part} part
    */
   #rank({ question, index, position }) {
-    const isSwapped = this.#task.swapped && comparedFields(this.#form).includes(question.each);
-    return isSwapped ? -position : (index ?? position);
+    if (index === undefined) return position;
+    return itemOrder(this.#form, question.each, this.#task.chunk.fields[question.each].length).indexOf(index);
   }
 
   /**
@@ -202,10 +245,11 @@ export class FormAnswer {
     const kept = new Set(slots);
     for (const slot of this.#cursor.slots) if (!kept.has(slot)) slot.element.remove();
     const previous = new Map();
-    for (const { element: node, part: { question, index } } of slots) {
-      const field = question.each ?? question.on;
+    for (const { element: node, part: { question, index, text } } of slots) {
+      const marked = markedField(this.#form, question);
+      const field = question.each ?? marked;
       const place = this.#fields?.place(field, index) ?? this.#questionPane;
-      node.classList.toggle("shows-field", Boolean(shapeOf(question).marksText) && question.on === field);
+      node.classList.toggle("shows-field", text !== "" && marked === field);
       const next = previous.has(place) ? previous.get(place).nextSibling : place.firstChild;
       if (next !== node) place.insertBefore(node, next);
       previous.set(place, node);

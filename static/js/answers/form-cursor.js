@@ -8,6 +8,8 @@ import { bindKey } from "../keys/keys.js";
 export class FormCursor {
   /** @type {FormSlot[]} those that are asked, in the order in which they are answered */
   slots = [];
+  /** @type {((from: FormSlot) => boolean)[]} each may lead elsewhere than to the next question, and says if it did */
+  detours = [];
   /** @type {FormSlot | undefined} */
   #current;
   #fields;
@@ -53,7 +55,7 @@ export class FormCursor {
 
   /** A choice by key leads to the next question. After a click, nothing moves under the pointer. */
   moveOn() {
-    if (!this.#isPointing) this.#step(1);
+    if (!this.#isPointing) this.#advance();
   }
 
   /** @param {string} digit */
@@ -72,6 +74,10 @@ export class FormCursor {
     this.#current?.element.classList.remove("current");
     this.#current = slot;
     slot?.element.classList.add("current");
+  }
+
+  #advance() {
+    return this.detours.some((detour) => this.#current && detour(this.#current)) || this.#step(1);
   }
 
   /**
@@ -93,7 +99,7 @@ export class FormCursor {
     const key = keyOf(event);
     if (key === "Enter" && keysOf("submit").includes(key) && !target.matches("button, a, summary")) {
       // At the last question, the key is left to the page, which submits.
-      if (event.repeat || this.#step(1)) event.preventDefault();
+      if (event.repeat || this.#advance()) event.preventDefault();
     } else if ((key === "PageDown" || key === "PageUp") && !target.matches("textarea")) {
       const before = this.#fields.scrollTop;
       this.#fields.scrollBy(0, (key === "PageDown" ? 0.85 : -0.85) * this.#fields.clientHeight);
@@ -103,7 +109,8 @@ export class FormCursor {
 
   /** @returns {HTMLAudioElement | null} */
   get #ownRecording() {
-    return this.#current?.element.closest(".task-item, .task-field")?.querySelector("audio") ?? null;
+    const part = this.#fields.querySelector(".pointed") ?? this.#current?.element.closest(".task-item, .task-field");
+    return part?.querySelector("audio") ?? null;
   }
 
   /** Pauses, or plays the recording that the question is about, or else the next one that has not ended. */

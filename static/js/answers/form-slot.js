@@ -29,9 +29,10 @@ export class FormSlot {
   /**
    * @param {any} project
    * @param {import("./forms.js").Part} part
-   * @param {{api: any, isLabel: boolean, showsVotes: boolean, onChange: () => void, onChosen: () => void}} options
+   * @param {{api: any, player?: any, isLabel: boolean, showsVotes: boolean, onChange: () => void,
+   *   onChosen: () => void}} options
    */
-  constructor(project, part, { api, isLabel, showsVotes, onChange, onChosen }) {
+  constructor(project, part, { api, player, isLabel, showsVotes, onChange, onChosen }) {
     const { question } = part;
     const Widget = shapeOf(question);
     this.part = part;
@@ -41,7 +42,7 @@ export class FormSlot {
       this.#showValue();
       onChange();
     };
-    const options = { api, root: this.#root, isInForm: true, onChange: this.#onChange, onChosen };
+    const options = { api, player, showsVotes, root: this.#root, isInForm: true, onChange: this.#onChange, onChosen };
     this.widget = new Widget(questionAsProject(project, question), options);
     const clear = { class: "button quiet small", type: "button", on: { click: () => this.#take("") } };
     this.#clear = element("button", clear, t("answers.form.clear"));
@@ -59,6 +60,7 @@ export class FormSlot {
   }
 
   get isMissing() {
+    if (this.widget.isUnfinished) return true;
     return this.value === "" && !this.part.question.optional && !this.#isReadOnly;
   }
 
@@ -79,12 +81,13 @@ export class FormSlot {
   /**
    * @param {any} task
    * @param {string} value
-   * @param {{prefill: string, votes: import("../review/form-votes.js").FormVotes | null}} options
+   * @param {{prefill: string, votes: import("../review/form-votes.js").FormVotes | null, fields: unknown}} options
    */
-  show({ id, swapped, language, drafts }, value, { prefill, votes }) {
+  show({ id, swapped, language, chunk, drafts }, value, { prefill, votes, fields }) {
     const { question, position, index, subject, text } = this.part;
     const offered = question.each ? drafts?.[question.name]?.[position] : drafts?.[question.name];
-    this.#task = { id, swapped, language, offered, chunk: { text } };
+    this.#task = { id, swapped, language, offered, chunk: { text, duration: chunk.duration } };
+    Object.assign(this.#task, { fields, options: this.part.options, details: votes?.standing(this.part)?.details });
     this.#votes = votes;
     this.#texts = votes && shapeOf(question).isTyped && !this.#isReadOnly ? votes.answers(this.part) : [];
     // With texts to verify, the prefill waits in the field until it is chosen.
@@ -97,6 +100,14 @@ export class FormSlot {
       const standing = votes.standing(this.part);
       this.element.open = standing?.state !== "settled" || (standing.label ?? "") !== value;
     }
+    this.#showValue();
+  }
+
+  /** Tells relations about the spans or segments that there are now. */
+  followEnds() {
+    const { options } = this.part;
+    if (!this.widget.followEnds?.(options)) return;
+    this.#task = { ...this.#task, options };
     this.#showValue();
   }
 
@@ -133,6 +144,7 @@ export class FormSlot {
     if (!this.#votes) return;
     const onChoose = this.#isReadOnly ? undefined : (/** @type {string} */ answer) => this.#take(answer);
     this.#summary.replaceChildren(this.#votes.summary(part, value));
+    if (shapeOf(part.question).isTimed) return;
     const hint = this.#texts.length > 0 ? digitHint : undefined;
     this.#voteList.replaceChildren(...this.#votes.votes(part, { reference: value, onChoose, hint }));
     if (hint) this.#voteList.append(element("p", { class: "note muted digits-hint" }, t("review.form.digits")));

@@ -1,8 +1,10 @@
 // Reads and writes the answers to a form, and works out what it asks of a task.
 
-import { fieldTitle, itemTitle, textOf, titleOf } from "../fields/values.js";
+import { optionsOf } from "../fields/options.js";
+import { itemTitle, optionFields, textOf, titleOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 import { shapeOf } from "./shapes.js";
+import { isWithin } from "./trees/label-tree.js";
 
 /**
  * @typedef {import("../fields/values.js").Form} Form
@@ -16,6 +18,8 @@ import { shapeOf } from "./shapes.js";
  * @property {string} subject the name of its element, or ""
  * @property {string} text what is to be marked
  * @property {string} prefill
+ * @property {string} [regions] the answer with the span or segment that it is about
+ * @property {import("./relations/ends.js").End[]} options what it compares, ranks, chooses from or links, as shown
  */
 
 /**
@@ -25,19 +29,14 @@ import { shapeOf } from "./shapes.js";
  * @param {any} question
  */
 export function questionAsProject(project, question) {
-  const { form } = project;
   const { kind, labels = [], label_descriptions = {}, scale = null, scale_ends, match, tolerance, overlap } = question;
-  const options = [question.options ?? []].flat();
-  const [a, b] = options.length === 1
-    ? [0, 1].map((index) => itemTitle(form, options[0], index))
-    : options.map((name) => fieldTitle(form, name));
+  const { options, optional, ties, symmetric, transitive } = question;
   return {
     ...project,
     kind, labels, label_descriptions, scale, scale_ends, match, tolerance, overlap,
-    answer_shape: shapeOf(question).shape,
+    options, optional, ties, symmetric, transitive,
     question: titleOf(question),
     policy: question.agree ? project.policy?.replace(/^\d+/, question.agree) : project.policy,
-    side_names: a && { a, b },
   };
 }
 
@@ -102,19 +101,59 @@ export function valueAt(values, question, position = 0) {
 }
 
 /**
- * Whether these values meet the question's `when`.
+ * Whether these values meet the question's `when`, and have what it would link. The server's rule is `FormAnswer.asks`.
  *
  * @param {Form} form
  * @param {{question: any, position: number}} part
  * @param {Values} values
  */
 export function isAsked(form, { question, position }, values) {
+  const linked = linkedQuestion(form, question);
+  if (linked && valueAt(values, linked) === "") return false;
   return Object.entries(question.when ?? {}).every(([name, listed]) => {
     const parent = form.questions.find((each) => each.name === name);
     const value = parent ? valueAt(values, parent, position) : "";
-    const choices = value === "" ? [] : (shapeOf(parent).choicesIn?.(value) ?? [value]);
-    return [listed].flat().some((choice) => choices.includes(String(choice)));
+    if (value === "") return false;
+    const shape = shapeOf(parent);
+    // A question about each span or segment depends on that one's own label.
+    const own = question.each === name ? shape.labelAt?.(value, position) : shape.isJSON ? JSON.parse(value) : value;
+    return [own ?? []].flat().map((item) => String(item.label ?? item)).some((label) =>
+      [listed].flat().some((choice) => (parent.match === "path" ? isWithin(label, choice) : label === String(choice))),
+    );
   });
+}
+
+/**
+ * The earlier question whose regions this one links, if any.
+ *
+ * @type {(form: Form, question: any) => any}
+ */
+export function linkedQuestion(form, question) {
+  return form.questions.find(({ name }) => name === question.on);
+}
+
+/**
+ * The field that a question marks, or in which it links what another has marked.
+ *
+ * @type {(form: Form, question: any) => string}
+ */
+export function markedField(form, question) {
+  return (linkedQuestion(form, question) ?? question).on;
+}
+
+/** @type {(form: Form, question: any, fields: Map<string, any>, values: Values) => Part["options"]} */
+export function partOptions(form, question, fields, values) {
+  const { name, kind, on, labels = [] } = question;
+  const linked = linkedQuestion(form, question);
+  if (linked) {
+    const marked = valueAt(values, linked) || "[]";
+    const [regions, named] = [JSON.parse(marked), shapeOf(linked).regionsIn?.(marked, "") ?? []];
+    return named.map(({ key, text }, position) => ({ position, key, title: text, text: "", region: regions[position] }));
+  }
+  if (kind !== "ranking" || question.options) {
+    return optionsOf(form, kind === "relations" ? [on] : optionFields(question), fields);
+  }
+  return (form.order?.[name] ?? [...labels.keys()]).map((position) => ({ position, title: labels[position], text: "" }));
 }
 
 /**
@@ -137,21 +176,33 @@ export function regionQuestion(form, question) {
 export function partsOf(form, question, fields, values) {
   const { each, role } = question;
   const parent = regionQuestion(form, question);
+  const regions = parent && valueAt(values, parent);
   /** @type {{subject: string, key?: string, index?: number, item?: any}[]} */
   let elements = [{ subject: "" }];
   if (parent) {
-    const marked = valueAt(values, parent);
-    const regions = (marked && shapeOf(parent).regionsIn?.(marked, textOf(fields.get(parent.on)))) || [];
-    elements = regions.map(({ key, text }) => ({ key, subject: text }));
+    const named = (regions && shapeOf(parent).regionsIn?.(regions, textOf(fields.get(parent.on)))) || [];
+    elements = named.map(({ key, text }) => ({ key, subject: text }));
   } else if (each) {
     elements = [fields.get(each) ?? []].flat()
       .map((item, index) => ({ item, index, subject: itemTitle(form, each, index, item) }))
       .filter(({ item }) => !role || item?.role === role);
   }
+  const options = partOptions(form, question, fields, values);
+  const marker = linkedQuestion(form, question) ?? question;
+  const marked = shapeOf(marker).marksText && marker.on;
   return elements.map(({ subject, key, index, item }, position) => {
-    const [text, prefill] = [question.on, question.prefill].map((name) => textOf(name === each ? item : fields.get(name)));
-    return { question, position, key: key ?? String(position), index, subject, text, prefill };
+    const [text, prefill] = [marked, question.prefill].map((name) => textOf(name === each ? item : fields.get(name)));
+    return { question, position, key: key ?? String(position), index, subject, text, prefill, regions, options };
   });
+}
+
+/**
+ * What the parts of a question about each segment have in common.
+ *
+ * @type {(form: Form, question: any, fields: Map<string, any>, values: Values) => Part}
+ */
+export function commonPart(form, question, fields, values) {
+  return { ...partsOf(form, { ...question, each: null }, fields, values)[0], question };
 }
 
 /** @param {Part} part */

@@ -11,6 +11,7 @@ import { TextFit } from "./text-fit.js";
  * @param {object} options
  * @param {API} options.api
  * @param {HTMLElement} options.container
+ * @param {import("../player/player.js").Player} [options.player] plays the task's recording, to mark segments in it
  * @param {HTMLElement} [options.afterText] is placed between the task's text and the controls
  * @param {boolean} [options.isLabel] whether an expert writes a label, which has no comments
  * @param {boolean} [options.showsVotes] whether a form shows each question's votes, and folds the settled ones

@@ -10,10 +10,11 @@ export class LabelSetAnswer {
   static hasLabelList = true;
 
   static describe(project, answer) {
-    return this.choicesIn(answer).join(", ") || t("answers.no-labels");
+    return LabelSetAnswer.labelsIn(answer).join(", ") || t("answers.no-labels");
   }
 
-  static choicesIn(answer) {
+  /** @returns {string[]} */
+  static labelsIn(answer) {
     return JSON.parse(answer);
   }
 
@@ -94,7 +95,7 @@ export class LabelSetAnswer {
 }
 
 /** Compares by code point, which is the UTF-8 byte order in which an answer's labels are stored. */
-function byCodePoint(left, right) {
+export function byCodePoint(left, right) {
   const [a, b] = [Array.from(left), Array.from(right)];
   const mismatch = a.findIndex((character, index) => character !== b[index]);
   if (mismatch < 0) return a.length - b.length;

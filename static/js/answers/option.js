@@ -1,5 +1,7 @@
 import { element, uniqueID } from "../dom.js";
 
+const COLORS = 8;
+
 /** The badge with the digits that choose something, or null if it has none. */
 export function digitBadge(code) {
   return code ? element("kbd", { "aria-hidden": "true", dir: "ltr" }, code) : null;
@@ -20,6 +22,20 @@ export function option({ type, name, value, text, fullText = text, code = null, 
     content,
     digitBadge(code),
   );
+}
+
+/** The number of a `color-N` class. A label that is no longer offered has the index -1, and gets the last colour. */
+export function colorAt(index) {
+  return (index + COLORS) % COLORS;
+}
+
+/** A button that gives a label to what is marked. */
+export function labelButton({ text, code, description = "" }, color, click) {
+  const { content, attributes } = labelText({ text, description });
+  // Keep the click from clearing the text selection.
+  const on = { pointerdown: (event) => event.preventDefault(), click };
+  const properties = { class: `label-choice span-label color-${color}`, type: "button", ...attributes, on };
+  return element("button", properties, content, digitBadge(code));
 }
 
 /** A label's text above its description, and the attributes that tell its control about both. */

@@ -1,4 +1,5 @@
 import { element, uniqueID } from "../dom.js";
+import { optionAt } from "../fields/options.js";
 import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
 import { PAIR_LABELS, swapSides } from "./kinds.js";
@@ -9,13 +10,14 @@ import { RadioGroup } from "./radio-group.js";
  * The input for a comparison: two texts side by side, and a choice between them.
  *
  * The first text is always called A. For a swapped task that is the imported `b`, but `value` always refers to the
- * imported `a` and `b`. A form shows the sides itself, under its `side_names`.
+ * imported `a` and `b`. A form shows the sides itself, as the options of a ranking.
  */
 export class PairAnswer {
   static shape = "label";
 
-  static describe({ side_names: names }, answer, chunk, { swapped }) {
-    if (names?.[answer]) return t("answers.form.better", { name: names[answer] });
+  static describe(project, answer, { options }, { swapped }) {
+    const position = ["a", "b"].indexOf(answer);
+    if (options && position >= 0) return t("answers.form.better", { name: optionAt(options, position).title });
     return PAIR_LABELS[swapped ? swapSides(answer) : answer] ?? answer;
   }
 
@@ -35,7 +37,7 @@ export class PairAnswer {
     );
     const list = element("div", { class: "choice-row" }, this.#choices);
     this.#radios = new RadioGroup(list, options);
-    this.parts = project.side_names
+    this.parts = options.isInForm
       ? [question(project, t("answers.question.sides"), list)]
       : [this.text, question(project, t("answers.question.pair"), list)];
   }
@@ -44,8 +46,8 @@ export class PairAnswer {
     return this.#swapped(this.#radios.value);
   }
 
-  show({ chunk, swapped, language }, value) {
-    this.#isSwapped = Boolean(swapped);
+  show({ chunk, swapped, language, options }, value) {
+    this.#isSwapped = options ? options[0]?.position === 1 : Boolean(swapped);
     const side = (name) =>
       element(
         "div",
@@ -56,7 +58,7 @@ export class PairAnswer {
     this.text.replaceChildren(side("a"), side("b"));
     for (const choice of this.#choices) {
       const answer = this.#swapped(choice.control.value);
-      choice.querySelector("bdi").textContent = PairAnswer.describe(this.#project, answer, chunk, { swapped });
+      choice.querySelector("bdi").textContent = PairAnswer.describe(this.#project, answer, { options }, { swapped });
     }
     this.#radios.value = this.#swapped(value);
   }

@@ -3,11 +3,10 @@ import { t } from "../i18n/messages.js";
 import { addToShortcuts, bindKey } from "../keys/keys.js";
 import { fixedKeyList } from "../keys/shortcuts-dialog.js";
 import { chip } from "./chosen-labels.js";
+import { EditHistory } from "./edit-history.js";
 import { LabelList } from "./label-list.js";
 import { MarkedText } from "./marked-text.js";
-import { digitBadge, labelText, option, question } from "./option.js";
-
-const COLORS = 8;
+import { colorAt, labelButton, option, question } from "./option.js";
 
 /** The input for spans: pick a label and mark many parts of the text, or mark one and then choose its label. */
 export class SpanAnswer {
@@ -27,6 +26,10 @@ export class SpanAnswer {
         ? t("answers.span-at", { start, end, label })
         : t("answers.span", { text: codePoints.slice(start, end).join(""), label }),
     }));
+  }
+
+  static labelAt(answer, position) {
+    return JSON.parse(answer)[position]?.label;
   }
 
   /** Finds the span with the same label that overlaps most. */
@@ -53,9 +56,8 @@ export class SpanAnswer {
   #buttons = new Map();
   /** The label that every new mark gets, also in the next task, or null. */
   #picked = null;
-  /** Every state of the answer to this task, and the current one. A state is the spans, or null for no answer. */
-  #history = [null];
-  #position = 0;
+  /** A state is the spans, or null for no answer. */
+  #history = new EditHistory(null);
 
   constructor(project, { root, onChange }) {
     this.#root = root;
@@ -90,14 +92,14 @@ export class SpanAnswer {
 
   /** The spans in their stored form: JSON, sorted by start, end and label. */
   get value() {
-    const spans = this.#history[this.#position];
+    const spans = this.#history.current;
     return spans === null ? "" : JSON.stringify(spans.map(({ start, end, label }) => ({ start, end, label })));
   }
 
   show({ chunk, language }, value) {
     this.#text.show(chunk.text ?? "", language);
     this.#list.reset();
-    [this.#history, this.#position] = [[value === "" ? null : JSON.parse(value)], 0];
+    this.#history = new EditHistory(value === "" ? null : JSON.parse(value));
     this.#announce("");
     this.#draw();
   }
@@ -113,22 +115,12 @@ export class SpanAnswer {
   }
 
   get #spans() {
-    return this.#history[this.#position] ?? [];
+    return this.#history.current ?? [];
   }
 
-  #button({ label, text, code, description }) {
-    const { content, attributes } = labelText({ text, description });
-    const button = element(
-      "button",
-      {
-        class: `label-choice span-label color-${this.#colorOf(label)}`, type: "button",
-        "aria-pressed": "false", ...attributes,
-        // Keep the click from clearing the text selection.
-        on: { pointerdown: (event) => event.preventDefault(), click: () => this.#choose(label) },
-      },
-      content,
-      digitBadge(code),
-    );
+  #button({ label, ...item }) {
+    const button = labelButton(item, this.#colorOf(label), () => this.#choose(label));
+    button.setAttribute("aria-pressed", "false");
     this.#buttons.set(label, button);
     return button;
   }
@@ -179,16 +171,13 @@ export class SpanAnswer {
   }
 
   #commit(spans) {
-    this.#position += 1;
-    this.#history.splice(this.#position, Infinity, spans);
+    this.#history.push(spans);
     this.#draw();
     this.#onChange();
   }
 
-  /** Undoes a change (`step` -1) or redoes one. */
   #travel(step) {
-    if (this.#root.disabled || this.#history[this.#position + step] === undefined) return;
-    this.#position += step;
+    if (this.#root.disabled || !this.#history.travel(step)) return;
     this.#announce(step < 0 ? t("answers.spans.undone") : t("answers.spans.redone"));
     this.#draw();
     this.focus();
@@ -201,13 +190,12 @@ export class SpanAnswer {
     if (this.#status.textContent !== (text || hint)) this.#status.textContent = text || hint;
   }
 
-  /** A label that is no longer offered gets the last colour. */
   #colorOf(label) {
-    return (this.#labels.indexOf(label) + COLORS) % COLORS;
+    return colorAt(this.#labels.indexOf(label));
   }
 
   #draw() {
-    this.#none.checked = this.#history[this.#position]?.length === 0;
+    this.#none.checked = this.#history.current?.length === 0;
     this.#text.draw(this.#spans.map((span) => ({ ...span, color: this.#colorOf(span.label) })));
     const spanChip = (span) =>
       chip(

@@ -5,6 +5,7 @@ import { Form } from "../ui/form.js";
 import { Notice } from "../ui/notice.js";
 import { showToast } from "../ui/toast.js";
 import { FormDraft } from "../ui/unsaved.js";
+import { shapeOf } from "./shapes.js";
 
 const LISTS = ["speaker_tags", "tags", "glossary"];
 const STALE = 412;
@@ -20,7 +21,7 @@ export function transcriptionAidsForm(api, project) {
       (saved) => showForm(content, { api, path, saved }),
       (error) => new Notice(content).showError(error, load),
     );
-  topic.hidden = project.answer_shape !== "text";
+  topic.hidden = !shapeOf(project).isTranscript;
   if (!topic.hidden) load();
   return topic;
 }

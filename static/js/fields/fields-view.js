@@ -3,10 +3,14 @@ import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
 import { fileView, showText, toolCall, toolText } from "./contents.js";
 import { FieldLoader } from "./field-loader.js";
-import { comparedFields, fieldTitle, fieldValues, holdsFiles, itemTitle, textOf } from "./values.js";
+import {
+  comparedFields, fieldTitle, fieldValues, formAsShown, holdsFiles, itemOrder, itemTitle, sideOrder, textOf,
+} from "./values.js";
 
 /** @typedef {import("./values.js").Field} Field */
 
+/** Before an import, a cell only names its file. */
+const FILE_URL = /^(\/api\/v1\/tasks\/|blob:)/;
 /** Whether Markdown is shown as it was written. It carries over from task to task. */
 let showsSource = false;
 
@@ -14,7 +18,6 @@ let showsSource = false;
 export class FieldsView {
   element = element("div", { class: "task-fields" });
   #form;
-  #task;
   #values;
   #loader;
   /** @type {Map<string, HTMLElement>} */
@@ -28,16 +31,15 @@ export class FieldsView {
    * @param {any} task
    */
   constructor(api, form, task) {
-    this.#form = form;
-    this.#task = task;
+    this.#form = formAsShown(form, task);
     this.#values = fieldValues(form, task);
     this.#loader = new FieldLoader(api, form, task);
-    const single = form.fields.filter(({ list }) => !list);
-    const sides = comparedFields(form).flatMap((name) => single.filter((field) => field.name === name));
+    const sides = sideOrder(this.#form).flatMap((name) => form.fields.filter((field) => field.name === name));
+    const firstSide = form.fields.find((field) => sides.includes(field));
     for (const field of form.fields) {
       const isPlayed = field === form.fields[0] && task.chunk.duration > 0;
       const isEmpty = (this.#values.get(field.name) ?? "").length === 0;
-      if (field === sides[0]) this.element.append(this.#sideBySide(sides.map((side) => this.#field(side))));
+      if (field === firstSide) this.element.append(this.#sideBySide(sides.map((side) => this.#field(side))));
       else if (!sides.includes(field) && !isPlayed && !isEmpty) this.element.append(this.#field(field));
     }
     if (this.#markdown.size === 0) return;
@@ -57,14 +59,34 @@ export class FieldsView {
     return this.#places.get(JSON.stringify([name, index]));
   }
 
+  /**
+   * Marks the field or item that the person is at, and scrolls the fields to it. Without one, removes the mark.
+   *
+   * @param {[string, number?]} [place]
+   */
+  point(place) {
+    const [part, pane] = [place && this.place(...place)?.parentElement, this.element.parentElement];
+    this.element.querySelector(".pointed")?.classList.remove("pointed");
+    if (!part) return;
+    part.classList.add("pointed");
+    const [own, room] = [part, pane].map((node) => node.getBoundingClientRect());
+    if (own.top < room.top || own.bottom > room.bottom) pane.scrollTop += own.top - room.top;
+  }
+
+  /** @type {(url: string, title: string) => HTMLElement | null} */
+  thumbnail(url, title) {
+    return FILE_URL.test(url) ? fileView(false, title, () => this.#loader.file(url)) : null;
+  }
+
   /** @param {Field} field */
   #field(field) {
     const { name } = field;
     const [value, title] = [this.#values.get(name), fieldTitle(this.#form, name)];
     if (!field.list) return this.#part("task-field", title, this.#content(field, value, title), [name, null]);
-    const items = [value].flat().map((item, index) => {
+    const values = [value].flat();
+    const items = itemOrder(this.#form, name, values.length).map((index) => {
       const own = itemTitle(this.#form, name, index);
-      return this.#part("task-item", own, this.#content(field, item, `${title} ${own}`), [name, index]);
+      return this.#part("task-item", own, this.#content(field, values[index], `${title} ${own}`), [name, index]);
     });
     const isCompared = comparedFields(this.#form).includes(name);
     const list = isCompared ? this.#sideBySide(items) : element("div", { class: "task-items" }, items);
@@ -73,7 +95,7 @@ export class FieldsView {
 
   /** @param {HTMLElement[]} sides */
   #sideBySide(sides) {
-    return element("div", { class: "task-items sides" }, this.#task.swapped ? sides.reverse() : sides);
+    return element("div", { class: "task-items sides" }, sides);
   }
 
   /**
@@ -96,8 +118,7 @@ export class FieldsView {
    */
   #content(field, value, title) {
     if (field.type === "chat" && Array.isArray(value)) return value.map((turn, index) => this.#turn(field, turn, index));
-    // Before an import, a cell only names its file.
-    const isFile = holdsFiles(field) && /^(\/api\/v1\/tasks\/|blob:)/.test(value);
+    const isFile = holdsFiles(field) && FILE_URL.test(value);
     if (!isFile) return this.#text(value, field.type === "markdown");
     return fileView(field.type === "audio", title, () => this.#loader.file(value));
   }

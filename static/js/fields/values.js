@@ -4,7 +4,8 @@ import { hasMessage, t } from "../i18n/messages.js";
 
 /**
  * @typedef {{name: string, title?: string, type?: string, list?: boolean}} Field
- * @typedef {{fields: Field[], questions: any[]}} Form
+ * @typedef {{swapped?: boolean, order?: Record<string, number[]>}} Shuffle how a task is shown to one person
+ * @typedef {{fields: Field[], questions: any[]} & Shuffle} Form
  */
 
 /** @param {{name: string, title?: string}} item a field or a question */
@@ -41,29 +42,66 @@ export function textOf(value) {
 }
 
 /**
- * The names of the fields that comparisons are about.
+ * A form whose options have the order and the names that one person sees in one task.
  *
- * @param {Form} form
- * @returns {string[]}
+ * @type {(form: Form, task: Shuffle) => Form}
  */
-export function comparedFields(form) {
-  return [...new Set(form.questions.flatMap(({ options }) => options ?? []))];
+export function formAsShown(form, { swapped, order }) {
+  return { ...form, swapped, order };
+}
+
+/** @type {(question: any) => string[]} */
+export function optionFields({ options }) {
+  return [options ?? []].flat();
 }
 
 /**
- * A compared field without a title gets a letter, because a name such as "chosen" would give the answer away.
+ * The names of the fields that are options, or lists of options. They stand side by side.
+ *
+ * @param {Form} form
+ */
+export function comparedFields(form) {
+  const lists = form.questions.map(optionFields).filter((names) => names.length > 1 || isList(form, names[0]));
+  return [...new Set(lists.flat())];
+}
+
+/**
+ * The fields that are options themselves, in the order in which they are shown.
+ *
+ * @param {Form} form
+ */
+export function sideOrder(form) {
+  const names = [...shuffledSides(form), ...swappedFields(form).reverse(), ...comparedFields(form)];
+  return [...new Set(names)].filter((name) => !isList(form, name));
+}
+
+/**
+ * The indices of a list's items, in the order in which they are shown.
+ *
+ * @type {(form: Form, name: string, length: number) => number[]}
+ */
+export function itemOrder(form, name, length) {
+  const indices = Array.from({ length }, (_, index) => index);
+  return shuffledItems(form, name) ?? (isList(form, name) && swappedFields(form).includes(name) ? indices.reverse() : indices);
+}
+
+/**
+ * An option without a title gets a letter, because a name such as "chosen" would give the answer away. A shuffled one
+ * always gets the letter of its place.
  *
  * @param {Form} form
  * @param {string} name
  */
 export function fieldTitle(form, name) {
-  const find = (/** @type {string} */ wanted) => form.fields.find((field) => field.name === wanted);
-  const side = comparedFields(form).filter((other) => !find(other)?.list).indexOf(name);
-  return find(name)?.title || (side < 0 ? name : letter(side));
+  const shuffled = shuffledSides(form);
+  const side = [...new Set([...shuffled, ...comparedFields(form)])].filter((other) => !isList(form, other)).indexOf(name);
+  const title = !shuffled.includes(name) && form.fields.find((field) => field.name === name)?.title;
+  return title || (side < 0 ? name : letter(side));
 }
 
 /**
- * The name of an item or a turn. It stays with the item if the sides are swapped, so comments can refer to it.
+ * The name of an item or a turn. It stays with the item if the sides are swapped, so comments can refer to it. After a
+ * shuffle, that would give the original order away.
  *
  * @param {Form} form
  * @param {string} name of its field
@@ -71,12 +109,42 @@ export function fieldTitle(form, name) {
  * @param {any} [item]
  */
 export function itemTitle(form, name, index, item) {
-  if (!item?.role) return comparedFields(form).includes(name) ? letter(index) : String(index + 1);
-  const key = `fields.role.${item.role}`;
-  return [index + 1, hasMessage(key) ? t(key) : item.role, item.name].filter(Boolean).join(" · ");
+  if (item?.role) {
+    const key = `fields.role.${item.role}`;
+    return [index + 1, hasMessage(key) ? t(key) : item.role, item.name].filter(Boolean).join(" · ");
+  }
+  return comparedFields(form).includes(name) ? letter(shuffledItems(form, name)?.indexOf(index) ?? index) : String(index + 1);
 }
 
 /** @param {number} index */
-function letter(index) {
+export function letter(index) {
   return "ABCDEFGHIJKLMNOPQRSTUVWXYZ"[index] ?? String(index + 1);
+}
+
+/** @type {(form: Form, name: string) => boolean} */
+function isList(form, name) {
+  return form.fields.some((field) => field.name === name && field.list);
+}
+
+/** @param {Form} form */
+function swappedFields({ swapped, questions }) {
+  return swapped ? [...new Set(questions.filter(({ kind }) => kind === "pairwise").flatMap(optionFields))] : [];
+}
+
+/** @param {Form} form */
+function shuffles({ order, questions }) {
+  return questions.flatMap((question) => {
+    const positions = question.kind === "ranking" && order?.[question.name];
+    return positions ? { names: optionFields(question), positions } : [];
+  });
+}
+
+/** @param {Form} form */
+function shuffledSides(form) {
+  return shuffles(form).flatMap(({ names, positions }) => (names.length > 1 ? positions.map((each) => names[each]) : []));
+}
+
+/** @type {(form: Form, name: string) => number[] | undefined} */
+function shuffledItems(form, name) {
+  return shuffles(form).find(({ names }) => names.length === 1 && names[0] === name)?.positions;
 }

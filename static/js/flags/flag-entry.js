@@ -37,7 +37,7 @@ export function flagEntry(flag, { api, path, project }, onToggle, onDiscard) {
       ),
       task.audio && recording(api, task),
       shapeOf(project).hasQuestions
-        ? new FieldsView(api, project.form, { ...task, swapped: false }).element
+        ? new FieldsView(api, project.form, { ...task, swapped: false, order: undefined }).element
         : !task.audio && said(task.chunk.text, { tag: "p" }),
       withholds && element("p", { class: "notice warn" }, t("flags.withheld")),
       element(

@@ -1,5 +1,6 @@
 import {
-  isAsked, isComment, partsOf, partTitle, questionAsProject, readValues, regionQuestion, valueAt, writeValues,
+  isAsked, isComment, linkedQuestion, partOptions, partsOf, partTitle, questionAsProject, readValues, regionQuestion,
+  valueAt, writeValues,
 } from "../answers/forms.js";
 import { answerText, shapeOf } from "../answers/shapes.js";
 import { element } from "../dom.js";
@@ -13,6 +14,9 @@ import { answerGroups, groupAnswers } from "./answer-groups.js";
  * @typedef {import("../answers/forms.js").Part} Part
  * @typedef {import("../answers/forms.js").Values} Values
  */
+
+/** A question can be about thousands of segments. */
+const ROWS_AT_ONCE = 50;
 
 /** The answers to a task with a form, question by question. */
 export class FormVotes {
@@ -55,13 +59,22 @@ export class FormVotes {
     return writeValues(this.#form, this.#settled);
   }
 
+  get settledValues() {
+    return this.#settled;
+  }
+
+  /** Those of each answer that counts. */
+  get values() {
+    return this.#answers.map(({ values }) => values);
+  }
+
   /**
    * An item of the task's `questions` or of their `elements`, unless the part is not active.
    *
    * @param {Part} part
    */
   standing(part) {
-    return this.#standings.get(part.question.name)?.[this.#position(part, this.#settled)];
+    return this.#standings.get(part.question.name)?.[this.#positions(part, this.#settled)[0]];
   }
 
   /**
@@ -76,7 +89,7 @@ export class FormVotes {
     const asked = this.#asked(part);
     const annotations = asked.filter(({ answer }) => answer !== "");
     const blanks = isComment(question) ? 0 : asked.length - annotations.length;
-    const task = { annotations, chunk: { text: part.text } };
+    const task = { annotations, chunk: part };
     return [
       annotations.length > 0 && answerGroups(questionAsProject(this.#project, question), task, options),
       blanks > 0 && element("p", { class: "note muted" }, t("review.form.blanks", { number: blanks })),
@@ -107,7 +120,7 @@ export class FormVotes {
       "span",
       { class: "vote-summary" },
       element("bdi", {}, partTitle(part)),
-      value === "" ? blank : said(answerText(project, value, { text: part.text })),
+      value === "" ? blank : said(answerText(project, value, part)),
       element("span", { class: "note" }, isChanged ? t("review.form.changed") : state && taskState(state)),
     );
   }
@@ -115,40 +128,75 @@ export class FormVotes {
   /** Every question that has a value or a vote. Settled ones are folded. */
   overview() {
     const fields = fieldValues(this.#form, this.#task);
-    const rows = [];
-    for (const question of this.#form.questions) {
-      for (const part of partsOf(this.#form, question, fields, this.#settled)) {
-        const [value, standing] = [valueAt(this.#settled, question, part.position), this.standing(part)];
-        const votes = this.votes(part, { reference: value, showNames: true });
-        if (!value && !standing && !(isComment(question) && votes.length > 0)) continue;
-        const summary = element("summary", {}, this.summary(part, value));
-        rows.push(element("details", { open: standing?.state !== "settled" }, summary, votes));
-      }
-    }
+    const rows = this.#form.questions.map((question) => this.#rows(partsOf(this.#form, question, fields, this.#settled)));
     return element("div", { class: "form-votes" }, rows);
+  }
+
+  /** @type {(parts: Part[]) => HTMLElement[]} */
+  #rows(parts) {
+    const rows = [];
+    for (const [index, part] of parts.entries()) {
+      if (rows.length === ROWS_AT_ONCE) return [...rows, this.#moreButton(parts.slice(index))];
+      const [value, standing] = [valueAt(this.#settled, part.question, part.position), this.standing(part)];
+      const votes = this.votes(part, { reference: value, showNames: true });
+      if (!value && !standing && !(isComment(part.question) && votes.length > 0)) continue;
+      const summary = element("summary", {}, this.summary(part, value));
+      rows.push(element("details", { open: standing?.state !== "settled" }, summary, votes));
+    }
+    return rows;
+  }
+
+  /** @param {Part[]} parts */
+  #moreButton(parts) {
+    const button = element("button", { class: "button quiet", type: "button" }, t("common.more"));
+    button.addEventListener("click", () => {
+      const rows = this.#rows(parts);
+      button.replaceWith(...rows);
+      rows[0]?.querySelector("summary")?.focus();
+    });
+    return button;
   }
 
   /** @param {Part} part */
   #asked(part) {
     const { question } = part;
     return this.#answers.flatMap(({ annotation, values, keys }) => {
-      const position = this.#position(part, values);
+      const positions = this.#positions(part, values);
+      const [position = -1] = positions;
       if (position < 0 || !isAsked(this.#form, { question, position }, values)) return [];
-      const answer = valueAt(values, question, position);
-      return [{ ...annotation, answer, key: valueAt(keys, question, position) || answer, suggestion: null }];
+      // Somebody may have split the same words over several segments.
+      const joined = shapeOf(question).isTranscript ? [...positions].sort((a, b) => a - b) : [position];
+      const [given, key] = [values, keys].map((all) => joined.flatMap((at) => valueAt(all, question, at) || []).join(" "));
+      const moved = this.#withEndsOf(part, given, values);
+      const answer = moved || given;
+      return [{ ...annotation, answer, key: moved || key || answer, suggestion: null }];
     });
   }
 
   /**
-   * Where other values have this part, or -1. Everybody has their own spans.
+   * Somebody's relations between their own spans or segments, moved to those of the part. "" for any other answer.
+   *
+   * @type {(part: Part, answer: string, values: Values) => string}
+   */
+  #withEndsOf({ question, options }, answer, values) {
+    const linked = linkedQuestion(this.#form, question);
+    if (!linked || answer === "") return "";
+    const from = partOptions(this.#form, question, new Map(), values);
+    return shapeOf(question).moveEnds?.(question, answer, { from, to: options, overlap: linked.overlap }) ?? "";
+  }
+
+  /**
+   * Where other values have this part, the best place first. Everybody has their own spans and segments.
    *
    * @param {Part} part
    * @param {Values} values
    */
-  #position({ question, position, key }, values) {
+  #positions({ question, position, key, regions = "" }, values) {
     const parent = regionQuestion(this.#form, question);
-    if (!parent) return position;
+    if (!parent) return [position];
     const marked = valueAt(values, parent);
-    return marked === "" ? -1 : (shapeOf(parent).findRegion?.(key, marked) ?? -1);
+    if (marked === "") return [];
+    const shape = shapeOf(parent);
+    return shape.counterparts?.(parent, regions, marked)[position] ?? [shape.findRegion?.(key, marked) ?? -1];
   }
 }

@@ -1,5 +1,6 @@
 import { questionAsProject } from "../answers/forms.js";
 import { kindOf, labelChoices } from "../answers/kinds.js";
+import { shapeOf } from "../answers/shapes.js";
 import { byId, element, renderIfChanged } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatCount, formatDate, formatPercent } from "../i18n/format.js";
@@ -97,7 +98,7 @@ export class FilterBar {
 
   /** Those of a form have names such as "safe/yes". */
   #labels(project = this.#page.project) {
-    if (project.answer_shape === "form") {
+    if (shapeOf(project).hasQuestions) {
       return votedQuestions(project).flatMap((question) =>
         this.#labels(questionAsProject(project, question)).map(({ id, name }) => ({
           id: `${question.name}/${id}`,
@@ -129,7 +130,7 @@ export class FilterBar {
 
   #pick(name, options) {
     const value = this.#picked(name);
-    const isQualified = name === "label" && this.#page.project.answer_shape === "form";
+    const isQualified = name === "label" && shapeOf(this.#page.project).hasQuestions;
     // An address may name something that is not offered, such as a label that was renamed.
     const isOffered = value === "" || options.some(({ id }) => String(id) === value);
     if (!isOffered) options = [...options, { id: value, name: value }];

@@ -1,9 +1,10 @@
 // The questions of a form, as tables and filters name them.
 
 import { isComment } from "../answers/forms.js";
+import { shapeOf } from "../answers/shapes.js";
 import { titleOf } from "../fields/values.js";
 
-/** @typedef {{answer_shape: string, form: {questions: any[]}}} Project */
+/** @typedef {{kind: string, form: {questions: any[]}}} Project */
 
 /**
  * Those that are part of the label. A project of one kind has none.
@@ -11,7 +12,7 @@ import { titleOf } from "../fields/values.js";
  * @param {Project} project
  */
 export function votedQuestions(project) {
-  return project.answer_shape === "form" ? project.form.questions.filter((each) => !isComment(each)) : [];
+  return shapeOf(project).hasQuestions ? project.form.questions.filter((each) => !isComment(each)) : [];
 }
 
 /**

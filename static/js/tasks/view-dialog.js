@@ -1,3 +1,4 @@
+import { shapeOf } from "../answers/shapes.js";
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { field, select } from "../ui/field.js";
@@ -9,7 +10,7 @@ import { comparedFields } from "./filter-dialog.js";
 export function openViewDialog(project, address, choices) {
   const optional = optionalColumns(choices.columns);
   const byNumber = { id: "id", title: t("tasks.column.id"), order: BY_NUMBER };
-  const hasText = project.answer_shape !== "text";
+  const hasText = !shapeOf(project).isTranscript;
   const sortable = [byNumber, ...fixedColumns(project, { hasText }), ...optional].filter(({ order }) => order);
   const sorted = sortable.find((column) => isSortedBy(address, column));
   const directions = [["", t("tasks.view.ascending")], ["desc", t("tasks.view.descending")]];

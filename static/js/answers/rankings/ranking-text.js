@@ -1,0 +1,52 @@
+// A ranking as it is stored and as it is read. In between, an option is its index in the order shown.
+
+import { element } from "../../dom.js";
+import { optionAt } from "../../fields/options.js";
+import { formatCount } from "../../i18n/format.js";
+import { t } from "../../i18n/messages.js";
+
+/**
+ * @typedef {import("../../fields/options.js").Option} Option
+ * @typedef {import("./tiers.js").Tiers} Tiers
+ * @typedef {number | string} Name a position, or a label
+ */
+
+/**
+ * Returns null unless it ranks exactly these options.
+ *
+ * @type {(stored: Name[][], options: Option[], labels: string[]) => Tiers | null}
+ */
+export function readTiers(stored, options, labels) {
+  /** @type {Name[]} */
+  const names = options.map(({ position }) => labels[position] ?? position);
+  const tiers = stored.map((tier) => tier.map((name) => names.indexOf(name)).sort((a, b) => a - b));
+  return tiers.flat().length === names.length && !tiers.flat().includes(-1) ? tiers : null;
+}
+
+/** @type {(tiers: Tiers, options: Option[], labels: string[]) => string} */
+export function writeTiers(tiers, options, labels) {
+  const positions = tiers.map((tier) => tier.map((index) => options[index].position).sort((a, b) => a - b));
+  return JSON.stringify(positions.map((tier) => tier.map((position) => labels[position] ?? position)));
+}
+
+/** @type {(stored: Name[][], options: Option[]) => string} such as "C > A = B" */
+export function rankingText(stored, options) {
+  return stored.map((tier) => tier.map((name) => titleOf(name, options)).sort().join(" = ")).join(" > ");
+}
+
+/** @type {(pairs: {options: Name[], votes: number[]}[], options: Option[]) => HTMLElement} */
+export function undecidedPairs(pairs, options) {
+  const headings = ["pair", "first", "second", "tied"].map((name) => t(`answers.ranking.undecided.${name}`));
+  const rows = pairs.map(({ options: names, votes }) => {
+    const [first, second] = names.map((name) => element("bdi", {}, titleOf(name, options)));
+    const counts = votes.map((count) => element("td", {}, formatCount(count)));
+    return element("tr", {}, element("th", { scope: "row" }, first, " – ", second), counts);
+  });
+  const head = element("tr", {}, headings.map((text) => element("th", { scope: "col" }, text)));
+  return element("table", { class: "undecided-pairs" }, element("thead", {}, head), element("tbody", {}, rows));
+}
+
+/** @type {(name: Name, options: Option[]) => string} */
+function titleOf(name, options) {
+  return typeof name === "string" ? name : optionAt(options, name).title;
+}
