@@ -20,6 +20,12 @@ def span(start: int, end: int, label: str) -> list[dict]:
     return [{"start": start, "end": end, "label": label}]
 
 
+def turns(*times: int) -> list[dict]:
+    """Two speakers who alternate, from the start and end of each turn."""
+    pairs = enumerate(zip(times[::2], times[1::2], strict=True))
+    return [{"start": start, "end": end, "speaker": f"S{1 + turn % 2}"} for turn, (start, end) in pairs]
+
+
 # For each sample row of each job.
 ANSWERS: dict[str, list[dict]] = {
     "check-caption": [
@@ -48,9 +54,28 @@ ANSWERS: dict[str, list[dict]] = {
         {"adequacy": 3, "edited": "The bookshop is closed on Mondays."},
         {"adequacy": 5, "edited": "The train leaves at eight."}],
     "question-answering": [{"answer": span(73, 77, "answer")}, {"answer": span(0, 9, "answer")}, {"answer": []}],
+    "rank-replies": [{"ranking": [[1, 2], [0], [3]]}, {"ranking": [[0], [2], [1]]}, {"ranking": [[2], [0, 1]]}],
     "rate-chat": [
         {"helpful": [4, 5], "solved": "yes"}, {"helpful": [1], "solved": "no", "problems": ["wrong facts"]},
         {"helpful": [2], "solved": "no", "problems": ["needless refusal"]}],
+    "relations": [
+        {"entities": span(0, 9, "person") + span(18, 25, "organisation") + span(41, 47, "place"),
+         "relations": [{"from": 0, "to": 1, "label": "founded"}, {"from": 1, "to": 2, "label": "based in"}]},
+        {"entities": span(0, 11, "organisation") + span(22, 31, "person"),
+         "relations": [{"from": 1, "to": 0, "label": "works for"}]},
+        {"entities": span(0, 9, "person") + span(28, 33, "place"), "relations": []}],
+    "sound-events": [
+        {"events": span(200, 1500, "speech") + span(2200, 3000, "beep")},
+        {"events": span(400, 2600, "hiss") + span(2000, 2800, "beep")},
+        {"events": span(200, 1400, "speech") + span(2000, 3500, "hiss")}],
+    "speaker-turns": [
+        {"turns": turns(200, 1400, 2200, 3400), "words": ["Is this seat free?", "Yes, please sit down."]},
+        {"turns": turns(200, 1300, 2200, 3200), "words": ["When do we leave?", "Right after lunch."]},
+        {"turns": turns(200, 1500, 1300, 2600), "words": ["I think we should wait.", "No, let us go now."]}],
+    "translation-errors": [
+        {"errors": span(3, 7, "error") + span(29, 34, "error"),
+         "category": ["Accuracy/Mistranslation", "Fluency/Grammar"], "severity": ["major", "minor"]},
+        {"errors": span(19, 27, "error"), "category": ["Accuracy"], "severity": ["major"]}, {"errors": []}],
     "write-reply": [{"reply": "We see only its lit side."}, {"reply": "Old Worlds."}, {"reply": "Fried rice."}],
 }
 

@@ -8,6 +8,7 @@ import { t } from "../i18n/messages.js";
 export const JOBS = [
   "rate-chat", "compare-replies", "check-rag", "write-reply", "question-answering", "entailment",
   "post-edit", "intent-slots", "moderate", "check-transcript", "listening-test", "check-caption",
+  "rank-replies", "relations", "translation-errors", "speaker-turns", "sound-events",
 ];
 
 /** @typedef {{row: Record<string, any>, files: File[]}} Samples the first row, and the table with the files it names */
