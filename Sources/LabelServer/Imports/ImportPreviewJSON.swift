@@ -67,8 +67,7 @@ struct PreviewedRow: Codable, Sendable, CustomSchema {
     private init() {}
 
     init(from decoder: any Decoder) throws {
-        let json = FormAnswerValue.json(in: try decoder.singleValueContainer())
-        if let tree = json.flatMap({ JSONTree($0) }) { value = JSONValue(tree) }
+        if let row = APIDecoder.value(at: decoder) { value = row }
     }
 
     func encode(to encoder: any Encoder) throws { try value.encode(to: encoder) }

@@ -234,8 +234,7 @@ struct ImportService: Sendable {
         let secrets = secrets.merging(file.options.environment) { $1 }
         let result = try await runner.run(command + options + file.options.arguments, in: file.folder, secrets: secrets)
         let output = Data((result.output.split(separator: "\n").last ?? "").utf8)
-        let decoder = JSONDecoder()
-        decoder.keyDecodingStrategy = .convertFromSnakeCase
+        let decoder = APIDecoder.decoder(for: output)
         if result.isSuccess, let value = try? decoder.decode(Output.self, from: output) { return value }
         let reported = try? decoder.decode(ErrorOutput.self, from: output).error
         if result.ranOutOfMemory {

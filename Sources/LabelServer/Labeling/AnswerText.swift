@@ -25,8 +25,8 @@ extension AnswerText: Decodable, CustomSchema {
         } else if let spans = try? container.decode([Span].self) {
             text = CanonicalAnswer.text(
                 spans: spans.map { LabeledSpan(start: $0.start, end: $0.end, label: $0.label) })
-        } else if let json = FormAnswerValue.json(in: container) {
-            text = json
+        } else if let value = APIDecoder.value(at: decoder), value.members != nil {
+            text = String(decoding: value.json, as: UTF8.self)
         } else {
             throw DecodingError.typeMismatch(String.self, .init(codingPath: decoder.codingPath, debugDescription: ""))
         }

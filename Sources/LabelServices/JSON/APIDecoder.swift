@@ -4,6 +4,7 @@ import QuorumCore
 /// Decodes request bodies: JSON with `snake_case` keys. Errors are `DomainError`s that name the invalid field.
 package enum APIDecoder {
     package static let maxBodyBytes = 1 << 20
+    private static let bodyKey = CodingUserInfoKey(rawValue: "body")
 
     /// Decodes a value and rejects unknown fields, so that a misspelled field is not mistaken for an absent one.
     package static func decodeStrictly<Value: Decodable>(_ type: Value.Type, from body: Data) throws -> Value {
@@ -18,13 +19,25 @@ package enum APIDecoder {
 
     package static func decode<Value: Decodable>(_ type: Value.Type, from body: Data) throws -> Value {
         try checkDepth(of: body)
-        let decoder = JSONDecoder()
-        decoder.keyDecodingStrategy = .convertFromSnakeCase
         do {
-            return try decoder.decode(type, from: body)
+            return try decoder(for: body).decode(type, from: body)
         } catch let error as DecodingError {
             throw DomainError(error)
         }
+    }
+
+    /// A decoder in which `value(at:)` works.
+    package static func decoder(for body: Data) -> JSONDecoder {
+        let decoder = JSONDecoder()
+        decoder.keyDecodingStrategy = .convertFromSnakeCase
+        if let bodyKey { decoder.userInfo[bodyKey] = body }
+        return decoder
+    }
+
+    /// The member of the body that a decoder stands at, whatever its shape. Each call parses the whole body.
+    package static func value(at decoder: any Decoder) -> JSONValue? {
+        guard let bodyKey, let body = decoder.userInfo[bodyKey] as? Data else { return nil }
+        return decoder.codingPath.reduce(try? JSONValue(parsing: body)) { $0?.members?[$1.snakeCaseName] }
     }
 
     package static func checkDepth(of body: Data) throws {
