@@ -17,14 +17,19 @@ import Testing
         }
 
         mutating func question(_ name: String) -> QuestionSettings {
-            let kind: TaskKind = pick([.classification, .multilabel, .rating, .span, .text])
+            let kind: TaskKind = pick([
+                .classification, .multilabel, .rating, .span, .text, .transcription, .segments, .ranking, .relations,
+            ])
             var matching = Matching()
-            matching.match = pick(kind.matches.filter { $0 != .unvoted })
+            matching.match = pick(kind.matches.filter { $0 != .unvoted } + (kind.isChoice ? [.path] : []))
+            matching.similarity = matching.hasSimilarity ? pick([0, 0.7]) : 0
+            matching.isTransitive = kind == .relations && pick([true, false])
             matching.tolerance = matching.match == .median ? pick([0, 1]) : 0
             var question = QuestionSettings(
-                name: name, kind: kind, labels: kind.hasLabels ? ["1", "2"] : [],
+                name: name, kind: kind,
+                labels: kind == .segments ? [] : kind.hasLabels || kind == .ranking ? ["1", "2", "1/1"] : [],
                 scale: kind == .rating ? .default : nil, matching: matching)
-            question.on = kind == .span ? "text" : nil
+            question.on = kind == .span ? "text" : kind == .relations ? "items" : nil
             return question
         }
 
@@ -34,26 +39,40 @@ import Testing
                 var question = question("q\(number)")
                 question.isOptional = pick([true, false, false])
                 question.agree = pick([nil, nil, nil, 1, maxAnswers])
-                let spans = form.questions.filter { $0.kind == .span && $0.each == nil }.map(\.name)
-                question.each = pick([nil, nil, "items"] + spans + spans)
-                let parents = form.questions.filter { $0.kind != .text && [nil, question.each].contains($0.each) }
+                let spans = form.questions.filter { $0.question is any RegionQuestion && $0.each == nil }.map(\.name)
+                if question.kind == .relations {
+                    question.on = spans.last ?? "items"
+                } else if question.kind != .segments {
+                    question.each = pick([nil, nil, "items"] + spans + spans)
+                }
+                let parents = form.questions.filter {
+                    ($0.hasLabels || $0.scale != nil) && [nil, question.each].contains($0.each)
+                }
                 if let parent = pick([nil] + parents) { question.when[parent.name] = ["1"] }
                 form.questions.append(question)
             }
             return form
         }
 
-        mutating func value(for question: QuestionSettings) -> String {
+        mutating func value(for question: QuestionSettings, ends: Int) -> String {
             switch question.kind {
             case .multilabel: return CanonicalAnswer.text(labels: pick([["1"], ["1"], ["1", "2"], ["2"], []]))
             case .rating: return pick(["1", "1", "1", "2", "4"])
-            case .text: return pick(["a b c", "a b c", "x b c", "a b y"])
+            case .ranking: return pick([#"[["1"],["2"],["1/1"]]"#, #"[["1"],["2","1/1"]]"#, #"[["2"],["1/1"],["1"]]"#])
+            case .relations:
+                return ends < 2 ? "[]" : pick(["[]"] + [1, ends - 1].map { #"[{"from":0,"label":"1","to":\#($0)}]"# })
+            case .segments:
+                let turns = [0, 1000, 2000].map {
+                    #"{"end":\#($0 + pick([300, 1000, 1000, 2500])),"speaker":"\#(pick(["A", "A", "A", "B"]))","start":\#($0)}"#
+                }
+                return "[\(turns.suffix(pick([0, 2, 3, 3, 3])).joined(separator: ","))]"
+            case .text, .transcription: return pick(["a b c", "a b c", "x b c", "a b y"])
             case .span:
                 let spans = [0, 8].map {
                     LabeledSpan(start: $0, end: $0 + pick([2, 4, 6]), label: pick(["1", "1", "2"]))
                 }
                 return CanonicalAnswer.text(spans: Array(spans.suffix(pick([0, 1, 2, 2]))))
-            default: return pick(["1", "1", "2"])
+            default: return pick(["1", "1", "1", "2", "1/1"])
             }
         }
 
@@ -61,9 +80,11 @@ import Testing
             var answer = FormAnswer()
             for question in form.questions {
                 let count = question.each.map { $0 == "items" ? 2 : answer.members[$0]?.elements?.count ?? 0 } ?? 1
+                let ends = question.on.flatMap { answer.members[$0]?.elements?.count } ?? 2
                 answer[question] = (0..<count).map {
                     let isSkipped = question.isOptional && pick([true, false, false])
-                    return answer.asks(question, about: $0, of: form) && !isSkipped ? value(for: question) : nil
+                    return answer.asks(question, about: $0, of: form) && !isSkipped
+                        ? value(for: question, ends: ends) : nil
                 }
             }
             return answer.json
@@ -82,9 +103,7 @@ import Testing
             let own = settings.question.replay(
                 values.map { ($0, settings.question.key(of: $0)) }, policy: policy, openPrefix: 0)
             #expect(whole.votes == own.votes, "seed \(seed)")
-            let isOutvoted =
-                settings.kind == .span && own.decision.label == "[]" && !values.prefix(own.votes).contains("[]")
-            let expected = isOutvoted ? nil : own.decision.label.map(settings.question.valueType.value)
+            let expected = own.decision.label.map(settings.question.valueType.value)
             #expect(whole.decision.label.flatMap { FormAnswer($0).members["q"] } == expected, "seed \(seed)")
             if own.decision.label == nil { #expect(whole.decision.outcome == own.decision.outcome, "seed \(seed)") }
         }

@@ -54,7 +54,7 @@ await openProjectPage("labels", async ({ api, path, project, notice, refreshCoun
 
 /** Links to each question of a form that has labels, and returns the name of the one to show. */
 function chooseQuestion(project) {
-  const questions = votedQuestions(project).filter(({ labels }) => labels?.length > 0);
+  const questions = votedQuestions(project).filter(({ kind, labels }) => labels?.length > 0 && kind !== "ranking");
   const wanted = new URLSearchParams(location.search).get("question");
   const chosen = (questions.find(({ name }) => name === wanted) ?? questions[0])?.name;
   const link = ({ name, title }) =>

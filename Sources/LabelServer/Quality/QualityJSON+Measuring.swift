@@ -82,7 +82,7 @@ extension QualityJSON.Share {
 }
 
 extension QualityJSON.Estimate {
-    fileprivate init(_ value: Double?, within interval: AgreementIntervals.Interval?) {
+    init(_ value: Double?, within interval: AgreementIntervals.Interval?) {
         self.init(value, interval.map { ($0.low, $0.high) })
     }
 
@@ -94,7 +94,7 @@ extension QualityJSON.Estimate {
 /// Which statistics apply to a question.
 extension ValueType {
     fileprivate var hasWords: Bool { if case .text = self { true } else { false } }
-    fileprivate var isOrdinal: Bool { if case .integer = self { true } else { false } }
+    fileprivate var isOrdinal: Bool { if case .integer(_?) = self { true } else { false } }
     fileprivate var isClass: Bool { if case .choice = self { true } else { isOrdinal } }
     /// Whether the same answers recur from task to task.
     fileprivate var hasDistribution: Bool { if case .list(let element) = self { element.isClass } else { isClass } }

@@ -50,6 +50,8 @@ struct QualityJSON: Codable, Sendable, NamedSchema {
         @Nullable var wordErrorAlpha: Estimate?
         /// Krippendorff's alpha with ordinal distance. Only for numeric answers.
         @Nullable var ordinalAlpha: Estimate?
+        /// Krippendorff's alpha with partial credit. Only for a form's spans, segments, rankings, relations and trees.
+        var similarityAlpha: Estimate?
     }
 
     struct Annotator: Codable, Sendable {

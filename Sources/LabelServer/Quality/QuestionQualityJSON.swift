@@ -47,6 +47,10 @@ struct QuestionQualityJSON: Codable, Sendable, NamedSchema {
         } else {
             agreement = QualityJSON.Agreement(
                 counts.votes.coded, answerKeys: counts.votes.answerKeys, type: settings.question.valueType)
+            agreement?.similarityAlpha = settings.similarityAlpha(
+                of: counts.votes.coded, answerKeys: counts.votes.answerKeys
+            )
+            .map { QualityJSON.Estimate($0.value, within: $0.interval) }
         }
     }
 }

@@ -4,7 +4,7 @@ import QuorumCore
 extension ProjectDraft {
     private static let maxNameLength = 100
     private static let maxGuidelinesLength = 100_000
-    package static let maxLabelLength = 100
+    package static let maxLabelLength = LabelChange.maxNameLength
     private static let maxErrorKinds = 50
 
     /// Validates the settings and fills in the defaults.

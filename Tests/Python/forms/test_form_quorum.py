@@ -66,7 +66,7 @@ def test_each_turn_of_a_role_has_its_own_vote(site):
 
 
 def test_values_follow_their_spans(site):
-    task = FormTeam(site, [SPANS, choice("famous", each="names")]).vote(
+    task = FormTeam(site, [SPANS | {"similarity": 0.5}, choice("famous", each="names")]).vote(
         {"names": [span(14, 18, "place"), span(0, 3)], "famous": ["no", "yes"]},
         {"names": [span(8, 10), span(13, 18, "place")], "famous": ["yes", "no"]},
         {"names": [span(0, 3)], "famous": ["yes"]})

@@ -17,7 +17,7 @@ import { formatCoefficient, formatInterval, matchRateCell } from "./rate-cells.j
  * @param {any} agreement
  */
 export function alphaOf(agreement) {
-  return agreement.word_error_alpha ?? agreement.ordinal_alpha ?? agreement.nominal_alpha;
+  return agreement.similarity_alpha ?? agreement.word_error_alpha ?? agreement.ordinal_alpha ?? agreement.nominal_alpha;
 }
 
 /**

@@ -14,7 +14,8 @@ extension QuestionJSON {
         if let stray = owners.first(where: { $0.isGiven && $0.match != matching.match }) {
             throw Self.inapplicable(stray.field)
         }
-        let similarity = similarity ?? Matching.defaultSimilarity
+        // One mention more or less changes all its pairs, so large groups resemble each other little.
+        let similarity = similarity ?? (transitive == true ? 0 : Matching.defaultSimilarity)
         guard (0...1).contains(similarity) else {
             throw DomainError.invalid(
                 "similarity", "The share \(similarity) is out of range; give a number from 0 to 1.")

@@ -14,6 +14,7 @@ package enum LabelChange: Sendable, Hashable {
 
     /// The maximum number of labels that can be chosen.
     package static let maxLabels = 1000
+    package static let maxNameLength = 100
 
     /// The labels whose answers the change concerns.
     var subjects: Set<String> {

@@ -3,9 +3,16 @@ internal import QuorumCore
 /// A valid change to the labels of one question, and what it leads to. Those of a form have their qualified names.
 struct PlannedLabelChange {
     let change: LabelChange
+    /// In a tree, it changes other labels too.
+    private let steps: [LabelChange]
+    /// Whether answers that differed may now agree.
+    let merges: Bool
     let labels: ProjectLabels
     /// With the new labels, also in its conditions.
     let project: Project
+
+    var subjects: Set<String> { Set(steps.flatMap(\.subjects)) }
+    var successors: [String: String] { Self.successors(of: steps) }
 
     /// - Throws: `.invalid` for an impossible change.
     init(
@@ -14,7 +21,7 @@ struct PlannedLabelChange {
         let question = try project.votedQuestion(named: name)
         guard var form = project.form else {
             let after = try before.applying(change, kind: question.kind, at: at)
-            self.change = change
+            (self.change, self.steps, self.merges) = (change, [change], change.merges)
             self.labels = after
             self.project = project.withLabels(after.current)
             return
@@ -23,12 +30,16 @@ struct PlannedLabelChange {
             throw StoreError(.invalid, "The question \"\(question.name)\" has no labels to change.", field: "question")
         }
         let old = before.named(by: question.unqualified)
-        let new = try old.applying(change, kind: question.kind, at: at)
+        let isTree = question.matching.match == .path
+        let steps = isTree ? try change.steps(inTree: old) : [change]
+        var new = old
+        for step in steps { new = try new.applying(step, kind: question.kind, at: at) }
+        if isTree { try new.requireTree() }
         for (index, other) in form.questions.enumerated() {
             if other.name == question.name { form.questions[index].labels = new.current }
             guard let listed = other.when[question.name] else { continue }
             form.questions[index].when[question.name] =
-                try Self.condition(Set(listed), of: other.name, after: change, from: old, to: new)
+                try Self.condition(Set(listed), of: other.name, after: steps, from: old, to: new, isTree: isTree)
         }
         var after = before.named { question.unqualified($0) == nil ? $0 : nil }
         let own = new.named { question.qualified($0) }
@@ -38,18 +49,27 @@ struct PlannedLabelChange {
         var changed = project
         changed.form = form
         self.change = change.named(by: question.qualified)
+        self.steps = steps.map { $0.named(by: question.qualified) }
+        self.merges = change.merges || isTree && change.movesInTree
         self.labels = after
         self.project = changed
     }
 
+    private static func successors(of steps: [LabelChange]) -> [String: String] {
+        steps.reduce(into: [:]) { all, step in all.merge(step.successors) { $1 } }
+    }
+
     /// What a question's `when` lists after the change. It must hold for exactly the answers that it held for.
     private static func condition(
-        _ listed: Set<String>, of question: String, after change: LabelChange, from old: ProjectLabels,
-        to new: ProjectLabels
+        _ listed: Set<String>, of question: String, after steps: [LabelChange], from old: ProjectLabels,
+        to new: ProjectLabels, isTree: Bool
     ) throws(StoreError) -> [String] {
-        let successors = change.successors
+        func holds(_ values: Set<String>, for label: String) -> Bool {
+            !values.isDisjoint(with: isTree ? LabelPath.nodes(to: label) : [label])
+        }
+        let successors = Self.successors(of: steps)
         let renamed = Set(listed.map { successors[$0] ?? $0 })
-        guard old.all.allSatisfy({ listed.contains($0) == renamed.contains(successors[$0] ?? $0) }) else {
+        guard old.all.allSatisfy({ holds(listed, for: $0) == holds(renamed, for: successors[$0] ?? $0) }) else {
             throw StoreError(
                 .invalid, "\"\(question)\" is asked after only some of these labels, so they cannot be merged.",
                 field: "labels")

@@ -22,7 +22,7 @@ extension ProjectStore {
             try db.save(plan, over: project, at: at)
             if !change.successors.isEmpty {
                 try db.run(
-                    "INSERT INTO relabeling (project, manager, merges) VALUES ($1, $2, $3)", id, manager, change.merges)
+                    "INSERT INTO relabeling (project, manager, merges) VALUES ($1, $2, $3)", id, manager, plan.merges)
             }
             let (action, detail) = plan.change.auditEntry
             db.audit(action, "project \(id)", detail: detail, by: manager, at: at)
@@ -89,11 +89,11 @@ extension ProjectStore.Transaction {
         let (project, labels) = (old.id, plan.labels)
         try run("DELETE FROM former_label WHERE project = $1", project)
         if let before = old.form, var form = plan.project.form {
-            try moveDescriptions(from: before, to: &form, by: plan.change.successors, in: project)
+            try moveDescriptions(from: before, to: &form, by: plan.successors, in: project)
             try run("UPDATE project SET form = $2 WHERE id = $1", project, form.json)
         } else {
             try setLabels(labels.current, of: project)
-            try moveDescriptions(by: plan.change.successors, in: project)
+            try moveDescriptions(by: plan.successors, in: project)
         }
         let retired = labels.retired.map { [project.sql, $0.key.sql, String?.none.sql, $0.value.sql] }
         let renamed = labels.successors.map { [project.sql, $0.key.sql, $0.value.sql, at.sql] }

@@ -63,7 +63,7 @@ extension ProjectStore {
             var preview = LabelChangePreview()
             guard !change.subjects.isEmpty else { return preview }
             let sample = try db.taskSample(of: id)
-            for range in sample.ranges { try db.count(plan.change, in: range, of: plan.project, into: &preview) }
+            for range in sample.ranges { try db.count(plan, in: range, of: plan.project, into: &preview) }
             for count in [\LabelChangePreview.answers, \.labels, \.predictions, \.gold, \.settling, \.overturned] {
                 preview[keyPath: count] = sample.estimate(preview[keyPath: count])
             }
@@ -75,7 +75,7 @@ extension ProjectStore {
 
 extension ProjectStore.Transaction {
     fileprivate func count(
-        _ change: LabelChange, in range: TaskRange, of project: Project, into preview: inout LabelChangePreview
+        _ change: PlannedLabelChange, in range: TaskRange, of project: Project, into preview: inout LabelChangePreview
     ) throws(StoreError) {
         let (question, subjects) = (project.question, change.subjects)
         var tasks: Set<TaskID> = []

@@ -18,8 +18,17 @@ extension TaskQuery {
     mutating func requireLabel(_ label: String, of question: QuestionSettings) {
         let value = member(question, of: "d.label")
         let parts = question.memberType.fragments(with: label, isNested: false)
-        let tests = parts.map { dialect.text(value, contains: bind($0)) }
-        require(tests.isEmpty ? "\(value) = \(bind(label))" : tests.joined(separator: " OR "), joining: .consensus)
+        var tests = parts.map { dialect.text(value, contains: bind($0)) }
+        if tests.isEmpty { tests = ["\(value) = \(bind(label))"] }
+        // A node of a tree also finds the labels below it.
+        if question.matching.match == .path {
+            let branch = label + "/"
+            if parts.isEmpty { tests.append("SUBSTR(\(value), 1, \(branch.unicodeScalars.count)) = \(bind(branch))") }
+            for start in question.memberType.fragments(with: branch, isNested: false) {
+                tests.append(dialect.text(value, contains: bind(String(start.dropLast()))))
+            }
+        }
+        require(tests.joined(separator: " OR "), joining: .consensus)
     }
 
     /// - Parameter question: nil to compare all. One that a prediction leaves out is no difference.

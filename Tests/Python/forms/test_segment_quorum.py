@@ -1,0 +1,107 @@
+"""How timed segments and their words settle, through the API."""
+
+import io
+import json
+import wave
+
+import pytest
+
+from support.forms import FormTeam, choice
+
+TURNS = {"name": "turns", "kind": "segments"}
+WORDS = {"name": "words", "kind": "transcription", "each": "turns"}
+
+
+def recording_team(site, questions, **settings) -> FormTeam:
+    """A project with one task of ten seconds."""
+    team = FormTeam(site, questions, [], [{"name": "audio", "type": "audio"}], chunking={"max": 30}, **settings)
+    content = io.BytesIO()
+    with wave.open(content, "wb") as file:
+        file.setparams((1, 2, 8000, 0, "NONE", ""))
+        file.writeframes(bytes([0, 20] * 10 + [0, 236] * 10) * 4000)
+    site.upload(team.project, "talk.wav", content.getvalue())
+    return team
+
+
+def said(*turns, track="speaker") -> dict:
+    answer = {"turns": [{"start": turn[0], "end": turn[1], track: turn[2]} for turn in turns]}
+    return answer | ({"words": [turn[3] for turn in turns]} if turns and len(turns[0]) > 3 else {})
+
+
+def label(task):
+    return json.loads(task["consensus"]["label"])
+
+
+def test_speakers_are_matched_and_edges_forgiven(site_on_each_database):
+    task = recording_team(site_on_each_database, [TURNS]).vote(
+        said((0, 4000, "Ann"), (3500, 9000, "Bo")), said((3700, 9000, "Ann"), (0, 4400, "Zoe")))
+    assert label(task) == said((0, 4200, "S1"), (3600, 9000, "S2"))
+    assert task["questions"]["turns"]["method"] == "segment-quorum"
+
+
+def test_a_result_that_nobody_resembles_goes_to_the_expert(site):
+    starts = {"A": 2000, "B": 5000, "C": 8000}
+    answers = [said((0, 1000, name), (start, start + 2000, name)) for name, start in starts.items()]
+    turns = recording_team(site, [TURNS]).vote(*answers)["questions"]["turns"]
+    assert turns["state"] == "contested" and "resembles 0 of 3" in turns["reason"]
+    assert turns["details"] == {
+        "draft": said((0, 1000, "S1"))["turns"], "undecided": [], "tracks": [{name: "S1"} for name in "ABC"]}
+    assert label(recording_team(site, [TURNS | {"similarity": 0}]).vote(*answers)) == said((0, 1000, "S1"))
+
+
+def test_words_are_voted_however_people_split_them(site):
+    task = recording_team(site, [TURNS, WORDS]).vote(
+        said((0, 9000, "A", "well then let us all go home now and sleep")),
+        said((0, 3000, "B", "well then let us all go hum now"), (4000, 9000, "B", "and sleep")),
+        said((0, 1000, "C", "well than"), (1000, 3000, "C", "let us all go home now"), (4000, 9000, "C", "and slip")))
+    assert label(task) == said((0, 3000, "S1", "well then let us all go home now"), (4000, 9000, "S1", "and sleep"))
+
+
+def test_a_split_that_a_quorum_made_stays_and_a_doubtful_word_contests_only_its_segment(site):
+    task = recording_team(site, [TURNS, WORDS]).vote(*(
+        said((0, cut, "A", "good day"), (cut, 9000, "A", f"my {word}"))
+        for cut, word in [(4000, "friend"), (4200, "lord"), (4100, "dear")]))
+    assert json.loads(task["questions"]["turns"]["label"]) == said((0, 4000, "S1"), (4000, 9000, "S1"))["turns"]
+    assert [each["label"] for each in task["questions"]["words"]["elements"]] == ["good day", None]
+
+
+def test_one_person_keeps_their_names_and_times(site):
+    answer = said((3, 2001, "Zoe", "one"), (1500, 1800, "Zoe", "two"), (2001, 4000, "Ann", "three"))
+    assert label(recording_team(site, [TURNS, WORDS], policy="1/1").vote(answer)) == answer
+
+
+def test_a_question_can_depend_on_the_label_of_its_segment(site):
+    questions = [TURNS | {"labels": ["speech", "noise"]}, WORDS | {"when": {"turns": ["speech"]}}]
+    answer = said((0, 2000, "noise", None), (1000, 3000, "speech", "hello"), track="label")
+    assert label(recording_team(site, questions).vote(answer, answer)) == answer
+
+
+def test_two_experts_need_similar_segments_and_equal_choices(site):
+    team = recording_team(site, [TURNS, choice("clear")], policy="2/2", adjudication={"experts": 2})
+    task = team.vote(said((0, 1000, "A")) | {"clear": "yes"}, said((5000, 9000, "A")) | {"clear": "no"})
+    ids = {user["name"]: user["id"] for user in team.call("lead", "GET", "/users")["users"]}
+    states = []
+    for name, end, clear in [("lead", 4000, "yes"), ("cy", 4000, "no"), ("dee", 900, "yes"), ("eve", 4080, "yes")]:
+        if name != "lead":
+            team.call("lead", "PUT", f"{team.path}/members/{ids[name]}", {"role": "reviewer"})
+        decision = {"action": "decide", "label": said((0, end, name)) | {"clear": clear}}
+        team.call(name, "POST", f"/tasks/{task['id']}/adjudication", decision)
+        states.append(team.tasks()[0]["state"])
+    assert states == ["contested"] * 3 + ["settled"]
+
+
+def test_impossible_segments_are_refused(site):
+    team = recording_team(site, [TURNS])
+    for turns, message in [
+        ([(500, 500, "A")], "has no length"),
+        ([(-1, 500, "A")], "not within the recording"),
+        ([(0, 10_010, "A")], "times from 0 to 10000 ms"),
+        ([(0, 2**63 - 1, "A")], "not a segment"),
+        ([(0.5, 1.5, "A")], "whole milliseconds"),
+        ([(0, 500, " ")], "Name the speaker"),
+        ([(0, 500, "A")] * 2, "appears twice"),
+        ([(0, 500, str(number)) for number in range(101)], "101 speakers"),
+        ([(start, start + 1, "A") for start in range(10_000)], "10000 segments; send at most 5000"),
+    ]:
+        with pytest.raises(AssertionError, match=message):
+            team.answer("ann", said(*turns))
