@@ -135,3 +135,22 @@ def test_sources_take_a_table_with_the_pictures_that_it_names(site, page):
     page.locator("#import-submit").click()
     expect(page.locator("#import-outcome")).to_contain_text("3 items")
     assert team.take("ann")[0]["task"]["chunk"]["fields"]["caption"].startswith("A green")
+
+
+def test_rankings_options_trees_and_relations_can_be_built(site, page):
+    replies = [f"You could get there by {means} in less than half an hour." for means in ("bus", "bike", "taxi")]
+    drop(page, "replies.jsonl", [{"messages": CHAT, "replies": replies}])
+    part(page, "label").get_by_label("Labels").fill("good\nbad/rude")
+    part(page, "label").get_by_label("They form a tree").check()
+    for title, kind in [("Order", "Ranking"), ("Links", "Relations"), ("Worst", "Classification")]:
+        page.get_by_role("button", name="Add a question").click()
+        page.keyboard.type(title)
+        part(page, title).get_by_label("Kind of answer").select_option(label=kind)
+    part(page, "Order").get_by_label("Options may be tied").uncheck()
+    part(page, "Links").get_by_label("Links form groups").check()
+    part(page, "Worst").get_by_label("Options").select_option(index=2)
+    assert faults_of(page) == []
+    tree, order, links, worst = started(site, page)["questions"]
+    assert (tree["match"], tree["labels"]) == ("path", ["good", "bad", "bad/rude"])
+    assert order["options"] == worst["options"] == ["replies"] and not order["ties"]
+    assert (links["on"], links["transitive"]) == ("messages", True)

@@ -120,7 +120,8 @@ export class FormEditor {
     const move = (/** @type {string} */ name, /** @type {number} */ upper) => {
       const [first, second] = [parts[upper], parts[upper + 1]];
       // A question stays below those that it depends on.
-      return button(name, Boolean(first && second) && second.each !== first && !second.when?.has(first), () => {
+      const isBound = [second?.each, second?.on].includes(first) || second?.when?.has(first);
+      return button(name, Boolean(first && second) && !isBound, () => {
         parts.splice(upper, 2, second, first);
         this.#changed(part, `form.${section}.${parts.indexOf(part)}.${name}`);
       });

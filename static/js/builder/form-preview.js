@@ -72,8 +72,8 @@ function shownAs({ type }, value) {
 
 /** @param {import("./outline.js").Question} question */
 function canBeShown(question) {
-  const { medium, hasTextPair } = kindOfQuestion(question);
-  return hasTextPair || !medium || Boolean(question.on);
+  const { medium, hasTextPair, shape } = kindOfQuestion(question);
+  return hasTextPair || (!medium && shape !== "relations") || Boolean(question.on);
 }
 
 /** @param {import("./outline.js").Question} question */
@@ -82,5 +82,5 @@ function withDefaults(question) {
   const scale = question.scale && { lowest: points[0] ?? 1, highest: points.at(-1) ?? 1 };
   // The input for transcripts asks its project for words, so a plain one stands in for it.
   const kind = kindOfQuestion(question).shape === "text" ? "text" : question.kind;
-  return { labels: kindOfQuestion(question).minLabels ? ["…"] : [], ...question, kind, scale };
+  return { labels: kindOfQuestion(question).minLabels && !question.options ? ["…"] : [], ...question, kind, scale };
 }

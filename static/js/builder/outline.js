@@ -9,13 +9,24 @@ import { t } from "../i18n/messages.js";
 /** @typedef {{fields: Field[], questions: Question[]}} FormJSON a form as the API has it */
 
 export const MAX_SCALE = 100;
-/** @type {Record<string, Record<string, any>>} only forms have written texts */
-export const QUESTION_KINDS = { ...KINDS, text: { name: t("kind.name.text"), shape: "text" } };
+/**
+ * A form has more kinds than a project without one. With `mayHaveLabels`, a kind also works without any.
+ *
+ * @type {Record<string, Record<string, any>>}
+ */
+export const QUESTION_KINDS = {
+  ...KINDS,
+  text: { name: t("kind.name.text"), shape: "text" },
+  segments: { name: t("kind.name.segments"), shape: "segments", medium: "audio", mayHaveLabels: true },
+  ranking: { name: t("kind.name.ranking"), shape: "ranking", minLabels: 2 },
+  relations: { name: t("kind.name.relations"), shape: "relations", mayHaveLabels: true },
+};
 const REFERENCES = ["each", "on", "prefill"];
 
 /** @type {(question: Question) => Record<string, any>} */
 export const kindOfQuestion = ({ kind }) => QUESTION_KINDS[kind];
-const hasElements = (/** @type {Field} */ { type, list }) => list || type === "chat";
+export const isChoice = (/** @type {Question} */ { kind }) => kind === "classification" || kind === "multilabel";
+export const hasElements = (/** @type {Field} */ { type, list }) => list || type === "chat";
 
 export class Outline {
   /** @param {FormJSON} form */
@@ -56,7 +67,7 @@ export class Outline {
         name: nameOf(question),
         options: question.options.map(nameOf),
         when: Object.fromEntries(conditions),
-        label_descriptions: Object.fromEntries(descriptions.filter(([label]) => question.labels.includes(label))),
+        label_descriptions: Object.fromEntries(descriptions.filter(([label]) => question.labels?.includes(label))),
       });
     });
     return { fields: this.fields.map((field) => withoutBlanks({ ...field, name: nameOf(field) })), questions };
@@ -71,19 +82,28 @@ export class Outline {
   candidates(question) {
     const { shape, medium, hasTextPair } = kindOfQuestion(question);
     const earlier = this.questions.slice(0, this.questions.indexOf(question));
-    const spans = earlier.filter((other) => !other.each && kindOfQuestion(other).shape === "spans");
+    const regions = earlier.filter(({ each, kind }) => !each && (kind === "span" || kind === "segments"));
+    const lists = this.fields.filter(hasElements);
     const own = this.fields.filter((field) => field === question.each);
     const single = [...own, ...this.fields.filter((field) => !hasElements(field))];
     const texts = single.filter((field) => !holdsFiles(field));
     const isAlongside = (/** @type {Question} */ { each, role }) =>
       !each || (each === question.each && (role || "") === (question.role || ""));
+    const recordings = single.filter(({ type }) => type === "audio");
+    /** @type {Record<string, any[]>} */
+    const subjects = {
+      span: texts,
+      transcription: recordings,
+      segments: recordings.filter((field) => field === this.fields[0]),
+      relations: [...regions].reverse().concat(lists),
+    };
     return {
-      each: hasTextPair ? [] : [...this.fields.filter(hasElements), ...spans],
-      on: hasTextPair || !medium ? [] : medium === "text" ? texts : single.filter(({ type }) => type === medium),
+      each: hasTextPair || shape === "segments" || shape === "relations" ? [] : [...lists, ...regions],
+      on: subjects[question.kind] ?? [],
       prefill: shape === "text" ? texts : [],
-      options: hasTextPair ? this.fields : [],
+      options: hasTextPair || shape === "ranking" || isChoice(question) ? this.fields : [],
       when: earlier.filter((other) => hasChoices(other) && isAlongside(other)),
-      match: shape === "text" ? matchesOf(medium, spans.includes(question.each)) : [],
+      match: shape === "text" ? matchesOf(medium, regions.includes(question.each)) : [],
     };
   }
 
@@ -96,16 +116,17 @@ export class Outline {
       if (question.each?.type !== "chat") delete question.role;
       const { on, options, when, match } = this.candidates(question);
       question.on ??= on[0];
-      question.options = sides(question.options, options);
+      const { shape, minLabels, mayHaveLabels, hasTextPair } = kindOfQuestion(question);
+      question.options = hasTextPair ? sides(question.options, options) : keptOptions(question, options);
       // A condition outlasts the typing of a role, during which it does not fit.
       for (const parent of question.when.keys()) {
         const mayFit = this.questions.includes(parent) && hasChoices(parent) && parent.each === question.each;
         if (!when.includes(parent) && !mayFit) question.when.delete(parent);
       }
       if (match.length > 0 && !match.includes(question.match)) question.match = match[0];
-      const { shape, minLabels } = kindOfQuestion(question);
-      question.labels = minLabels ? (question.labels ?? []) : undefined;
-      if (!minLabels) delete question.label_descriptions;
+      if (minLabels && question.options.length === 0) question.labels ??= [];
+      else if (!mayHaveLabels) question.labels = question.label_descriptions = undefined;
+      if (question.match === "path" && !question.labels) delete question.match;
       if (shape === "number") question.scale ??= { lowest: 1, highest: 5 };
       else delete question.scale;
     }
@@ -155,7 +176,8 @@ export function answersTo(question) {
 
 /** @param {Question} question */
 function hasChoices(question) {
-  return kindOfQuestion(question).shape !== "text";
+  const takesOptions = isChoice(question) && question.options.length > 0;
+  return !takesOptions && !["text", "ranking"].includes(kindOfQuestion(question).shape);
 }
 
 /**
@@ -165,6 +187,21 @@ function hasChoices(question) {
 function matchesOf(medium, isAboutSpans) {
   if (medium === "audio") return ["word", "answer"];
   return [...(isAboutSpans ? [] : ["verify"]), "answer", "word", "none"];
+}
+
+/**
+ * What a task brings to be ranked or chosen from: one list, or several other fields. Without any, labels are.
+ *
+ * @param {Question} question
+ * @param {Field[]} fields
+ */
+function keptOptions(question, fields) {
+  /** @type {Field[]} */
+  const kept = question.options.filter((/** @type {Field} */ field) => fields.includes(field));
+  if (kept.length === 1 && (kept[0].list || (isChoice(question) && hasElements(kept[0])))) return kept;
+  const singles = kept.filter(({ list }) => !list);
+  if (singles.length > 1) return singles;
+  return question.kind === "ranking" && !question.labels ? fields.filter(({ list }) => list).slice(0, 1) : [];
 }
 
 /**
@@ -187,7 +224,7 @@ function sides(chosen, fields) {
 function withoutBlanks(settings) {
   const isBlank = (/** @type {unknown} */ value) =>
     [undefined, "null", "false", '""', "[]", "{}"].includes(JSON.stringify(value));
-  // A name is required, and an empty normalisation is not the default one.
-  const isKept = (/** @type {string} */ key) => key === "name" || key === "normalisation";
+  // A name is required, and neither an empty normalisation nor a ranking without ties is the default.
+  const isKept = (/** @type {string} */ key) => ["name", "normalisation", "ties"].includes(key);
   return Object.fromEntries(Object.entries(settings).filter(([key, value]) => isKept(key) || !isBlank(value)));
 }

@@ -4,13 +4,18 @@ import { element } from "../dom.js";
 import { titleOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 import { columns, lines } from "../settings/controls.js";
+import { matchingInputs } from "./matching-inputs.js";
+import { optionInputs } from "./option-inputs.js";
 import { answersTo, kindOfQuestion, MAX_SCALE, QUESTION_KINDS } from "./outline.js";
 
 /** @typedef {import("./outline.js").Question} Question */
 /** @typedef {import("./part-inputs.js").PartInputs} PartInputs */
 
 /** These do not carry over to another kind. */
-const OF_ONE_KIND = ["scale", "scale_ends", "match", "tolerance", "overlap", "normalisation"];
+const OF_ONE_KIND = [
+  "scale", "scale_ends", "match", "tolerance", "overlap", "normalisation",
+  "similarity", "collar", "ties", "symmetric", "transitive",
+];
 
 const titled = (/** @type {any[]} */ parts) => parts.map((part) => [part, titleOf(part)]);
 
@@ -20,16 +25,18 @@ const titled = (/** @type {any[]} */ parts) => parts.map((part) => [part, titleO
  * @param {PartInputs} inputs
  */
 export function questionInputs(question, candidates, inputs) {
-  const { shape, minLabels } = kindOfQuestion(question);
+  const { shape, mayHaveLabels } = kindOfQuestion(question);
   const kinds = Object.entries(QUESTION_KINDS).map(([kind, { name }]) => [kind, name]);
   const setKind = (/** @type {string} */ kind) => {
     for (const key of OF_ONE_KIND) delete question[key];
+    if (question.labels?.length === 0) delete question.labels;
     question.kind = kind;
   };
   const labels = {
     tag: "textarea",
     rows: 4,
-    required: true,
+    required: !mayHaveLabels,
+    hint: mayHaveLabels ? t(`builder.without-labels.${shape}`) : undefined,
     disabled: false,
     value: question.labels?.join("\n"),
     set: (/** @type {string} */ text) => (question.labels = lines(text)),
@@ -41,10 +48,12 @@ export function questionInputs(question, candidates, inputs) {
       inputs.choice("kind", t("builder.kind"), kinds, { set: setKind }),
       inputs.text("name", t("builder.question-name"), { maxlength: 64, required: true }),
     ),
-    minLabels > 0 && inputs.text("labels", t("new-project.labels"), labels),
+    optionInputs(question, candidates.options, inputs),
+    (mayHaveLabels || Boolean(question.labels)) && inputs.text("labels", t("new-project.labels"), labels),
     shape === "number" && scaleInputs(question, inputs),
     candidates.match.length > 0 && matchInput(question, candidates.match, inputs),
     subjectInputs(question, candidates, inputs),
+    matchingInputs(question, inputs),
     conditionInputs(question, candidates.when, inputs),
     question.match !== "none" && inputs.number("agree", t("settings.agree"), agree),
     inputs.toggle("optional", t("builder.may-be-blank")),
@@ -73,16 +82,10 @@ function matchInput(question, matches, inputs) {
 }
 
 /** @type {(question: Question, candidates: Record<string, any[]>, inputs: PartInputs) => HTMLElement | false} */
-function subjectInputs(question, { each, on, prefill, options }, inputs) {
-  const side = (/** @type {unknown} */ _, /** @type {number} */ index) => {
-    const fields = options.filter((field) => index === 0 || (!field.list && field !== question.options[0]));
-    const label = index === 0 ? t("builder.compare") : t("builder.compare-with");
-    return inputs.choice(`options.${index}`, label, titled(fields), { set: (to) => (question.options[index] = to) });
-  };
+function subjectInputs(question, { each, on, prefill }, inputs) {
   const repeats = each.map((part) => [part, repetitionText(part)]);
   const starts = [[undefined, t("builder.no-prefill")], ...titled(prefill)];
   const shown = [
-    ...question.options.map(side),
     each.length > 0 && inputs.choice("each", t("builder.each"), [[undefined, t("builder.once")], ...repeats]),
     question.each?.type === "chat" && inputs.text("role", t("builder.role"), { hint: t("builder.role-hint") }),
     on.length > 1 && inputs.choice("on", t("builder.on"), titled(on)),
@@ -113,8 +116,8 @@ function conditionInputs({ when }, parents, inputs) {
   return [conditions, others.length > 0 && inputs.choice("when", t("builder.add-condition"), choices, { set })];
 }
 
-/** @param {any} part the field or span question about whose elements a question is asked */
+/** @param {any} part the field or question about whose elements a question is asked */
 export function repetitionText(part) {
-  const unit = part.kind ? "span" : part.type === "chat" ? "turn" : "item";
+  const unit = part.kind === "segments" ? "segment" : part.kind ? "span" : part.type === "chat" ? "turn" : "item";
   return t(`builder.each-of.${unit}`, { name: titleOf(part) });
 }

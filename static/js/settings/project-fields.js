@@ -6,6 +6,7 @@ import { checkbox, columns, field, numberField } from "./controls.js";
 
 const ORDERS = ["sequential", "random", "entropy", "margin"];
 const PERCENTAGE = { min: 0, max: 100, step: "any" };
+export const SIMILARITY = { min: 0, max: 1, step: "any", placeholder: 0.7, hint: t("settings.similarity-hint") };
 
 /** The input that shows the server's errors about each setting. */
 export const INPUT_OF_FIELD = { policy: "agree", chunking: "shortest", dispatch: "order", gold: "gold_rate" };
@@ -36,6 +37,10 @@ export function quorumFields() {
     numberField("agree", t("settings.agree"), { min: 1, max: 101, value: 2 }),
     numberField("max_answers", t("settings.max-answers"), { min: 1, max: 101, value: 3 }),
   );
+}
+
+export function similarityField() {
+  return numberField("similarity", t("settings.similarity"), SIMILARITY);
 }
 
 export function dispatchFields() {

@@ -65,6 +65,7 @@ export class SettingsForm {
     if (this.#formSection) this.#formSection.show(project.form);
     else this.#inputs.question.value = project.question;
     for (const [end, text] of Object.entries(project.scale_ends ?? {})) this.#inputs[`scale_ends.${end}`].value = text;
+    if (this.#inputs.similarity) this.#inputs.similarity.value = project.similarity;
     this.#saved = this.#settings;
     if (this.#draft === null) this.#draft = new FormDraft(this.#element, "settings");
     else this.#draft.markSaved();
@@ -85,6 +86,7 @@ export class SettingsForm {
       const words = (end) => this.#form.text(`scale_ends.${end}`);
       settings.scale_ends = { lowest: words("lowest"), highest: words("highest") };
     }
+    if (this.#inputs.similarity) settings.similarity = Number(this.#inputs.similarity.value);
     return settings;
   }
 
@@ -129,10 +131,11 @@ function sections(project, formSection) {
   const isSilentForm = Boolean(formSection) && !project.form.fields.some(({ type }) => type === "audio");
   const guidelines = fields.guidelinesField(8, isSilentForm ? t("settings.guidelines-hint-form") : undefined);
   chunking.hidden = isSilentForm || kindOf(project).medium === "text";
+  const similarity = project.match === "overlap" && fields.similarityField();
   return [
     section(t("settings.about"), t("settings.about-text"), name, question, guidelines),
     ...(formSection ? [formSection.element] : []),
-    section(t("settings.quorum"), t("settings.quorum-text"), fields.quorumFields()),
+    section(t("settings.quorum"), t("settings.quorum-text"), fields.quorumFields(), similarity),
     section(t("settings.dispatch"), t("settings.dispatch-text"), fields.dispatchFields(), errorKinds),
     section(t("settings.gold"), t("settings.gold-text"), fields.goldFields()),
     chunking,
