@@ -162,6 +162,8 @@ public struct Dataset: Sendable {
         public let origin: String
         /// Whether the labels are transcripts, which agree only if they match in full.
         public let areTranscripts: Bool
+        /// The question of a form that they answer.
+        package var question: QuestionSettings?
 
         public init(
             table: Table, task: String = "task", worker: String = "worker", label: String = "label", origin: String,

@@ -16,15 +16,17 @@ extension ExportRun {
             overhead: implementation.overhead)
         var selector = try ExampleSelector(options.filter)
         var corrections = try await CorrectionSelector(
-            options.filter, version: version, store: store, asking: view?.question)
+            options.filter, version: version, store: store, view: view)
         var mediaKinds: Set<MediaKind> = []
+        var taskCount = 0
         let pages = ExamplePages(of: version, in: store, pageLength: pageLength, tags: options.tags, view: view)
         try await pages.read(withLineage: !extras.isEmpty) { (page) throws(ExportError) in
+            taskCount += page.examples.count { ($0.part?.number ?? 0) == 0 }
             for case let reason? in page.examples.map(skipReason) { survey.skipped[reason, default: 0] += 1 }
             let labeled = page.examples.filter { skipReason(of: $0) == nil }
-            let tasks = try await corrections?.select(from: labeled)
+            let corrected = try await corrections?.select(from: labeled)
             let selected = labeled.filter {
-                selector.includes($0, matchesModel: tasks?.contains($0.label.task) ?? true)
+                selector.includes($0, matchesModel: corrected?.contains(ObjectIdentifier($0)) ?? true)
             }
             if selected.contains(where: { $0.audio != nil }) { mediaKinds.insert(.audio) }
             if selected.contains(where: { $0.audio == nil }) { mediaKinds.insert(.text) }
@@ -45,10 +47,11 @@ extension ExportRun {
                 let files = survey.hasFieldFiles ? example.form?.files ?? [] : []
                 let fileSize = Int64(files.map(\.bytes).reduce(0, +))
                 let featureSize = Int64(example.audio.flatMap { options.features?.byteCount(for: $0) } ?? 0)
-                survey.add(example, mediaSize: size + fileSize + featureSize)
+                let ownSize = example.utterance?.share(of: size) ?? size
+                survey.add(example, mediaSize: ownSize + fileSize + featureSize)
                 planner.add(
                     example, mediaSize: size + fileSize,
-                    footprint: footprint(of: example, in: page, mediaSize: size + fileSize, extras: extras)
+                    footprint: footprint(of: example, in: page, mediaSize: ownSize + fileSize, extras: extras)
                         + featureSize,
                     sortKey: implementation.sortKey(of: example))
             }
@@ -58,11 +61,12 @@ extension ExportRun {
         try selector.finish()
         survey.filtered = selector.excluded
         try format.checkSuits(project.kind, media: mediaKinds, options: options)
-        try checkRowCounts(of: survey)
+        try checkRowCounts(of: survey, found: taskCount)
         return (survey, planner.finish())
     }
 
     private func skipReason(of example: Example) -> String? {
+        if let part = example.part { return part.skipReason }
         guard let task = example.form else { return nil }
         return format.implementation.skipReason(in: task)
     }
@@ -71,14 +75,13 @@ extension ExportRun {
         of example: Example, in page: LineagePage, mediaSize: Int64, extras: [ExportColumn]
     ) -> Int64 {
         var json = JSONBuilder()
-        json.members(of: ExportRecord(example: example, votes: page.votes(of: example.label.task)), columns: extras)
+        json.members(of: ExportRecord(example: example, votes: page.votes(on: example)), columns: extras)
         return format.implementation.footprint(
             of: example, mediaSize: mediaSize, extraSize: Int64(json.bytes.count), kind: project.kind)
     }
 
-    private func checkRowCounts(of survey: ExportSurvey) throws(ExportError) {
+    private func checkRowCounts(of survey: ExportSurvey, found: Int) throws(ExportError) {
         let subject = "version \(version.name)"
-        let found = survey.rows + survey.filtered + survey.skipped.values.reduce(0, +)
         let expected = version.exampleCount - version.erasedCount
         guard found > 0 else {
             throw ExportError(

@@ -41,7 +41,8 @@ struct ExportRun {
         let loader = RecordLoader(media: media, format: dataset, features: options.features)
         let measures = try await ExportPipeline(
             plan: plan, shards: shardSet, queue: LoadQueue(loader: loader, threads: threads),
-            lineage: LineageFile(in: folder, project: project, version: version), project: project,
+            lineage: LineageFile(in: folder, project: project, version: version),
+            measures: ExportMeasures(project, view: view),
             onProgress: progress
         ).run(
             ExamplePages(
@@ -70,7 +71,7 @@ struct ExportRun {
         guard let view else { return nil }
         let subject = view.question?.on ?? view.form.fields[0].name
         let fields = view.form.fields.filter { format.info.forms != .subject || $0.name == subject }
-        return Form(fields: fields, questions: view.questions)
+        return Form(fields: fields, questions: view.questions + [view.words].compactMap { $0 })
     }
 
     private func makeContext(survey: ExportSurvey, plan: ShardPlan, extras: [ExportColumn]) -> ExportContext {

@@ -29,7 +29,7 @@ package enum Exporter {
         }
         var options = options
         try await options.filter.resolveModel(for: version, in: store)
-        let view = FormView(project, asking: try format.question(named: options.question, of: project))
+        let view = FormView(project, asking: try format.question(named: options.question, of: project), format: format)
         options.question = view?.question?.name
         let run = ExportRun(
             version: version, project: view?.project ?? project, view: view, store: store, media: media, format: format,

@@ -10,6 +10,7 @@ import pytest
 
 from support.exports import LabeledProject, files_of, lineage_of, manifest_of
 from support.forms import FormTeam
+from support.meetings import EVENTS, Meetings, heard
 from support.program import quorum_binary
 
 
@@ -40,6 +41,7 @@ def test_every_format_gives_the_same_bytes_on_any_number_of_threads(site, speech
     form.import_rows([row | answer for row in passages], "&as=annotations")
     form.call("lead", "POST", f"{form.path}/versions", {})
     projects["squad"] = LabeledProject(site.data, str(form.id), "")
+    projects |= dict.fromkeys(["rttm", "audioset"], Meetings(site, EVENTS, heard))
     assert sorted(projects) == sorted(all_formats())
 
     for format, project in projects.items():

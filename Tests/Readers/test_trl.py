@@ -5,6 +5,7 @@ import subprocess
 
 import pytest
 
+from support.frozen_forms import Frozen
 from support.gallery import LabeledJob
 from support.text_projects import GUIDELINES, exported
 
@@ -75,3 +76,13 @@ def test_a_job_of_the_gallery_trains(site, new_page, python_in, tmp_path, job, f
     LabeledJob(site, new_page, job).export(format, tmp_path / format)
     subprocess.run(["env", "HF_HUB_OFFLINE=1", python_in("training"), "-c", TRAIN, format], cwd=tmp_path, check=True)
     assert any(row[column].endswith(text) for row in json.loads((tmp_path / f"{format}.json").read_text()))
+
+
+def test_dpo_trains_on_a_ranking(site, python_in, tmp_path):
+    rows = [{"prompt": prompt, "replies": ["x", "y", "z"]} for prompt in ("One?", "Two?")]
+    fields = [{"name": "prompt"}, {"name": "replies", "list": True}]
+    team = Frozen(site, [{"name": "order", "kind": "ranking"}], rows, lambda *_: {"order": [2, [0, 1]]}, fields)
+    team.export("preference", tmp_path / "pairs", "--fail-on", "none")
+    subprocess.run(["env", "HF_HUB_OFFLINE=1", python_in("training"), "-c", TRAIN, "pairs"], cwd=tmp_path, check=True)
+    pairs = [row["chosen_ids"] + row["rejected_ids"] for row in json.loads((tmp_path / "pairs.json").read_text())]
+    assert pairs == ["z<end>x<end>", "z<end>y<end>"] * 2

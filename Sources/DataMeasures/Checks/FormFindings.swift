@@ -7,8 +7,9 @@ internal import QuorumCore
 struct FormFindings {
     private static let recordingChecks: Set = ["stats.audio", "duplicates.audio", "leakage.audio"]
     private static let transcriptCheck = "labels.transcripts"
+    private static let voteChecks: Set = ["labels.agreement", "labels.workers"]
     /// These only count labels, so they also suit a question with several for each task.
-    private static let countingChecks: Set = ["stats.labels", "drift.labels", "labels.agreement", "labels.workers"]
+    private static let countingChecks = voteChecks.union(["stats.labels", "drift.labels"])
     private static let labelChecks = countingChecks.union([
         "labels.conflicts", "labels.errors", "bias.label_rate", "leakage.target",
         "leakage.order", "leakage.index", "leakage.oversampling",
@@ -35,9 +36,15 @@ struct FormFindings {
             return chosen.map { ($0.id, Self.relocating(try! $0.measure(data), from: facet)) }
         }
         ofRecordings = Dictionary(uniqueKeysWithValues: run(Self.recordingChecks, on: input.recordingFacet))
-        ofRecordings[Self.transcriptCheck] = .skipped("no question transcribes the main recording")
+        let hasUtterances = form.questions.contains { question in
+            question.kind == .transcription && question.each.flatMap { form[question: $0] }?.kind == .segments
+        }
+        ofRecordings[Self.transcriptCheck] = .skipped(
+            hasUtterances
+                ? "the transcripts are of segments; export them with --question, and measure that folder"
+                : "no question transcribes the main recording")
         for question in form.questions where question.isVoted {
-            var ids = question.each == nil && question.kind != .span ? Self.labelChecks : Self.countingChecks
+            var ids = Self.checks(of: question)
             if input.asking(question).roles.textIsAnswer { ids.insert(Self.transcriptCheck) }
             for (id, finding) in run(ids, on: input.facet(asking: question)) {
                 ofQuestions[id, default: []].append((question.name, finding))
@@ -72,6 +79,16 @@ struct FormFindings {
         let lists = all.filter { $0.result.verdict > .pass || $0.name == worst.name }.compactMap(\.result.rows)
         if !lists.isEmpty { merged.rows = { Self.joining(lists.map { $0() }) } }
         return .measured(merged)
+    }
+
+    private static func checks(of question: QuestionSettings) -> Set<String> {
+        switch question.kind {
+        case _ where question.labelsParts: countingChecks
+        // Speakers and positions mean something else in each task, so they are no classes.
+        case .segments, .ranking, .relations: voteChecks
+        case _ where question.kind.isChoice && !question.hasLabels: voteChecks
+        default: question.each == nil ? labelChecks : countingChecks
+        }
     }
 
     /// Makes a finding refer to the form's own rows, and releases the data of the facet.

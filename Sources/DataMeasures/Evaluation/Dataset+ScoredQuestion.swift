@@ -9,7 +9,9 @@ extension Dataset {
             if name == nil { return nil }
             throw DatasetError("usage", subject, "only a form has questions; leave out --question")
         }
-        let scorable = form.questions.filter { $0.isVoted && $0.each == nil }
+        let scorable = form.questions.filter {
+            $0.isVoted && $0.each == nil && ![.segments, .ranking, .relations].contains($0.kind)
+        }
         let chosen = scorable.filter { name == nil || $0.name == name }
         if chosen.count == 1 { return chosen[0] }
         let names = scorable.map(\.name).joined(separator: ", ")

@@ -18,9 +18,9 @@ extension Dataset {
             let column = split.table[question.name]
             return (0..<split.rowCount).map { row -> [String] in
                 guard let cell = column?.text(row), !cell.isEmpty else { return [] }
-                if question.kind == .span {
-                    let spans = (JSONTree(cell)?.elements ?? []).flatMap { $0.elements ?? [$0] }
-                    return spans.compactMap { $0["label"]?.text }
+                if question.labelsParts {
+                    let parts = (JSONTree(cell)?.elements ?? []).flatMap { $0.elements ?? [$0] }
+                    return parts.compactMap { $0["label"]?.text }
                 }
                 guard question.each != nil else { return [cell] }
                 return (JSONTree(cell)?.elements ?? []).filter { $0 != .null }.map { $0.text ?? $0.json }
@@ -56,15 +56,18 @@ extension Dataset {
         var roles = roles
         roles.target = [name]
         roles.schema.metadata.remove(name)
-        if question.kind == .transcription, question.on == form?.fields[0].name, form?.medium == .audio {
+        if question.kind == .transcription, question.each == nil, question.on == form?.fields[0].name,
+            form?.medium == .audio
+        {
             roles = ColumnRoles(text: ColumnRoles.Role(name), id: roles.id, groups: roles.groups, textIsAnswer: true)
             roles.schema = ExampleSchema(.recording)
         } else if !isText {
             roles.label = ColumnRoles.Role(name)
         }
-        let votes = votesByQuestion[name].map {
+        var votes = votesByQuestion[name].map {
             Votes(table: $0, origin: "the version's votes on \(name)", areTranscripts: isText)
         }
+        votes?.question = question
         return Dataset(
             splits: splits, votes: votes, roles: roles, source: source, recordingsNote: recordingsNote,
             comparisonNote: comparisonNote, bookkeeping: bookkeeping.subtracting([name]))
@@ -85,6 +88,11 @@ extension Dataset {
         }
         return result
     }
+}
+
+extension QuestionSettings {
+    /// Whether an answer is a list of parts, each with one of the labels.
+    package var labelsParts: Bool { hasLabels && !kind.isChoice }
 }
 
 extension PictureSource {

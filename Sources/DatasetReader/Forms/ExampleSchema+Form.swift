@@ -13,7 +13,10 @@ extension ExampleSchema {
     /// The parts of a form's tasks. Replies are the target, so that the same prompt with other replies is a leak.
     init(_ form: Form, in splits: [Dataset.Split]) {
         let stored = form.fields.dropFirst(form.medium == .audio ? 1 : 0)
-        let responses = Set(form.questions.flatMap { $0.options + [$0.prefill, $0.each].compactMap { $0 } })
+        // "Which is true?" with other choices is another question.
+        let choices = Set(form.questions.filter(\.kind.isChoice).flatMap(\.options))
+        let responses = Set(
+            form.questions.flatMap { ($0.kind.isChoice ? [] : $0.options) + [$0.prefill, $0.each].compactMap { $0 } })
         var replies = stored.filter { field in
             let isNamed = !Self.replyWords.isDisjoint(with: ColumnName.snakeCased(field.name).split(separator: "_"))
             return field.type.isText && (isNamed || responses.contains(field.name))
@@ -31,7 +34,7 @@ extension ExampleSchema {
         let hasPrompt = fields.contains { !replies.contains($0) && !$0.isSystemMessage }
         if !hasPrompt { replies = [] }
         self.init(.texts)
-        isUnordered = !hasPrompt && form.hasSides
+        isUnordered = !hasPrompt && (form.hasSides || form.questions.contains { $0.kind == .ranking })
         let hasFiles = form.fields.contains(where: \.type.isFile)
         for field in fields {
             let name = field.column(in: splits[0].table)
@@ -45,9 +48,11 @@ extension ExampleSchema {
                 target.append(ExamplePart(name, .other, .replies))
             } else if replies.contains(field) {
                 target.append(ExamplePart(name, .response, field.isList ? .lines : .cell))
+            } else if choices.contains(field.name) {
+                input.append(ExamplePart(name, .choices, field.isList ? .lines : .cell))
             } else {
                 var part = ExamplePart(name, field.isSystemMessage ? .system : .text, field.isList ? .lines : .cell)
-                part.isDecisive = name == "prompt" && !hasFiles
+                part.isDecisive = name == "prompt" && !hasFiles && choices.isSubset(of: replies.map(\.name))
                 input.append(part)
             }
         }

@@ -14,16 +14,32 @@ extension MediaFile {
             let decoded = try Waveform(decoding: bytes)
             return try decoded.resampled(to: sampleRate ?? decoded.sampleRate)
         } catch {
-            switch error {
-            case .undecodable(let reason):
-                throw ExportError(
-                    .badMedia, chunk, "its recording cannot be decoded (\(reason))",
-                    remedy: "restore the file from a backup of the data folder, then export again")
-            case .resamplingFailed(let reason):
-                throw ExportError(
-                    .format, chunk, "its recording cannot be resampled (\(reason))",
-                    remedy: "check that libsoxr is installed and that there is free memory")
-            }
+            throw ExportError(error, chunk: chunk)
+        }
+    }
+
+    func excerpt(_ samples: Range<Int>, chunk: String) throws(ExportError) -> MediaFile {
+        let file: [UInt8]
+        do {
+            file = try SoundExcerpt.file(of: samples, in: bytes)
+        } catch {
+            throw ExportError(error, chunk: chunk)
+        }
+        return try MediaFile(file, name: "of a segment", chunk: chunk)
+    }
+}
+
+extension ExportError {
+    fileprivate init(_ error: WaveformError, chunk: String) {
+        switch error {
+        case .undecodable(let reason):
+            self.init(
+                .badMedia, chunk, "its recording cannot be decoded (\(reason))",
+                remedy: "restore the file from a backup of the data folder, then export again")
+        case .resamplingFailed(let reason):
+            self.init(
+                .format, chunk, "its recording cannot be resampled (\(reason))",
+                remedy: "check that libsoxr is installed and that there is free memory")
         }
     }
 }

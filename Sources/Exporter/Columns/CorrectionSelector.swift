@@ -10,8 +10,6 @@ struct CorrectionSelector: Sendable {
     private let history: ModelHistory
     private let version: DatasetVersion
     private let question: any Question
-    /// The only question of a form that is exported.
-    private let asked: QuestionSettings?
     private let store: LabelStore
     private var newLabels = 0
     private var selected = 0
@@ -19,14 +17,14 @@ struct CorrectionSelector: Sendable {
     /// Returns nil if the filter has no such condition.
     ///
     /// - Throws: `ExportError` if the model had made no prediction when the version was frozen.
-    init?(_ filter: ExportFilter, version: DatasetVersion, store: LabelStore, asking asked: QuestionSettings? = nil)
+    init?(_ filter: ExportFilter, version: DatasetVersion, store: LabelStore, view: FormView? = nil)
         async throws(ExportError)
     {
         guard filter.sinceModel != nil || filter.corrected == true else { return nil }
         do {
             history = try await store.models.modelHistory(of: version.project, until: version.createdAt)
             let project = try await store.versions.project(of: version.id)
-            question = asked?.question ?? project.question
+            question = (view?.project ?? project).question
         } catch {
             throw ExportError(store: error)
         }
@@ -44,25 +42,33 @@ struct CorrectionSelector: Sendable {
         needsCorrection = filter.corrected == true
         self.version = version
         self.store = store
-        self.asked = asked
     }
 
-    /// Returns the tasks of the examples that meet the conditions.
-    mutating func select(from examples: [Example]) async throws(ExportError) -> Set<TaskID> {
-        var labels = examples.map(\.label).filter(isNew)
-        newLabels += labels.count
-        if needsCorrection {
-            var drafts: [TaskID: String]
-            do {
-                drafts = try await store.models.draftKeys(of: labels, in: version)
-            } catch {
-                throw ExportError(store: error)
-            }
-            if let asked { drafts = drafts.compactMapValues { FormAnswer($0)[asked, 0] } }
-            labels.removeAll { label in drafts[label.task].map { question.matches($0, label: label.key) } ?? true }
+    /// Returns the examples that meet the conditions.
+    mutating func select(from examples: [Example]) async throws(ExportError) -> Set<ObjectIdentifier> {
+        var examples = examples.filter { isNew($0.label) }
+        newLabels += examples.count
+        if needsCorrection { examples = try await corrections(among: examples) }
+        selected += examples.count
+        return Set(examples.map { ObjectIdentifier($0) })
+    }
+
+    private func corrections(among examples: [Example]) async throws(ExportError) -> [Example] {
+        let rowsByTask = Dictionary(grouping: examples, by: \.label.task)
+        let drafts: [TaskID: String]
+        do {
+            drafts = try await store.models.draftKeys(of: rowsByTask.values.map { $0[0].label }, in: version)
+        } catch {
+            throw ExportError(store: error)
         }
-        selected += labels.count
-        return Set(labels.map(\.task))
+        return rowsByTask.flatMap { task, rows -> [Example] in
+            guard let draft = drafts[task] else { return [] }
+            let values = rows[0].form?.valuesByRow(in: draft) ?? [draft]
+            return rows.filter { row in
+                guard case let value?? = values.dropFirst(row.part?.number ?? 0).first else { return false }
+                return !question.matches(value, label: row.label.key)
+            }
+        }
     }
 
     /// - Throws: `ExportError` if no example met the conditions.

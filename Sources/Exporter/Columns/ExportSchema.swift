@@ -40,8 +40,10 @@ struct ExportSchema: Sendable {
         let form = view.map { FormColumns(view: $0, content: content) }
         func leading(embedsFiles: Bool) -> [ExportColumn] {
             let fields = form?.fields(embedsFiles: embedsFiles) ?? []
-            if let form, form.view.question == nil { return fields + form.questions + standard.origin }
-            return (standard.texts + [standard.answer]).appending(fields) + standard.origin
+            if let form, form.view.question == nil {
+                return (fields + form.questions).appending(form.derived) + standard.origin
+            }
+            return (standard.texts + [standard.answer]).appending(fields + (form?.derived ?? [])) + standard.origin
         }
         let embedded = leading(embedsFiles: true)
         let voice = standard.voice.filter { column in !(extras + embedded).contains { $0.name == column.name } }

@@ -46,8 +46,9 @@ struct ExtraColumns {
     private mutating func scan(_ pages: ExamplePages, for requested: Set<ExtraColumn>) async throws(ExportError) {
         if requested.contains(.weight) {
             try await pages.read(withLineage: true) { (page) throws(ExportError) in
-                for example in page.examples where example.form?.skipReason == nil {
-                    weights.add(example.label, votes: page.votes(of: example.label.task))
+                for example in page.examples
+                where (example.part == nil ? example.form?.skipReason : example.part?.skipReason) == nil {
+                    weights.add(example.label, votes: page.votes(on: example))
                 }
                 try add(page.examples, for: requested)
             }
@@ -83,7 +84,7 @@ struct ExtraColumns {
                 guard let task = whole.form, let label = task.label(of: question) else { return .null }
                 let example = Example(
                     key: whole.key, ordinal: whole.ordinal, split: whole.split, group: whole.group, chunk: whole.chunk,
-                    source: whole.source, label: label)
+                    source: whole.source, label: label, form: task)
                 return column.value(of: ExportRecord(example: example, votes: task.votes(on: question)[0][...]))
             }
         }

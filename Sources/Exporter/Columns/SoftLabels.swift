@@ -14,19 +14,23 @@ struct SoftLabels: Sendable {
     }
 
     private let type: ValueType
+    private let question: QuestionSettings
     private let hasSpans: Bool
     private let classes: [String]
     private let classIndices: [String: Int]
 
     init(_ project: Project) {
         type = project.question.valueType
+        question = project.soleQuestion
         hasSpans = project.kind == .span
         classes = project.classes
         classIndices = Dictionary(zip(classes, 0...), uniquingKeysWith: { first, _ in first })
     }
 
     var columns: [ExportColumn] {
-        let order = candidates.isEmpty ? Markdown.codeList(classes) : "`candidates`"
+        let order =
+            question.choosesOptions
+            ? "the task's options" : candidates.isEmpty ? Markdown.codeList(classes) : "`candidates`"
         return candidates + [
             ExportColumn("vote_counts", .list(of: .int64), "the number of votes for each of \(order)") { record in
                 .list(entries(of: record).map { ColumnValue($0.votes) })
@@ -40,10 +44,11 @@ struct SoftLabels: Sendable {
 
     private var candidates: [ExportColumn] {
         switch type {
-        case .choice, .integer, .list(.choice): return []
+        case .choice, .integer, .list(.choice), .list(.integer): return []
         default: break
         }
-        let meaning = "the distinct \(hasSpans ? "spans" : "transcripts") in the label and the answers"
+        let noun = hasSpans ? "spans" : question.kind.answerShape == .text ? "transcripts" : "JSON values"
+        let meaning = "the distinct \(noun) in the label and the answers"
         return [
             ExportColumn("candidates", .list(of: hasSpans ? .span : .string), meaning) { record in
                 .list(entries(of: record).map(\.candidate))
@@ -59,6 +64,10 @@ struct SoftLabels: Sendable {
 
     private func entries(of record: ExportRecord) -> [Entry] {
         switch type {
+        case _ where question.choosesOptions:
+            entries(
+                of: record, count: record.example.form?.fields.options(of: question).count ?? 0,
+                indices: QuestionSettings.positions)
         case .choice, .integer: classEntries(of: record) { [$0] }
         case .list(.choice): classEntries(of: record) { CanonicalAnswer.labels($0) ?? [] }
         default: hasSpans ? spanEntries(of: record) : transcriptEntries(of: record)
@@ -66,8 +75,11 @@ struct SoftLabels: Sendable {
     }
 
     private func classEntries(of record: ExportRecord, chosen: (String) -> [String]) -> [Entry] {
-        func indices(_ answer: String) -> [Int] { chosen(answer).compactMap { classIndices[$0] } }
-        var entries = [Entry](repeating: Entry(), count: classes.count)
+        entries(of: record, count: classes.count) { chosen($0).compactMap { classIndices[$0] } }
+    }
+
+    private func entries(of record: ExportRecord, count: Int, indices: (String) -> [Int]) -> [Entry] {
+        var entries = [Entry](repeating: Entry(), count: count)
         for index in indices(record.example.label.label) { entries[index].isInLabel = true }
         for vote in record.votes {
             for index in indices(vote.key) { entries[index].votes += 1 }

@@ -18,6 +18,9 @@ protocol DatasetFormat: Sendable {
     /// Why the format cannot hold an example, such as "tie"; nil if it can. The manifest counts examples by reason.
     static func skipReason(for example: Example) -> String?
 
+    /// Why the format cannot hold a question, although it holds others of that kind. The default is nil.
+    static func obstacle(to question: QuestionSettings) -> String?
+
     /// Why a task of a form is no example. By default, it is none if the exported question has no label.
     static func skipReason(in task: FormTask) -> String?
 
@@ -58,6 +61,8 @@ extension DatasetFormat {
     static func skipReason(for example: Example) -> String? { nil }
 
     static func skipReason(in task: FormTask) -> String? { task.skipReason }
+
+    static func obstacle(to question: QuestionSettings) -> String? { nil }
 
     static func caveat(for example: Example) -> String? { nil }
 

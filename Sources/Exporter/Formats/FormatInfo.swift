@@ -48,6 +48,8 @@ package struct FormatInfo: Sendable {
     package var forms = FormSupport.subject
     /// Whether it needs more fields than a project of one kind has.
     package var needsForm = false
+    /// Whether it writes a ranking as a comparison for each pair.
+    var splitsRankings = false
 
     /// Whether the format can hold a project's examples.
     ///

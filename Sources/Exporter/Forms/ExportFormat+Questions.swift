@@ -32,7 +32,9 @@ extension ExportFormat {
 
     private func impliedQuestion(of project: Project) throws(ExportError) -> QuestionSettings? {
         guard let form = project.form, !holds(form) else { return nil }
-        let fitting = questions(of: form)
+        // Segments bring their words along.
+        let all = questions(of: form)
+        let fitting = all.filter { question in !all.contains { $0.name == question.each } }
         guard fitting.count <= 1 else {
             throw ExportError(
                 .invalidSettings, rawValue, "this format holds one question, and several fit",
@@ -52,7 +54,10 @@ extension ExportFormat {
 
     private func obstacle(to question: QuestionSettings, of form: Form) -> String? {
         guard question.isVoted else { return "a comment has no label" }
-        guard question.each == nil else { return "it has several labels for each task" }
+        guard question.each == nil || form.segments(of: question) != nil && question.kind.medium != .text else {
+            return "it has several labels for each task"
+        }
+        guard question.kind != .relations else { return "relations mean nothing without what they link" }
         let subjects = question.options + [question.on].compactMap { $0 }
         if form.fileFields.contains(where: { subjects.contains($0.name) }) {
             return "it is about files other than the main recording"
@@ -61,6 +66,8 @@ extension ExportFormat {
         guard info.suits(question.kind, media: [medium], isOfForm: true) else {
             return "\(rawValue) cannot hold a \(question.kind.rawValue) question about \(medium.rawValue)"
         }
+        if let obstacle = implementation.obstacle(to: question) { return obstacle }
+        if info.forms == .subject, !question.options.isEmpty { return "\(rawValue) would lose its options" }
         if info.forms == .subject, question.on != nil { return nil }
         guard medium == form.medium, form.fileFields.isEmpty || info.forms == .wholeWithFiles else {
             return "\(rawValue) would lose the pictures or recordings that it is about"

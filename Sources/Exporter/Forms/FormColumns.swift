@@ -11,13 +11,30 @@ struct FormColumns {
     ///
     /// - Parameter embedsFiles: Whether a cell holds a file, or its path.
     func fields(embedsFiles: Bool) -> [ExportColumn] {
-        let repeated = view.question.map { $0.options + [view.passageField?.name].compactMap { $0 } } ?? []
+        let repeated =
+            view.question.map { ($0.kind.hasTextPair ? $0.options : []) + [view.passageField?.name].compactMap { $0 } }
+            ?? []
         return view.form.fieldsOfCells
             .filter { !repeated.contains($0.name) && (content.hasFieldFiles || !$0.type.isFile) }
             .map { $0.type.isFile ? files(of: $0, areEmbedded: embedsFiles) : texts(of: $0) }
     }
 
     var questions: [ExportColumn] { view.form.questions.flatMap { $0.isVoted ? voted($0) : [comments($0)] } }
+
+    /// What labels imply: the track of a segment's row, and each ranking as one flat list, which Croissant can describe.
+    var derived: [ExportColumn] {
+        guard view.question?.each == nil else {
+            let meaning = "the segment's label, or its speaker's name within the task"
+            return [ExportColumn("track", .string, meaning) { ColumnValue($0.example.utterance?.track) }]
+        }
+        return view.questions.filter { $0.kind == .ranking }.map { question in
+            column("_ranks", of: question, .list(of: .int64), "the tier of each option, from 1 for the best") { task in
+                task.answer[question].map { label -> ColumnValue? in
+                    label.flatMap(question.ranking).map { .list($0.places.map { ColumnValue($0 + 1) }) }
+                }
+            }
+        }
+    }
 
     private func texts(of field: FormField) -> ExportColumn {
         let item = field.type == .chat ? ChatMessage.listType(with: content.turnMembers) : .string
@@ -56,7 +73,7 @@ struct FormColumns {
                 task.standings(of: question).map { $0.map { ColumnValue($0.votes) } }
             },
         ]
-        guard type == .int64 else { return columns }
+        guard question.kind == .rating else { return columns }
         let mean = column("_mean", of: question, .float64, "the mean of all ratings for \(name)") { task in
             zip(task.standings(of: question), task.votes(on: question)).map { standing, votes -> ColumnValue? in
                 let ratings = votes.compactMap { Double($0.key) }

@@ -5,7 +5,9 @@ extension FormTask {
     ///
     /// Texts beside a chat join its system message. So does a field with a name such as `system_prompt`.
     var dialogue: [ChatMessage] {
-        let compared = view.form.questions.flatMap(\.options)
+        // A chat among whose turns people choose is still the dialogue.
+        let compared = view.form.questions.map(\.options)
+            .filter { $0.count != 1 || view.form[field: $0[0]]?.isList == true }.joined()
         let uncompared = view.context.filter { !compared.contains($0.name) }
         let context = uncompared.isEmpty ? view.context : uncompared
         let chat = context.first { $0.type == .chat && !$0.isList }
@@ -34,7 +36,9 @@ extension FormTask {
 extension Example {
     /// The imported definitions of the tools that a form's reply may call, as JSON text.
     var tools: String? {
-        guard let form, let kind = form.view.question?.kind, kind == .pairwise || kind == .text else { return nil }
+        guard let form, let question = form.view.question, question.ordersOptions || question.kind == .text else {
+            return nil
+        }
         let value = importedFields["tools"]
         let json = value.text ?? value.json
         return json.first == "[" && json.contains("{") ? json : nil

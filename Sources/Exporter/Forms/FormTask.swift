@@ -44,12 +44,16 @@ final class FormTask: Sendable {
 
     /// Why the view has no row for the task.
     var skipReason: String? {
-        guard let question = view.question, answer[question, 0] == nil else { return nil }
-        return answer.asks(question, about: 0, of: view.form) ? "question left blank" : "question not asked"
+        view.question.map(elementCount) == 0 ? "no segments" : skipReason(ofElement: 0)
+    }
+
+    func skipReason(ofElement element: Int) -> String? {
+        guard let question = view.question, label(of: question, element: element) == nil else { return nil }
+        return answer.asks(question, about: element, of: view.form) ? "question left blank" : "question not asked"
     }
 
     /// The answers to what the view presents.
-    var votes: [VersionVote] { view.question.map { votes(on: $0)[0] } ?? given.map(\.vote) }
+    var votes: [VersionVote] { view.question.map { votes(on: $0).first ?? [] } ?? given.map(\.vote) }
 
     var files: [FieldFile] { view.form.fileFields.flatMap(fields.files) }
 
@@ -58,11 +62,15 @@ final class FormTask: Sendable {
         (0..<elementCount(of: question)).map { standings[question.name]?[$0] }
     }
 
-    /// The label of a question without `each`, or nil if it has none.
-    func label(of question: QuestionSettings) -> ConsensusLabel? {
-        guard let standing = standings[question.name]?[0], let label = standing.label else { return nil }
+    func standing(of question: QuestionSettings, element: Int) -> QuestionStanding? {
+        standings[question.name]?[element]
+    }
+
+    /// The label of a question or of one of its elements, or nil if it has none.
+    func label(of question: QuestionSettings, element: Int = 0) -> ConsensusLabel? {
+        guard let standing = standing(of: question, element: element), let label = standing.label else { return nil }
         return ConsensusLabel(
-            task: whole.task, label: label, key: key[question, 0] ?? label, support: standing.support,
+            task: whole.task, label: label, key: key[question, element] ?? label, support: standing.support,
             votes: standing.votes, method: standing.method ?? whole.method, annotations: whole.annotations,
             decidedAt: whole.decidedAt)
     }

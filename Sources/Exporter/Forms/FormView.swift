@@ -8,23 +8,39 @@ struct FormView: Sendable {
     /// nil for the whole form.
     let question: QuestionSettings?
     let whole: Project
+    /// Whether each pair of a ranking is a row, as if it had been asked as a comparison.
+    let splitsRanking: Bool
 
     /// Returns nil for a project without a form.
-    init?(_ project: Project, asking question: QuestionSettings? = nil) {
+    init?(_ project: Project, asking question: QuestionSettings? = nil, format: ExportFormat? = nil) {
         guard let form = project.form else { return nil }
         self.form = form
         self.question = question
         whole = project
+        splitsRanking = question?.kind == .ranking && format?.info.splitsRankings == true
     }
 
     /// The project that the formats see.
-    var project: Project { question.map(whole.asking(only:)) ?? whole }
+    var project: Project {
+        guard let question else { return whole }
+        var comparison = QuestionSettings(kind: .pairwise)
+        comparison.agree = question.agree
+        return whole.asking(only: splitsRanking ? comparison : question)
+    }
+
+    /// The transcript of each segment, if the question asks for segments.
+    var words: QuestionSettings? {
+        guard let question, question.kind == .segments else { return nil }
+        return form.questions.first { $0.each == question.name && $0.kind == .transcription && $0.on == question.on }
+    }
+
     var questions: [QuestionSettings] { question.map { [$0] } ?? form.questions }
     var rule: FormQuestion { FormQuestion(form, agree: whole.policy.agree) }
 
     /// The fields with words that the question responds to. What it compares or edits is a response itself.
     var context: [FormField] {
-        let texts = form.fields.filter { !$0.type.isFile && question?.options.contains($0.name) != true }
+        let compared = question.flatMap { $0.ordersOptions ? $0.options : nil } ?? []
+        let texts = form.fields.filter { !$0.type.isFile && !compared.contains($0.name) }
         return texts.count > 1 ? texts.filter { $0.name != question?.prefill } : texts
     }
 
@@ -41,7 +57,7 @@ struct FormView: Sendable {
             content: content(row.chunk.content, with: task.fields))
         return Example(
             key: key, ordinal: row.ordinal, split: row.split, group: row.group, chunk: chunk, source: row.source,
-            label: question.flatMap(task.label(of:)) ?? row.label, item: row.item, tags: tags, form: task)
+            label: question.flatMap { task.label(of: $0) } ?? row.label, item: row.item, tags: tags, form: task)
     }
 
     /// The chunk with the texts that the question is about, and without the fields in its metadata.
@@ -57,17 +73,11 @@ struct FormView: Sendable {
             guard question?.kind.medium == .text else { return .audio(span) }
             return .text(TextSpan(startByte: 0, endByte: Int64(text.utf8.count), text: text, metadata: metadata))
         case .text(let span):
-            let sides = options(in: fields).map { $0.answer ?? "" }
-            let pair = sides.count == 2 ? TextPair(a: sides[0], b: sides[1]) : nil
+            let sides = (question.map(fields.options) ?? []).map { $0.answer ?? "" }
+            let pair = question?.kind == .pairwise && sides.count == 2 ? TextPair(a: sides[0], b: sides[1]) : nil
             return .text(
                 TextSpan(startByte: span.startByte, endByte: span.endByte, text: text, pair: pair, metadata: metadata))
         }
-    }
-
-    /// What the question compares.
-    func options(in fields: TaskFields) -> [JSONTree] {
-        let names = question?.options ?? []
-        return names.count == 1 ? fields.elements(of: names[0]) : names.map { fields.values[$0] ?? .null }
     }
 }
 

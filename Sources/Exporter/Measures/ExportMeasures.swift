@@ -19,10 +19,16 @@ struct ExportMeasures {
     private var votes: VoteCodes
     /// The questions of a whole form, with the votes on each.
     private var questions: [(settings: QuestionSettings, votes: VoteCodes)]
+    private var similarities: [MeanSimilarity]
+    private let countsLabels: Bool
 
-    init(_ project: Project) {
+    init(_ project: Project, view: FormView? = nil) {
         kind = project.kind
-        comparesAnswers = project.form == nil && project.soleQuestion.isIndependent
+        comparesAnswers =
+            project.form == nil && project.soleQuestion.isIndependent && !project.soleQuestion.agreesByResemblance
+        countsLabels = project.soleQuestion.hasClasses
+        let asked = view?.splitsRanking == true ? [] : view?.questions ?? []
+        similarities = asked.filter(\.agreesByResemblance).map(MeanSimilarity.init)
         questions = (project.form?.questions ?? []).filter(\.isIndependent).map {
             ($0, VoteCodes(storesSingleVotes: false))
         }
@@ -38,11 +44,11 @@ struct ExportMeasures {
         let split = example.split
         rows[split] += 1
         if let task = example.form {
-            add(task, in: split)
+            add(task, of: example)
         } else if let passage = example.passage {
             contents.add(Self.hash([passage.text, passage.pair?.a ?? "", passage.pair?.b ?? ""]), in: split)
         }
-        if kind.hasClasses {
+        if countsLabels {
             labels[example.label.label, default: SplitCounts()][split] += 1
         }
         if let span = example.audio {
@@ -52,17 +58,21 @@ struct ExportMeasures {
         self.votes.add(votes)
     }
 
-    private mutating func add(_ task: FormTask, in split: Split) {
+    private mutating func add(_ task: FormTask, of example: Example) {
+        let split = example.split
+        for index in similarities.indices { similarities[index].add(example, of: task) }
         // A main recording is added when it is read.
         let form = task.view.form
         if form.medium == .text {
             let values = form.fields.map { task.fields.values[$0.name].map($0.identity)?.json ?? "" }
-            contents.add(Self.hash(values), in: split)
+            contents.add(Self.hash(values + [String(example.part?.number ?? 0)]), in: split)
         }
         for index in questions.indices {
             let question = questions[index].settings
-            for votes in task.votes(on: question) { questions[index].votes.add(votes[...]) }
-            for case let label? in task.answer[question] where question.kind.hasClasses {
+            if !question.agreesByResemblance {
+                for votes in task.votes(on: question) { questions[index].votes.add(votes[...]) }
+            }
+            for case let label? in task.answer[question] where question.hasClasses {
                 labels[question.qualified(label), default: SplitCounts()][split] += 1
             }
         }
@@ -74,7 +84,8 @@ struct ExportMeasures {
     func values() -> MeasuredValues {
         let labelCounts = labels.map { (label: $0.key, counts: $0.value) }
         let mostFrequentFirst = labelCounts.sorted { ($1.counts.total, $0.label) < ($0.counts.total, $1.label) }
-        return MeasuredValues(values: agreement + repeats + audioStatistics, labels: mostFrequentFirst)
+        return MeasuredValues(
+            values: agreement + similarities.compactMap(\.value) + repeats + audioStatistics, labels: mostFrequentFirst)
     }
 
     private static func hash(_ texts: [String]) -> UInt64 {
@@ -186,7 +197,7 @@ struct ExportMeasures {
     }
 }
 
-extension TaskKind {
+extension QuestionSettings {
     /// Whether an answer is one of a few values.
-    fileprivate var hasClasses: Bool { answerShape == .number || answerShape == .label }
+    fileprivate var hasClasses: Bool { kind.answerShape == .number || kind.answerShape == .label && !choosesOptions }
 }

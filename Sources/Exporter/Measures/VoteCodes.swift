@@ -1,5 +1,6 @@
 internal import Consensus
 internal import LabelStore
+internal import QuorumCore
 internal import TableIO
 
 /// Answers encoded as integers, for the agreement coefficients.
@@ -9,6 +10,9 @@ struct VoteCodes {
     private(set) var count = 0
     /// The number of answers given without seeing any other.
     private(set) var blind = 0
+    /// The answers to the latest task. They count once, however many rows it has.
+    private var counted: [AnnotationID] = []
+    private var latestTask: TaskID?
     private let minVotes: Int
     /// The distinct answers, indexed by code. Keeping the votes' own strings would fragment the heap that they came from.
     private var answers = UTF8Column()
@@ -32,9 +36,8 @@ struct VoteCodes {
 
     /// - Parameter votes: All votes on one task.
     mutating func add(_ votes: ArraySlice<VersionVote>) {
-        count += votes.count
         for vote in votes {
-            if vote.isBlind { blind += 1 }
+            countOnce(vote)
             let worker = workerCode(of: vote.annotator)
             guard votes.count >= minVotes else { continue }
             taskCodes.append(taskCount)
@@ -42,6 +45,15 @@ struct VoteCodes {
             labelCodes.append(labelCode(of: vote.key))
         }
         if votes.count >= minVotes { taskCount += 1 }
+    }
+
+    private mutating func countOnce(_ vote: VersionVote) {
+        if vote.task != latestTask { counted.removeAll(keepingCapacity: true) }
+        latestTask = vote.task
+        guard !counted.contains(vote.annotation) else { return }
+        counted.append(vote.annotation)
+        count += 1
+        if vote.isBlind { blind += 1 }
     }
 
     private mutating func workerCode(of name: String) -> Int32 {

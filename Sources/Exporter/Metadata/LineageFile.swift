@@ -10,6 +10,8 @@ struct LineageFile {
     /// Encoded once, because it is the same on every line.
     private let version: String
     private let policy: String
+    /// Set if an answer can support a label without being equal to it.
+    private let resemblance: (any Question)?
     private var source: EncodedSource?
     private var line = JSONBuilder()
 
@@ -21,6 +23,7 @@ struct LineageFile {
             $0.member("digest", version.digest)
         }
         policy = project.policy.description
+        resemblance = project.questions.contains(where: \.agreesByResemblance) ? project.question : nil
     }
 
     mutating func write(
@@ -30,19 +33,28 @@ struct LineageFile {
         let source = if let source, source.id == example.source.id { source } else { EncodedSource(example.source) }
         self.source = source
         line.removeAll()
-        line.object { line in
+        line.object { [version, policy, resemblance] line in
             line.member("shard", shard)
             line.member("row", row)
             line.member("id", example.key)
             line.member("split", example.split.rawValue)
             line.member("version", json: version)
             line.object("consensus") { $0.members(of: example.label, policy: policy) }
-            if let task = example.form { line.array("questions") { $0.standings(of: task) } }
+            if let task = example.form {
+                line.array("questions") {
+                    $0.standings(of: task, element: example.utterance == nil ? nil : example.part?.number)
+                }
+            }
+            if let part = example.part { line.object("part") { $0.members(of: part) } }
             line.array("annotations") { line in
-                for vote in votes { line.object { $0.members(of: vote, label: example.label) } }
+                for vote in votes {
+                    let supports = resemblance?.matches(vote.key, label: example.label.key)
+                    line.object { $0.members(of: vote, supports: supports ?? (vote.key == example.label.key)) }
+                }
             }
             line.array("adjudications") { line in
-                for decision in decisions { line.object { $0.members(of: decision) } }
+                // The label of a long task would be repeated for each of its parts.
+                for decision in decisions { line.object { $0.members(of: decision, withLabel: example.part == nil) } }
             }
             if let prediction { line.object("prediction") { $0.members(of: prediction) } }
             line.object("chunk") { $0.members(of: example.chunk) }
@@ -58,9 +70,22 @@ struct LineageFile {
 }
 
 extension JSONBuilder {
-    fileprivate mutating func standings(of task: FormTask) {
+    fileprivate mutating func members(of part: TaskPart) {
+        switch part.subject {
+        case .segment(let utterance):
+            member("segment", part.number)
+            member("track", utterance.track)
+        case .pair(let a, let b):
+            member("a", a)
+            member("b", b)
+        }
+    }
+
+    /// - Parameter element: The only one to list.
+    fileprivate mutating func standings(of task: FormTask, element: Int?) {
         for question in task.view.questions {
-            for case let standing? in task.standings(of: question) {
+            let own = element.map { [task.standing(of: question, element: $0)] }
+            for case let standing? in own ?? task.standings(of: question) {
                 object { line in
                     line.member("name", standing.name)
                     line.member("element", standing.element)
@@ -84,11 +109,11 @@ extension JSONBuilder {
         member("decided_at", label.decidedAt.iso8601)
     }
 
-    fileprivate mutating func members(of vote: VersionVote, label: ConsensusLabel) {
+    fileprivate mutating func members(of vote: VersionVote, supports: Bool) {
         member("id", vote.annotation.value)
         member("annotator", vote.annotator)
         member("answer", vote.answer)
-        member("supports", vote.key == label.key)
+        member("supports", supports)
     }
 
     fileprivate mutating func members(of prediction: Prediction) {
@@ -97,10 +122,10 @@ extension JSONBuilder {
         if let score = prediction.score { member("score", score) }
     }
 
-    fileprivate mutating func members(of decision: Adjudication) {
+    fileprivate mutating func members(of decision: Adjudication, withLabel: Bool) {
         member("id", decision.id.value)
         member("expert", "annotator-\(decision.expert)")
-        member("label", decision.label)
+        if withLabel { member("label", decision.label) }
         array("errors") { line in
             for error in decision.errors { line.string(error) }
         }

@@ -14,7 +14,7 @@ final class ExportPipeline {
     private var progress: ExportProgress
 
     init(
-        plan: ShardPlan, shards: ShardSet, queue: LoadQueue, lineage: LineageFile, project: Project,
+        plan: ShardPlan, shards: ShardSet, queue: LoadQueue, lineage: LineageFile, measures: ExportMeasures,
         onProgress: ExportProgress.Handler?
     ) {
         self.plan = plan
@@ -22,10 +22,10 @@ final class ExportPipeline {
         self.queue = queue
         self.lineage = lineage
         self.onProgress = onProgress
-        measures = ExportMeasures(project)
+        self.measures = measures
         progress = ExportProgress(totalRows: plan.rows, resumedRows: shards.finishedRows)
         for case (let shard, let recovered?) in zip(shards.planned, shards.finished) {
-            for hash in recovered.recordingHashes { measures.addRecording(hash: hash, in: shard.split) }
+            for hash in recovered.recordingHashes { self.measures.addRecording(hash: hash, in: shard.split) }
         }
     }
 
@@ -44,9 +44,9 @@ final class ExportPipeline {
     }
 
     private func add(_ example: Example, from page: LineagePage) throws(ExportError) {
-        guard let slot = plan.slot(of: example.ordinal) else { return }
+        guard let slot = plan.slot(of: example.ordinal, part: example.part?.number) else { return }
         let (shard, row, task) = (Int(slot.shard), Int(slot.row), example.label.task)
-        let votes = page.votes(of: task)
+        let votes = page.votes(on: example)
         try lineage.write(
             example, shard: shards.paths[shard], row: row, votes: votes, decisions: page.decisions[task] ?? [],
             prediction: page.predictions[task])

@@ -15,6 +15,8 @@ final class LoadQueue {
     private var batchBytes = 0
     private var queued: [(task: Task<Outcome, Never>, bytes: Int)] = []
     private var queuedBytes = 0
+    /// The chunk of the latest utterance.
+    private var shared: (ordinal: Int, recording: SharedRecording)?
 
     init(loader: RecordLoader, threads: Int) {
         self.loader = loader
@@ -31,6 +33,15 @@ final class LoadQueue {
     }
 
     func add(_ item: PendingRecord) {
+        var item = item
+        let example = item.record.example
+        if example.utterance != nil {
+            if shared?.ordinal != example.ordinal {
+                shared = (example.ordinal, SharedRecording())
+                batchBytes += Int(item.slot.mediaSize)
+            }
+            item.wholeChunk = shared?.recording
+        }
         batch.append(item)
         batchBytes += loader.cost(of: item)
         if batchBytes >= Self.maxBatchBytes || batch.count >= Self.maxBatchLength { startBatch() }

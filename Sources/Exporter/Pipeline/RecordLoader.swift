@@ -7,6 +7,8 @@ struct PendingRecord: Sendable {
     let slot: ShardPlan.Slot
     /// The `contentHash` of the stored recording; nil if none was read.
     var recordingHash: UInt64?
+    /// What an utterance is cut from.
+    var wholeChunk: SharedRecording?
 }
 
 /// Does the work on an example that can run in parallel: reading and transcoding its recording, and computing features.
@@ -28,7 +30,8 @@ struct RecordLoader: Sendable {
     /// The approximate number of bytes that loading adds to a record; zero if there is nothing to load.
     func cost(of item: PendingRecord) -> Int {
         guard item.slot.mediaSize > 0, let span = item.record.example.audio else { return Int(item.slot.mediaSize) }
-        return Int(item.slot.mediaSize) + (features?.byteCount(for: span) ?? 0)
+        let size = item.record.example.utterance?.share(of: item.slot.mediaSize) ?? item.slot.mediaSize
+        return Int(size) + (features?.byteCount(for: span) ?? 0)
     }
 
     func load(_ item: inout PendingRecord) async throws(ExportError) {
@@ -44,7 +47,13 @@ struct RecordLoader: Sendable {
             remaining -= Int64(file.bytes)
         }
         guard let span = example.audio else { return }
-        let recording = try await media.read(span.mediaKey, size: remaining, chunk: chunk)
+        let recording: MediaFile
+        if let utterance = example.utterance, let whole = item.wholeChunk {
+            recording = try await whole.read(span.mediaKey, size: remaining, chunk: chunk, from: media)
+                .excerpt(utterance.samples, chunk: chunk)
+        } else {
+            recording = try await media.read(span.mediaKey, size: remaining, chunk: chunk)
+        }
         item.recordingHash = recording.contentHash
         item.record.features = try extractor?.features(of: recording, chunk: chunk)
         if keepsRecordings { item.record.media = try format.transcode(recording, of: example) }

@@ -18,13 +18,16 @@ final class Example: Sendable {
     /// The ID that the item was imported with; nil for a chunk of an upload.
     let item: String?
     let form: FormTask?
+    /// nil for a whole task.
+    let part: TaskPart?
     private let parsedFields = Mutex<ImportedFields?>(nil)
 
     init(
         key: String, ordinal: Int, split: Split, group: String, chunk: Chunk, source: Source, label: ConsensusLabel,
-        item: String? = nil, tags: TagHandling = .keep, form: FormTask? = nil
+        item: String? = nil, tags: TagHandling = .keep, form: FormTask? = nil, part: TaskPart? = nil
     ) {
         self.form = form
+        self.part = part
         answer = tags == .keep ? label.label : TagHandling.removingTags(from: label.label)
         self.key = key
         self.ordinal = ordinal

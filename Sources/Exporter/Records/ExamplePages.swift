@@ -63,7 +63,7 @@ struct ExamplePages: Sendable {
         if let selection { rows.removeAll { selection[$0.ordinal] == nil } }
         // Consecutive examples usually share a source, so its key prefix is cached.
         var cached: (source: SourceID, builder: ExampleKey)?
-        return rows.map { row in
+        let tasks = rows.map { row -> Example in
             let builder =
                 if let cached, cached.source == row.source.id { cached.builder } else { ExampleKey(in: row.source) }
             cached = (row.source.id, builder)
@@ -75,6 +75,7 @@ struct ExamplePages: Sendable {
                 key: builder.key(of: row.chunk), ordinal: row.ordinal, split: row.split, group: row.group,
                 chunk: row.chunk, source: row.source, label: row.label, item: row.item, tags: tags)
         }
+        return view?.question == nil ? tasks : tasks.flatMap { $0.rows(tags: tags) }
     }
 }
 

@@ -33,7 +33,9 @@ struct LineagePage: Sendable {
         self.votesOfTask = votesOfTask
     }
 
-    func votes(of task: TaskID) -> ArraySlice<VersionVote> { votes[votesOfTask[task] ?? 0..<0] }
+    func votes(on example: Example) -> ArraySlice<VersionVote> {
+        example.part?.votes[...] ?? votes[votesOfTask[example.label.task] ?? 0..<0]
+    }
 }
 
 extension ExamplePages {
@@ -52,10 +54,10 @@ extension ExamplePages {
 
     private func lineage(_ examples: [Example]) async throws(ExportError) -> LineagePage {
         func tasks(labeledBy method: String) -> [TaskID] {
-            examples.map(\.label).filter { $0.method == method }.map(\.task)
+            Array(Set(examples.map(\.label).filter { $0.method == method }.map(\.task)))
         }
         do {
-            var votes = examples.flatMap { $0.form?.votes ?? [] }
+            var votes = examples.filter { $0.part == nil }.flatMap { $0.form?.votes ?? [] }
             if view == nil { votes = try await store.versions.votes(of: version, tasks: examples.map(\.label.task)) }
             let decisions = try await store.versions.adjudications(
                 of: version, tasks: tasks(labeledBy: ConsensusLabel.adjudicated))

@@ -14,9 +14,12 @@ struct ShardPlan: Sendable {
     /// Sorted by split and index.
     let shards: [PlannedShard]
     private let slots: [Slot]
+    private let parts: [Int: Range<Int>]
 
-    /// - Parameter slots: Indexed by ordinal.
-    init(shards: [PlannedShard], slots: [Slot]) {
+    /// - Parameter slots: Indexed by ordinal, and followed by those of parts.
+    /// - Parameter parts: By ordinal, where the slots of a task's parts are.
+    init(shards: [PlannedShard], slots: [Slot], parts: [Int: Range<Int>]) {
+        self.parts = parts
         self.shards = shards
         self.slots = slots
     }
@@ -24,5 +27,8 @@ struct ShardPlan: Sendable {
     var rows: Int { shards.reduce(0) { $0 + $1.rows } }
 
     /// Returns nil for an example that is not exported.
-    func slot(of ordinal: Int) -> Slot? { slots[ordinal] == .unused ? nil : slots[ordinal] }
+    func slot(of ordinal: Int, part: Int? = nil) -> Slot? {
+        let index: Int? = if let part { parts[ordinal]?.dropFirst(part).first } else { ordinal }
+        return index.flatMap { slots[$0] == .unused ? nil : slots[$0] }
+    }
 }

@@ -8,9 +8,9 @@ struct ShardPlanner {
         let source: Source?
         var rows = 0
         var bytes: Int64 = 0
-        /// The key and ordinal of each row, if the format sorts its rows.
+        /// The key and slot of each row, if the format sorts its rows.
         var sortKeys = UTF8Column()
-        var ordinals: [Int] = []
+        var slots: [Int] = []
     }
 
     /// What the examples of a shard have in common.
@@ -26,6 +26,7 @@ struct ShardPlanner {
     private var openDrafts: [Partition: Int] = [:]
     /// Until `finish()`, a slot's shard is an index into `drafts`.
     private var slots: [ShardPlan.Slot]
+    private var parts: [Int: Range<Int>] = [:]
 
     /// - Parameters:
     ///   - examples: The number of examples when the version was frozen.
@@ -40,12 +41,13 @@ struct ShardPlanner {
     mutating func add(_ example: Example, mediaSize: Int64, footprint: @autoclosure () -> Int64, sortKey: String?) {
         let bytes = capacity == nil ? 0 : footprint()
         let index = draft(for: example, bytes: bytes)
-        slots[example.ordinal] = .init(mediaSize: mediaSize, shard: Int32(index), row: Int32(drafts[index].rows))
+        let slot = reserveSlot(for: example)
+        slots[slot] = .init(mediaSize: mediaSize, shard: Int32(index), row: Int32(drafts[index].rows))
         drafts[index].rows += 1
         drafts[index].bytes += bytes
         guard let sortKey else { return }
         drafts[index].sortKeys.append(sortKey.utf8)
-        drafts[index].ordinals.append(example.ordinal)
+        drafts[index].slots.append(slot)
     }
 
     consuming func finish() -> ShardPlan {
@@ -59,14 +61,22 @@ struct ShardPlanner {
                     PlannedShard(
                         split: split, index: index, count: splitDrafts.count, rows: draft.rows, source: draft.source))
                 for (row, position) in draft.sortKeys.sortedRows().enumerated() {
-                    slots[draft.ordinals[position]].row = Int32(row)
+                    slots[draft.slots[position]].row = Int32(row)
                 }
             }
         }
-        for ordinal in slots.indices where slots[ordinal] != .unused {
-            slots[ordinal].shard = shardOfDraft[Int(slots[ordinal].shard)]
+        for slot in slots.indices where slots[slot] != .unused {
+            slots[slot].shard = shardOfDraft[Int(slots[slot].shard)]
         }
-        return ShardPlan(shards: shards, slots: slots)
+        return ShardPlan(shards: shards, slots: slots, parts: parts)
+    }
+
+    private mutating func reserveSlot(for example: Example) -> Int {
+        guard let part = example.part else { return example.ordinal }
+        let first = parts[example.ordinal]?.lowerBound ?? slots.count
+        while slots.count <= first + part.number { slots.append(.unused) }
+        parts[example.ordinal] = first..<slots.count
+        return first + part.number
     }
 
     private mutating func draft(for example: Example, bytes: Int64) -> Int {

@@ -1,9 +1,7 @@
 """Exporting, checking and scoring the frozen version of a form."""
 
-import io
 import json
 import subprocess
-import zipfile
 
 import datasets
 import mlcroissant
@@ -12,51 +10,19 @@ from playwright.sync_api import expect
 
 from support.browser import log_in
 from support.exports import LabeledProject, lineage_of, manifest_of
-from support.forms import PEOPLE, FormTeam, choice
+from support.forms import FormTeam, choice
+from support.frozen_forms import Frozen, alarms
 from support.gate import sentence
 from support.measure import measure, values
 from support.pictures import encoded, scene
 from support.program import quorum_binary
 from support.recordings import recording
 from support.rewordings import TEST, TRAIN, reworded, texts
-from support.server import wait_for
 
 SYSTEM = " ".join(sentence(("system", line)) for line in range(8))
 CALL = {"id": "1", "type": "function", "function": {"name": "look", "arguments": "{}"}}
 CHAT = [{"name": "dialog", "type": "chat"}, {"name": "replies", "list": True}]
 BETTER = {"name": "better", "kind": "pairwise"}
-
-
-class Frozen(FormTeam):
-    """A version whose first half of the rows is train. `answer(row, person)` is what people say."""
-
-    def __init__(self, site, questions, rows, answer, fields=None, people=1, files=None):
-        super().__init__(site, questions, (), fields or [{"name": name} for name in rows[0]], f"{people}/{people}")
-        rows = [row | {"split": "train" if 2 * n < len(rows) else "test"} for n, row in enumerate(rows)]
-        if files:
-            self.upload(files | {"metadata.jsonl": "".join(json.dumps(row) + "\n" for row in rows)})
-        else:
-            self.import_rows(rows)
-        for person, name in enumerate(PEOPLE[:people]):
-            for row in range(len(rows)):
-                self.answer(name, answer(row, person))
-        self.call("lead", "POST", f"{self.path}/versions", {"keep_splits": True})
-        self.export = LabeledProject(site.data, str(self.id), "").export
-        self.where = ["--data", site.data, "--project", str(self.id), "--version", "v1"]
-
-    def upload(self, files):
-        packed = io.BytesIO()
-        with zipfile.ZipFile(packed, "w") as archive:
-            for name, content in files.items():
-                archive.writestr(name, content)
-        path = f"/api/v1{self.path}/sources?filename=rows.zip"
-        self.site.lead.call("POST", path, packed.getvalue(), "application/octet-stream")
-        wait_for(self.tasks, "the tasks")
-
-    def load(self, format, out, *options):
-        result = self.export(format, out, *options)
-        assert result.returncode == 0, result.stderr
-        return datasets.load_dataset(str(out), split="train", cache_dir=f"{out}-cache")
 
 
 def chat(prompt, replies):
@@ -65,11 +31,6 @@ def chat(prompt, replies):
         {"role": "assistant", "content": "", "tool_calls": [CALL]}, {"role": "tool", "content": "4"},
     ]
     return {"dialog": dialog, "replies": [sentence((replies, side)) for side in "ab"], "origin": "web"}
-
-
-def alarms(*where):
-    checks = measure(*where, "--checks", "leakage,duplicates")["checks"]
-    return {check["id"]: check["verdict"] for check in checks if check["verdict"] in ("warn", "fail")}
 
 
 @pytest.fixture(scope="module")
@@ -192,7 +153,7 @@ def test_pictures_are_embedded_and_compared_by_content(site, leaks, tmp_path):
     path = frozen.load("jsonl", tmp_path / "lines", "--fail-on", "none")[1]["photo"]
     assert (tmp_path / "lines" / path).read_bytes() == files["1.png"]
     assert bool(alarms(tmp_path / "out")) == bool(alarms(tmp_path / "lines")) == leaks
-    assert "needs a pairwise question" in frozen.export("preference", tmp_path / "no").stderr
+    assert "needs a pairwise or ranking question" in frozen.export("preference", tmp_path / "no").stderr
     assert "neither this form" in frozen.export("chat", tmp_path / "no").stderr
 
 

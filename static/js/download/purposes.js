@@ -15,6 +15,10 @@ import { t } from "../i18n/messages.js";
 /** @type {(Purpose & {kinds: string[]})[]} */
 const PURPOSES = [
   { name: "form", kinds: ["form"], request: { format: "parquet" } },
+  { name: "events", kinds: ["segments"], request: { format: "audioset" } },
+  { name: "speakers", kinds: ["segments"], request: { format: "rttm" } },
+  { name: "elan", kinds: ["segments"], request: { format: "eaf" } },
+  { name: "subtitles", kinds: ["segments"], request: { format: "webvtt" } },
   {
     name: "whisper",
     kinds: ["transcription"],
@@ -26,7 +30,7 @@ const PURPOSES = [
   { name: "classifier", kinds: ["multilabel", "rating"], request: { format: "parquet" } },
   { name: "tagger", kinds: ["span"], request: { format: "conll" } },
   { name: "answers", kinds: ["span"], request: { format: "squad" } },
-  { name: "preference", kinds: ["pairwise"], request: { format: "preference" } },
+  { name: "preference", kinds: ["pairwise", "ranking"], request: { format: "preference" } },
   { name: "chat", kinds: ["classification", "multilabel", "rating", "span", "text"], request: { format: "chat" } },
 ];
 /** @type {Purpose} */
@@ -47,8 +51,8 @@ export function purposesFor({ kind, form }, { formats, features }) {
     const tags = kinds.includes("transcription") ? format.tags : undefined;
     if (kinds.includes(kind)) return [{ name, request: { tags, ...request } }];
     if (kind !== "form") return [];
-    // A form offers a chat model only for what people wrote, which keeps the list short.
-    const wanted = name === "chat" ? ["text"] : kinds;
+    // A form offers a chat model only for what people wrote or ranked, which keeps the list short.
+    const wanted = name === "chat" ? ["text", "ranking"] : kinds;
     return form.questions
       .filter((question) => wanted.includes(question.kind) && format.questions?.includes(question.name))
       .map((question) => ({ name, request: { tags, ...request, question: question.name } }));

@@ -112,8 +112,12 @@ const CHARTS = {
     ],
   ],
   "labels.agreement": (values) => {
-    const alpha = values.krippendorff_alpha.word_error ?? values.krippendorff_alpha.nominal;
+    const { word_error, nominal, similarity } = values.krippendorff_alpha;
+    const alpha = word_error ?? nominal ?? similarity;
     const bars = typeof alpha === "number" ? [[t("report.alpha"), alpha, formatDecimal(alpha, 2)]] : [];
+    if ("similarity" in values) {
+      bars.push([t("report.answer-similarity"), values.similarity, formatDecimal(values.similarity, 2)]);
+    }
     return [[t("report.chart.agreement"), /** @type {Bar[]} */ (bars)]];
   },
   "labels.workers": ({ workers }, { settings }) => [

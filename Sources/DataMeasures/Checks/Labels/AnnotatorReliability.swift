@@ -1,5 +1,6 @@
 internal import Consensus
 internal import DatasetReader
+internal import QuorumCore
 internal import TableIO
 
 /// `labels.workers`: estimates each annotator's reliability, with the Dawid–Skene model for labels and the word error
@@ -26,6 +27,9 @@ struct AnnotatorReliability: InMemoryCheck {
         }
         guard (0..<coded.votes.itemCount).contains(where: { coded.votes.votes(of: $0).count > 1 }) else {
             return .skipped("no task has two votes")
+        }
+        guard votes.question?.matching.hasSimilarity != true else {
+            return .skipped("these answers are no classes; see the annotators on the project's Quality page")
         }
         if votes.areTranscripts {
             let texts = (0..<Int32(coded.labels.count)).map { coded.labels.value($0) }

@@ -1,5 +1,6 @@
 internal import Consensus
 internal import DatasetReader
+internal import QuorumCore
 internal import TableIO
 
 /// `labels.agreement`: measures how well annotators agree on the same tasks.
@@ -13,6 +14,9 @@ struct LabelAgreement: InMemoryCheck {
     private static let maxChartedAnnotators = 12
     private static let reliableAlpha = 0.8
     private static let tentativeAlpha = 0.667
+    private static let advice =
+        "Review the tasks with the most disagreement, clarify the guidelines, and check annotators who "
+        + "rarely agree with anyone."
 
     func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.votesOrigin == nil ? .votes : nil }
 
@@ -25,8 +29,15 @@ struct LabelAgreement: InMemoryCheck {
         }
         let (coded, tasks, workers, labels) = (columns.votes, columns.tasks, columns.workers, columns.labels)
         guard Agreement(coded).comparedItems > 0 else { return .skipped("no task has two votes") }
+        if let question = votes.question, question.matching.hasSimilarity || question.matching.match == .path {
+            let found = SimilarityAgreement(
+                coded, keys: (0..<Int32(labels.count)).map { labels.value($0) }, to: question)
+            return .measured(measurement(found, coded, tasks, data.settings.exampleLimit))
+        }
         let scale = (0..<Int32(labels.count)).map { Double(labels.value($0)) }
-        let isScale = !votes.areTranscripts && scale.allSatisfy { $0?.isFinite == true }
+        let isScale =
+            !votes.areTranscripts && (votes.question?.options ?? []).isEmpty
+            && scale.allSatisfy { $0?.isFinite == true }
         let findings = AgreementFindings(
             coded, scale: isScale ? scale.map { $0! } : nil,
             texts: votes.areTranscripts ? (0..<Int32(labels.count)).map { labels.value($0) } : nil
@@ -34,8 +45,7 @@ struct LabelAgreement: InMemoryCheck {
         return .measured(
             Measurement(
                 verdict: verdict(findings), summary: summary(findings, coded, votes),
-                advice: "Review the tasks with the most disagreement, clarify the guidelines, and check annotators who "
-                    + "rarely agree with anyone.",
+                advice: Self.advice,
                 values: findings.value(compared: votes.areTranscripts ? "normalised transcripts" : "labels"),
                 examples: examples(coded, tasks, labels, data.settings.exampleLimit),
                 figures: figures(findings, coded)))
@@ -45,7 +55,31 @@ struct LabelAgreement: InMemoryCheck {
         guard let alpha = findings.transcripts?.value ?? findings.agreement.nominalAlpha else {
             return findings.agreement.observed == 1 ? .pass : .warn
         }
-        return alpha >= Self.reliableAlpha ? .pass : alpha >= Self.tentativeAlpha ? .warn : .fail
+        return verdict(of: alpha)
+    }
+
+    private func verdict(of coefficient: Double) -> Verdict {
+        coefficient >= Self.reliableAlpha ? .pass : coefficient >= Self.tentativeAlpha ? .warn : .fail
+    }
+
+    private func measurement(_ found: SimilarityAgreement, _ coded: CodedVotes, _ tasks: ValueCodes, _ limit: Int)
+        -> Measurement
+    {
+        let alpha = found.alpha?.value
+        let lead = alpha.map { "alpha \(Wording.decimal($0)) by similarity; " } ?? ""
+        let worst = found.tasks.filter { $0.similarity < 1 }.sorted { $0.similarity < $1.similarity }.prefix(limit)
+        return Measurement(
+            verdict: verdict(of: alpha ?? found.mean),
+            summary: "\(lead)two answers have a mean similarity of \(Wording.decimal(found.mean)) "
+                + "(\(Wording.count(coded.voteCount, "vote")) on \(Wording.count(coded.itemCount, "task")))",
+            advice: Self.advice,
+            values: [
+                "items": .integer(coded.itemCount), "annotations": .integer(coded.voteCount),
+                "workers": .integer(coded.workerCount), "compared": "similarity", "similarity": .number(found.mean),
+                "krippendorff_alpha": ["similarity": ReportValue(alpha)],
+            ],
+            examples: worst.map { ["task": .text(tasks.value(Int32($0.item))), "similarity": .number($0.similarity)] },
+            figures: [])
     }
 
     private func summary(_ findings: AgreementFindings, _ coded: CodedVotes, _ votes: Dataset.Votes) -> String {

@@ -52,7 +52,7 @@ struct WebDatasetFormat: DatasetFormat {
     private var members: [(field: ColumnField, meaning: String)] {
         let (kind, schema) = (context.project.kind, context.schema)
         var members: [(field: ColumnField, meaning: String)] = []
-        if kind.hasClassIndex {
+        if kind.hasClassIndex, !context.project.labels.isEmpty {
             let indices = context.project.labels.enumerated().map { "\($0) is \(Markdown.code($1))" }
             members.append((ColumnField("cls", .int64), "the label's index: " + indices.joined(separator: ", ")))
         }
@@ -91,7 +91,9 @@ private final class WebDatasetWriter: ShardWriter {
         if let media = record.media { members.append((media.encoding.rawValue, media.bytes)) }
         if let features = record.features { members.append(("npy", features.npy)) }
         if let text = kind.textMember(of: example) { members.append(("txt", Array(text.utf8))) }
-        if kind.hasClassIndex { members.append(("cls", Array(String(try classIndex(of: example)).utf8))) }
+        if kind.hasClassIndex, !classIndices.isEmpty {
+            members.append(("cls", Array(String(try classIndex(of: example)).utf8)))
+        }
         for member in members.sorted(by: { $0.suffix < $1.suffix }) {
             try tar.append(name: "\(example.key).\(member.suffix)", member.content)
         }

@@ -36,10 +36,12 @@ struct LhotseSharFormat: DatasetFormat {
     }
 
     var layout: FormatLayout {
+        let hasSegments = context.project.kind == .segments
+        let supervisions = hasSegments ? "with a supervision per segment and" : "whose supervision has"
         var layout = FormatLayout(
-            mediaType: "application/x-tar", columns: standardColumns + customColumns,
+            mediaType: "application/x-tar", columns: (hasSegments ? [] : standardColumns) + customColumns,
             files: [
-                ("SPLIT/cuts.N.jsonl.gz", "one cut per example, whose supervision has the columns below"),
+                ("SPLIT/cuts.N.jsonl.gz", "one cut per example, \(supervisions) the columns below"),
                 ("SPLIT/recording.N.tar", "the recordings, as mono FLAC"),
             ],
             usage: """
@@ -111,21 +113,40 @@ private final class SharWriter: ShardWriter {
             json.member("duration", span.duration)
             json.member("channel", 0)
         }
-        let supervision = JSONBuilder.object { json in
+        let segments = record.example.segments
+        let whole = JSONBuilder.object { json in
             json.members(of: record, columns: format.standardColumns)
             json.member("recording_id", id)
             json.members(json: extent)
             json.object("custom") { $0.members(of: record, columns: format.customColumns) }
         }
+        let supervisions = segments?.map { supervision(of: $0, in: id) } ?? [whole]
+        let custom = JSONBuilder.members { json in
+            if segments != nil { json.members(of: record, columns: format.customColumns) }
+            if let arrays, let features = record.features { json.member(arrays.name, json: manifest(of: features)) }
+        }
         return JSONBuilder.object { json in
             json.member("id", id)
             json.members(json: extent)
-            json.member("supervisions", json: "[\(supervision)]")
+            json.member("supervisions", json: "[\(supervisions.joined(separator: ","))]")
             json.member("recording", json: manifest(of: span, id: id))
-            if let arrays, let features = record.features {
-                json.object("custom") { $0.member(arrays.name, json: manifest(of: features)) }
-            }
+            if !custom.isEmpty { json.member("custom", json: "{\(custom)}") }
             json.member("type", "MonoCut")
+        }
+    }
+
+    private func supervision(of segment: Example, in recording: String) -> String {
+        let (isLabeled, hasWords) = (segment.utterance?.isLabeled == true, !segment.answer.isEmpty)
+        return JSONBuilder.object { json in
+            json.member("id", segment.key)
+            json.member("recording_id", recording)
+            json.member("start", segment.utterance?.start ?? 0)
+            json.member("duration", segment.audio?.duration ?? 0)
+            json.member("channel", 0)
+            json.member("language", segment.language)
+            if hasWords { json.member("text", segment.answer) }
+            if hasWords || !isLabeled { json.member("speaker", segment.speaker) }
+            if isLabeled { json.object("custom") { $0.member("label", segment.trackName) } }
         }
     }
 

@@ -4,7 +4,7 @@ internal import QuorumCore
 struct NeMoFormat: DatasetFormat {
     static let info = FormatInfo(
         name: "nemo", title: "NeMo", summary: "train_manifest.json and its recordings, for NVIDIA NeMo.",
-        media: [.audio], sharding: .perSplit)
+        kinds: Set(TaskKind.allCases).subtracting([.segments]), media: [.audio], sharding: .perSplit)
 
     private let context: ExportContext
     private let columns: [ExportColumn]

@@ -4,7 +4,8 @@ internal import QuorumCore
 struct NeMoTarredFormat: DatasetFormat {
     static let info = FormatInfo(
         name: "nemo-tarred", title: "NeMo, tarred",
-        summary: "train/audio_0.tar and so on with their manifests, for NVIDIA NeMo.", media: [.audio])
+        summary: "train/audio_0.tar and so on with their manifests, for NVIDIA NeMo.",
+        kinds: Set(TaskKind.allCases).subtracting([.segments]), media: [.audio])
 
     static let overhead = TarFile.endLength
 

@@ -6,7 +6,38 @@ struct Cue {
     let start: CueTime
     let end: CueTime
 
-    var text: String { example.answer }
+    /// A segment without words shows its track, as a tag if it could be taken for a transcript.
+    var text: String {
+        guard example.answer.isEmpty, let track else { return example.answer }
+        return example.form?.view.words == nil ? track : "[\(track)]"
+    }
+
+    /// Who says a segment's words.
+    var voice: String? { example.answer.isEmpty ? nil : track }
+
+    /// A name that is short enough to show. After a source's first chunk, speakers have the number of theirs.
+    private var track: String? {
+        guard let utterance = example.utterance else { return nil }
+        let (name, chunk) = (PlainText.singleLine(utterance.track), example.chunk.ordinal)
+        return utterance.isLabeled || chunk == 0 ? name : "\(name) (\(chunk + 1))"
+    }
+
+    /// A tier for each speaker or label. Its intervals cannot overlap, so cues that do go to a further one.
+    static func tiers(of cues: [Cue]) -> [(name: String, cues: [Cue])] {
+        var tiers: [(name: String, cues: [Cue])] = []
+        var indices: [String: [Int]] = [:]
+        for cue in cues {
+            let speaker = cue.example.trackName
+            let own = indices[speaker, default: []]
+            if let free = own.first(where: { tiers[$0].cues.last?.end ?? .zero <= cue.start }) {
+                tiers[free].cues.append(cue)
+            } else {
+                indices[speaker, default: []].append(tiers.count)
+                tiers.append((own.isEmpty ? speaker : "\(speaker) (\(own.count + 1))", [cue]))
+            }
+        }
+        return tiers
+    }
 
     /// Places examples in order of time, so that no cue starts before zero or rounds to no length. Cues overlap only
     /// where their audio does.
@@ -28,12 +59,14 @@ struct CueTime: Comparable {
 
     let microseconds: Int
 
+    var milliseconds: Int { (microseconds + 500) / 1000 }
+
     /// Seconds with six decimal places.
     var decimal: String { "\(microseconds / 1_000_000).\((microseconds % 1_000_000).zeroPadded(to: 6))" }
 
     /// `HH:MM:SS`, followed by the decimal mark and the nearest millisecond.
     func clock(decimalMark: Character) -> String {
-        let (seconds, milliseconds) = ((microseconds + 500) / 1000).quotientAndRemainder(dividingBy: 1000)
+        let (seconds, milliseconds) = self.milliseconds.quotientAndRemainder(dividingBy: 1000)
         let fields: [Int] = [seconds / 3600, seconds / 60 % 60, seconds % 60]
         let time = fields.map { $0.zeroPadded(to: 2) }.joined(separator: ":")
         return "\(time)\(decimalMark)\(milliseconds.zeroPadded(to: 3))"

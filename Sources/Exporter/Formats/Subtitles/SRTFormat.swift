@@ -18,11 +18,12 @@ struct SRTFormat: TimelineFormat {
 
     func document(of cues: [Cue], in source: Source) -> String {
         zip(1..., cues).map { number, cue in
-            """
-            \(number)
-            \(cue.start.clock(decimalMark: ",")) --> \(cue.end.clock(decimalMark: ","))
-            \(PlainText.replacing(["-->": "-- >"], in: PlainText.paragraph(cue.text)))\n\n
-            """
+            let text = (cue.voice.map { "\($0): " } ?? "") + PlainText.paragraph(cue.text)
+            return """
+                \(number)
+                \(cue.start.clock(decimalMark: ",")) --> \(cue.end.clock(decimalMark: ","))
+                \(PlainText.replacing(["-->": "-- >"], in: text))\n\n
+                """
         }.joined()
     }
 }

@@ -19,7 +19,7 @@ struct TextGridFormat: TimelineFormat {
 
     func document(of cues: [Cue], in source: Source) -> String {
         let end = max(cues.map(\.end).max() ?? .zero, CueTime(seconds: source.duration ?? 0))
-        let tiers = Self.tiers(of: cues)
+        let tiers = Cue.tiers(of: cues)
         let header = """
             File type = "ooTextFile"
             Object class = "TextGrid"
@@ -31,23 +31,6 @@ struct TextGridFormat: TimelineFormat {
             item []:\n
             """
         return header + zip(1..., tiers).map { Self.tier($0, named: $1.name, $1.cues, through: end) }.joined()
-    }
-
-    /// A tier for each speaker. Its intervals cannot overlap, so cues that do go to a further one.
-    private static func tiers(of cues: [Cue]) -> [(name: String, cues: [Cue])] {
-        var tiers: [(name: String, cues: [Cue])] = []
-        var indices: [String: [Int]] = [:]
-        for cue in cues {
-            let speaker = cue.example.speaker
-            let own = indices[speaker, default: []]
-            if let free = own.first(where: { tiers[$0].cues.last?.end ?? .zero <= cue.start }) {
-                tiers[free].cues.append(cue)
-            } else {
-                indices[speaker, default: []].append(tiers.count)
-                tiers.append((own.isEmpty ? speaker : "\(speaker) (\(own.count + 1))", [cue]))
-            }
-        }
-        return tiers
     }
 
     private static func tier(_ number: Int, named name: String, _ cues: [Cue], through end: CueTime) -> String {

@@ -10,10 +10,13 @@ protocol TimelineFormat: DatasetFormat {
 
 extension TimelineFormat {
     static func skipReason(for example: Example) -> String? {
-        PlainText.words(example.answer).isEmpty ? "empty transcript" : nil
+        if let segments = example.segments { return segments.isEmpty ? "no segments" : nil }
+        return PlainText.words(example.answer).isEmpty ? "empty transcript" : nil
     }
 
-    static func sortKey(of example: Example) -> String? { example.ordinal.zeroPadded(to: 10) }
+    static func sortKey(of example: Example) -> String? {
+        example.ordinal.zeroPadded(to: 10) + (example.part?.number.zeroPadded(to: 10) ?? "")
+    }
 
     func path(of shard: PlannedShard) -> String {
         let name = shard.source.map { ExampleKey(in: $0).sourceName } ?? String(shard.index)
@@ -50,7 +53,7 @@ extension FormatInfo {
     /// Describes a `TimelineFormat`.
     static func timeline(
         name: String, aliases: [String] = [], title: String, summary: String,
-        kinds: Set<TaskKind> = [.transcription, .classification, .rating]
+        kinds: Set<TaskKind> = [.transcription, .classification, .rating, .segments]
     ) -> FormatInfo {
         FormatInfo(
             name: name, aliases: aliases, title: title, summary: summary, kinds: kinds, media: [.audio],
@@ -70,7 +73,7 @@ private final class TimelineWriter: ShardWriter {
         self.folder = folder
     }
 
-    func write(_ record: ExportRecord) { examples.append(record.example) }
+    func write(_ record: ExportRecord) { examples += record.example.segments ?? [record.example] }
 
     func finish() throws(ExportError) {
         guard let source = examples.first?.source else { return }

@@ -16,11 +16,14 @@ struct WebVTTFormat: TimelineFormat {
     }
 
     func document(of cues: [Cue], in source: Source) -> String {
+        func escaped(_ text: String) -> String {
+            PlainText.replacing(["&": "&amp;", "<": "&lt;", ">": "&gt;"], in: text)
+        }
         let blocks = cues.map { cue in
             """
             \(cue.example.key)
             \(cue.start.clock(decimalMark: ".")) --> \(cue.end.clock(decimalMark: "."))
-            \(PlainText.replacing(["&": "&amp;", "<": "&lt;", ">": "&gt;"], in: PlainText.paragraph(cue.text)))
+            \(cue.voice.map { "<v \(escaped($0))>" } ?? "")\(escaped(PlainText.paragraph(cue.text)))
             """
         }
         return "WEBVTT\n\n\(blocks.joined(separator: "\n\n"))\n"

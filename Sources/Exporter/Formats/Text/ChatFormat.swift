@@ -5,13 +5,14 @@ struct ChatFormat: FineTuningFormat {
     static let info = FormatInfo(
         name: "chat", title: "Chat messages",
         summary: "data/train.jsonl with messages, for supervised fine-tuning in TRL and Axolotl.",
-        kinds: [.classification, .multilabel, .rating, .span, .pairwise, .text], media: [.text], sharding: .perSplit,
+        kinds: [.classification, .multilabel, .rating, .span, .pairwise, .ranking, .text], media: [.text],
+        sharding: .perSplit,
         forms: .texts)
 
     let columns: [ExportColumn]
 
     static func skipReason(for example: Example) -> String? {
-        guard example.passage?.pair != nil else { return nil }
+        guard example.orderedTexts != nil else { return nil }
         guard let pair = PreferencePair(example) else { return "tie" }
         let hasPrompt = pair.conversation(endingIn: pair.chosen).dropLast().contains { !$0.content.isEmpty }
         return hasPrompt ? nil : "no prompt"
@@ -26,7 +27,7 @@ struct ChatFormat: FineTuningFormat {
     init(_ context: ExportContext) {
         let project = context.project
         let meaning =
-            project.kind.hasTextPair
+            project.soleQuestion.ordersOptions
             ? "the prompt and the preferred response"
             : project.kind == .text
                 ? "the dialogue and the text that was agreed on"
@@ -38,10 +39,18 @@ struct ChatFormat: FineTuningFormat {
         columns = [messages].appending(Self.details(context))
     }
 
+    /// The texts of the options that the label lists by position, one a line.
+    private static func chosenOptions(of example: Example) -> String? {
+        guard let task = example.form, let question = task.view.question, question.choosesOptions else { return nil }
+        let options = task.fields.options(of: question)
+        return QuestionSettings.positions(in: example.answer)
+            .map { TaskFields.text(of: options[$0]) ?? options[$0].json }.joined(separator: "\n")
+    }
+
     private static func messages(of example: Example, guidelines: String) -> [ChatMessage] {
         // The guidelines of a comparison say how to judge responses, not how to write them.
         if let pair = PreferencePair(example) { return pair.conversation(endingIn: pair.chosen) }
-        let reply = ChatMessage(role: "assistant", content: example.answer)
+        let reply = ChatMessage(role: "assistant", content: chosenOptions(of: example) ?? example.answer)
         let question = example.form?.view.question
         if let task = example.form, task.isWrittenReply { return task.dialogue + [reply] }
         let instruction = [guidelines, question?.wording.question ?? ""].filter { !$0.isEmpty }.joined(

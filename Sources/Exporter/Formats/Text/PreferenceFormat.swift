@@ -6,12 +6,17 @@ internal import QuorumCore
 struct PreferenceFormat: FineTuningFormat {
     static let info = FormatInfo(
         name: "preference", title: "Preference pairs",
-        summary: "data/train.jsonl with prompt, chosen and rejected, for DPO in TRL and Axolotl.", kinds: [.pairwise],
-        media: [.text], sharding: .perSplit, forms: .texts)
+        summary: "data/train.jsonl with prompt, chosen and rejected, for DPO in TRL and Axolotl.",
+        kinds: [.pairwise, .ranking],
+        media: [.text], sharding: .perSplit, forms: .texts, splitsRankings: true)
 
     let columns: [ExportColumn]
 
     static func skipReason(for example: Example) -> String? { PreferencePair(example) == nil ? "tie" : nil }
+
+    static func obstacle(to question: QuestionSettings) -> String? {
+        question.ordersOptions ? nil : "it ranks labels, which are no responses"
+    }
 
     init(_ context: ExportContext) {
         let type = ChatMessage.listType(with: context.schema.content.turnMembers)

@@ -1,22 +1,21 @@
+internal import Consensus
 internal import QuorumCore
 
-/// A comparison that has a winner.
+/// The sole winner of a comparison or a ranking, and the next best.
 struct PreferencePair {
     let prompt: String
     let chosen: String
     let rejected: String
     private let task: FormTask?
 
-    /// Returns nil for a tie, and for an example that is not a comparison.
+    /// Returns nil for a tie, and for an example that orders no texts.
     init?(_ example: Example) {
-        guard let passage = example.passage, let pair = passage.pair else { return nil }
+        guard let passage = example.passage, let (question, texts) = example.orderedTexts,
+            let tiers = question.ranking(in: example.label.label)?.tiers, tiers.count > 1, tiers[0].count == 1
+        else { return nil }
         prompt = passage.text
         task = example.form
-        switch PairwiseChoice(rawValue: example.label.label) {
-        case .a: (chosen, rejected) = (pair.a, pair.b)
-        case .b: (chosen, rejected) = (pair.b, pair.a)
-        case .tie, nil: return nil
-        }
+        (chosen, rejected) = (texts[tiers[0][0]], texts[tiers[1][0]])
     }
 
     /// Whether any of the texts is a list of messages.
@@ -45,5 +44,18 @@ struct PreferencePair {
             return nil
         }
         return JSONTree(response)?.elements?.map(ChatMessage.init(turn:))
+    }
+}
+
+extension Example {
+    private static let comparison = QuestionSettings(kind: .pairwise)
+
+    /// The texts that its label puts in order, and the question that reads the label.
+    var orderedTexts: (question: QuestionSettings, texts: [String])? {
+        if let pair = passage?.pair { return (Self.comparison, [pair.a, pair.b]) }
+        guard let form, let question = form.view.question, question.kind == .ranking, question.ordersOptions else {
+            return nil
+        }
+        return (question, form.fields.options(of: question).map { $0.answer ?? "" })
     }
 }

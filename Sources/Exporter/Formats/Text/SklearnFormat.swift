@@ -17,6 +17,10 @@ struct SklearnFormat: DatasetFormat {
     private let columns: [ExportColumn]
     private let firstSplit: Split
 
+    static func obstacle(to question: QuestionSettings) -> String? {
+        question.choosesOptions ? "its options differ by task, so they are no classes" : nil
+    }
+
     init(_ context: ExportContext) {
         kind = context.project.kind
         classes = kind.fixedLabels ?? context.project.labels

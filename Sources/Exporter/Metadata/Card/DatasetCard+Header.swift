@@ -27,8 +27,9 @@ extension DatasetCard {
         return switch kind {
         case .transcription: "automatic-speech-recognition"
         case .text: hasPictures ? "image-to-text" : "text-generation"
-        case .pairwise: "text-ranking"
+        case .pairwise, .ranking: "text-ranking"
         case .span: "token-classification"
+        case .relations where !survey.hasAudio: "token-classification"
         default: survey.hasAudio ? "audio-classification" : hasPictures ? "image-classification" : "text-classification"
         }
     }

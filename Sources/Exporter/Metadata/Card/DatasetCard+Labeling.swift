@@ -7,9 +7,9 @@ extension DatasetCard {
         if survey.deciders[.quorum] != nil {
             paragraphs.append(
                 "Each task received up to \(counted(project.policy.max, "answer")) (quorum policy \(project.policy)). "
-                    + (project.form == nil ? settlementRule(of: project) : "Each question was voted on separately."))
+                    + (export.view == nil ? settlementRule(of: project) : "Each question was voted on separately."))
         }
-        if let view = export.view { paragraphs += questions(of: view) }
+        if let view = export.view { paragraphs += questions(of: view) + parts(of: view) }
         if export.answers.count > 0, survey.answered > 0 { paragraphs += [annotators, agreement] }
         if !project.guidelines.allSatisfy(\.isWhitespace) {
             paragraphs += ["The annotation guidelines were:", Markdown.blockQuote(project.guidelines)]
@@ -17,8 +17,19 @@ extension DatasetCard {
         return paragraphs
     }
 
+    private func parts(of view: FormView) -> [String] {
+        if view.splitsRanking { return ["Each example is a pair from a ranking, with the votes on that pair."] }
+        var notes = view.question?.each == nil ? [] : ["Each example is one segment, which others may overlap."]
+        if view.describedQuestions.contains(where: { $0.kind == .segments && !$0.hasLabels }) {
+            notes.append(
+                "Speakers were told apart only within each task, so one person may have several names, "
+                    + "and may be heard in several splits.")
+        }
+        return notes
+    }
+
     private func questions(of view: FormView) -> [String] {
-        let rows = view.questions.map { question -> [String] in
+        let rows = view.describedQuestions.map { question -> [String] in
             let conditions = question.when.sorted { $0.key < $1.key }.map {
                 "if \(Markdown.code($0.key)) is one of \(Markdown.codeList($0.value))"
             }
@@ -78,7 +89,22 @@ extension DatasetCard {
         let normalisation = normalisation(of: project)
         let policy = project.policy
         let votes = counted(policy.agree, "vote")
+        let matching = project.soleQuestion.matching
+        let resemblance =
+            matching.similarity > 0
+            ? " The result also needed a similarity (F1) of \(matching.similarity) to \(counted(policy.agree, "answer"))."
+            : ""
         return switch policy.match {
+        case .frame:
+            (project.labels.isEmpty ? "Speakers were matched between answers. " : "")
+                + "It was settled once every 10 ms of every track had \(votes) for or against it, except for up to "
+                + "\(matching.collar) ms at an edge.\(resemblance)"
+        case .pair:
+            "Every preference between options of different tiers had \(votes). "
+                + (matching.allowsTies
+                    ? "Within a tier, options were tied or found no order." : "Ties were not allowed.")
+        case .link: "It was settled once every link had \(votes) for or against it.\(resemblance)"
+        case .path: "It was settled on the deepest labels with \(votes). An answer also voted for their ancestors."
         case .word: "It was settled once every word had \(votes).\(normalisation)"
         case .label: "It was settled once every label had \(votes) for or against it."
         case .median:
@@ -86,7 +112,7 @@ extension DatasetCard {
                 + "\(counted(policy.tolerance, "point")) apart."
         case .overlap:
             "It was settled once every span had \(votes) for or against it. Spans match if they have the same label "
-                + "and an intersection over union of at least \(policy.overlap)."
+                + "and an intersection over union of at least \(policy.overlap).\(resemblance)"
         default: "It was settled once one answer had \(votes).\(normalisation)"
         }
     }
@@ -103,5 +129,12 @@ extension DatasetCard {
         let ignored = rules.filter { project.policy.normalisation.contains($0.0) }.map(\.1)
         let noun = project.kind == .transcription ? "Transcripts" : "Texts"
         return " \(noun) were compared \(ignored.isEmpty ? "exactly" : "ignoring \(listed(ignored))")."
+    }
+}
+
+extension FormView {
+    /// The questions, with the segments that they are about or the words of those.
+    fileprivate var describedQuestions: [QuestionSettings] {
+        question.map { [form.segments(of: $0), $0, words].compactMap { $0 } } ?? form.questions
     }
 }

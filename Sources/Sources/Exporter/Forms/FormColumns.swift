@@ -1,0 +1,92 @@
+internal import Consensus
+internal import LabelStore
+internal import QuorumCore
+
+/// The columns of a form's fields and questions.
+struct FormColumns {
+    let view: FormView
+    let content: ExportSchema.Content
+
+    /// All but a main recording, and those that the columns of a single question repeat.
+    ///
+    /// - Parameter embedsFiles: Whether a cell holds a file, or its path.
+    func fields(embedsFiles: Bool) -> [ExportColumn] {
+        let repeated = view.question.map { $0.options + [view.passageField?.name].compactMap { $0 } } ?? []
+        return view.form.fields.dropFirst(view.form.medium == .audio ? 1 : 0)
+            .filter { !repeated.contains($0.name) && (content.hasFieldFiles || !$0.type.isFile) }
+            .map { $0.type.isFile ? files(of: $0, areEmbedded: embedsFiles) : texts(of: $0) }
+    }
+
+    var questions: [ExportColumn] { view.form.questions.flatMap { $0.isVoted ? voted($0) : [comments($0)] } }
+
+    private func texts(of field: FormField) -> ExportColumn {
+        let item = field.type == .chat ? ChatMessage.listType(with: content.turnMembers) : .string
+        let type = field.isList ? ColumnType.list(of: item) : item
+        return ExportColumn(field.name, type, meaning(of: field)) {
+            ColumnValue(json: $0.example.form?.fields.values[field.name], as: type)
+        }
+    }
+
+    private func files(of field: FormField, areEmbedded: Bool) -> ExportColumn {
+        let item: ColumnType = !areEmbedded ? .string : field.type == .image ? .image : .audio(sampleRate: nil)
+        let meaning = meaning(of: field) + (areEmbedded ? "" : "; paths are relative to this folder")
+        return ExportColumn(field.name, field.isList ? .list(of: item) : item, meaning) { record in
+            let cells = (record.example.form?.fields.files(in: field) ?? []).map { stored -> ColumnValue in
+                guard let file = record.files.first(where: { $0.key == stored.key }) else { return .null }
+                return areEmbedded ? .file(file.bytes, path: file.name) : .string(record.path(of: file))
+            }
+            return field.isList ? .list(cells) : cells.first ?? .null
+        }
+    }
+
+    private func meaning(of field: FormField) -> String {
+        "shown to the annotators" + (field.title.isEmpty ? "" : " as \"\(Markdown.escaped(field.title))\"")
+    }
+
+    private func voted(_ question: QuestionSettings) -> [ExportColumn] {
+        let (type, name) = (ColumnType(question.question.valueType), Markdown.code(question.name))
+        let columns = [
+            column("", of: question, type, question.meaning) { task in
+                task.standings(of: question).map { $0?.label.map { ColumnValue(answer: $0, as: type) } }
+            },
+            column("_support", of: question, .int64, "the number of answers that match \(name)") { task in
+                task.standings(of: question).map { $0.map { ColumnValue($0.support) } }
+            },
+            column("_votes", of: question, .int64, "the number of answers when \(name) was decided") { task in
+                task.standings(of: question).map { $0.map { ColumnValue($0.votes) } }
+            },
+        ]
+        guard type == .int64 else { return columns }
+        let mean = column("_mean", of: question, .float64, "the mean of all ratings for \(name)") { task in
+            zip(task.standings(of: question), task.votes(on: question)).map { standing, votes -> ColumnValue? in
+                let ratings = votes.compactMap { Double($0.key) }
+                guard standing?.label != nil, !ratings.isEmpty else { return nil }
+                return .float64(ratings.reduce(0, +) / Double(ratings.count))
+            }
+        }
+        return columns + [mean]
+    }
+
+    private func comments(_ question: QuestionSettings) -> ExportColumn {
+        column("", of: question, .list(of: .string), "what people wrote, which nobody voted on") { task in
+            task.comments(on: question).enumerated().map { element, texts -> ColumnValue? in
+                let isActive = task.answer.asks(question, about: element, of: task.view.form)
+                return texts.isEmpty && !isActive ? nil : .list(texts.map(ColumnValue.string))
+            }
+        }
+    }
+
+    /// A column with one value, or with a list of them if the question has `each`. Without any, the cell is null.
+    private func column(
+        _ suffix: String, of question: QuestionSettings, _ type: ColumnType, _ meaning: String,
+        values: @escaping @Sendable (FormTask) -> [ColumnValue?]
+    ) -> ExportColumn {
+        let scope = question.each.map { "for each part of \(Markdown.code($0)), " } ?? ""
+        return ExportColumn(question.name + suffix, question.each == nil ? type : .list(of: type), scope + meaning) {
+            record in
+            let cells = record.example.form.map(values) ?? []
+            guard let first = cells.compactMap({ $0 }).first else { return .null }
+            return question.each == nil ? first : .list(cells.map { $0 ?? .null })
+        }
+    }
+}

@@ -1,0 +1,33 @@
+internal import QuorumCore
+
+extension FormTask {
+    /// What a reply follows: the turns of a chat, or else the other texts as the user's message.
+    ///
+    /// Texts beside a chat join its system message. So does a field with a name such as `system_prompt`.
+    var dialogue: [ChatMessage] {
+        let context = view.context
+        let chat = context.first { $0.type == .chat && !$0.isList }
+        let background = context.filter { $0 != chat && (chat != nil || $0.isSystemMessage) }
+        var turns =
+            chat.map { fields.elements(of: $0.name).map(ChatMessage.init(turn:)) }
+            ?? [ChatMessage(role: "user", content: fields.plainText(of: context.filter { !$0.isSystemMessage }))]
+        var system = fields.plainText(of: background)
+        guard !system.isEmpty else { return turns }
+        if turns.first?.role == "system" { system = turns.removeFirst().content + "\n\n" + system }
+        return [ChatMessage(role: "system", content: system)] + turns
+    }
+
+    /// The members that its turns have besides `role` and `content`.
+    var turnMembers: Set<String> {
+        let items = view.form.fields.filter { $0.type == .chat }.flatMap { fields.elements(of: $0.name) }
+        return Set(items.flatMap { $0.elements ?? [$0] }.flatMap { ChatMessage(turn: $0).others.keys })
+    }
+}
+
+extension Form {
+    var isConversational: Bool { fields.contains { $0.type == .chat || $0.isSystemMessage } }
+}
+
+extension FormField {
+    fileprivate var isSystemMessage: Bool { ["system", "system_prompt", "system_message"].contains(name.lowercased()) }
+}

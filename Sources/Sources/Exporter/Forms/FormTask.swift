@@ -1,0 +1,83 @@
+internal import Consensus
+internal import LabelStore
+internal import QuorumCore
+
+/// The fields of a form's example, and its label and votes by question.
+final class FormTask: Sendable {
+    let view: FormView
+    let fields: TaskFields
+    let answer: FormAnswer
+    /// The chunk's metadata with the fields, for estimating sizes.
+    let storedMetadata: String?
+    private let whole: ConsensusLabel
+    private let key: FormAnswer
+    private let given: [(vote: VersionVote, answer: FormAnswer, key: FormAnswer)]
+    /// By question and element.
+    private let standings: [String: [Int: QuestionStanding]]
+
+    init(_ row: VersionExample, votes: [VersionVote], in view: FormView) {
+        self.view = view
+        fields = TaskFields(of: view.form, in: row.chunk.content)
+        storedMetadata = row.chunk.content.metadata
+        whole = row.label
+        answer = FormAnswer(row.label.label)
+        key = FormAnswer(row.label.key)
+        given = votes.map { ($0, FormAnswer($0.answer), FormAnswer($0.key)) }
+        standings = view.rule.standings(
+            of: votes.map { ($0.answer, $0.key) }, policy: view.whole.policy, label: row.label
+        )
+        .reduce(into: [:]) { $0[$1.name, default: [:]][$1.element] = $1 }
+    }
+
+    /// Why the view has no row for the task.
+    var skipReason: String? {
+        guard let question = view.question, answer[question, 0] == nil else { return nil }
+        return answer.asks(question, about: 0, of: view.form) ? "question left blank" : "question not asked"
+    }
+
+    /// The answers to what the view presents.
+    var votes: [VersionVote] { view.question.map { votes(on: $0)[0] } ?? given.map(\.vote) }
+
+    var files: [StoredFile] { view.form.fileFields.flatMap(fields.files) }
+
+    /// One for each element, or else a single one. nil where the question is inactive.
+    func standings(of question: QuestionSettings) -> [QuestionStanding?] {
+        (0..<elementCount(of: question)).map { standings[question.name]?[$0] }
+    }
+
+    /// The label of a question without `each`, or nil if it has none.
+    func label(of question: QuestionSettings) -> ConsensusLabel? {
+        guard let standing = standings[question.name]?[0], let label = standing.label else { return nil }
+        return ConsensusLabel(
+            task: whole.task, label: label, key: key[question, 0] ?? label, support: standing.support,
+            votes: standing.votes, method: standing.method ?? whole.method, annotations: whole.annotations,
+            decidedAt: whole.decidedAt)
+    }
+
+    /// The answers about each element, or else a single list of them. Blanks are left out.
+    func votes(on question: QuestionSettings) -> [[VersionVote]] {
+        var votes = [[VersionVote]](repeating: [], count: elementCount(of: question))
+        for own in given {
+            let positions = view.rule.positions(of: question, in: own.answer, along: answer)
+            for case (let element, let position?) in zip(votes.indices, positions) {
+                guard let value = own.answer[question, position] else { continue }
+                votes[element].append(own.vote.answering(value, key: own.key[question, position] ?? value))
+            }
+        }
+        return votes
+    }
+
+    /// What annotators and then the expert wrote about each element.
+    func comments(on question: QuestionSettings) -> [[String]] {
+        votes(on: question).enumerated().map { element, votes in
+            let written = votes.map(\.answer)
+            guard let last = answer[question, element], !written.contains(last) else { return written }
+            return written + [last]
+        }
+    }
+
+    private func elementCount(of question: QuestionSettings) -> Int {
+        guard let list = question.each else { return 1 }
+        return answer.members[list]?.elements?.count ?? fields.elements(of: list, role: question.role).count
+    }
+}

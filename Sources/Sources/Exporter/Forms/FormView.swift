@@ -1,0 +1,86 @@
+internal import Consensus
+internal import LabelStore
+internal import QuorumCore
+
+/// How an export presents a form: whole, or one question as a project of its kind.
+struct FormView: Sendable {
+    let form: Form
+    /// nil for the whole form.
+    let question: QuestionSettings?
+    let whole: Project
+
+    /// Returns nil for a project without a form.
+    init?(_ project: Project, asking question: QuestionSettings? = nil) {
+        guard let form = project.form else { return nil }
+        self.form = form
+        self.question = question
+        whole = project
+    }
+
+    /// The project that the formats see.
+    var project: Project { question.map(whole.asking(only:)) ?? whole }
+    var questions: [QuestionSettings] { question.map { [$0] } ?? form.questions }
+    var rule: FormQuestion { FormQuestion(form, agree: whole.policy.agree) }
+
+    /// The fields with words that the question responds to. What it compares or edits is a response itself.
+    var context: [FormField] {
+        let texts = form.fields.filter { !$0.type.isFile && question?.options.contains($0.name) != true }
+        return texts.count > 1 ? texts.filter { $0.name != question?.prefill } : texts
+    }
+
+    /// The field that is all of the passage of the question's examples.
+    var passageField: FormField? {
+        if question?.kind == .span { return question?.on.flatMap { form[field: $0] } }
+        return form.medium == .text && context.count == 1 && !context[0].hasElements ? context[0] : nil
+    }
+
+    func example(_ row: VersionExample, key: String, votes: [VersionVote], tags: TagHandling) -> Example {
+        let task = FormTask(row, votes: votes, in: self)
+        let chunk = Chunk(
+            id: row.chunk.id, source: row.chunk.source, ordinal: row.chunk.ordinal,
+            content: content(row.chunk.content, with: task.fields))
+        return Example(
+            key: key, ordinal: row.ordinal, split: row.split, group: row.group, chunk: chunk, source: row.source,
+            label: question.flatMap(task.label(of:)) ?? row.label, item: row.item, tags: tags, form: task)
+    }
+
+    /// The chunk with the texts that the question is about, and without the fields in its metadata.
+    private func content(_ stored: ChunkContent, with fields: TaskFields) -> ChunkContent {
+        let imported = ImportedFields(json: stored.metadata)
+        let others = imported.names.filter { form[field: $0] == nil }
+        let object = JSONBuilder.object { json in for name in others { json.member(name, json: imported[name].json) } }
+        let metadata = others.isEmpty ? nil : object
+        let text = question == nil ? stored.text ?? "" : fields.plainText(of: passageField.map { [$0] } ?? context)
+        switch stored {
+        case .audio(var span):
+            span.metadata = metadata
+            guard question?.kind.medium == .text else { return .audio(span) }
+            return .text(TextSpan(startByte: 0, endByte: Int64(text.utf8.count), text: text, metadata: metadata))
+        case .text(let span):
+            let sides = options(in: fields).map { $0.answer ?? "" }
+            let pair = sides.count == 2 ? TextPair(a: sides[0], b: sides[1]) : nil
+            return .text(
+                TextSpan(startByte: span.startByte, endByte: span.endByte, text: text, pair: pair, metadata: metadata))
+        }
+    }
+
+    /// What the question compares.
+    func options(in fields: TaskFields) -> [JSONTree] {
+        let names = question?.options ?? []
+        return names.count == 1 ? fields.elements(of: names[0]) : names.map { fields.values[$0] ?? .null }
+    }
+}
+
+extension TaskFields {
+    /// These fields as one text. Each of several follows its name.
+    func plainText(of fields: [FormField]) -> String {
+        func text(of value: JSONTree) -> String {
+            if let elements = value.elements { return elements.map(text).joined(separator: "\n") }
+            guard let role = value["role"]?.text else { return value.answer ?? "" }
+            return "\(role): \(value["content"]?.answer ?? "")\(value["tool_calls"]?.answer ?? "")"
+        }
+        return fields.compactMap { field in
+            values[field.name].map { (fields.count > 1 ? "\(field.name): " : "") + text(of: $0) }
+        }.joined(separator: "\n\n")
+    }
+}
