@@ -72,7 +72,8 @@ let package = Package(
             name: "TextSimilarity", dependencies: ["QuorumCore", "CoreAlgorithms", "CMinHash"],
             swiftSettings: computeHeavy),
         .target(
-            name: "Consensus", dependencies: ["QuorumCore", "Statistics", "TextSimilarity"], swiftSettings: computeHeavy
+            name: "Consensus", dependencies: ["QuorumCore", "CoreAlgorithms", "Statistics", "TextSimilarity"],
+            swiftSettings: computeHeavy
         ),
 
         // Nearest neighbours among embeddings or weighted words, and the rewordings among them.
@@ -88,6 +89,9 @@ let package = Package(
 
         // Error rates and F1 of predictions, with intervals and paired tests.
         .target(name: "Scoring", dependencies: ["QuorumCore", "Consensus", "Statistics"], swiftSettings: computeHeavy),
+
+        // Combines and scores whole files of speaker turns.
+        .target(name: "Diarisation", dependencies: ["QuorumCore", "Consensus"], swiftSettings: computeHeavy),
 
         // Finds when each word of an untimed text is read.
         .target(name: "TextAlignment", dependencies: ["QuorumCore", "Consensus"], swiftSettings: computeHeavy),
@@ -123,7 +127,8 @@ let package = Package(
 
         // Timed transcripts and captions.
         .target(
-            name: "Transcripts", dependencies: ["QuorumCore", "CICU", "Documents", "TableIO"], swiftSettings: strict),
+            name: "Transcripts", dependencies: ["QuorumCore", "CICU", "Documents", "TableIO"],
+            swiftSettings: computeHeavy),
 
         // Media: decode, cut at pauses, write chunks.
         .target(name: "CLibAV", dependencies: ["CDynamicLoad"]),
@@ -242,7 +247,7 @@ let package = Package(
             name: "ModelClient",
             dependencies: [
                 "QuorumCore", "AudioFeatures", "Consensus", "DatasetReader", "LabelStudioXML", "ModelRuntime",
-                "OutboundHTTP",
+                "OutboundHTTP", "Transcripts",
                 .product(name: "AsyncHTTPClient", package: "async-http-client"),
                 .product(name: "Crypto", package: "swift-crypto"),
                 .product(name: "NIOCore", package: "swift-nio"),
@@ -426,7 +431,7 @@ let package = Package(
                 "CSystemCalls", "DataGenerator", "DataMeasures", "DatasetReader", "DurableFiles", "Exporter",
                 "Importer", "LabelServer", "LabelServices", "LabelStore", "LabelWorker", "LoopbackAudio", "MapReduce",
                 "MediaStorage", "ModelClient", "OTLPTracing", "OutboundHTTP", "Publishing", "TableIO", "Documents",
-                "SemanticSimilarity", "TextAlignment", "VectorSources",
+                "Diarisation", "SemanticSimilarity", "TextAlignment", "VectorSources",
                 "Transcripts",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "Logging", package: "swift-log"),

@@ -158,7 +158,7 @@ extension [TimedTranscript.Segment] {
     }
 
     /// Joins sorted segments of one word each, separately for each speaker and channel.
-    func joinedIntoUtterances() -> [TimedTranscript.Segment] {
+    package func joinedIntoUtterances() -> [TimedTranscript.Segment] {
         var utterances: [TimedTranscript.Segment] = []
         var open: [String?: [Int?: Int]] = [:]
         for segment in self {

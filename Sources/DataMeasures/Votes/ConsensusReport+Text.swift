@@ -18,7 +18,7 @@ extension ConsensusReport {
         }
         let ties = table.ties
         if !ties.isEmpty {
-            let rule = transcripts == nil ? ", broken by the byte order of the labels" : ""
+            let rule = transcripts == nil && votes.structure == nil ? ", broken by the byte order of the labels" : ""
             lines.append(
                 "\(Wording.count(ties.count, "tie"))\(rule): "
                     + ties.prefix(Self.maxListed).map(Self.described).joined(separator: ", ")

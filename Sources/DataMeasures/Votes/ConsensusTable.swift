@@ -37,7 +37,7 @@ package struct ConsensusTable: Sendable {
     private let votes: VoteTable
     private let entries: [Entry]
     private let tied: TiedLabels
-    /// The aggregated transcripts, or nil for class labels.
+    /// The aggregated transcripts, rankings or paths, or nil for class labels.
     private let texts: [String]?
 
     /// Creates a table of the most probable labels.
@@ -102,6 +102,18 @@ package struct ConsensusTable: Sendable {
         }
         tied = TiedLabels()
         texts = transcripts.map(\.text)
+    }
+
+    package init(_ votes: VoteTable, _ structured: StructuredLabels) {
+        self.votes = votes
+        entries = structured.labels.enumerated().map { item, label in
+            let count = votes.coded.votes(of: item).count
+            return Entry(
+                item: Int32(item), label: Int32(item), support: Int32(label.support), votes: Int32(count),
+                agreement: label.agreement, confidence: Double(label.support) / Double(count), isTied: label.isTied)
+        }
+        tied = TiedLabels()
+        texts = structured.labels.map(\.text)
     }
 
     package var rows: some RandomAccessCollection<Row> { entries.lazy.map(row) }

@@ -6,6 +6,8 @@ internal import TableIO
 package struct GoldFindings {
     private let all: GoldScore
     private let settled: GoldScore?
+    /// The mean similarity of rankings or paths to gold.
+    private let similarity: Double?
     private let withoutGold: Int
     private let withoutVotes: [String]
 
@@ -28,12 +30,16 @@ package struct GoldFindings {
                 labels: match.pairs.map { ($0.row.tied.isEmpty ? [$0.row.label] : $0.row.tied, $0.gold) })
             settled = answers.map { GoldScore(labels: $0.map { ([$0.answer], $0.gold) }) }
         }
+        similarity = report.votes.rule.map { rule in
+            StructuredLabels.mean(match.pairs.map { rule.similarity($0.row.label, label: $0.gold) })
+        }
         withoutGold = match.withoutGold
         withoutVotes = match.withoutVotes
     }
 
     var value: ReportValue {
         var members = all.members
+        if let similarity { members.append(.init(name: "similarity", value: .number(similarity))) }
         members.append(.init(name: "tasks_without_gold", value: .integer(withoutGold)))
         members.append(.init(name: "gold_without_votes", value: .list(withoutVotes.map { .text($0) })))
         if let settled { members.append(.init(name: "settled", value: .object(settled.members))) }
@@ -44,6 +50,7 @@ package struct GoldFindings {
     var lines: [String] {
         var lines = [all.line.map { "gold: \($0)" }, settled?.line.map { "gold, settled tasks: \($0)" }]
             .compactMap { $0 }
+        if let similarity { lines.append("gold: mean similarity \(Wording.decimal(similarity))") }
         if withoutGold > 0 { lines.append("\(Wording.count(withoutGold, "task")) without gold") }
         if !withoutVotes.isEmpty {
             lines.append(

@@ -6,14 +6,26 @@ package struct GoldLabels: Sendable {
     package let path: String
     package let labels: [String: String]
 
-    package init(reading path: String) throws(DatasetError) {
-        let table = try DatasetFiles.read(path)
-        let columns = RequiredColumns(table: table, path: path)
-        let found = VoteColumns.gold(table)
+    /// - Parameter votes: If they are rankings or paths, gold is read as such too.
+    package init(reading path: String, for votes: VoteTable? = nil, ranks: RankColumns? = nil) throws(DatasetError) {
+        var columns = RequiredColumns(table: try DatasetFiles.read(path), path: path)
+        var found = VoteColumns.gold(columns.table)
+        if votes?.structure == .rankings, let task = VoteColumns.task(in: columns.table) {
+            found = found ?? (task, votes?.sourceColumns.label ?? "label")
+            if columns.table.columns.count > 2,
+                let (option, rank) = try ranks?.find(in: columns.table, keys: [task], path: path)
+            {
+                columns = try RankColumns.joining(columns, keys: [task], option: option, rank: rank)
+                found = (task, rank)
+            }
+        }
         let tasks = try columns.require(found?.task ?? "task").withWholeNumbers
-        let answers = try columns.require(found?.label ?? "label", mayBeEmpty: true)
+        var answers = try columns.require(found?.label ?? "label", mayBeEmpty: true)
+        if let rule = votes?.rule {
+            answers = try rule.canonical(answers, path: path, isExact: true) { "task '\(tasks.text($0) ?? "")'" }.column
+        }
         var labels: [String: String] = [:]
-        for row in 0..<table.rowCount {
+        for row in 0..<tasks.count {
             let task = tasks.text(row)!
             guard labels.updateValue(answers.text(row)!, forKey: task) == nil else {
                 throw DatasetError(

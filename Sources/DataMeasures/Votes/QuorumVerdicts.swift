@@ -20,13 +20,21 @@ package struct QuorumVerdicts: Sendable {
         var order = VoteOrder(votes)
         for item in 0..<votes.coded.itemCount {
             let taskVotes = order.labels(of: item).map { (answer: answers[Int($0)], key: keys[Int($0)]) }
-            let decision = QuorumDecision(taskVotes, policy: policy)
-            switch decision.outcome {
-            case .settled(let key, _): settled.append((item, decision.label ?? key))
+            let (outcome, label) = Self.decide(taskVotes, by: votes.rule, policy: policy)
+            switch outcome {
+            case .settled(let key, _): settled.append((item, label ?? key))
             case .contested: contested.append(item)
             case .open: open.append(item)
             }
         }
+    }
+
+    private static func decide(
+        _ votes: [KeyedAnswer], by rule: (any StructureRule)?, policy: QuorumPolicy
+    ) -> (QuorumOutcome, label: String?) {
+        if let rule, policy.match != .answer { return (rule.outcome(of: votes.map(\.key), policy: policy), nil) }
+        let decision = QuorumDecision(votes, policy: policy)
+        return (decision.outcome, decision.label)
     }
 }
 

@@ -32,5 +32,5 @@ struct RequiredColumns {
         return column
     }
 
-    private func rowNumber(_ row: Int) -> Int { (fileRows?[row] ?? row) + 1 }
+    func rowNumber(_ row: Int) -> Int { (fileRows?[row] ?? row) + 1 }
 }

@@ -13,6 +13,9 @@ package struct VoteTable: Sendable {
     let workers: ValueCodes
     let labels: ValueCodes
     let sourceColumns: VoteColumns.Names
+    /// nil for labels and transcripts.
+    package let structure: VoteStructure?
+    let rule: (any StructureRule)?
 
     /// Notes on how the file was interpreted, such as merged labels. Each is a sentence without a full stop.
     package let notes: [String]
@@ -25,11 +28,19 @@ package struct VoteTable: Sendable {
     /// - Parameters:
     ///   - columns: The columns chosen by the user. The others are detected by name.
     ///   - options: Set `exactLabels` for transcripts, which are normalised separately.
+    ///   - ranks: If given, a table with a row for each option is read as rankings.
     package init(
         reading path: String, columns chosen: VoteColumns.Names = VoteColumns.Names(),
-        options: ReadingOptions = ReadingOptions()
+        options: ReadingOptions = ReadingOptions(), structure: VoteStructure? = nil, ranks: RankColumns? = nil
     ) throws(DatasetError) {
         let source = try DatasetFiles.read(path, options: options)
+        var chosen = chosen
+        // The label is a placeholder, since only the task and the worker are looked for.
+        let keys =
+            VoteColumns(source, .init(task: chosen.task, worker: chosen.worker, label: ""), areVotes: true)
+            .map { [$0.task, $0.worker] } ?? []
+        let ranked = keys.isEmpty ? nil : try ranks?.find(in: source, keys: keys, path: path)
+        chosen.label = ranked?.rank ?? chosen.label
         guard let found = DetectedVotes(source, chosen, areVotes: true) else {
             throw Self.missingColumnsError(source, chosen, path: path)
         }
@@ -38,17 +49,24 @@ package struct VoteTable: Sendable {
                 "empty", path,
                 found.openChoice ?? (["the file has no usable answers"] + found.notes).joined(separator: "; "))
         }
-        let columns = RequiredColumns(table: found.table, path: path, fileRows: found.sourceRows)
+        var columns = RequiredColumns(table: found.table, path: path, fileRows: found.sourceRows)
         self.path = path
-        sourceColumns = found.sourceColumns
         var notes = source.notes.map(\.message) + found.notes
         let names = found.columns
+        var sourceColumns = found.sourceColumns
+        if let (option, rank) = ranked {
+            columns = try RankColumns.joining(columns, keys: keys, option: option, rank: rank)
+            sourceColumns.label = nil
+            notes.append("read as rankings of '\(option)', with the lowest '\(rank)' as the best")
+        }
+        self.sourceColumns = sourceColumns
+        let structure = ranked == nil ? structure : .rankings
         var voteColumns = [
             try columns.require(names.task).withWholeNumbers, try columns.require(names.worker).withWholeNumbers,
         ]
         // A missing transcript could mean silence or no answer, so the user has to decide.
         var answers = try columns.require(names.label, mayBeEmpty: true, mayBeMissing: !options.exactLabels)
-        if !options.exactLabels {
+        if !options.exactLabels, structure == nil {
             let read = found.labels()
             answers = read.column
             notes += read.notes
@@ -60,6 +78,17 @@ package struct VoteTable: Sendable {
                     + "in a CSV \"\" is an empty answer")
             voteColumns = voteColumns.map { $0.rows(rows) }
             answers = answers.rows(rows)
+        }
+        self.structure = structure
+        rule = structure?.rule(for: answers)
+        if let rule {
+            let read = try rule.canonical(answers, path: path, isExact: options.exactLabels) {
+                "the vote of '\(voteColumns[1].text($0) ?? "")' on task '\(voteColumns[0].text($0) ?? "")'"
+            }
+            answers = read.column
+            notes += read.notes
+        } else if ColumnName.snakeCased(names.label) == "ranking" {
+            notes.append("answers were compared as a whole; --method copeland combines rankings pair by pair")
         }
         voteColumns.append(answers)
         self.notes = notes

@@ -50,14 +50,14 @@ package struct WorkerFindings {
         }
     }
 
-    /// Reports the weights that a transcript aggregation method assigned.
-    package init(_ votes: VoteTable, _ transcripts: TranscriptAggregate) {
+    /// Reports the weights that a method for transcripts, rankings or paths assigned, by worker code.
+    package init(_ votes: VoteTable, skills: [Double]) {
         label = votes.label
         let byWorker = VotesByWorker(votes.coded)
         workers = (0..<Int32(votes.coded.workerCount)).map { code in
             Worker(
                 name: votes.worker(code), answers: byWorker[Int(code)].count, measure: nil, code: code,
-                skill: transcripts.workerWeights[Int(code)])
+                skill: skills[Int(code)])
         }
     }
 

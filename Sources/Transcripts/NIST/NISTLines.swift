@@ -64,7 +64,9 @@ struct NISTLines {
                     line: line, "it is not a line of RTTM; write SPEAKER call 1 0.40 2.99 <NA> <NA> ann <NA> <NA>")
             }
             if fields[0] == "SPEAKER", let time = time(from: fields[3], lasting: fields[4]) {
-                lines.add(fields[1], fields[2], time, "", speaker: fields[7])
+                // A name with spaces, such as "Speaker 1", makes more than ten fields.
+                let name = fields[7..<max(8, fields.count - 2)].prefix { $0 != "<NA>" }
+                lines.add(fields[1], fields[2], time, "", speaker: name.joined(separator: " "))
             } else if fields[0] != "SPKR-INFO" {
                 otherTypes.insert(String(fields[0].prefix(20)))
             }

@@ -1,7 +1,5 @@
 import ArgumentParser
-import Consensus
 import DataMeasures
-import DatasetReader
 import Foundation
 import QuorumCore
 
@@ -39,14 +37,21 @@ struct ConsensusCommand: ParsableCommand {
               wer-medoid         the answer closest to all the others
 
             Like a project, --policy settles transcripts word by word, unless you pass --match answer.
+
+            Rankings have a row for each option with its rank, or cells such as "a > b = c" with --method copeland. \
+            With --match path, labels such as Fluency/Grammar also vote for their ancestors.
+
+            Several RTTM files vote on who speaks when, and --gold gives the diarisation error of each:
+
+              quorum consensus a.rttm b.rttm c.rttm --out voted.rttm --gold reference.rttm
             """)
 
-    @Argument(help: ArgumentHelp("The votes.", valueName: "votes"))
-    var votes: String
+    @Argument(help: ArgumentHelp("A table of votes, or several RTTM files.", valueName: "votes"))
+    var inputs: [String]
 
     @Option(
         help: ArgumentHelp(
-            "The CSV file to write atomically; - for standard output.", valueName: "file"))
+            "The CSV or RTTM file to write atomically; - for standard output.", valueName: "file"))
     var out: String
 
     @OptionGroup(title: "Columns")
@@ -58,18 +63,19 @@ struct ConsensusCommand: ParsableCommand {
     @Option(
         help: ArgumentHelp(
             "Also count the tasks that this quorum would settle, taking votes in file order. 4/7 means four "
-                + "matching votes out of at most seven. Labels still use all votes.", valueName: "agree/max"))
+                + "matching votes out of at most seven. Labels still use all votes, but of RTTM "
+                + "files only what it settles is written.", valueName: "agree/max"))
     var policy: String?
 
     @Option(
         help: ArgumentHelp(
-            "What must match for --policy: the whole answer, or each word of a transcript separately "
-                + "(default: word for transcript methods, otherwise answer).",
-            valueName: "answer|word"))
+            "What must match for --policy: the whole answer, each word of a transcript, each pair of a ranking, "
+                + "or each node of a path (default: word for transcripts, pair for rankings, otherwise answer).",
+            valueName: "answer|word|pair|path"))
     var match: String?
 
-    @Option(help: "The aggregation method.")
-    var method = ConsensusMethod.voting(.majority)
+    @Option(name: .customLong("method"), help: "The aggregation method (default: majority, or copeland for rankings).")
+    var chosenMethod: ConsensusMethod?
 
     @Option(
         help: ArgumentHelp(
@@ -77,8 +83,16 @@ struct ConsensusCommand: ParsableCommand {
     var weights: String?
 
     @Option(
-        help: ArgumentHelp("Gold labels to score against, in the columns task and label.", valueName: "file"))
+        name: [.long, .customLong("reference")],
+        help: ArgumentHelp(
+            "Gold labels to score against, in the columns task and label, or as RTTM.", valueName: "file"))
     var gold: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "The time around each edge of a gold turn that is not scored, half on either side (default: 0).",
+            valueName: "seconds"))
+    var collar: Double?
 
     @Option(
         help: ArgumentHelp(
@@ -94,74 +108,22 @@ struct ConsensusCommand: ParsableCommand {
             valueName: "file"))
     var json: String?
 
+    static let tableExtensions = ["csv", "tsv", "jsonl", "ndjson", "json", "parquet", "arrow"]
+
     func run() throws {
         do {
-            let normalisation = try parsedNormalisation()
-            let policy = try parsedPolicy(normalisation)
-            try checkOptions()
+            guard collar == nil || hasTurns && gold != nil else {
+                throw CommandFailure("usage", "--collar is for scoring RTTM files against --gold; leave it out")
+            }
             try checkFiles()
-            let clock = ContinuousClock()
-            let start = clock.now
-            let votes = try VoteTable(
-                reading: self.votes, columns: columns.names,
-                options: ReadingOptions(
-                    tables: files.tables, exactLabels: columns.exactLabels || method.isForTranscripts))
-            let gold = try gold.map { try GoldLabels(reading: $0) }
-            let readingEnd = clock.now
-            var (report, workers) = try aggregateLabels(votes, normalisation, policy)
-            let aggregationEnd = clock.now
-            report.policy = policy.map { policy in
-                (policy, QuorumVerdicts(votes, policy: policy, transcripts: method.isForTranscripts))
-            }
-            if let gold { try report.score(with: gold) }
-            let timing =
-                "Read in \(Self.seconds(readingEnd - start)), decided in \(Self.seconds(aggregationEnd - readingEnd))"
-            try write(report, timing) { workers(gold) }
-            // No report is written then, but what was left out must still be said.
-            if out == StandardOutput.name, json == nil {
-                for note in votes.notes {
-                    FileHandle.standardError.write(Data("note: \(TerminalText.plain(note))\n".utf8))
-                }
-            }
+            if hasTurns { try voteOnTurns() } else { try voteOnTable() }
         } catch {
             guard let failure = CommandFailure(error) else { throw error }
             try failure.report(json: json == "-")
         }
     }
 
-    /// Returns the labels and a closure for the worker statistics, which are slow to compute and not always needed.
-    private func aggregateLabels(
-        _ votes: VoteTable, _ normalisation: TextNormalisation?, _ policy: QuorumPolicy?
-    ) throws -> (ConsensusReport, (GoldLabels?) -> WorkerFindings) {
-        switch method {
-        case .voting(let voting):
-            let aggregate = try aggregate(votes, voting)
-            let table = ConsensusTable(
-                votes, aggregate.posteriors, threads: ProcessInfo.processInfo.activeProcessorCount)
-            var report = ConsensusReport(method: method.name, table: table, votes: votes)
-            if aggregate.rounds > 0 { report.rounds = (aggregate.rounds, aggregate.hasConverged) }
-            return (report, { WorkerFindings(votes, aggregate, gold: $0) })
-        case .transcripts(let transcripts):
-            let matched = normalisation ?? policy?.normalisation ?? .default
-            let aggregate = transcripts.aggregate(votes.coded, texts: votes.answers, normalisation: matched)
-            let table = ConsensusTable(votes, aggregate.consensus)
-            var report = ConsensusReport(method: method.name, table: table, votes: votes)
-            report.transcripts = (matched, normalisation ?? .ignoresCase)
-            return (report, { _ in WorkerFindings(votes, aggregate) })
-        }
-    }
-
-    private func aggregate(_ votes: VoteTable, _ voting: VotingMethod) throws -> Aggregate {
-        do {
-            return try voting.aggregate(
-                votes.coded, weights: try weights.map { try WorkerWeights.read($0, for: votes) } ?? [])
-        } catch let error as AggregationError {
-            throw CommandFailure("too_large", "\(self.votes): \(error)", path: self.votes)
-        }
-    }
-
-    private func parsedPolicy(_ normalisation: TextNormalisation?) throws -> QuorumPolicy? {
-        let match = try parsedMatch()
+    func parsedPolicy(match: QuorumMatch, normalisation: TextNormalisation?) throws -> QuorumPolicy? {
         do {
             return try policy.map { policy in
                 try QuorumPolicy(
@@ -173,59 +135,13 @@ struct ConsensusCommand: ParsableCommand {
         }
     }
 
-    private func parsedMatch() throws -> QuorumMatch {
-        guard let match else { return method.isForTranscripts ? .word : .answer }
-        guard policy != nil else {
-            throw CommandFailure(
-                "usage", "--match requires --policy; leave it out, or add a policy such as 4/7")
-        }
-        switch QuorumMatch(rawValue: match) {
-        case .answer: return .answer
-        case .word where method.isForTranscripts: return .word
-        case .word:
-            throw CommandFailure(
-                "usage",
-                "--match word is for methods that compare words; leave it out, or name one of "
-                    + Self.transcriptMethods)
-        default: throw CommandFailure("usage", "--match: '\(match)' is neither answer nor word")
-        }
-    }
-
-    private static let transcriptMethods = TranscriptMethod.allCases.map(\.rawValue).joined(separator: ", ")
-
-    private func parsedNormalisation() throws -> TextNormalisation? {
-        guard let normalise else { return nil }
-        guard let normalisation = TextNormalisation(names: normalise) else {
-            throw CommandFailure(
-                "usage",
-                "--normalise: '\(normalise)' is neither none nor a list of "
-                    + TextNormalisation.allNames.joined(separator: ", "))
-        }
-        return normalisation
-    }
-
-    /// Validates the options that apply only to some methods.
-    private func checkOptions() throws {
-        guard normalise == nil || method.isForTranscripts else {
-            throw CommandFailure(
-                "usage",
-                "--normalise is for methods that compare words; leave it out, or name one of "
-                    + Self.transcriptMethods)
-        }
-        guard (weights != nil) == (method == .voting(.weightedMajority)) else {
-            throw CommandFailure(
-                "usage",
-                weights == nil
-                    ? "--method weighted-majority needs --weights: a file with the columns worker and weight; wawa "
-                        + "finds weights by itself"
-                    : "--weights requires --method weighted-majority; leave it out, or choose that method")
-        }
-    }
-
     /// Checks that no output would overwrite an input or another output.
     private func checkFiles() throws {
         var usedPaths: [String: String] = [:]
-        for (name, path) in [("the votes", votes), ("--gold", gold), ("--weights", weights)] {
+        for path in inputs where usedPaths.updateValue("the votes", forKey: Self.resolved(path)) != nil {
+            throw CommandFailure("usage", "\(path) is given twice, and would vote twice; give it once")
+        }
+        for (name, path) in [("--gold", gold), ("--weights", weights)] {
             if let path { usedPaths[Self.resolved(path)] = name }
         }
         _ = try StandardOutput.isTaken(by: outputs)
@@ -236,8 +152,10 @@ struct ConsensusCommand: ParsableCommand {
             }
         }
         let format = URL(filePath: out).pathExtension.lowercased()
-        if ["tsv", "jsonl", "ndjson", "json", "parquet", "arrow"].contains(format) {
-            throw CommandFailure("usage", "--out: \(out) would contain CSV; use the extension .csv")
+        let written = hasTurns ? "rttm" : "csv"
+        if format != written, (Self.tableExtensions + ["rttm"]).contains(format) {
+            throw CommandFailure(
+                "usage", "--out: \(out) would contain \(written.uppercased()); use the extension .\(written)")
         }
     }
 
@@ -247,17 +165,22 @@ struct ConsensusCommand: ParsableCommand {
         URL(filePath: path).standardizedFileURL.resolvingSymlinksInPath().path
     }
 
-    private static func seconds(_ duration: Duration) -> String {
-        duration.formatted(.units(allowed: [.seconds], width: .narrow, fractionalPart: .show(length: 3)))
+    static func timing(from start: ContinuousClock.Instant, readingEnd: ContinuousClock.Instant) -> String {
+        let (reading, deciding) = (readingEnd - start, ContinuousClock.now - readingEnd)
+        return String(format: "Read in %.3fs, decided in %.3fs", reading / .seconds(1), deciding / .seconds(1))
     }
 
-    private func write(_ report: ConsensusReport, _ timing: String, workers: () -> WorkerFindings) throws {
-        let document = json.map { _ in report.value(workers: workers()).json() }
-        try AtomicFile.write(report.table.csv(), to: out)
+    func write(_ result: [UInt8], summary: @autoclosure () -> String, notes: [String], report: () -> ReportValue) throws
+    {
+        let document = json == nil ? nil : report().json()
+        try AtomicFile.write(result, to: out)
         if let document, let json { try AtomicFile.write(document, to: json) }
+        // No report is written then, but what was left out must still be said.
+        for note in notes where out == StandardOutput.name && json == nil {
+            FileHandle.standardError.write(Data("note: \(TerminalText.plain(note))\n".utf8))
+        }
         guard try !StandardOutput.isTaken(by: outputs) else { return }
-        print(report.text, terminator: "")
-        print(timing)
+        print(summary())
         for path in [out, json].compactMap({ $0 }) { print("Wrote \(path)") }
     }
 }

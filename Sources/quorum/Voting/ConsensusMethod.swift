@@ -7,9 +7,12 @@ enum ConsensusMethod: Equatable, ExpressibleByArgument {
     case voting(VotingMethod)
     /// Chooses a transcript or assembles one word by word.
     case transcripts(TranscriptMethod)
+    /// Combines rankings.
+    case copeland
 
-    static let all =
+    static let all: [ConsensusMethod] =
         VotingMethod.allCases.map(ConsensusMethod.voting) + TranscriptMethod.allCases.map(ConsensusMethod.transcripts)
+        + [.copeland]
 
     init?(argument: String) {
         guard let method = Self.all.first(where: { $0.name == argument }) else { return nil }
@@ -20,6 +23,7 @@ enum ConsensusMethod: Equatable, ExpressibleByArgument {
         switch self {
         case .voting(let method): method.rawValue
         case .transcripts(let method): method.rawValue
+        case .copeland: "copeland"
         }
     }
 

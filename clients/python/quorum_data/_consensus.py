@@ -54,7 +54,7 @@ class ConsensusResult(Generic[FrameT]):
 
 def consensus(
     votes: Table[FrameT],
-    method: LabelMethod | TranscriptMethod = "majority",
+    method: LabelMethod | TranscriptMethod | Literal["copeland"] = "majority",
     *,
     task: Column | None = None,
     worker: Columns | None = None,
@@ -62,7 +62,7 @@ def consensus(
     gold: Table[Any] | KeyedValues | None = None,
     weights: Table[Any] | KeyedValues | None = None,
     policy: str | None = None,
-    match: Literal["answer", "word"] | None = None,
+    match: Literal["answer", "word", "pair", "path"] | None = None,
     normalise: str | Sequence[str] | None = None,
     exact_labels: bool = False,
     header: bool | None = None,
@@ -77,14 +77,15 @@ def consensus(
 
     Args:
         votes: A table with one row per vote, or with one row per task and one column per worker.
-        method: The aggregation method. The ROVER variants and `wer-medoid` are for transcripts.
+        method: How to aggregate. The ROVER variants and `wer-medoid` are for transcripts, `copeland` for rankings.
         task: The column that identifies the task.
         worker: The column that identifies the worker, or a list with each worker's column.
         label: The answer column.
         gold: Correct labels to score against: a table with `task` and `label`, or a dict or Series by task.
         weights: For `weighted-majority`: a table with `worker` and `weight`, or a dict or Series by worker.
         policy: Also count the tasks that this quorum, such as `"4/7"`, would settle.
-        match: Whether `policy` compares whole answers or each word.
+        match: Whether `policy` compares whole answers, each word or each pair. With `"path"`, labels such as
+            `Fluency/Grammar` also vote for their ancestors.
         normalise: The differences to ignore in transcripts, such as `["case", "punctuation"]`, or `"none"`.
 
     Raises:
