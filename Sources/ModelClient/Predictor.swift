@@ -51,16 +51,19 @@ extension ModelSettings {
         for question: ModelQuestion, key: String?, audio: any ModelAudio, allowsPrivate: Bool,
         onDownload: @escaping @Sendable (Double) async throws -> Void = { _ in }
     ) -> any Predictor {
+        let draft = question.recogniserDraft
         func answering(with recogniser: any Predictor) -> any Predictor {
-            guard let transcription = question.form?.mainTranscription else { return recogniser }
+            guard draft == nil, let transcription = question.form?.mainTranscription else { return recogniser }
             return FormRecogniser(recogniser: recogniser, question: transcription)
         }
         if let localModel {
-            return answering(with: WhisperPredictor(localModel, settings: self, audio: audio, onDownload: onDownload))
+            return answering(
+                with: WhisperPredictor(localModel, settings: self, audio: audio, draft: draft, onDownload: onDownload))
         }
         let server = ModelServer(url: url, key: key, timeout: .seconds(limits.timeout), allowsPrivate: allowsPrivate)
         switch api {
-        case .transcriptions: return answering(with: TranscriptionClient(self, server: server, audio: audio))
+        case .transcriptions:
+            return answering(with: TranscriptionClient(self, server: server, audio: audio, draft: draft))
         case .chat: return ChatClient(self, question: question, server: server, audio: audio)
         case .labelStudio: return LabelStudioClient(self, question: question, server: server, audio: audio)
         }

@@ -64,7 +64,7 @@ extension ModelDraft {
         }
         settings.version = try FieldRules.optionalName(version, field: "version", maxLength: 60)
         settings.prompt = try Self.text(prompt, field: "prompt")
-        if api == .labelStudio { settings.labelConfig = try validatedLabelConfig(for: question.schema) }
+        if api == .labelStudio { settings.labelConfig = try validatedLabelConfig(for: question.backendSchema) }
         settings.limits = try limits?.validated() ?? ModelLimits()
         settings.prices = try prices?.validated() ?? ModelPrices()
         if settings.limits.spending != nil, settings.prices.isFree {

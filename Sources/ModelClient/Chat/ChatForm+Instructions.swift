@@ -8,7 +8,7 @@ extension ChatForm {
 
     static func details(of form: Form) -> [(String, String)] {
         let titles = form.fields.filter { !$0.title.isEmpty }.map { "\($0.name.quoted): \($0.title)" }
-        let questions = form.questions.filter(\.isVoted).map {
+        let questions = form.chatQuestions.map {
             ("Question \($0.name.quoted)", (request($0, in: form) + meanings(of: $0)).joined(separator: "\n"))
         }
         return [("Fields", titles.joined(separator: "\n"))] + questions
@@ -16,14 +16,17 @@ extension ChatForm {
 
     private static func request(_ question: QuestionSettings, in form: Form) -> [String] {
         var lines = question.wording.question.isEmpty ? [] : [question.wording.question]
-        if let subject = question.on?.quoted {
+        if let subject = question.on?.quoted, question.kind != .relations {
             lines.append(
                 question.kind == .span
                     ? "Extract every word or phrase of \(subject) that a label applies to. \(ChatWording.quoting)"
                     : "Give the \(question.kind.rawValue) of \(subject).")
         }
         if let prefill = question.prefill { lines.append("Start from \(prefill.quoted), and correct it.") }
-        var value = ChatValue(question, about: "").words
+        if question.matching.match == .path {
+            lines.append("The labels are paths in a tree. Choose the most specific that you are sure of.")
+        }
+        var value = question.hasReferences ? ChatReferences.words(for: question) : ChatValue(question, about: "").words
         if let tie = question.sideNames.last?.name {
             let sides = question.sideNames.dropLast().map(\.name.quoted).joined(separator: " or ")
             let subject = question.options.count == 1 ? "element of \(question.options[0].quoted)" : "field"

@@ -1,7 +1,7 @@
 import Consensus
 import QuorumCore
 
-/// A form, which a chat model answers in one request. It is not asked for comments.
+/// A form, which a chat model answers in one request.
 struct ChatForm: ChatQuestion {
     let instructions: String
     private let form: Form
@@ -19,7 +19,7 @@ struct ChatForm: ChatQuestion {
 
     func value(for item: ModelItem) -> ChatValue {
         let task = ShownTask(item, of: form)
-        return .object(form.questions.filter(\.isVoted).map { ($0.name, value(of: $0, in: task)) })
+        return .object(form.chatQuestions.map { ($0.name, value(of: $0, in: task)) })
     }
 
     func outcome(of field: AnswerField, tokens: [ChatToken], for item: ModelItem) throws(AnswerError) -> ModelOutcome {
@@ -27,9 +27,10 @@ struct ChatForm: ChatQuestion {
         var answer = FormAnswer()
         var quotes: [String: [Int]] = [:]
         var scores: [Double?] = []
-        for question in form.questions where question.isVoted {
+        for question in form.chatQuestions {
             let values = try values(of: question, in: field.value, about: task, quotes: quotes)
             let texts = task.texts(of: question)
+            let references = task.references(of: question, quotes: quotes)
             var answers = [String?](repeating: nil, count: values.count)
             // A schema cannot express conditions, so models also answer what is not asked.
             let asked = values.indices.filter { answer.asks(question, about: $0, of: form) }
@@ -40,13 +41,15 @@ struct ChatForm: ChatQuestion {
                 }
                 let text = texts[min(index, texts.count - 1)]
                 let side = question.sideNames.first { $0.name == values[index].text }?.side
+                let resolved = try references?.resolving(values[index])
                 let reading = try ChatReading(
-                    side.map(JSONTree.string) ?? values[index], of: question, about: text,
+                    side.map(JSONTree.string) ?? resolved?.value ?? values[index], of: question, about: text,
                     isSwapped: task.isReversed(question.options.first))
-                answers[index] = try question.question.canonical(
-                    reading.answer, in: AnswerContext(text: text, purpose: .prediction))
+                var context = AnswerContext(text: text, purpose: .prediction)
+                context.elementCount = references?.names.count ?? 0
+                answers[index] = try question.question.canonical(reading.answer, in: context)
                 quotes[question.name] = reading.quotes
-                if !reading.isComplete { scores.append(nil) }
+                if !reading.isComplete || resolved?.isComplete == false { scores.append(nil) }
             }
             answer[question] = answers
             guard !asked.isEmpty, let written = field.value[question.name] else { continue }
@@ -68,7 +71,8 @@ struct ChatForm: ChatQuestion {
         var value =
             question.kind.hasTextPair
             ? .choice(question.sideNames.map(\.name))
-            : ChatValue(question, about: texts.max { $0.utf8.count < $1.utf8.count } ?? "")
+            : task.references(of: question)?.value
+                ?? ChatValue(question, about: texts.max { $0.utf8.count < $1.utf8.count } ?? "")
         if question.isOptional || !question.when.isEmpty { value = .nullable(value) }
         guard question.each != nil else { return value }
         guard let spans = form.regions(of: question)?.settings else {

@@ -3,7 +3,7 @@ import QuorumCore
 
 /// The fields of a task as a chat model sees them. It gets no other columns.
 ///
-/// In half of the tasks, compared fields change places but keep their names, and a compared list is reversed.
+/// In half of the tasks, compared or ranked fields change places but keep their names, and such a list is reversed.
 struct ShownTask {
     let context: AnswerContext
     private let form: Form
@@ -29,16 +29,30 @@ struct ShownTask {
                 pictures.append(items[index])
                 items[index] = .string("(attached picture \(pictures.count))")
             }
-            return "\(field.name.quoted): \((field.isList ? JSONTree.array(items) : items[0]).json)"
+            return "\(field.name.quoted): \(json(field.isList ? .array(items) : items[0], of: field.name))"
         }
         return ("{\(members.joined(separator: ", "))}", pictures)
     }
 
-    /// A list stays as it is if a question depends on which element wins, since all tasks share the instructions.
+    /// A list stays as it is if a question depends on which element wins, since all tasks share the instructions. So does
+    /// one whose elements are chosen or linked, where the order may carry meaning.
     func isReversed(_ list: String?) -> Bool {
         guard isSwapped, let list else { return false }
-        let comparisons = Set(form.questions.filter { $0.options == [list] }.map(\.name))
-        return !comparisons.isEmpty && form.questions.allSatisfy { comparisons.isDisjoint(with: $0.when.keys) }
+        let referring = form.questions.filter { $0.refers(to: list) }
+        return !referring.isEmpty
+            && referring.allSatisfy { ranking in
+                ranking.ranksOptions && form.questions.allSatisfy { $0.when[ranking.name] == nil }
+            }
+    }
+
+    /// - Parameter quotes: The `ChatReading.quotes` of the earlier questions.
+    func references(of question: QuestionSettings, quotes: [String: [Int]] = [:]) -> ChatReferences? {
+        guard question.hasReferences else { return nil }
+        guard let list = question.options.count == 1 ? question.options[0] : question.on else {
+            return ChatReferences(question: question, names: question.options + question.labels)
+        }
+        let numbers = (quotes[list] ?? Array(fields.elements(of: list).indices)).map { String($0 + 1) }
+        return ChatReferences(question: question, names: isReversed(list) ? numbers.reversed() : numbers)
     }
 
     /// The text that spans refer to: one for each item or turn that the question is asked about, or else a single one.
@@ -50,9 +64,17 @@ struct ShownTask {
         }
     }
 
+    /// Models count badly, so the elements that they must refer to are shown with their numbers.
+    private func json(_ value: JSONTree, of field: String) -> String {
+        guard let elements = value.elements,
+            form.questions.contains(where: { $0.hasReferences && $0.refers(to: field) })
+        else { return value.json }
+        return "{" + elements.enumerated().map { #""\#($0 + 1)": \#($1.json)"# }.joined(separator: ", ") + "}"
+    }
+
     private var order: [FormField] {
         guard isSwapped else { return form.fields }
-        let compared = Set(form.questions.filter { $0.options.count == 2 }.flatMap(\.options))
+        let compared = Set(form.questions.filter { $0.ranksOptions && $0.options.count > 1 }.flatMap(\.options))
         var sides = form.fields.filter { compared.contains($0.name) }
         return form.fields.map { compared.contains($0.name) ? sides.removeLast() : $0 }
     }

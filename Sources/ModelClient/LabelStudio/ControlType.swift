@@ -9,6 +9,7 @@ struct ControlType {
         .multilabel: .init(tags: ["Choices", "Taxonomy"], attributes: #" choice="multiple""#),
         .rating: .init(tags: ["Rating", "Number", "Choices"], name: "rating"),
         .span: .init(tags: ["Labels"], name: "label"),
+        .segments: .init(tags: ["Labels"], name: "labels"),
         .pairwise: .init(tags: ["Pairwise"], name: "pw"),
     ]
 

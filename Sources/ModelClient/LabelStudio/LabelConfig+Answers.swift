@@ -4,14 +4,12 @@ import QuorumCore
 
 extension LabelConfig {
     /// Converts the predictions for one item. Of several, the usable one with the highest score counts.
-    func outcome(of predictions: [JSONTree], for item: ModelItem) -> ModelOutcome {
-        var text: String?
-        if case .text(let span) = item.content { text = span.text }
+    func outcome(of predictions: [JSONTree], for item: ModelItem, draft: SegmentDraft? = nil) -> ModelOutcome {
         var best: (answer: ModelAnswer, score: Double)?
         var problem: ModelProblem?
         for prediction in predictions {
             do {
-                guard let label = try answer(in: prediction, about: text) else { continue }
+                guard let label = try answer(in: prediction, about: item, draft: draft) else { continue }
                 let score = (prediction["score"]?.numeral ?? prediction["score"]?.text).flatMap(Double.init)
                 // Scores can use any scale, but only probabilities are comparable.
                 let answer = ModelAnswer(label: label, score: score.flatMap { (0...1).contains($0) ? $0 : nil })
@@ -25,8 +23,12 @@ extension LabelConfig {
     }
 
     /// - Returns: The answer in its stored form, or nil if the prediction suggests nothing.
-    private func answer(in prediction: JSONTree, about text: String?) throws(ModelError) -> String? {
+    private func answer(in prediction: JSONTree, about item: ModelItem, draft: SegmentDraft?) throws(ModelError)
+        -> String?
+    {
         guard let allRegions = prediction["result"]?.elements else { throw unusable("it has no list \"result\"") }
+        if let draft, let chunk = item.audio { return try draft.answer(of: segments(in: allRegions), for: chunk) }
+        let text = item.text?.text
         let regions = allRegions.filter { !otherControls.contains($0["from_name"]?.text ?? "") }
         let question = schema.settings.question
         guard !regions.isEmpty else {
@@ -80,5 +82,5 @@ extension LabelConfig {
         }
     }
 
-    private func unusable(_ reason: String) -> ModelError { ModelError(.invalidResponse, detail: reason) }
+    func unusable(_ reason: String) -> ModelError { ModelError(.invalidResponse, detail: reason) }
 }

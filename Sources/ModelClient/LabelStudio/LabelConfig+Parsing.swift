@@ -87,7 +87,7 @@ extension LabelConfig {
             if let label = (names + paths.compactMap(\.last)).first(where: known.contains) {
                 labels[names[0]] = label
                 labels[names[1]] = labels[names[1]] ?? label
-            } else if option.isLeaf {
+            } else if option.isLeaf, !schema.hasSpeakers {
                 unknownLabels.append(names[1])
             }
         }

@@ -9,6 +9,8 @@ struct Transcript {
         /// and ends often lie beyond a cut.
         var time: Double?
         var confidence: Double?
+        /// From its start to its end, in seconds of the audio that was sent.
+        var extent: ClosedRange<Double>?
     }
 
     struct Word {
@@ -16,6 +18,7 @@ struct Transcript {
         var followsSpace = false
         var time: Double?
         var confidence: Double?
+        var extent: ClosedRange<Double>?
     }
 
     let words: [Word]
@@ -128,6 +131,7 @@ extension Transcript.Word {
     fileprivate mutating func append(_ scalar: Unicode.Scalar, starting piece: Transcript.Piece?) {
         scalars.append(scalar)
         time = time ?? piece?.time
+        if let next = piece?.extent { extent = min((extent ?? next).lowerBound, next.lowerBound)...next.upperBound }
         if let lower = piece?.confidence { confidence = min(confidence ?? lower, lower) }
     }
 }

@@ -25,16 +25,19 @@ final class TranscriptionClient: Predictor {
     private let settings: ModelSettings
     private let server: ModelServer
     private let audio: any ModelAudio
+    /// Set if segments are wanted. Each chunk is then sent alone.
+    private let draft: SegmentDraft?
     /// By language, because a language that the server rejects must not cost the others their word times.
     private let capabilities = Mutex<[String?: Capabilities]>([:])
     private let dialect: Mutex<TranscriptionDialect>
     /// The IDs of the items whose `verbose_json` was empty or without word times, and which are sent again for `json`.
     private let doubtfulItems = Mutex<Set<Int64>>([])
 
-    init(_ settings: ModelSettings, server: ModelServer, audio: any ModelAudio) {
+    init(_ settings: ModelSettings, server: ModelServer, audio: any ModelAudio, draft: SegmentDraft?) {
         self.settings = settings
         self.server = server
         self.audio = audio
+        self.draft = draft
         isPaid = settings.isPaid(hasKey: server.key != nil)
         dialect = Mutex(TranscriptionDialect(model: settings.name))
     }
@@ -44,7 +47,7 @@ final class TranscriptionClient: Predictor {
     func batchLength(of items: ArraySlice<ModelItem>) -> Int {
         // A window that comes back without word times must be sent again, so only a free model is tried with one.
         let hasWordTimes = capabilities.withLock { $0[items.first?.language]?.hasWordTimes }
-        guard hasWordTimes ?? !isPaid else { return 1 }
+        guard draft == nil, hasWordTimes ?? !isPaid else { return 1 }
         return AudioWindow.length(atStartOf: items, maxSeconds: settings.limits.window)
     }
 
@@ -64,8 +67,9 @@ final class TranscriptionClient: Predictor {
         let (item, isWindow) = (items[0], items.count > 1)
         let known = capabilities.withLock { $0[item.language] } ?? Capabilities()
         let avoidsVerboseJSON = known.avoidsVerboseJSON || doubtfulItems.withLock { $0.contains(item.id) }
-        let candidates = TranscriptionRequest.candidates(forLanguage: item.language).filter {
-            !known.rejected.contains($0) && (isWindow ? $0.style == .timed : $0.style != .timed || !avoidsVerboseJSON)
+        let styles = styles(isWindow: isWindow, avoidsVerboseJSON: avoidsVerboseJSON)
+        let candidates = TranscriptionRequest.candidates(styles, forLanguage: item.language).filter {
+            !known.rejected.contains($0)
         }
         var dialect = dialect.withLock { $0 }
         let (reply, request) = try await send(
@@ -91,6 +95,7 @@ final class TranscriptionClient: Predictor {
             return request.style == .timed && !learned.hasEverHadWordTimes
         }
         guard !missedLanguage else { return ModelResponse(outcomes: nil, usage: usage) }
+        if let draft { return ModelResponse(outcomes: [draft.outcome(of: response, for: chunks[0])], usage: usage) }
         guard !isWindow || transcript.isTimed && !isDoubtful else {
             throw ModelError(.incompleteResponse, detail: "it has no word times", usage: usage)
         }
@@ -102,6 +107,14 @@ final class TranscriptionClient: Predictor {
         doubtfulItems.withLock { _ = $0.remove(item.id) }
         return ModelResponse(
             outcomes: transcript.divided(amongChunksOf: chunks.map(\.duration)).map(\.outcome), usage: usage)
+    }
+
+    /// The most useful first.
+    private func styles(isWindow: Bool, avoidsVerboseJSON: Bool) -> [TranscriptionRequest.Style] {
+        guard draft == nil else {
+            return settings.name.contains("diariz") ? [.diarised, .timed] : [.timed, .diarised]
+        }
+        return isWindow ? [.timed] : avoidsVerboseJSON ? [.scored, .plain] : [.timed, .scored, .plain]
     }
 
     /// Tries the next candidate while the server rejects the request, which it does not bill.

@@ -1,13 +1,15 @@
 /// The optional fields of a request of the transcription API.
 struct TranscriptionRequest: Hashable {
-    /// What a request asks for, from the most to the least useful. No model supports all of them.
-    enum Style: CaseIterable {
+    /// What a request asks for. No model supports all of them.
+    enum Style {
         /// Word times, as Whisper gives them.
         case timed
         /// Token probabilities, as OpenAI's later models give them.
         case scored
         /// The text alone.
         case plain
+        /// Timed segments with their speakers.
+        case diarised
     }
 
     /// The languages that Whisper knows by another code than BCP 47's.
@@ -22,10 +24,10 @@ struct TranscriptionRequest: Hashable {
     /// The requests to try, best first. Those without the language come last, because a wrong guess spoils every word.
     ///
     /// - Parameter tag: A BCP 47 tag.
-    static func candidates(forLanguage tag: String?) -> [TranscriptionRequest] {
+    static func candidates(_ styles: [Style], forLanguage tag: String?) -> [TranscriptionRequest] {
         let languages: [String?] = code(of: tag).map { [$0, nil] } ?? [nil]
         return languages.flatMap { language in
-            Style.allCases.map { TranscriptionRequest(style: $0, language: language) }
+            styles.map { TranscriptionRequest(style: $0, language: language) }
         }
     }
 
@@ -39,11 +41,13 @@ struct TranscriptionRequest: Hashable {
     func form(of wav: [UInt8], model: String, prompt: String?, in dialect: TranscriptionDialect) -> MultipartForm {
         var form = MultipartForm()
         form.add("model", model)
-        form.add("response_format", style == .timed ? "verbose_json" : "json")
+        form.add("response_format", style == .timed ? "verbose_json" : style == .diarised ? "diarized_json" : "json")
         switch style {
         case .timed: for granularity in ["word", "segment"] { form.add("timestamp_granularities[]", granularity) }
         case .scored: form.add("include[]", "logprobs")
         case .plain: break
+        // OpenAI requires this beyond 30 seconds, and rejects a prompt.
+        case .diarised: form.add("chunking_strategy", "auto")
         }
         if let language {
             form.add(dialect.takesLanguageList ? "languages[]" : "language", language)
@@ -52,7 +56,7 @@ struct TranscriptionRequest: Hashable {
         }
         // Otherwise a line may end within the bytes of a character.
         if dialect.isWhisperCpp { form.add("split_on_word", "true") }
-        if let prompt { form.add("prompt", prompt) }
+        if let prompt, style != .diarised { form.add("prompt", prompt) }
         form.add("file", file: wav, named: "audio.wav", type: "audio/wav")
         return form
     }

@@ -1,7 +1,7 @@
 import Foundation
 import QuorumCore
 
-/// A response of the transcription API, in the formats `json` and `verbose_json`.
+/// A response of the transcription API, in the formats `json`, `verbose_json` and `diarized_json`.
 ///
 /// Servers differ: OpenAI lists words at the top, without punctuation or probability, whereas servers built on Whisper
 /// or faster-whisper list them in each segment, with both.
@@ -15,9 +15,21 @@ struct TranscriptionResponse: Decodable {
 
     struct Segment: Decodable {
         let text: String?
+        let speaker: Speaker?
+        let start: Double?
         let end: Double?
         let avgLogprob: Double?
         let words: [Word]?
+    }
+
+    /// A name or a number.
+    struct Speaker: Decodable {
+        let name: String?
+
+        init(from decoder: any Decoder) {
+            let given = (try? String(from: decoder)) ?? (try? Int(from: decoder))?.description
+            name = given == "" ? nil : given
+        }
     }
 
     struct Token: Decodable {
@@ -40,7 +52,7 @@ struct TranscriptionResponse: Decodable {
     }
 
     /// What whisper.cpp writes for silence.
-    private static let blankAudio = "[BLANK_AUDIO]"
+    static let blankAudio = "[BLANK_AUDIO]"
 
     let text: String
     let words: [Word]?
@@ -95,7 +107,8 @@ struct TranscriptionResponse: Decodable {
                 remainingSegments.removeFirst()
             }
             let confidence = word.probability ?? remainingSegments.first?.avgLogprob.map(exp)
-            return Transcript.Piece(text: word.word, time: time, confidence: confidence)
+            let extent = word.start.map { $0...max($0, word.end ?? $0) }
+            return Transcript.Piece(text: word.word, time: time, confidence: confidence, extent: extent)
         }
         return Transcript(text, pieces: pieces)
     }

@@ -10,15 +10,18 @@ final class WhisperPredictor: Predictor {
     let isPaid: Bool
     private let settings: ModelSettings
     private let audio: any ModelAudio
+    /// Set if segments are wanted. Each chunk is then sent alone.
+    private let draft: SegmentDraft?
     private let process: WhisperProcess
     private let onDownload: PythonModel.DownloadHandler
 
     init(
-        _ model: LocalWhisper, settings: ModelSettings, audio: any ModelAudio,
+        _ model: LocalWhisper, settings: ModelSettings, audio: any ModelAudio, draft: SegmentDraft?,
         onDownload: @escaping PythonModel.DownloadHandler
     ) {
         self.settings = settings
         self.audio = audio
+        self.draft = draft
         self.onDownload = onDownload
         isPaid = settings.isPaid(hasKey: false)
         process = .shared(for: model)
@@ -34,7 +37,7 @@ final class WhisperPredictor: Predictor {
     func prepare() async throws -> String? { try await process.withModel(onDownload: onDownload) { _ in nil } }
 
     func batchLength(of items: ArraySlice<ModelItem>) -> Int {
-        AudioWindow.length(atStartOf: items, maxSeconds: settings.limits.window)
+        draft != nil ? 1 : AudioWindow.length(atStartOf: items, maxSeconds: settings.limits.window)
     }
 
     func estimatedUsage(of items: [ModelItem]) -> ModelUsage {
@@ -51,6 +54,7 @@ final class WhisperPredictor: Predictor {
                 try await model.reply(to: request)
             }
         }
+        if let draft { return ModelResponse(outcomes: [draft.outcome(of: response, for: chunks[0])]) }
         return ModelResponse(
             outcomes: response.transcript.divided(amongChunksOf: chunks.map(\.duration)).map(\.outcome))
     }

@@ -201,3 +201,132 @@ def test_the_page_offers_the_protocols_of_a_form(site, new_page):
         page.get_by_label("Model name").fill("tiny")
         page.get_by_role("button", name="Connect", exact=True).click()
         expect(page.locator("h1")).to_contain_text("tiny is connected")
+
+
+def test_a_chat_model_ranks_and_chooses(site):
+    team = FormTeam(
+        site,
+        [
+            {"name": "order", "kind": "ranking", "options": "replies"},
+            {"name": "sides", "kind": "ranking", "options": ["old", "new"], "ties": False},
+            {"name": "needs", "kind": "ranking", "labels": ["speed", "price"]},
+            {"name": "turn", "kind": "classification", "options": "dialog"},
+            {"name": "fine", "kind": "multilabel", "options": ["old", "new"]},
+            {"name": "fault", "kind": "classification", "labels": ["Style/Odd", "Sense"], "match": "path"},
+        ],
+        [
+            {"dialog": [{"role": "user", "content": text} for text in (f"Hi {n}", "Bye")]}
+            | {"replies": ["bad", "poor", "good"], "old": "x", "new": "y"}
+            for n in range(10)
+        ],
+        [{"name": "dialog", "type": "chat"}, {"name": "replies", "list": True}, {"name": "old"}, {"name": "new"}],
+    )
+    same, places = {"needs": [["price"], ["speed"]], "fault": "Style"}, set()
+
+    def judge(message):
+        fields = json.loads(message)
+        number = {text: key for key, text in fields["replies"].items()}
+        places.add((number["good"], fields["dialog"]["2"]["content"]))
+        order = [[number["good"]], [number["bad"], number["poor"]]]
+        return same | {"order": order, "sides": ["new", "old"], "turn": "2", "fine": ["new", "new"]}
+
+    with chat(judge) as server:
+        suggestions(team, server)
+    team.release("lead")
+    for _ in range(10):
+        [served] = team.take("ann")
+        suggestion = served["task"]["suggestion"]
+        assert json.loads(suggestion) == same | {"order": [[2], [0, 1]], "sides": [[1], [0]], "turn": 1, "fine": [1]}
+        team.send("ann", "POST", served, suggestion)
+    assert places == {("1", "Bye"), ("3", "Bye")}
+
+
+def test_links_follow_their_quotes(site):
+    team = FormTeam(
+        site,
+        [
+            {"name": "names", "kind": "span", "labels": ["person"]},
+            {"name": "links", "kind": "relations", "on": "names", "labels": ["met"]},
+            {"name": "needs", "kind": "relations", "on": "steps"},
+        ],
+        [{"text": "Ada met Bo", "steps": ["Go", "Greet"]}],
+    )
+    quotes = [{"text": name, "occurrence": 1, "label": "person"} for name in ("Bo", "Nobody", "Ada")]
+    links = [{"from": 3, "to": to, "label": "met"} for to in (1, 2, 3, 9)]
+    with chat(lambda _: {"names": quotes, "links": links, "needs": [{"from": 2, "to": 1}]}) as server:
+        [found] = suggestions(team, server)
+    assert (found["links"], found["needs"]) == ([{"from": 0, "to": 1, "label": "met"}], [{"from": 1, "to": 0}])
+
+
+def speakers(site, *more, **settings) -> FormTeam:
+    turns = [
+        {"name": "turns", "kind": "segments", **settings},
+        {"name": "words", "kind": "transcription", "each": "turns"},
+    ]
+    team = FormTeam(site, [*turns, *more], (), [{"name": "clip", "type": "audio"}], chunking={"min": 15, "max": 30})
+    site.upload({"id": team.id}, "tones.wav", bursts(2))
+    return team
+
+
+def spoken(answer: dict) -> list[tuple]:
+    return [
+        (turn["start"], turn["end"], turn.get("speaker") or turn["label"], words)
+        for turn, words in zip(answer["turns"], answer["words"], strict=True)
+    ]
+
+
+def test_timed_words_become_segments(site, tmp_path):
+    team, recording, out = speakers(site), tmp_path / "tones.wav", tmp_path / "out.jsonl"
+    recording.write_bytes(bursts(2))
+    times = {"Well": (0, 0.2), "hello": (0.2, 0.5), "So": (0.5, 0.7), "long": (1.5, 1.5)}
+    words = [{"word": word, "start": start, "end": end} for word, (start, end) in times.items()]
+    with ModelServer(lambda _: {"text": "Well, hello. So long", "words": words}) as server:
+        [found] = suggestions(team, server, "transcriptions")
+        quorum(team, "predict", recording, "--out", out, "--model", "other", "--endpoint", server.url)
+    assert spoken(found) == [(0, 500, "S1", "Well, hello."), (500, 700, "S1", "So"), (1500, 1510, "S1", "long")]
+    team.import_table(out.read_text().replace("So", "Not"), "filename=out.jsonl&as=predictions")
+    team.release("lead")
+    assert json.loads(team.take("ann")[0]["task"]["suggestion"]) == found | {"words": ["Well, hello.", "Not", "long"]}
+
+
+def test_a_diarising_model_names_the_speakers(site):
+    def respond(request):
+        if (request.form["response_format"], request.form.get("chunking_strategy")) != (["diarized_json"], ["auto"]):
+            return 400, {"error": {"message": "response_format is not compatible with this model"}}
+        turns = [(0.8, 1.5, "B", " Yes."), (-0.02, 1, "A", " Ready?")]
+        return {
+            "text": "Ready? Yes.",
+            "segments": [{"start": a, "end": b, "speaker": c, "text": d} for a, b, c, d in turns],
+        }
+
+    with ModelServer(respond) as server:
+        [found] = suggestions(speakers(site), server, "transcriptions")
+    assert spoken(found) == [(0, 1000, "A", "Ready?"), (800, 1500, "B", "Yes.")]
+
+
+def test_a_backend_labels_regions_which_other_models_cannot(site):
+    team = speakers(site, labels=["agent", "caller"])
+    regions = [
+        {"id": who, "from_name": name, "type": kind, "value": {"start": start, "end": 1.5, member: [value]}}
+        for start, who, text in [(1, "caller", "Hi"), (0.25, "agent", "Hello")]
+        for name, kind, member, value in [
+            ("labels", "labels", "labels", who),
+            ("transcription", "textarea", "text", text),
+        ]
+    ]
+    with ModelServer(lambda _: {"results": [{"result": regions}]}) as server:
+        for api, words in {"chat": "cannot mark segments", "transcriptions": "cannot choose the labels"}.items():
+            with refused(422, words):
+                model_of(team).connect(server.url, api)
+        [found] = suggestions(team, server, "label-studio")
+    assert spoken(found) == [(250, 1500, "agent", "Hello"), (1000, 1500, "caller", "Hi")]
+    assert '<Label value="agent"/>' in server.requests[-1].json["label_config"]
+
+
+def test_times_are_never_made_up(site):
+    team = speakers(site, choice("noisy"))
+    with ModelServer(lambda _: {"text": "Hello"}) as server:
+        model_of(team).connect(server.url, "transcriptions", name="untimed")
+        assert "no times" in str([model_of(team).run(), model_of(team).failures()])
+    with chat(lambda _: {"noisy": "no"}) as server:
+        assert suggestions(team, server) == [{"noisy": "no"}]

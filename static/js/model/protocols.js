@@ -5,9 +5,22 @@
  */
 export function protocolsOf({ kind, form }) {
   if (kind !== "form") return [kind === "transcription" ? "transcriptions" : "chat", "label-studio"];
-  const transcribes = form.questions.some(
-    (/** @type {any} */ question) =>
-      question.kind === "transcription" && !question.each && question.on === form.fields[0].name,
+  /** @type {any[]} */
+  const questions = form.questions;
+  const segments = questions.filter((question) => question.kind === "segments");
+  /** @param {string | null} each */
+  const transcribes = (each) =>
+    questions.some(
+      (question) =>
+        question.kind === "transcription" && (question.each ?? null) === each && question.on === form.fields[0].name,
+    );
+  const hasTurns = segments.some(({ name, labels }) => !labels?.length || (labels.length === 1 && transcribes(name)));
+  const isAllTimed = questions.every((question) =>
+    segments.some(({ name }) => [question.name, question.each, question.on].includes(name)),
   );
-  return transcribes ? ["transcriptions", "chat"] : ["chat"];
+  return [
+    ...(transcribes(null) || hasTurns ? ["transcriptions"] : []),
+    ...(isAllTimed ? [] : ["chat"]),
+    ...(segments.length > 0 ? ["label-studio"] : []),
+  ];
 }
