@@ -14,8 +14,16 @@ struct AnswerSpelling {
     init(_ question: QuestionSettings) {
         self.question = question
         type = question.memberType
-        labels = Dictionary(grouping: question.labels, by: LabelSpellings.key)
-            .compactMapValues { $0.count == 1 ? $0[0] : nil }
+        func index(by name: (String) -> String?) -> [String: String] {
+            Dictionary(grouping: question.labels.filter { name($0) != nil }) { LabelSpellings.key(name($0) ?? "") }
+                .compactMapValues { $0.count == 1 ? $0[0] : nil }
+        }
+        // AudioSet has codes for its events, which a form can give as descriptions.
+        let aliases = index { label in
+            if question.matching.match == .path { return LabelPath.components(of: label).last }
+            return question.kind == .segments ? question.wording.labelDescriptions[label] : nil
+        }
+        labels = index { $0 }.merging(aliases) { own, _ in own }
     }
 
     func label(_ name: String) -> String? {
@@ -23,6 +31,39 @@ struct AnswerSpelling {
         let key = LabelSpellings.key(name)
         // The tags of tokens have underscores for spaces.
         return labels[key] ?? labels[key.replacing("_", with: " ")]
+            ?? (question.matching.match == .path ? path(key) : nil)
+    }
+
+    /// Finds `A / B` and `A > B`, also as a form from Label Studio has them: shortened, or with ∕ for a slash in a name.
+    private func path(_ key: String) -> String? {
+        let levels = key.replacing(" > ", with: " / ").split(separator: " / ")
+        let path = levels.map { String($0).trimmed.replacing("/", with: "∕") }.joined(separator: "/")
+        return labels[path]
+            ?? question.labels.first { $0.hasSuffix("…") && path.hasPrefix(LabelSpellings.key(String($0.dropLast()))) }
+    }
+
+    /// An option's label or position. Options that are fields may also go by their names.
+    private func option(_ value: JSONTree) -> JSONTree {
+        guard question.labels.isEmpty else { return label(value.cell).map(JSONTree.string) ?? value }
+        let named =
+            question.options.count > 1 ? value.text.flatMap { question.options.firstIndex(of: $0.trimmed) } : nil
+        return (named ?? Int(LabelSpellings.key(value.cell))).map { JSONTree(integer: $0) } ?? value
+    }
+
+    /// Reads tiers, a plain order, `b > a = c`, or Argilla's values with their ranks.
+    private func tiers(_ value: JSONTree) -> [[JSONTree]]? {
+        if let text = value.text {
+            return text.split(separator: ">").map { $0.split(separator: "=").map { .string(String($0).trimmed) } }
+        }
+        // The Hub stores a list of objects as an object of lists.
+        guard let options = value["value"]?.elements ?? value.elements?.map({ $0["value"] ?? $0 }) else { return nil }
+        let given = value["rank"]?.elements ?? value.elements?.compactMap { $0["rank"] } ?? []
+        guard !given.isEmpty else { return options.map { $0.elements ?? [$0] } }
+        let ranks = given.compactMap(\.finiteNumber)
+        guard ranks.count == options.count else { return nil }
+        return Dictionary(grouping: options.indices) { ranks[$0] }.sorted { $0.key < $1.key }.map {
+            $0.value.map { options[$0] }
+        }
     }
 
     func corrected(_ value: JSONTree) throws(CellError) -> JSONTree { try corrected(value, as: type) }
@@ -30,7 +71,10 @@ struct AnswerSpelling {
     private func corrected(_ value: JSONTree, as type: ValueType) throws(CellError) -> JSONTree {
         guard !value.isBlank else { return value }
         switch type {
+        case .integer(nil) where question.kind.isChoice: return option(value)
         case .text, .integer(nil): return value
+        case .list where question.kind == .ranking && type == question.question.valueType:
+            return tiers(value.decoded).map { .array($0.map { .array($0.map(option)) }) } ?? value
         case .optional(let type): return try corrected(value, as: type)
         // pandas writes whole numbers as 1.0 once a column has had a gap.
         case .integer: return Int(LabelSpellings.key(value.cell)).map { .number("\($0)") } ?? value

@@ -45,7 +45,8 @@ extension ImportFormat {
         }
         let (kind, settings) = (context.project.kind, context.settings)
         let expectsTranscripts =
-            kind == .transcription || settings.transcripts.cut != nil || context.store == nil && context.isPreview
+            kind == .transcription || context.project.asksForSegments || settings.transcripts.cut != nil
+            || context.store == nil && context.isPreview
         if let format = Self.detectable.first(where: {
             ($0.kind == nil || $0.kind == kind) && (expectsTranscripts || !$0.resemblesTable)
                 && $0.matches(input, settings.subject)

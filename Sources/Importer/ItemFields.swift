@@ -8,7 +8,7 @@ internal import QuorumCore
 struct ItemFields {
     private static let maxNameLength = 200
     private static let maxTextLength = 1_000_000
-    private static let maxAnswerLength = 100_000
+    private static let maxAnswerLength = 1_000_000
     /// Starts the name of a default group.
     static let groupPrefix = "item-"
 
@@ -122,7 +122,8 @@ struct ItemFields {
     /// Checks an answer's length and labels, and corrects their spelling. The question validates it later.
     func answer(_ value: String?, _ row: Int, _ field: String) throws(ImportError) -> String {
         let answer = try required(value, row, field)
-        guard answer.utf8.count <= Self.maxAnswerLength else {
+        // The segments and words of a long meeting are limited only like a text.
+        guard answer.utf8.count <= Self.maxAnswerLength || project.asksForSegments else {
             throw error(row, field, "the answer has \(answer.utf8.count) bytes; give at most \(Self.maxAnswerLength)")
         }
         guard project.form != nil else { return try corrected(.string(answer), by: spellings[0], row, field).cell }

@@ -22,7 +22,7 @@ package struct TranscriptFile: Sendable {
     ///   - encoding: nil to detect it.
     package init(
         _ path: String, name: String? = nil, format: TranscriptFormat? = nil, tiers: [String] = [],
-        encoding: String? = nil
+        encoding: String? = nil, use: TranscriptUse = .words
     ) throws(TranscriptError) {
         let format = format ?? TranscriptFormat(detecting: path, name: name)
         // whisper.cpp writes tokens that end inside a character, which would pass for another encoding.
@@ -32,11 +32,11 @@ package struct TranscriptFile: Sendable {
             switch format {
             case .whisper: try RecogniserJSON.read(text)
             case .whisperTable: try SegmentTable.read(text)
-            case .srt: try Self.captions(text, tool: "srt")
-            case .vtt: try Self.captions(text, tool: "vtt")
-            case .sbv: try Self.captions(text, tool: "sbv")
-            case .textgrid: try TextGrid.read(text, tiers: tiers)
-            case .eaf: try ELANDocument.read(text, tiers: tiers)
+            case .srt: try Self.captions(text, tool: "srt", for: use)
+            case .vtt: try Self.captions(text, tool: "vtt", for: use)
+            case .sbv: try Self.captions(text, tool: "sbv", for: use)
+            case .textgrid: try TextGrid.read(text, tiers: tiers, for: use)
+            case .eaf: try ELANDocument.read(text, tiers: tiers, for: use)
             case .ctm: try NISTLines.ctm(text)
             case .stm: try NISTLines.stm(text)
             case .rttm: try NISTLines.rttm(text)
@@ -45,7 +45,12 @@ package struct TranscriptFile: Sendable {
                     "it is not a timed transcript; give the JSON or TSV of Whisper, or an SRT, WebVTT, TextGrid, EAF, "
                         + "CTM, STM or RTTM file")
             }
-        transcripts = content.transcripts.map(\.normalised)
+        transcripts = content.transcripts.map { transcript in
+            // Names in a row look like words, but make no utterance.
+            let mayBeNames =
+                [.textgrid, .eaf].contains(format) || transcript.segments.contains { use.isLabel($0.text) }
+            return transcript.normalised(joiningWords: use == .words || !mayBeNames)
+        }
         tool = content.tool
         isTranslation = content.isTranslation
         notes = decodingNotes + content.notes
@@ -68,20 +73,38 @@ package struct TranscriptFile: Sendable {
         return (TranscriptText(path: path, utf8: Array(repaired.utf8)), table.notes.map(\.message))
     }
 
-    private static func captions(_ text: TranscriptText, tool: String) throws(TranscriptError) -> TranscriptContent {
+    private static func captions(_ text: TranscriptText, tool: String, for use: TranscriptUse) throws(TranscriptError)
+        -> TranscriptContent
+    {
         let captions = Captions(text.utf8)
         if captions.captions.isEmpty, let first = captions.skipped.first {
             throw text.error(line: first.line, "\(first.reason.rawValue); write 00:00:01,000 --> 00:00:02,500")
         }
         var transcript = captions.transcript
         transcript.segments = transcript.segments.compactMap(RecogniserMarks.removed)
+        var notes = captions.notes
+        if use != .words, let named = withSpeakersBeforeColons(transcript.segments), named != transcript.segments {
+            transcript.segments = named
+            notes.append("every cue begins with a name and a colon, so those were taken for speakers")
+        }
         return TranscriptContent(
-            tool: tool, transcripts: [transcript], notes: captions.notes, losses: captions.warnings)
+            tool: tool, transcripts: [transcript], notes: notes, losses: captions.warnings)
+    }
+
+    /// Where speakers are expected, even a name that occurs once is one. nil unless each of several cues has a name.
+    private static func withSpeakersBeforeColons(_ cues: [TimedTranscript.Segment]) -> [TimedTranscript.Segment]? {
+        var cues = cues
+        for index in cues.indices where cues[index].speaker == nil {
+            let parts = cues[index].text.split(separator: ": ", maxSplits: 1)
+            guard cues.count > 1, parts.count == 2, parts[0].split(separator: " ").count <= 3 else { return nil }
+            (cues[index].speaker, cues[index].text) = (String(parts[0]), String(parts[1]))
+        }
+        return cues
     }
 }
 
 extension TimedTranscript {
-    fileprivate var normalised: TimedTranscript {
+    fileprivate func normalised(joiningWords: Bool) -> TimedTranscript {
         var segments = segments.map { segment in
             var segment = segment
             segment.text = segment.text.singleSpaced
@@ -92,6 +115,6 @@ extension TimedTranscript {
         segments.sort { $0.start < $1.start }
         return TimedTranscript(
             recording: recording, language: language.flatMap(LanguageCode.tag),
-            segments: segments.areSingleWords ? segments.joinedIntoUtterances() : segments)
+            segments: joiningWords && segments.areSingleWords ? segments.joinedIntoUtterances() : segments)
     }
 }

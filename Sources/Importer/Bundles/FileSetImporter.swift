@@ -15,6 +15,7 @@ struct FileSetImporter {
     private let contents: SetContents
     private let format: ImportFormat?
     private var corpus: CorpusImporter?
+    private var segments: SegmentCorpus?
     private var account: ImportAccount
     private var newSources: Set<SourceID> = []
 
@@ -25,7 +26,10 @@ struct FileSetImporter {
         if importer.project.form != nil { importer.settings.neighbours = NeighbourFiles(contents.set) }
         (self.importer, self.contents, self.format, account) = (importer, contents, format, contents.account)
         account.format = contents.corpus.map { .set(name: $0.layout.rawValue, title: $0.layout.title) } ?? .files
-        if let found = contents.corpus { corpus = try await CorpusImporter(found, in: contents.set, with: importer) }
+        if let found = contents.corpus {
+            segments = try SegmentCorpus(found, in: contents.set, with: importer)
+            if segments == nil { corpus = try await CorpusImporter(found, in: contents.set, with: importer) }
+        }
         if corpus != nil, importer.settings.cutting.splitsChannels {
             account.leftOut.notes.append(
                 "the channels of the corpus's clips were not split, because a clip is one task")
@@ -36,6 +40,10 @@ struct FileSetImporter {
     mutating func check() async throws -> ImportCheck {
         var rows = (corpus?.taskCount ?? 0) + contents.sources.count
         if let corpus { account += corpus.account }
+        if let check = try await located(in: segments?.manifest.name ?? "", { try await segments?.check() }) {
+            rows += check.rows
+            account += check.account
+        }
         if rows == 0 {
             let rounds = try await rounds()
             if rounds.count > 1 { account.note("its texts can be checked only after the other files are imported") }
@@ -55,6 +63,14 @@ struct FileSetImporter {
     ) async throws -> ImportOutcome {
         var counts = try await corpus?.add(details: details, by: actor, now: now, progress: progress) ?? ImportCounts()
         if let corpus { account += corpus.account }
+        if var segments {
+            let outcome = try await located(in: segments.manifest.name) {
+                try await segments.add(by: actor, now: now, progress: progress)
+            }
+            counts += outcome.counts
+            account += outcome.account
+            account.companion = outcome.account.companion
+        }
         counts += try await addSources(details: details, by: actor, progress: progress)
         let stored = counts.items + counts.itemsPresent
         var files: [(file: SetContents.File, check: ImportCheck)] = []
@@ -77,7 +93,7 @@ struct FileSetImporter {
             }
             files += checked
         }
-        guard stored > 0 || !files.isEmpty else { throw nothingToImport }
+        guard stored > 0 || !files.isEmpty || segments != nil else { throw nothingToImport }
         for source in newSources { counts.items += account.uncountedTasks[source] ?? 0 }
         for (title, read) in Dictionary(grouping: files, by: { $0.check.account.format?.title ?? "" }).sorted(by: {
             $0.key < $1.key
@@ -159,7 +175,9 @@ struct FileSetImporter {
     /// The files to import, in rounds: a recording's text can be checked only once its timed words have arrived.
     private mutating func rounds() async throws -> [[SetContents.File]] {
         let settings = importer.settings
-        guard format == nil, importer.project.kind == .transcription else { return [contents.files] }
+        guard format == nil, importer.project.kind == .transcription || importer.project.asksForSegments else {
+            return [contents.files]
+        }
         let repeated = contents.repeatedTranscripts(encoding: settings.tables.encoding)
         account.leaveOut(files: repeated.sorted(), "the same transcript was taken from another format")
         let byIsText = Dictionary(grouping: contents.files.filter { !repeated.contains($0.member) }) { file in

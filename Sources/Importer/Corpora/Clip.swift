@@ -36,6 +36,8 @@ struct Clip {
     var transcript: String?
     /// A label, a rating, or a JSON list of labels.
     var label: String?
+    /// What is heard in it, if it may be one of a form's segments.
+    var event: String?
     /// What a recogniser heard.
     var hypothesis: String?
     var annotator: String?

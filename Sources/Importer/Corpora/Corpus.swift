@@ -6,7 +6,7 @@ internal import TableIO
 struct Corpus {
     /// A way of laying out a corpus.
     enum Layout: String {
-        case nemo, kaldi, lhotse, librispeech, ljspeech, audiofolder, webdataset, quorum
+        case nemo, kaldi, lhotse, librispeech, ljspeech, audiofolder, webdataset, quorum, events
         case commonVoice = "common-voice"
         case embedded = "embedded-audio"
         case textPairs = "text-pairs"
@@ -26,6 +26,7 @@ struct Corpus {
             case .librispeech: "a LibriSpeech corpus"
             case .ljspeech: "an LJSpeech corpus"
             case .audiofolder: "a table of clips"
+            case .events: "a table of sound events"
             case .webdataset: "a WebDataset of clips"
             case .quorum: "an export of Quorum"
             case .commonVoice: "a Common Voice corpus"
@@ -73,7 +74,7 @@ struct Corpus {
             reader.account.leaveOut(files: others.sorted(), "neither a list of clips nor a recording")
         }
         (self.layout, self.clips, account) = (layout, clips, reader.account)
-        otherMembers = hasManifests ? [] : rest.sorted()
+        otherMembers = hasManifests ? reader.answerMembers : rest.sorted()
     }
 }
 

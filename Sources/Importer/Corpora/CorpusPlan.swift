@@ -37,6 +37,7 @@ struct CorpusPlan {
         let part: Clip.Part?
     }
 
+    static let missingReason = "its recording is missing, or several fit; put it with the manifest, or upload all first"
     static let otherFieldsReason =
         "its recording already has a task with other fields; to show it in several, put another field first in the form"
 
@@ -97,8 +98,7 @@ struct CorpusPlan {
                 account.note("it came without recordings, so the project's recordings of the same names were taken")
                 return (.upload(file.source), file.name)
             }
-            let reason = "its recording is missing, or several fit; put it with the manifest, or upload all first"
-            account.leftOut.add(.record, row: clip.row, of: clip.manifest, reason)
+            account.leftOut.add(.record, row: clip.row, of: clip.manifest, Self.missingReason)
             return nil
         }
     }

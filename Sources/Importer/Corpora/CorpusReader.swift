@@ -19,6 +19,8 @@ final class CorpusReader {
     var account = ImportAccount()
     /// The members that are accounted for.
     var usedMembers: Set<String> = []
+    /// The manifests whose answers are imported after their clips.
+    var answerMembers: [String] = []
     /// The split of every record that follows, whatever it says itself.
     var fixedSplit: String?
     /// The language of each ID, for records that do not state theirs.

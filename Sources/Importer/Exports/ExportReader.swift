@@ -144,7 +144,12 @@ final class ExportReader: SynchronousItemReader {
         guard areRecordings else { return remaining.prefix(Importer.batchSize).compactMap(item) }
         for record in remaining.prefix(Importer.batchSize) {
             guard let recording = recording(of: record) else { continue }
-            recordingAnswers += converter.answers(of: record, about: recording)
+            var shown: ImportedContent?
+            if let form = fields.project.form, case let cells = cells(of: record, in: form), cells.count > 1 {
+                // Without them, only the answers that need no field are valid.
+                shown = try? fields.content(of: form, cells: cells, group: nil, metadata: nil, row: record.row)
+            }
+            recordingAnswers += converter.answers(of: record, about: recording, with: shown)
         }
         return []
     }
@@ -160,17 +165,23 @@ final class ExportReader: SynchronousItemReader {
         return nil
     }
 
+    private func cells(of record: ExportedRecord, in form: Form) -> [String: JSONTree] {
+        var cells: [String: JSONTree] = [:]
+        for field in form.fields {
+            cells[field.name] = record.data[fields.settings.columns.column(of: field, in: form)]
+        }
+        if let chat = form.firstChat { cells[chat] = record.continuing(cells[chat]) }
+        return export.tool == .labelStudio ? LabelStudioItem.shown(cells, in: form) : cells
+    }
+
     private func item(_ record: ExportedRecord) -> ImportedItem? {
         let columns = fields.settings.columns
         var data = record.data
         func take(_ name: String?) -> String? { name.flatMap { data.removeValue(forKey: $0) }.map(\.cell) }
         let form = fields.project.form
-        var cells: [String: JSONTree] = [:]
+        let cells = form.map { self.cells(of: record, in: $0) } ?? [:]
         if let form {
-            for field in form.fields {
-                cells[field.name] = data.removeValue(forKey: columns.column(of: field, in: form))
-            }
-            if let chat = form.firstChat { cells[chat] = record.continuing(cells[chat]) }
+            for field in form.fields { data[columns.column(of: field, in: form)] = nil }
             for question in form.questions { data[question.name] = nil }
         }
         let text = columns.ignored.contains(.text) || form != nil ? nil : take(export.fields.text)

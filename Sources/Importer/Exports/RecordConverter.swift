@@ -48,7 +48,9 @@ struct RecordConverter {
                 account.leaveOut(field: other.name, reason(forLeavingOut: other))
             }
         }
-        let others = names.all.filter { name in !account.fields.contains { $0.name == name } }
+        let others = names.all.filter { name in
+            fields.project.form?[field: name] == nil && !account.fields.contains { $0.name == name }
+        }
         if isAboutRecordings, !others.isEmpty {
             account.note("the tasks of uploaded recordings do not keep the fields \(others.joined(separator: ", "))")
         }
@@ -58,11 +60,17 @@ struct RecordConverter {
     private var isAboutRecordings: Bool { contentUse != nil && contentUse != "texts" }
 
     private func isAsked(_ other: ExportedQuestion) -> Bool {
-        other.name == question?.name || fields.project.form?[question: other.name] != nil
+        other.name == question?.name || fields.project.form?.question(ofControl: other.name) != nil
+            || other.name == "relation" && fields.project.questions.contains { $0.kind == .relations }
     }
 
     private func reason(forLeavingOut other: ExportedQuestion) -> String {
-        if other.answers == 0, let problem = other.problem { return problem }
+        if other.name == "relation", fields.project.form != nil, !isAsked(other) {
+            return "the form asks for no relations"
+        }
+        if other.answers == 0, fields.project.form == nil || !isAsked(other), let problem = other.problem {
+            return problem
+        }
         if isAsked(other) { return "none of its answers could be taken" }
         if fields.project.form != nil { return "the form has no question of this name" }
         if other.isUncertain, !isAboutRecordings {
@@ -93,22 +101,33 @@ struct RecordConverter {
         }
     }
 
-    mutating func answers(of record: ExportedRecord, about recording: UploadedFile) -> [RecordingAnswer] {
+    /// - Parameter shown: The further fields of a form.
+    mutating func answers(of record: ExportedRecord, about recording: UploadedFile, with shown: ImportedContent?)
+        -> [RecordingAnswer]
+    {
         contentUse = "names of recordings"
-        return readings(of: record, about: nil).compactMap { role, reading in
-            content(of: reading, role).map {
-                RecordingAnswer(row: reading.response.row, recording: recording, role: role, content: $0)
+        let identity = shown.flatMap { fields.project.form?.identity(text: nil, metadata: $0.metadata) }
+        return readings(of: record, about: shown).compactMap { role, reading in
+            content(of: reading, about: shown, role).map {
+                RecordingAnswer(
+                    row: reading.response.row, recording: recording, role: role, content: $0, fields: identity)
             }
         }
     }
 
-    private mutating func content(of reading: ResponseReading, _ role: RecordingAnswer.Role) -> RecordingAnswer.Content?
-    {
+    private mutating func content(
+        of reading: ResponseReading, about shown: ImportedContent?, _ role: RecordingAnswer.Role
+    ) -> RecordingAnswer.Content? {
+        if let form = fields.project.form, fields.project.asksForSegments {
+            uses.insert(role.use)
+            let answer = FormAnswer(reading.answer?.vote ?? "")
+            return .timeline(RecordingTimeline(answer, to: form, row: reading.response.row, score: reading.probability))
+        }
         let timed = reading.segments.compactMap { segment in
             segment.end.map { TimedTranscript.Segment(start: segment.start, end: $0, text: segment.text) }
         }
         guard !timed.isEmpty, timed.count == reading.segments.count else {
-            return canonical(reading, of: nil, role).map { .whole($0, score: reading.probability) }
+            return canonical(reading, of: shown, role).map { .whole($0, score: reading.probability) }
         }
         guard timed.allSatisfy({ $0.start >= 0 && $0.start <= $0.end && !$0.text.containsNUL }) else {
             leftOut.add(role.part, row: reading.response.row, "a region has impossible times or a NUL character")
@@ -125,7 +144,9 @@ struct RecordConverter {
         guard !fields.settings.columns.ignored.contains(.label) else { return [] }
         let readings =
             fields.project.form.map {
-                record.readings(as: $0, about: TaskFields(of: $0, text: content?.text, metadata: content?.metadata))
+                record.readings(
+                    as: $0, about: TaskFields(of: $0, text: content?.text, metadata: content?.metadata),
+                    items: items(of: record, in: $0))
             } ?? export.readings(of: record, for: question, as: kind, labels: fields.project.labels)
         return readings.compactMap { reading in
             let response = reading.response
@@ -138,6 +159,15 @@ struct RecordConverter {
             }
             return nil
         }
+    }
+
+    private func items(of record: ExportedRecord, in form: Form) -> [String: [LabelStudioItem]] {
+        var items: [String: [LabelStudioItem]] = [:]
+        for field in form.fields where field.isList && export.tool == .labelStudio {
+            items[field.name] = LabelStudioItem.all(
+                in: record.data[fields.settings.columns.column(of: field, in: form)])
+        }
+        return items
     }
 
     private func role(of response: ExportedResponse) throws(ImportError) -> RecordingAnswer.Role {
@@ -184,7 +214,7 @@ extension RecordingAnswer.Role {
         if case .draft = self { .prediction } else { .answer }
     }
 
-    fileprivate var purpose: AnswerContext.Purpose {
+    var purpose: AnswerContext.Purpose {
         switch self {
         case .draft: .prediction
         case .answer: .label

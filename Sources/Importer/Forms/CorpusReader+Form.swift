@@ -1,6 +1,7 @@
 internal import DatasetReader
 internal import LabelStore
 internal import QuorumCore
+internal import TableIO
 
 extension CorpusReader {
     /// Fills the fields and questions of a form whose main field is the clip.
@@ -16,7 +17,7 @@ extension CorpusReader {
         let names = form.fieldsOfCells.map(\.name) + questions
         let takers =
             form.fields.filter { $0.type.isText && !$0.isList }.map(\.name)
-            + form.questions.filter { $0.kind == .transcription }.map(\.name)
+            + form.questions.filter { $0.kind == .transcription && $0.each == nil }.map(\.name)
         if let column = roles.names[.transcript], !names.contains(column),
             let taker = takers.first(where: { record[$0] == nil })
         {
@@ -38,9 +39,33 @@ extension CorpusReader {
         } else if let column = roles.names[.label], rest[column]?.decoded.members != nil {
             clip.label = rest.removeValue(forKey: column)?.cell
         }
+        if let segments = form.questions.first(where: { $0.kind == .segments }) {
+            clip.event = (record[segments.name] ?? roles.names[.label].flatMap { record[$0] })?.nonEmptyCell
+            clip.transcript = roles.names[.transcript].flatMap { record[$0] }?.nonEmptyCell
+        }
         if set.contains(clip.manifest) { answers?.path = set.path(of: clip.manifest) }
         let metadata = json(of: rest)
         let content = try answers?.content(of: form, cells: record, group: nil, metadata: metadata, row: clip.row)
         (clip.otherFields, clip.files) = (content?.metadata, content?.files ?? [])
+    }
+
+    /// Reads the tasks of a Label Studio export that lies beside recordings which cannot fill the form by themselves.
+    ///
+    /// - Returns: false if the member is anything else.
+    func readLabelStudioTasks(_ member: String) throws -> Bool {
+        let path = set.path(of: member)
+        guard let form = project?.form, form.objectionToCutting != nil, !set.recordingStems.isEmpty,
+            !Recording.isRecording(member),
+            ImportInput(path, options: settings.tables).tool(holding: settings.subject) == .labelStudio,
+            let data = try TableReader.read(path, options: settings.tables, threads: 1)["data"]
+        else { return false }
+        use(member, as: .audiofolder)
+        answerMembers.append(member)
+        for row in 0..<data.count {
+            var record = LabelStudioItem.shown(data.typedCell(row).decoded.members ?? [:], in: form)
+            let name = record.removeValue(forKey: form.fields[0].name)?.text
+            add(record, row: row, of: member, content: name.map(Clip.Content.named))
+        }
+        return true
     }
 }

@@ -8,18 +8,22 @@ struct FormResponse {
     private let response: ExportedResponse
     private let form: Form
     private let fields: TaskFields
-    /// For each question with spans, the ID of each span's region in Label Studio.
-    private var regionIDs: [String: [JSONTree?]] = [:]
+    /// The lists of a task of Label Studio, by the names of their fields.
+    private let items: [String: [LabelStudioItem]]
+    /// For each question with spans or segments, the region of each in Label Studio.
+    private var marked: [String: [JSONTree]] = [:]
 
-    init(_ response: ExportedResponse, to form: Form, about fields: TaskFields) throws(CellError) {
-        (self.response, self.form, self.fields) = (response, form, fields)
+    init(_ response: ExportedResponse, to form: Form, about fields: TaskFields, items: [String: [LabelStudioItem]])
+        throws(CellError)
+    {
+        (self.response, self.form, self.fields, self.items) = (response, form, fields, items)
         let added = response.addedTurns.map { $0.turn["content"] }
         if let chat = form.firstChat, fields.elements(of: chat).suffix(added.count).map({ $0["content"] }) != added {
             throw CellError("it is about another conversation than the task's first answer")
         }
         for question in form.questions {
-            var values = response.regions.isEmpty ? try plainValues(of: question) : try regionValues(of: question)
-            if response.omitsEmptyAnswers, response.isByPerson, !question.isOptional,
+            var values = try values(of: form.asExported(question, in: response))
+            if response.omitsEmptyAnswers, response.isByPerson, !question.isOptional, question.kind != .ranking,
                 case .list = question.question.valueType
             {
                 for index in values.indices where answer.asks(question, about: index, of: form) {
@@ -34,9 +38,23 @@ struct FormResponse {
         TaskFields.text(of: question.on.flatMap { fields.values[$0] })
     }
 
+    private mutating func values(of question: QuestionSettings) throws(CellError) -> [String?] {
+        let plain = response.values[question.name]
+        let region = response.regions.first { $0["from_name"]?.text == question.name }
+        if let result = region?["value"] ?? plain?.elements?.first?.members.map(JSONTree.object) ?? plain,
+            result["ranker"] != nil || question.kind.isChoice && question.each == nil,
+            let items = items[question.each ?? question.options.first ?? ""]
+        {
+            return try Self.values(in: result, of: question, among: items)
+        }
+        return response.regions.isEmpty || plain != nil ? try plainValues(of: question) : try regionValues(of: question)
+    }
+
     private func plainValues(of question: QuestionSettings) throws(CellError) -> [String?] {
         let value = response.values[question.name]
-        guard question.each == nil else { return value?.elements?.map(\.answer) ?? [] }
+        guard question.each == nil else { return value.map { $0.elements ?? [$0] }?.map(\.answer) ?? [] }
+        // `AnswerSpelling` reads these.
+        if question.kind == .ranking || question.kind.isChoice && !question.hasLabels { return [value?.json] }
         if let value, case .text = question.question.valueType { return [value.cell] }
         // The export's own reading may have looked for spans in another field.
         let reread = value.flatMap { try? ExportedAnswer($0, about: text(of: question)) }
@@ -45,21 +63,33 @@ struct FormResponse {
 
     private mutating func regionValues(of question: QuestionSettings) throws(CellError) -> [String?] {
         let regions = response.regions.filter { $0["from_name"]?.text == question.name }
+        if question.kind == .relations {
+            return [try Self.relations(in: response.regions, of: question, between: marked[question.on ?? ""] ?? [])]
+        }
         guard let list = question.each else {
-            let locator = text(of: question).map { SpanLocator($0) }
-            guard form.questions.contains(where: { $0.each == question.name }), !regions.isEmpty else {
+            let (locator, segments) = (
+                text(of: question).map { SpanLocator($0) }, question.question as? SegmentQuestion
+            )
+            let isReferredTo = form.questions.contains { ($0.each ?? $0.on) == question.name }
+            guard isReferredTo || segments != nil, !regions.isEmpty else {
                 return [try Self.value(in: regions, of: question, locator)]
             }
-            var spans: [JSONTree] = []
+            var parts: [JSONTree] = []
             for region in regions {
-                let own = try Self.value(in: [region], of: question, locator).flatMap { JSONTree($0)?.elements } ?? []
-                spans += own
-                regionIDs[question.name, default: []] += own.map { _ in region["id"] }
+                let own =
+                    if let segments {
+                        try Self.segments(in: region, of: segments)
+                    } else {
+                        try Self.value(in: [region], of: question, locator).flatMap { JSONTree($0)?.elements } ?? []
+                    }
+                parts += own
+                marked[question.name, default: []] += own.map { _ in region }
             }
-            return [JSONTree.array(spans).json]
+            return [JSONTree.array(parts).json]
         }
+        let byIdentity = Dictionary(grouping: regions, by: Self.identity)
         var groups: [(regions: [JSONTree], text: String?)] = []
-        for id in regionIDs[list] ?? [] { groups.append((regions.filter { $0["id"] == id }, nil)) }
+        for region in marked[list] ?? [] { groups.append((byIdentity[Self.identity(of: region)] ?? [], nil)) }
         let (elements, added) = (fields.elements(of: list), list == form.firstChat ? response.addedTurns : [])
         for (index, element) in elements.enumerated()
         where question.role == nil || element["role"]?.text == question.role {
@@ -76,6 +106,11 @@ struct FormResponse {
             values.append(try Self.value(in: own, of: question, group.text.map { SpanLocator($0) }))
         }
         return values
+    }
+
+    /// Flat exports have no IDs.
+    private static func identity(of region: JSONTree) -> [String?] {
+        region["id"].map { [$0.cell] } ?? ["start", "end"].map { region["value"]?[$0]?.cell }
     }
 
     /// The item or paragraph that a region lies in.
@@ -115,6 +150,19 @@ struct FormResponse {
 }
 
 extension Form {
+    /// Label Studio lets a control have the name of a field. A form made from it then adds `_answer`.
+    func question(ofControl name: String) -> QuestionSettings? {
+        self[question: self[field: name] == nil ? name : name + "_answer"]
+    }
+
+    /// The question under the name that a response has for it.
+    fileprivate func asExported(_ question: QuestionSettings, in response: ExportedResponse) -> QuestionSettings {
+        var exported = question
+        exported.name = String(question.name.dropLast("_answer".count))
+        let isRenamed = self.question(ofControl: exported.name)?.name == question.name
+        return isRenamed && response.regions.contains { $0["from_name"]?.text == exported.name } ? exported : question
+    }
+
     var firstChat: String? { fields.first { $0.type == .chat && !$0.isList }?.name }
 }
 
@@ -135,7 +183,7 @@ extension ExportedRecord {
     }
 
     /// Each response as a whole answer to a form. A model's suggestions for several questions become one prediction.
-    func readings(as form: Form, about fields: TaskFields) -> [ResponseReading] {
+    func readings(as form: Form, about fields: TaskFields, items: [String: [LabelStudioItem]]) -> [ResponseReading] {
         var joined: [ExportedResponse] = []
         for response in responses where joined.indices.allSatisfy({ !joined[$0].absorb(suggestion: response) }) {
             joined.append(response)
@@ -144,7 +192,7 @@ extension ExportedRecord {
             joined.map { response in
                 if let reason = response.omission { return ResponseReading(response, omission: reason) }
                 do throws(CellError) {
-                    let answer = try FormResponse(response, to: form, about: fields).answer
+                    let answer = try FormResponse(response, to: form, about: fields, items: items).answer
                     return ResponseReading(response, answer: .text(answer.json))
                 } catch {
                     return ResponseReading(response, omission: error.message)

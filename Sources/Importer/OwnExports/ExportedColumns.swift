@@ -49,7 +49,7 @@ struct ExportedColumns {
         let columns = form.map { FormColumns(table, $0, chosen) }
         self.form = columns
         let taken = columns?.names(withAnswers: true) ?? Set(kind.pairColumns + ["text", kind.answerColumn])
-        let counts = Set(questions.flatMap { Form.columns(ofQuestion: $0).dropFirst() })
+        let counts = Set(questions.flatMap { Array(Form.columns(ofQuestion: $0).dropFirst()) + [$0 + "_ranks"] })
         unused = table.columns.map(\.name).filter { name in
             Self.provenance.contains(name) || counts.contains(name)
                 || Self.derived.contains(name) && !taken.contains(name)

@@ -15,6 +15,7 @@ struct RecordingAnswer: Sendable {
         case segments([TimedTranscript.Segment])
         /// A transcript without times, or any other answer in canonical form.
         case whole(String, score: Double?)
+        case timeline(RecordingTimeline)
     }
 
     let row: Int
@@ -27,4 +28,21 @@ struct RecordingAnswer: Sendable {
     var cut: TranscriptCut?
     /// Whether `row` is that of the first segment, and the others follow.
     var hasRowPerSegment = false
+    /// The `Form.identity` of the other fields that it is about, if the file has them.
+    var fields: String?
+}
+
+extension ItemFields {
+    /// What a file's transcripts or segments are taken as.
+    ///
+    /// - Parameter model: The name of drafts, unless the user gave one.
+    func role(model: String, annotator: String? = nil, row: Int = 0) throws(ImportError) -> RecordingAnswer.Role {
+        switch settings.subject {
+        case .items, .predictions: return .draft(model: try modelName(annotator ?? settings.model ?? model, row))
+        case .gold: return .gold
+        case .annotations:
+            let author = annotator ?? settings.transcripts.annotator ?? settings.model
+            return .answer(annotator: try self.annotator(author ?? TranscriptSettings.defaultAnnotator, row), at: nil)
+        }
+    }
 }

@@ -41,12 +41,13 @@ enum RecordingCuts {
     ///   - undividable: The times of the utterances without word times.
     ///   - untranscribed: Stretches that get tasks of their own.
     ///   - maxLength: Longer tasks are cut between two utterances.
+    ///   - tolerance: How far inside an utterance a cut may stay.
     /// - Returns: nil if no cut has to change.
     static func adjusted(
         _ tasks: RecordingTasks, around undividable: [Range<Double>], untranscribed: [Range<Double>], maxLength: Double,
-        limit: Double
+        limit: Double, tolerance: Double = RecordingTasks.tolerance
     ) -> [Cutting.Segment]? {
-        let (whole, tolerance) = (tasks.time, RecordingTasks.tolerance)
+        let (whole, padding) = (tasks.time, RecordingTasks.tolerance)
         var blocks: [Range<Double>] = []
         for time in undividable.sorted(by: { $0.lowerBound < $1.lowerBound }) where time.length > 2 * tolerance {
             if let last = blocks.last, time.lowerBound + tolerance < last.upperBound - tolerance {
@@ -61,8 +62,8 @@ enum RecordingCuts {
             let after =
                 index + 1 < blocks.count ? (blocks[index].upperBound + blocks[index + 1].lowerBound) / 2 : .infinity
             return (
-                start: max(before, blocks[index].lowerBound - tolerance),
-                end: min(after, blocks[index].upperBound + tolerance)
+                start: max(before, blocks[index].lowerBound - padding),
+                end: min(after, blocks[index].upperBound + padding)
             )
         }
         let old = tasks.chunks.dropFirst().map(\.time.lowerBound)

@@ -17,6 +17,8 @@ struct RecordingMatcher {
         var isWhole = false
         /// Whether rows may be missing from it. A recogniser's file is complete, however little it heard.
         var mayBePartial: Bool
+        /// Set for a form with segments.
+        var timeline: (row: Int, value: RecordingTimeline)?
 
         var isDraft: Bool {
             if case .draft = role { true } else { false }
@@ -47,13 +49,18 @@ struct RecordingMatcher {
     }
 
     mutating func items(for answers: [RecordingAnswer]) async throws -> [ImportedItem] {
-        let contributions = answers.map { contribution($0) }
+        let contributions = answers.compactMap { contribution($0) }
         let cut = context.settings.transcripts.cut ?? answers.lazy.compactMap(\.cut).first
-        if let cut, let timed = contributions.first(where: { !$0.isWhole && !$0.utterances.isEmpty }) {
+        if let cut, !project.asksForSegments,
+            let timed = contributions.first(where: { !$0.isWhole && !$0.utterances.isEmpty })
+        {
             guard try await apply(cut, of: timed.utterances) else { return [] }
         }
         let hasText = project.kind.answerShape == .text
-        let items = try await items(for: contributions.filter { hasText || $0.isWhole }, mayAdjustCuts: cut == nil)
+        let items =
+            project.asksForSegments
+            ? try await segmentItems(for: contributions)
+            : try await items(for: contributions.filter { hasText || $0.isWhole }, mayAdjustCuts: cut == nil)
         if case .add = context.pass, let language = answers.lazy.compactMap(\.language).first,
             work.source.details.language == nil, !items.isEmpty,
             try await store.sources.fillIn(language: language, of: file.source)
@@ -91,7 +98,9 @@ struct RecordingMatcher {
                     continue
                 }
                 var item = items[index] ?? ImportedItem(row: row, reference: .task(task), content: nil)
-                guard add(share, of: contribution, to: &item, task) else { continue }
+                guard add(share.parts.joined, at: row, of: contribution, to: &item, tasks.chunks[index]) else {
+                    continue
+                }
                 items[index] = item
                 if share.estimatedRow != nil { tally.estimated += 1 }
                 if share.parts.contains(where: { $0.time.upperBound > latestTime }) { tally.overshot += 1 }
@@ -104,10 +113,63 @@ struct RecordingMatcher {
         return items.sorted { $0.key < $1.key }.map(\.value)
     }
 
-    private mutating func contribution(_ answer: RecordingAnswer) -> Contribution {
+    private mutating func segmentItems(for contributions: [Contribution]) async throws -> [ImportedItem] {
+        try await adjustCuts(for: contributions)
+        var items: [Int: ImportedItem] = [:]
+        let fields = ItemFields(path: file.name, project: project, settings: context.settings)
+        for contribution in contributions {
+            guard let form = project.form, let (firstRow, timeline) = contribution.timeline else { continue }
+            guard !tasks.chunks.isEmpty else {
+                leaveOut(contribution, firstRow, "its file has no tasks; wait until it is cut")
+                continue
+            }
+            let divided = DividedTimeline(
+                timeline, row: firstRow, of: form, among: tasks, latestTime: latestTime, isDraft: contribution.isDraft)
+            tally += divided.tally
+            for (row, reason) in divided.losses { account.leftOut.add(.record, row: row, reason) }
+            // A file that fails wherever it has segments must not answer the other tasks with "nothing".
+            var isUsable = timeline.utterances.isEmpty
+            let shares = divided.shares.enumerated()
+            for (index, share) in shares.filter({ $1.row != nil }) + shares.filter({ $1.row == nil }) {
+                let (row, chunk) = (share.row ?? firstRow, tasks.chunks[index])
+                if let (row, reason) = share.problem {
+                    leaveOut(contribution, row, reason)
+                    continue
+                }
+                guard isUsable || share.row != nil else { continue }
+                var item = items[index] ?? ImportedItem(row: row, reference: .task(chunk.task), content: nil)
+                do throws(ImportError) {
+                    let answer = try fields.answer(share.answer.json, row, "answer")
+                    guard add((answer, [], timeline.score), at: row, of: contribution, to: &item, chunk) else {
+                        continue
+                    }
+                } catch {
+                    leaveOut(contribution, row, error.message)
+                    continue
+                }
+                isUsable = true
+                // The store cannot check times against a task that is only planned.
+                if chunk.audio == nil { account.keepsMore = true } else { items[index] = item }
+                if share.isEstimated { tally.estimated += 1 }
+                if share.row == nil, !contribution.isDraft { tally.emptyAnswers += 1 }
+            }
+        }
+        return items.sorted { $0.key < $1.key }.map(\.value)
+    }
+
+    private mutating func contribution(_ answer: RecordingAnswer) -> Contribution? {
         var contribution = Contribution(role: answer.role, utterances: [], mayBePartial: false)
         contribution.mayBePartial = !contribution.isDraft
+        if let fields = answer.fields, let form = project.form,
+            tasks.chunks.contains(where: { form.identity(text: nil, metadata: $0.audio?.metadata) != fields })
+        {
+            leaveOut(contribution, answer.row, CorpusPlan.otherFieldsReason)
+            return nil
+        }
         switch answer.content {
+        case .timeline(let timeline):
+            (contribution.timeline, contribution.mayBePartial) = ((answer.row, timeline), false)
+            contribution.utterances = timeline.utterances.sorted { $0.time.lowerBound < $1.time.lowerBound }
         case .whole(let text, let score):
             contribution.isWhole = true
             contribution.utterances = [Utterance(row: answer.row, time: tasks.time, text: text, score: score)]
@@ -154,14 +216,24 @@ struct RecordingMatcher {
 
     /// - Returns: Whether anything was added.
     private mutating func add(
-        _ share: RecordingTasks.Share, of contribution: Contribution, to item: inout ImportedItem, _ task: TaskID
+        _ given: (text: String, words: [WordConfidence], score: Double?), at row: Int, of contribution: Contribution,
+        to item: inout ImportedItem, _ chunk: RecordingTasks.Chunk
     ) -> Bool {
-        let (text, words, score) = share.parts.joined
-        let row = share.parts[0].row
+        let (text, words, score) = given
+        let task = chunk.task
+        var about = AnswerContext(
+            metadata: chunk.audio?.metadata, duration: chunk.milliseconds, purpose: contribution.role.purpose)
         let answer: String
         do {
-            answer = try project.question.canonical(text, in: AnswerContext(purpose: .prediction))
+            answer = try project.question.canonical(text, in: about)
         } catch {
+            guard project.form == nil else {
+                about.purpose = .gold
+                let isPartial = (try? project.question.canonical(text, in: about)) != nil
+                let partial = "\(error.message.prefix { $0 != ";" }); import the file as drafts or gold"
+                leaveOut(contribution, row, isPartial ? partial : String(error.message.dropLast()))
+                return false
+            }
             let isLong = text.unicodeScalars.count > AnswerSchema.maxTranscriptLength
             let long = "the task's transcript has more than \(AnswerSchema.maxTranscriptLength) characters"
             leaveOut(contribution, row, isLong ? long : String(error.message.prefix { $0 != "." }))
@@ -290,7 +362,8 @@ extension RecordingMatcher {
         guard
             let segments = RecordingCuts.adjusted(
                 tasks, around: leading.filter { !$0.hasWordTimes && !$0.text.isEmpty }.map(\.time), untranscribed: gaps,
-                maxLength: maxLength, limit: max(2 * maxLength, areDrafts ? 0 : 60)),
+                maxLength: maxLength, limit: max(2 * maxLength, areDrafts ? 0 : 60),
+                tolerance: project.asksForSegments ? 0.0005 : RecordingTasks.tolerance),
             context.recordings != nil, try await store.sources.mayRecut(file.source)
         else { return }
         try await recut(at: segments, splitsChannels: false)

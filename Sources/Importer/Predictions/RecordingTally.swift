@@ -15,6 +15,7 @@ struct RecordingTally {
     /// Cut as the user asked, and cut again so that no words are lost.
     var cut = Cuts(), adjusted = Cuts()
     var estimated = 0, overshot = 0, mixedSpeakers = 0, staleDrafts = 0, replacedGold = 0
+    var dividedSegments = 0, shortenedSegments = 0, emptyAnswers = 0
     var replacedDrafts: [String: Int] = [:]
     var languages: [String: Int] = [:]
     /// The models whose drafts are no longer the latest, and those whose drafts went with their tasks.
@@ -23,7 +24,10 @@ struct RecordingTally {
     static func += (sum: inout RecordingTally, more: RecordingTally) {
         sum.cut.add(tasks: more.cut.tasks, recordings: more.cut.recordings)
         sum.adjusted.add(tasks: more.adjusted.tasks, recordings: more.adjusted.recordings)
-        for field in [\RecordingTally.estimated, \.overshot, \.mixedSpeakers, \.staleDrafts, \.replacedGold] {
+        for field in [
+            \RecordingTally.estimated, \.overshot, \.mixedSpeakers, \.staleDrafts, \.replacedGold, \.dividedSegments,
+            \.shortenedSegments, \.emptyAnswers,
+        ] {
             sum[keyPath: field] += more[keyPath: field]
         }
         sum.replacedDrafts.merge(more.replacedDrafts, uniquingKeysWith: +)
@@ -46,6 +50,15 @@ struct RecordingTally {
             (mixedSpeakers > 0, "several people speak in \(counted(mixedSpeakers, "task")); --cut speakers parts them"),
             (!otherModels.isEmpty, "the drafts of \(names(otherModels)) are kept, but are no longer the latest"),
             (staleDrafts > 0, "the file has no words for \(counted(staleDrafts, "task")), whose earlier drafts stay"),
+            (
+                dividedSegments > 0,
+                "divided \(counted(dividedSegments, "segment")) between tasks; --whole adds a recording as one"
+            ),
+            (shortenedSegments > 0, "shortened \(counted(shortenedSegments, "segment")) to the edge of a task"),
+            (
+                emptyAnswers > 0,
+                "the file has no segments for \(counted(emptyAnswers, "task")), which counts as \"nothing to mark\""
+            ),
             (replacedGold > 0, "replaced the gold answers of \(counted(replacedGold, "task"))"),
         ]
         let replaced = replacedDrafts.sorted { $0.key < $1.key }.map {

@@ -19,6 +19,8 @@ struct RecordingTasks {
         var speaker: String?
         /// nil if the task is only planned.
         var audio: AudioSpan?
+
+        var milliseconds: Int? { audio.flatMap { ChunkContent.audio($0).milliseconds } }
     }
 
     /// What is said in one task.

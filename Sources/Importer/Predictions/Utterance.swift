@@ -9,7 +9,7 @@ struct Utterance: Sendable {
 
     let row: Int
     let time: Range<Double>
-    let text: String
+    var text: String
     var words: [PredictedWord] = []
     var score: Double?
     var speaker: String?

@@ -21,6 +21,8 @@ final class TranscriptReader: ItemReader {
     private let format: TranscriptFormat
     private let context: ImportContext
     private let file: TranscriptFile
+    /// nil unless the project asks for segments.
+    private let target: SegmentTarget?
     private var answers: [RecordingAnswer]?
     private(set) var account = ImportAccount()
 
@@ -29,13 +31,21 @@ final class TranscriptReader: ItemReader {
 
     init(_ input: ImportInput, _ format: TranscriptFormat, _ context: ImportContext) throws(ImportError) {
         (self.input, self.format, self.context) = (input, format, context)
+        let labels = context.project.questions.filter { $0.kind == .segments }.flatMap(\.labels)
         do {
             file = try TranscriptFile(
                 input.path, format: format, tiers: context.settings.transcripts.tiers,
-                encoding: context.settings.tables.encoding)
+                encoding: context.settings.tables.encoding,
+                use: context.project.asksForSegments ? .segments(labels: Set(labels.map { $0.lowercased() })) : .words)
         } catch {
             throw ImportError("malformed", input.path, (error.line.map { "line \($0): " } ?? "") + error.message)
         }
+        // Somebody may well say a word that is also a label, so texts count only if they all are.
+        let all = context.project.asksForSegments ? file.transcripts.flatMap(\.segments) : []
+        let texts = Set(all.map { $0.text.lowercased() }).subtracting([""])
+        let areLabels = texts.isSubset(of: labels.map { $0.lowercased() })
+        target = SegmentTarget(
+            in: context.project.form, names: Set(all.compactMap(\.speaker)).union(areLabels ? texts : []))
     }
 
     func preview() -> ImportPreview {
@@ -63,7 +73,7 @@ final class TranscriptReader: ItemReader {
             try await checkLanguage(language, of: recording, in: store)
             found.append(
                 RecordingAnswer(
-                    row: row, recording: recording, role: role, content: .segments(transcript.segments),
+                    row: row, recording: recording, role: role, content: content(of: transcript, row: row),
                     language: settings.takesTranslations ? nil : language, cut: format == .rttm ? .speakers : nil,
                     hasRowPerSegment: true))
         }
@@ -81,26 +91,31 @@ final class TranscriptReader: ItemReader {
     private func role() throws(ImportError) -> RecordingAnswer.Role {
         let fields = ItemFields(path: input.path, project: context.project, settings: context.settings)
         let suffixes = FileLocation(path: input.name).variant.filter { $0 != file.tool }
-        let name = context.settings.model ?? ([file.tool] + suffixes).joined(separator: "-")
-        switch context.settings.subject {
-        case .items, .predictions: return .draft(model: try fields.modelName(name, 0))
-        case .gold: return .gold
-        case .annotations:
-            let author = settings.annotator ?? context.settings.model ?? TranscriptSettings.defaultAnnotator
-            let answer = try fields.annotation(annotator: author, answer: "-", at: nil, row: 0)
-            return .answer(annotator: answer.annotator, at: nil)
+        return try fields.role(model: ([file.tool] + suffixes).joined(separator: "-"))
+    }
+
+    private func content(of transcript: TimedTranscript, row: Int) -> RecordingAnswer.Content {
+        guard let target else { return .segments(transcript.segments) }
+        let utterances = transcript.segments.enumerated().compactMap { Utterance($1, row: row + $0) }
+        let marks = utterances.map { target.mark($0, &account) }
+        if marks.contains(where: { !$0.utterance.text.isEmpty }), let words = target.transcription {
+            account.take("text", as: "\"\(words.name)\"")
         }
+        return .timeline(RecordingTimeline(marks: [target.question.name: marks]))
     }
 
     private func checkFit(_ role: RecordingAnswer.Role) throws(ImportError) {
         let kind = context.project.kind
-        if let objection = context.project.form?.objectionToCutting {
+        if target != nil, settings.cut != nil {
+            throw refusal("its segments answer this project's form, and do not cut the recording; leave --cut out")
+        }
+        if target == nil, let objection = context.project.form?.objectionToCutting {
             throw ImportError("invalid", input.path, objection)
         }
         guard context.project.medium != .text else {
             throw refusal("it holds \(format.title), and this project has no recordings; import it into one that has")
         }
-        guard kind.answerShape == .text || settings.cut != nil || format == .rttm else {
+        guard kind.answerShape == .text || target != nil || settings.cut != nil || format == .rttm else {
             throw refusal("this project asks for no transcripts; to cut the recording by it, give --cut segments")
         }
         guard settings.recording == nil || file.transcripts.count == 1 else {
@@ -163,16 +178,19 @@ final class TranscriptReader: ItemReader {
 
     private func describe(_ role: RecordingAnswer.Role, of answers: [RecordingAnswer]) {
         guard let first = answers.first else { return }
-        let target = answers.count == 1 ? "\"\(first.recording.name)\"" : "\(answers.count) recordings"
-        if segments.contains(where: { $0.speaker != nil }) { account.take("speaker", as: "speakers") }
-        guard format != .rttm else { return account.take("start", as: "cuts of \(target)") }
-        guard context.project.kind.answerShape == .text else {
-            return account.leaveOut(field: "text", "this project asks for no transcripts")
+        let recordings = answers.count == 1 ? "\"\(first.recording.name)\"" : "\(answers.count) recordings"
+        if target == nil {
+            if segments.contains(where: { $0.speaker != nil }) { account.take("speaker", as: "speakers") }
+            guard format != .rttm else { return account.take("start", as: "cuts of \(recordings)") }
+            guard context.project.kind.answerShape == .text else {
+                return account.leaveOut(field: "text", "this project asks for no transcripts")
+            }
         }
+        let field = target?.question.name ?? "text"
         switch role {
-        case .draft(let model): account.take("text", as: "drafts of the model \"\(model)\" for \(target)")
-        case .answer(let annotator, _): account.take("text", as: "answers of \"\(annotator)\" for \(target)")
-        case .gold: account.take("text", as: "gold answers for \(target)")
+        case .draft(let model): account.take(field, as: "drafts of the model \"\(model)\" for \(recordings)")
+        case .answer(let annotator, _): account.take(field, as: "answers of \"\(annotator)\" for \(recordings)")
+        case .gold: account.take(field, as: "gold answers for \(recordings)")
         }
         if context.settings.subject == .items {
             account.note("people will check these drafts; --as annotations takes a transcript as answers")

@@ -31,7 +31,9 @@ final class ELANDocument: XMLHandler {
         start.first == UInt8(ascii: "<") && start.prefix(400).contains("<ANNOTATION_DOCUMENT".utf8)
     }
 
-    static func read(_ text: TranscriptText, tiers wanted: [String]) throws(TranscriptError) -> TranscriptContent {
+    static func read(_ text: TranscriptText, tiers wanted: [String], for use: TranscriptUse) throws(TranscriptError)
+        -> TranscriptContent
+    {
         let document = ELANDocument()
         do {
             try XMLReader(utf8: text.utf8, document, path: text.path, remedy: "save it again in ELAN").readAll()
@@ -48,7 +50,7 @@ final class ELANDocument: XMLHandler {
                 untimed[tier.name] = lost
             }
         }
-        var content = try tiers.content(tool: "eaf", recording: medium?.location, choosing: wanted, in: text)
+        var content = try tiers.content(tool: "eaf", recording: medium?.location, choosing: wanted, for: use, in: text)
         content.losses = untimed.sorted { $0.key < $1.key }.prefix(10).map {
             "\($1) annotations of the tier \"\($0.prefix(60))\" have no valid times"
         }
@@ -92,6 +94,10 @@ final class ELANDocument: XMLHandler {
         if tier.content == .unknown, element.isDependent { tier.content = .other }
         if tier.content == .words, refers { tier.content = .utterances }
         tier.speaker = element.participant.flatMap { $0.isEmpty ? nil : $0 } ?? tier.speaker
+        for span in spans where span.text.isEmpty && !element.isDependent {
+            let (start, end) = (slots[span.start].map { $0 + origin }, slots[span.end].map { $0 + origin })
+            if let time = TimedTranscript.time(from: start, to: end) { tier.blanks.append(time) }
+        }
         tier.language = element.language
         return (tier, untimed)
     }

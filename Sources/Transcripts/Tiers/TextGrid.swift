@@ -11,7 +11,9 @@ struct TextGrid {
         return start.trimmed.starts(with: "File type".utf8) && start.contains("TextGrid\"".utf8)
     }
 
-    static func read(_ text: TranscriptText, tiers wanted: [String]) throws(TranscriptError) -> TranscriptContent {
+    static func read(_ text: TranscriptText, tiers wanted: [String], for use: TranscriptUse) throws(TranscriptError)
+        -> TranscriptContent
+    {
         var grid = TextGrid(file: text)
         guard (try? grid.text())?.hasPrefix("ooTextFile") == true, (try? grid.text()) == "TextGrid" else {
             throw text.error("it is not a TextGrid in text form; in Praat, choose Save as text file")
@@ -36,7 +38,7 @@ struct TextGrid {
             if kind == "IntervalTier" { tiers.append(Tier(name: name, intervals: intervals)) } else { pointTiers += 1 }
         }
         guard grid.isAtEnd() else { throw grid.damaged("more follows than its sizes announce") }
-        var content = try tiers.content(tool: "textgrid", choosing: wanted, in: text)
+        var content = try tiers.content(tool: "textgrid", choosing: wanted, for: use, in: text)
         if pointTiers > 0 { content.notes.append("point tiers were not read") }
         return content
     }

@@ -3,10 +3,16 @@ extension [Tier] {
     ///
     /// - Parameter wanted: The names of the tiers to read, whatever they seem to hold. Empty to choose.
     func content(
-        tool: String, recording: String? = nil, choosing wanted: [String], in text: TranscriptText
+        tool: String, recording: String? = nil, choosing wanted: [String], for use: TranscriptUse,
+        in text: TranscriptText
     ) throws(TranscriptError) -> TranscriptContent {
         if let missing = wanted.first(where: { name in !contains { $0.name == name } }) {
             throw text.error("it has no tier \"\(missing)\"; choose among \(names)")
+        }
+        if use != .words, case let tracks = tracks(choosing: wanted, for: use), !tracks.isEmpty {
+            let transcript = TimedTranscript(recording: recording, segments: tracks.flatMap { $0.segments(for: use) })
+            return TranscriptContent(
+                tool: tool, transcripts: [transcript], notes: filter(\.hasAnnotations).notes(reading: tracks))
         }
         let filled = filter { !$0.intervals.isEmpty }
         let spoken = wanted.isEmpty ? filled.likelySpoken : filled.filter { wanted.contains($0.name) }
@@ -19,20 +25,45 @@ extension [Tier] {
         for (words, utterances) in voices {
             let tiers = [utterances, words].compactMap { $0 }
             // The only tier of a file is not named after a speaker, but by default.
-            let isDefault = voices.count == 1 && tiers[0].speaker == tiers[0].name
+            let isDefault = use == .words && voices.count == 1 && tiers[0].speaker == tiers[0].name
             segments += Self.segments(words, utterances, speaker: isDefault ? nil : tiers[0].speaker, speakers)
             read += tiers
         }
         read += [speakers].compactMap { $0 }
-        var unread = filled
-        for tier in read {
-            if let index = unread.firstIndex(where: { $0.name == tier.name }) { unread.remove(at: index) }
+        if use != .words {
+            // A blank annotation may have its text on a dependent tier.
+            let times = Set(segments.map { [$0.start, $0.end] })
+            for tier in self where wanted.isEmpty ? tier.content != .other : wanted.contains(tier.name) {
+                segments += tier.segments(for: use).filter {
+                    $0.text.isEmpty && tier.content != .speakers && !times.contains([$0.start, $0.end])
+                }
+            }
         }
-        let note = "read the tiers \(read.names)" + (unread.isEmpty ? "" : ", not \(unread.names); choose with --tier")
         let languages = Set(read.compactMap(\.language))
         let transcript = TimedTranscript(
             recording: recording, language: languages.count == 1 ? languages.first : nil, segments: segments)
-        return TranscriptContent(tool: tool, transcripts: [transcript], notes: filled.count > 1 ? [note] : [])
+        return TranscriptContent(tool: tool, transcripts: [transcript], notes: filled.notes(reading: read))
+    }
+
+    private func notes(reading read: [Tier]) -> [String] {
+        guard count > 1 else { return [] }
+        var unread = self
+        for tier in read {
+            if let index = unread.firstIndex(where: { $0.name == tier.name }) { unread.remove(at: index) }
+        }
+        return ["read the tiers \(read.names)" + (unread.isEmpty ? "" : ", not \(unread.names); choose with --tier")]
+    }
+
+    /// The tiers that hold labels, or else nothing but the names of speakers. Empty for a transcript.
+    private func tracks(choosing wanted: [String], for use: TranscriptUse) -> [Tier] {
+        let tiers = filter { $0.hasAnnotations && (wanted.isEmpty || wanted.contains($0.name)) }
+        let labeled = tiers.filter { tier in
+            use.isLabel(tier.name)
+                || 2 * tier.intervals.count { use.isLabel($0.text) } >= Swift.max(1, tier.intervals.count)
+        }
+        guard labeled.isEmpty else { return wanted.isEmpty ? labeled : tiers }
+        let spoken = wanted.isEmpty ? tiers.likelySpoken : tiers
+        return spoken.allSatisfy { $0.content == .speakers } ? spoken : []
     }
 
     private var names: String {
@@ -104,5 +135,19 @@ extension [Tier] {
             }
         }
         return segments + loose.joinedIntoUtterances()
+    }
+}
+
+extension Tier {
+    fileprivate var hasAnnotations: Bool { !intervals.isEmpty || !blanks.isEmpty }
+
+    /// Each annotation as it stands.
+    fileprivate func segments(for use: TranscriptUse) -> [TimedTranscript.Segment] {
+        let own = use.isLabel(name) ? name : speaker
+        return (intervals + blanks.map { Interval(time: $0, text: "") }).map {
+            TimedTranscript.Segment(
+                start: $0.time.lowerBound, end: $0.time.upperBound, text: content == .speakers ? "" : $0.text,
+                speaker: content == .speakers ? $0.text : own)
+        }
     }
 }

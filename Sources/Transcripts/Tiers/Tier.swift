@@ -35,6 +35,8 @@ struct Tier {
 
     let name: String
     var intervals: [Interval]
+    /// ELAN's annotations without a text. In a TextGrid, those are the pauses.
+    var blanks: [ClosedRange<Double>] = []
     var content: Content
     var speaker: String?
     var language: String?

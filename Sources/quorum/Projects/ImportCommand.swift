@@ -34,7 +34,8 @@ struct ImportCommand: AsyncParsableCommand {
             --format csv or jsonl reads such a file as a plain table.
 
             Timed transcripts (the JSON and TSV of Whisper, WhisperX and whisper.cpp, SRT, WebVTT, TextGrid, EAF, CTM, \
-            STM and RTTM) go to the recording that they are named after, as drafts unless --as says otherwise.
+            STM and RTTM) go to the recording that they are named after, as drafts unless --as says otherwise. \
+            They also answer a form's segments, as Lhotse's supervisions and AudioSet's strong labels do.
 
             Other columns are kept as the item's metadata.
 

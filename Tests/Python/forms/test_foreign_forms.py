@@ -88,7 +88,7 @@ def test_a_project_of_one_kind_gives_its_form(site):
         ("<!DOCTYPE a><View/>", "DOCTYPE"),
         ("<View>" * 99 + "</View>" * 99, "levels"),
         (
-            '<View><Audio name="a" value="$a"/><Labels name="l" toName="a"><Label value="x"/></Labels></View>',
+            '<View><Image name="a" value="$a"/><Labels name="l" toName="a"><Label value="x"/></Labels></View>',
             "is left out",
         ),
     ],
@@ -107,9 +107,10 @@ def test_label_studios_configuration_takes_its_export(site):
         "polite": ("classification", "Is it polite?", None, None, False),
         "rudeness": ("rating", "", None, {"polite": ["No"]}, True),
         "why": ("text", "", None, None, True),
+        "relations": ("relations", "", None, None, False),
     }
     assert file["form"]["fields"] == [{"name": "body", "type": "text", "list": False, "title": "Letter"}]
-    assert file["guidelines"] == "Read it twice." and dropped(file) == ["relations", "why"]
+    assert file["guidelines"] == "Read it twice." and dropped(file) == ["why"]
 
     team = FormTeam(site, rows=(), policy="1/1", **file["form"])
     span = {"start": 0, "end": 4, "text": "Deer"}
@@ -124,6 +125,7 @@ def test_label_studios_configuration_takes_its_export(site):
         "faults": [{"start": 0, "end": 4, "label": "typo"}],
         "gravity": ["low"],
         "polite": "y",
+        "relations": [],
     }
 
 
@@ -173,10 +175,11 @@ questions:
             "distribution": {"strategy": "overlap", "min_submitted": 4},
         },
     )
-    assert new == old | {"policy": "3/4"} and dropped(old) == ["order"] and "Ignore typos." in old["guidelines"]
+    assert new == old | {"policy": "3/4"} and dropped(old) == [] and "Ignore typos." in old["guidelines"]
     assert questions(old, "label_descriptions", "scale", "optional") == {
         "tone": ({"neg": "Cold", "pos": "Warm"}, None, False),
         "stars": (None, {"lowest": 0, "highest": 2}, True),
+        "order": ({}, None, False),
     }
 
 
@@ -203,4 +206,4 @@ def test_the_command_creates_the_project_and_warns(site, tmp_path):
     )
     project = json.loads(done.stdout)
     assert (project["name"], project["form"]) == ("letters", read(site, XML)["form"])
-    assert project["policy"] == "3/5" and 'warning: "relations" is left out' in done.stderr
+    assert project["policy"] == "3/5" and 'warning: "why" becomes a comment' in done.stderr

@@ -51,6 +51,13 @@ class EmptyForm(FormTeam):
         path = f"/api/v1{self.path}"
         self.site.lead.call("PATCH", path, {"form": form}, "application/merge-patch+json", {"If-Match": "*"})
 
+    def exported(self, folder, *formats: str) -> list:
+        """Freezes a version, and returns the folder of each format."""
+        self.call("lead", "POST", f"{self.path}/versions", {"ratios": {"train": 1, "validation": 0, "test": 0}})
+        for name in formats:
+            self.run("export", "--version", "v1", "--format", name, "--fail-on", "none", "--out", folder / name)
+        return [folder / name for name in formats]
+
     def run(self, *arguments) -> str:
         where = ["--data", str(self.site.data), "--project", str(self.id), *self.site.options]
         done = subprocess.run([quorum_binary(), *arguments, *where], capture_output=True, text=True, check=False)

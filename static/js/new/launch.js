@@ -3,6 +3,7 @@ import { byId, element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { importOptions, uploadOptions, waitUntilCut } from "../sources/cutting.js";
+import { takesSegments } from "../sources/form-sources.js";
 import { importOutcome } from "../sources/import-result.js";
 import { translateOmissions, translateRemark } from "../sources/omissions.js";
 import { sourceRemarks } from "../sources/source-remarks.js";
@@ -108,7 +109,8 @@ export class Launch {
     const project = { api: this.#api, path: this.#path };
     const queue = new UploadQueue(project, () => {});
     byId("proposal").hidden = true;
-    const isTranscribing = KINDS[/** @type {keyof typeof KINDS} */ (settings.kind)]?.medium === "audio";
+    const isTranscribing =
+      takesSegments(settings.form) || KINDS[/** @type {keyof typeof KINDS} */ (settings.kind)]?.medium === "audio";
     queue.add(files, (file) => uploadOptions(file, upload, isTranscribing));
     const uploaded = await queue.finished();
     showStatus(t("progress.next.cutting.title"));

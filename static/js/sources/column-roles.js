@@ -3,7 +3,7 @@ import { byId, element } from "../dom.js";
 import { titleOf } from "../fields/values.js";
 import { formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { formOf } from "./form-sources.js";
+import { formOf, takesSegments } from "./form-sources.js";
 import { formatName } from "./import-result.js";
 import { CONTENT_ROLES, previewTable } from "./preview-table.js";
 
@@ -156,7 +156,7 @@ export class ColumnRoles {
     if (controls.length > 1 && !this.#form) {
       selects.push(field(t("import.control"), "label_column", select(controls, "", true)));
     }
-    if (this.#isTranscript) {
+    if (this.#isTranscript && !takesSegments(this.#form)) {
       const cuts = ["segments", "speakers"].map((value) => element("option", { value }, t(`cut.${value}`)));
       const cut = element("select", { class: "input" }, element("option", { value: "" }, t("cut.unchanged")), cuts);
       selects.push(field(t("cut.label"), "cut", cut));

@@ -15,10 +15,11 @@ export const DETAILS = ["group", "language", "licence", "consent"];
  * The fields `cut`, `channels` and `as`, as far as they apply.
  *
  * @param {Uploads} uploads
+ * @param {boolean} transcriptsCut whether a transcript may cut its recording
  * @returns {HTMLElement[]}
  */
-export function cuttingFields({ recordings, texts, transcripts }) {
-  const cuts = ["whole", ...(texts ? ["lines"] : []), ...(transcripts ? ["segments", "speakers"] : [])];
+export function cuttingFields({ recordings, texts, transcripts }, transcriptsCut = transcripts) {
+  const cuts = ["whole", ...(texts ? ["lines"] : []), ...(transcriptsCut ? ["segments", "speakers"] : [])];
   const usual = !texts ? t("cut.pauses") : recordings ? t("cut.pauses-or-sentences") : t("cut.sentences");
   /** @type {(name: string, options: string[][]) => HTMLElement} */
   const choice = (name, options) => select(name, /** @type {[string, string][]} */ (options), "");

@@ -5,7 +5,7 @@ import { dropZone } from "../ui/drop-zone.js";
 import { FormDraft } from "../ui/unsaved.js";
 import { cuttingFields, uploadOptions } from "./cutting.js";
 import { sortOf, toImport } from "./file-sorts.js";
-import { cutMedium, dropHint, formOf, withNamedFiles } from "./form-sources.js";
+import { cutMedium, dropHint, formOf, takesSegments, withNamedFiles } from "./form-sources.js";
 import { languageOptions } from "./languages.js";
 
 /** @returns {Record<string, string>} what the user has said about the files */
@@ -25,9 +25,10 @@ export function enableUploadForm(project, queue, importForm) {
   const form = byId("upload-form");
   const taskForm = formOf(project);
   const medium = taskForm ? cutMedium(taskForm) : kindOf(project).medium;
-  const transcripts = !taskForm && medium === "audio";
+  const transcripts = taskForm ? takesSegments(taskForm) : medium === "audio";
   byId("cutting").hidden = medium === null;
-  byId("cutting").append(...cuttingFields({ recordings: medium !== "text", texts: medium !== "audio", transcripts }));
+  const uploads = { recordings: medium !== "text", texts: medium !== "audio", transcripts };
+  byId("cutting").append(...cuttingFields(uploads, transcripts && !taskForm));
   const translation = element("input", { type: "checkbox", name: "translation", value: "true" });
   if (transcripts) byId("cutting").append(element("label", { class: "check" }, translation, t("upload.translation")));
   const draft = new FormDraft(form, "upload");

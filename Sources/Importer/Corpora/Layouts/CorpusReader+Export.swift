@@ -8,11 +8,19 @@ extension CorpusReader {
     /// The formats whose shard is one of several files in its folder that make up the examples.
     private static let folderFormats = ["kaldi", "nemo-tarred", "lhotse-shar"]
 
+    /// The formats that list segments, without the rest of their form.
+    private static let timedFormats = ["rttm", "audioset", "lhotse-shar", "textgrid", "eaf", "srt", "webvtt"]
+
     /// Leaves `layout` nil if the export has no recordings.
     ///
     /// - Parameter prefix: The export's folder within the set.
     func read(_ export: ExportFolder, at prefix: String) throws {
         guard project?.medium != .text, export.kind.medium != .text else { return }
+        guard export.kind != .segments || !Self.timedFormats.contains(export.format) else {
+            throw ImportError(
+                "not_supported", set.origin,
+                "this \(export.format) export holds only a part of its tasks; export the version as parquet or jsonl")
+        }
         layout = .quorum
         try readLanguages(prefix + "lineage.jsonl")
         let byContainer = Dictionary(grouping: set.members) { member in
@@ -38,7 +46,9 @@ extension CorpusReader {
         let hasRecordings = clips.contains { if case .text = $0.content { false } else { true } }
         guard hasRecordings else {
             layout = nil
-            guard export.kind.medium == .audio || ["srt", "webvtt", "textgrid"].contains(export.format) else { return }
+            guard export.kind.medium == .audio || ["srt", "webvtt", "textgrid", "eaf"].contains(export.format) else {
+                return
+            }
             throw ImportError(
                 "not_supported", set.origin,
                 "this \(export.format) export holds no recordings; export the version as parquet, jsonl or nemo")

@@ -127,11 +127,12 @@ extension CorpusReader {
         let start = offset + (record["start"]?.finiteNumber ?? 0)
         let end = record["duration"]?.finiteNumber.map { start + $0 }
         let isWhole = start == 0 && channel == nil && (end == nil || end == recording["duration"]?.finiteNumber)
+        let isSegment = project?.asksForSegments == true && record["recording_id"] != nil
         if case .object(let custom)? = record.removeValue(forKey: "custom") { record.merge(custom) { own, _ in own } }
         for field in ["recording_id", "start", "duration", "channel"] { record[field] = nil }
         add(
             record, row: row, of: member, content: .named(file),
-            part: isWhole ? nil : Clip.Part(start: start, end: end, channel: channel))
+            part: isWhole && !isSegment ? nil : Clip.Part(start: start, end: end, channel: channel))
     }
 
     private static func channels(of source: JSONTree) -> [Int] {

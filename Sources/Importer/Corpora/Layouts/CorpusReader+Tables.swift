@@ -21,7 +21,7 @@ extension CorpusReader {
                 names.contains(folder.dropLast("sharded_manifests/".count) + "tarred_audio_manifest.json")
             {
                 usedMembers.insert(member)
-            } else if try !readCommonVoice(member), try !readTable(member),
+            } else if try !readCommonVoice(member), try !readLabelStudioTasks(member), try !readTable(member),
                 set.isSingleFile || !set.recordingStems.isEmpty,
                 !set.recordingStems.contains(MemberPath.stem(of: member))
             {
@@ -44,7 +44,10 @@ extension CorpusReader {
             return false
         }
         let isEmbedded = first[audio]?.isBinary == true
-        use(member, as: isEmbedded ? .embedded : audio == "audio_filepath" ? .nemo : .audiofolder)
+        let events = EventColumns(first, for: project)
+        use(
+            member,
+            as: events != nil ? .events : isEmbedded ? .embedded : audio == "audio_filepath" ? .nemo : .audiofolder)
         if isEmbedded { set.allowContent(of: member) }
         var (batch, row): (Table?, Int) = (first, 0)
         while let table = batch {
@@ -57,6 +60,7 @@ extension CorpusReader {
                 var record = Record(columns.map { ($0.name, $0.typedCell(index)) }) { first, _ in first }
                 if let form { record.merge(form.cells(index).merging(form.answers(index)) { $1 }) { $1 } }
                 let content = try content(in: table[audio], index, &record, row: row, of: member)
+                events?.rename(in: &record)
                 addRow(record, row: row, of: member, content: content)
             }
             do {
@@ -120,6 +124,7 @@ extension CorpusReader {
         if let main = project?.form?.fields[0].name, let column = table[main + ".bytes"] ?? table[main] {
             return column.name
         }
+        if let events = EventColumns(table, for: project) { return events.recording }
         let known = ClipFields.Role.audio.names
         let named = table.columns.compactMap { column -> (rank: Int, column: Column)? in
             let name = column.isBinary ? MemberPath.stem(of: column.name) : column.name

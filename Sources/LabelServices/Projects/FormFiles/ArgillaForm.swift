@@ -4,7 +4,7 @@ import QuorumCore
 struct ArgillaForm {
     private static let kinds: [String: TaskKind] = [
         "label_selection": .classification, "multi_label_selection": .multilabel, "rating": .rating, "span": .span,
-        "text": .text,
+        "text": .text, "ranking": .ranking,
     ]
 
     private(set) var converted = ConvertedForm()
@@ -51,7 +51,7 @@ struct ArgillaForm {
         var options = Self.options(of: question)
         var kind = Self.kinds[type]
         var scale: ProjectDraft.Scale?
-        var sides: ValueList?
+        var ranked: ValueList?
         if kind == .rating {
             let points = Set(options.compactMap { Int32($0.name) }).map { Int($0) }
             if let lowest = points.min(), let highest = points.max(), highest - lowest + 1 == points.count {
@@ -60,17 +60,15 @@ struct ArgillaForm {
                 kind = .classification
                 converted.note(name, "becomes a choice, as its scale has gaps")
             }
-        } else if type == "ranking", options.count == 2 {
-            let fields = options.compactMap { converted.field($0.name)?.name }
-            kind = fields.count == 2 ? .pairwise : .classification
-            if kind == .pairwise { (sides, options) = (ValueList(values: fields), []) }
-            converted.note(name, "becomes a choice of the better one")
+        } else if kind == .ranking, options.allSatisfy({ converted.field($0.name)?.name == $0.name }) {
+            (ranked, options) = (ValueList(values: options.map(\.name)), [])
         }
         guard let kind else { return converted.drop(name, because: "Quorum has no \(type.prefix(40)) questions") }
         let subject = question.setting("field")?.text
         let draft = QuestionJSON(
             name: name, kind: kind.rawValue, title: question["title"]?.text, scale: scale,
-            on: converted.field(subject)?.name ?? subject, options: sides, optional: question["required"]?.flag == false
+            on: converted.field(subject)?.name ?? subject, options: ranked,
+            optional: question["required"]?.flag == false
         )
         try converted.add(draft, labels: options)
     }

@@ -13,19 +13,26 @@ extension LabelStudioForm {
         let tag = tags[index]
         let scopes = tags.lineage(of: index).map { tags[$0] }
         let parents = scopes.compactMap { $0["whenTagName"] }
+        let needsRegions = tag.isSet("perRegion") || tag.type == "relations"
         while let parent = pending.first(where: {
-            parents.contains(tags[$0]["name"] ?? "") || (tag.isSet("perRegion") && tags[$0].type == "labels")
+            parents.contains(tags[$0]["name"] ?? "") || (needsRegions && tags[$0].type == "labels")
         }) {
             try addQuestion(of: parent)
         }
         let name = tag["name"] ?? tag.type
         do {
-            let labels = try labels(of: index)
+            var labels = try labels(of: index)
             var question = QuestionJSON(name: name, kind: "", title: titles[index])
-            let kind = try describe(tag, labelCount: labels.count, in: &question)
+            let kind = try describe(index, labelCount: labels.count, in: &question)
             question.kind = kind.rawValue
             // To mark nothing is an answer already.
-            question.optional = !tag.isSet("required") && kind != .multilabel && kind != .span
+            let mayBeEmpty = [.multilabel, .span, .segments, .relations].contains(kind)
+            question.optional = question.optional ?? (!tag.isSet("required") && !mayBeEmpty)
+            if question.options != nil { labels = [] }
+            if kind == .segments, areSpeakers(labels.map(\.name)) {
+                labels = []
+                converted.note(name, "takes any speakers, who are matched between answers whatever their names")
+            }
             if tag.isSet("perRegion") || tag.isSet("perItem") { try setElements(of: &question, in: scopes) }
             for scope in scopes where !addCondition(of: scope, to: &question) {
                 question.optional = true
@@ -38,17 +45,43 @@ extension LabelStudioForm {
     }
 
     /// Fills in the settings that depend on the type of the control.
-    private mutating func describe(_ tag: ConfigTag, labelCount: Int, in question: inout QuestionJSON) throws
+    private mutating func describe(_ control: Int, labelCount: Int, in question: inout QuestionJSON) throws
         -> TaskKind
     {
+        let tag = tags[control]
         let subjects = objects(of: tag).filter { $0.caption == nil }
         let fields = subjects.compactMap { converted.field($0.field ?? $0.variables.first) }
         guard fields.count == subjects.count else { throw Unsupported(reason: "Quorum cannot show what it is about") }
         switch tag.type {
-        case "choices": return tag["choice"] == "multiple" || labelCount == 1 ? .multilabel : .classification
+        case "choices":
+            question.options = converted.field(tag.field).map { ValueList(values: [$0.name]) }
+            return tag["choice"] == "multiple" || labelCount == 1 ? .multilabel : .classification
         case "taxonomy" where !tag.isSet("labeling"):
-            converted.note(question.name, "becomes a flat list of labels")
+            question.match = QuorumMatch.path.rawValue
+            if tag.isSet("leafsOnly") { converted.note(question.name, "also takes labels that have others below them") }
             return tag["maxUsages"] == "1" ? .classification : .multilabel
+        case "ranker":
+            guard let list = fields.first, list.isList else { throw Unsupported(reason: "it is about no <List>") }
+            if labelCount > 0 {
+                converted.note(question.name, "asks for each item's bucket, but for no order within it")
+            }
+            guard labelCount < 2 else {
+                question.each = list.name
+                question.optional = !tags.descendants(of: control).contains { tags[$0].isSet("default") }
+                return .classification
+            }
+            (question.options, question.optional) = (ValueList(values: [list.name]), false)
+            question.ties = labelCount == 0 ? false : nil
+            return labelCount == 0 ? .ranking : .multilabel
+        case "relations":
+            let regions = regionQuestions.filter { $0.each == nil }
+            guard let ends = regions.first?.name else { throw Unsupported(reason: "Quorum cannot link its regions") }
+            if regionQuestions.count > 1 { converted.note(question.name, "links only the parts of \"\(ends)\"") }
+            question.on = ends
+            return .relations
+        case "labels" where fields.first?.type == .audio:
+            question.on = fields.first?.name
+            return .segments
         case "rating":
             question.scale = .init(lowest: 1, highest: tag["maxRating"].flatMap { Int($0) } ?? 5)
             return .rating
@@ -87,22 +120,48 @@ extension LabelStudioForm {
         }
     }
 
+    private var regionQuestions: [QuestionSettings] {
+        converted.form.questions.filter { $0.kind == .span || $0.kind == .segments }
+    }
+
+    /// Whether the labels only number the speakers, which two annotators need not do alike.
+    private func areSpeakers(_ labels: [String]) -> Bool {
+        let numbered = /speaker[ _-]*(\d+|[a-z]|one|two|three|four|five|six)/
+        return labels.count > 1 && labels.allSatisfy { $0.lowercased().wholeMatch(of: numbered) != nil }
+            && tags.allSatisfy { $0["whenLabelValue"] == nil }
+    }
+
+    /// In a tree, a slash within a name becomes ∕, and a long path is shortened. Imports know both.
+    private func name(of label: ConfigLabel, in control: ConfigTag) -> String {
+        guard control.type == "taxonomy" else { return label.aliases.joined(separator: ConfigLabel.pathSeparator) }
+        let levels = label.aliases.map { FieldRules.trimmed($0).replacing("/", with: "∕") }
+        let path = levels.joined(separator: "/").unicodeScalars
+        guard label.isLeaf, path.count > ProjectDraft.maxLabelLength else { return String(path) }
+        return String(path.prefix(ProjectDraft.maxLabelLength - 1)) + "…"
+    }
+
     /// A label has the name that results give it, so that exported answers fit.
     private func labels(of control: Int) throws -> [(name: String, description: String?)] {
         let tag = tags[control]
+        let children = tags[tags.descendants(of: control)]
+        if tag.type == "relations" { return children.compactMap { $0["value"].map { ($0, nil) } } }
+        if tag.type == "ranker" {
+            return children.compactMap { bucket in bucket["name"].map { ($0, bucket["title"]) } }
+        }
         guard ["choices", "taxonomy", "labels", "paragraphlabels"].contains(tag.type) else { return [] }
         let labels = tags.labels(of: control).filter { $0.isLeaf || !tag.isSet("leafsOnly") }
+        if tag.type == "choices", tag.field != nil, labels.isEmpty { return [] }
         let variable = /\$[A-Za-z_]\S*/
         guard tag.field == nil, tag["apiUrl"] == nil,
             !labels.contains(where: { $0.values.last?.wholeMatch(of: variable) != nil })
         else { throw Unsupported(reason: "its labels differ by task") }
         return try labels.map { label in
-            let name = label.aliases.joined(separator: ConfigLabel.pathSeparator)
+            let name = name(of: label, in: tag)
             guard name.unicodeScalars.count <= ProjectDraft.maxLabelLength else {
                 throw Unsupported(
                     reason: "a label has over \(ProjectDraft.maxLabelLength) characters; give it an alias")
             }
-            let shown = label.values.last == label.aliases.last ? nil : label.values.last
+            let shown = label.values.last == label.aliases.last && !name.hasSuffix("…") ? nil : label.values.last
             return (name, [shown, label.hint].compactMap { $0 }.joined(separator: ": "))
         }
     }
@@ -120,7 +179,7 @@ extension LabelStudioForm {
             }
             return
         }
-        let spans = converted.form.questions.filter { $0.kind == .span && $0.on == field?.name }.map(\.name)
+        let spans = regionQuestions.filter { $0.on == field?.name }.map(\.name)
         let named = scopes.compactMap { converted.question($0["whenTagName"])?.name }.first { spans.contains($0) }
         guard let parent = named ?? spans.first else { throw Unsupported(reason: "Quorum cannot mark its regions") }
         question.each = parent
@@ -129,21 +188,35 @@ extension LabelStudioForm {
 
     /// - Returns: False if the tag has a condition that a form cannot express.
     private func addCondition(of scope: ConfigTag, to question: inout QuestionJSON) -> Bool {
-        guard scope["whenLabelValue"] == nil else { return false }
+        if scope["whenLabelValue"] != nil {
+            let control = tags.firstIndex {
+                $0.type == "labels" && converted.question($0["name"])?.name == question.each
+            }
+            guard let control, require(scope.list("whenLabelValue"), of: control, for: &question) else { return false }
+        }
         guard let rule = scope["visibleWhen"] else { return scope["whenChoiceValue"] == nil }
         // These only say where the editor shows a control.
         if rule.hasSuffix("region-selected") { return true }
-        guard let parent = converted.question(scope["whenTagName"]), parent.kind.hasLabels,
+        guard let parent = converted.question(scope["whenTagName"]), parent.hasLabels,
             parent.each == nil || (parent.each == question.each && parent.role == question.role),
             let control = tags.firstIndex(where: { $0["name"] == scope["whenTagName"] })
         else { return false }
-        let isNegated = rule == "choice-unselected" && parent.kind == .classification
+        // In a tree, an excluded label would meet the condition through its parent.
+        let isNegated = rule == "choice-unselected" && parent.kind == .classification && parent.matching.match != .path
         guard isNegated || rule == "choice-selected" else { return false }
-        let listed = Set(scope.list("whenChoiceValue"))
+        return require(scope.list("whenChoiceValue"), of: control, isNegated: isNegated, for: &question)
+    }
+
+    /// Makes a question depend on some labels of a control, or on any if none is listed.
+    private func require(_ labels: [String], of control: Int, isNegated: Bool = false, for question: inout QuestionJSON)
+        -> Bool
+    {
+        guard let parent = converted.question(tags[control]["name"]) else { return false }
+        let listed = Set(labels)
         let allowed = Set(question.when?[parent.name]?.values ?? parent.labels)
         let values = tags.labels(of: control)
             .filter { (listed.isEmpty || !listed.isDisjoint(with: $0.values + $0.aliases)) != isNegated }
-            .map { FieldRules.normalised($0.aliases.joined(separator: ConfigLabel.pathSeparator)) }
+            .map { FieldRules.normalised(name(of: $0, in: tags[control])) }
             .filter { allowed.contains($0) }
         guard !values.isEmpty else { return false }
         question.when = (question.when ?? [:]).merging([parent.name: ValueList(values: values)]) { _, new in new }

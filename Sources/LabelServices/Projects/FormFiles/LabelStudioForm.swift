@@ -40,8 +40,9 @@ struct LabelStudioForm {
         let main = objects.first { Self.fieldTypes[tags[$0].type] == .audio }
         for index in objects.filter({ $0 == main }) + objects.filter({ $0 != main }) { addFields(of: index) }
         pending = parts.filter { Self.fieldTypes[tags[$0].type] == nil }
-        for index in pending where tags[index].type == "textarea" {
-            if let prefill = tags[index].field { converted.addField(prefill, .text, title: nil) }
+        for index in pending where ["textarea", "choices"].contains(tags[index].type) {
+            guard let key = tags[index].field else { continue }
+            converted.addField(key, .text, isList: tags[index].type == "choices", title: nil)
         }
         while let control = pending.first { try addQuestion(of: control) }
         converted.markComments()

@@ -40,14 +40,14 @@ package struct CompanionOptions: Sendable, Equatable {
     /// - Throws: `.invalid` if there are options for a file that is cut.
     func resolved(for filename: String, in project: Project) throws(StoreError) -> CompanionOptions? {
         var options = self
-        let areTurns = filename.hasExtension("rttm") && project.medium != .text
+        let isTranscript = Self.recordingExtensions.contains(where: filename.hasExtension)
+        let areSegments = isTranscript && project.questions.contains { $0.kind == .segments }
+        let areTurns = filename.hasExtension("rttm") && project.medium != .text && !areSegments
         if Self.isArchive(filename) {
             options.subject = subject ?? "items"
-        } else if let objection = project.form?.objectionToCutting {
+        } else if !areSegments, let objection = project.form?.objectionToCutting {
             throw StoreError(.invalid, "\"\(filename)\": \(objection).", field: "filename")
-        } else if areTurns || project.medium == .audio || project.medium == nil && cut != nil,
-            Self.recordingExtensions.contains(where: filename.hasExtension)
-        {
+        } else if areTurns || project.medium == .audio || project.medium == nil && cut != nil, isTranscript {
             options.subject = subject ?? "predictions"
             options.cut = cut ?? (areTurns ? "speakers" : nil)
         } else if self == CompanionOptions() {

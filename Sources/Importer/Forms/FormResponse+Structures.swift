@@ -1,0 +1,77 @@
+internal import Consensus
+internal import DatasetReader
+internal import QuorumCore
+
+/// Label Studio's regions of recordings, relations, rankers, and choices that differ by task.
+extension FormResponse {
+    /// A segment for each label of a region, in milliseconds of the recording.
+    static func segments(in region: JSONTree, of question: SegmentQuestion) throws(CellError) -> [JSONTree] {
+        let value = region["value"]
+        guard let start = value?["start"]?.finiteNumber, let end = value?["end"]?.finiteNumber, start > -1,
+            start <= end,
+            end < 1e6, let labels = value?["labels"]?.elements, !labels.isEmpty
+        else { throw CellError("a region has no label, or impossible times") }
+        let (from, to) = (Int((max(0, start) * 1000).rounded()), Int((end * 1000).rounded()))
+        return question.value(of: labels.map { TimedSegment(start: from, end: to, track: $0.cell) }).elements ?? []
+    }
+
+    /// - Parameter ends: The region of each span or segment.
+    static func relations(in regions: [JSONTree], of question: QuestionSettings, between ends: [JSONTree])
+        throws(CellError) -> String?
+    {
+        guard ends.allSatisfy({ $0["id"] != nil }) else {
+            throw CellError("its regions have no IDs, so their relations are missing; export the full JSON")
+        }
+        let positions = Dictionary(zip(ends.map { $0["id"]?.cell }, 0...), uniquingKeysWith: min)
+        var links: [JSONTree] = []
+        for relation in regions where relation["type"]?.text == "relation" {
+            guard let from = positions[relation["from_id"]?.cell], let to = positions[relation["to_id"]?.cell] else {
+                throw CellError("a relation links something that is no part of \"\(question.on ?? "")\"")
+            }
+            var labels: [JSONTree?] = relation["labels"]?.elements ?? []
+            guard labels.isEmpty ? question.labels.count < 2 : question.hasLabels else {
+                throw CellError(labels.isEmpty ? "a relation has no label" : "the form's relations have no labels")
+            }
+            if labels.isEmpty { labels = [question.labels.first.map(JSONTree.string)] }
+            let direction = relation["direction"]?.text
+            let pairs =
+                direction == "bi" ? [(from, to), (to, from)] : direction == "left" ? [(to, from)] : [(from, to)]
+            for (from, to) in pairs {
+                for label in labels {
+                    var link = ["from": JSONTree(integer: from), "to": JSONTree(integer: to)]
+                    link["label"] = label
+                    links.append(.object(link))
+                }
+            }
+        }
+        return links.isEmpty ? nil : JSONTree.array(links).json
+    }
+
+    /// The items that were ranked or chosen, or with `each` the bucket of every item.
+    static func values(in result: JSONTree, of question: QuestionSettings, among items: [LabelStudioItem])
+        throws(CellError) -> [String?]
+    {
+        func position(_ name: JSONTree) throws(CellError) -> Int {
+            let path = (name.elements ?? [name]).map(\.cell)
+            guard let index = items.firstIndex(where: { $0.path == path }) else {
+                throw CellError("an answer to \"\(question.name)\" names an item that the task does not have")
+            }
+            return index
+        }
+        // `_` holds the items that are in no bucket.
+        let buckets = (result["ranker"]?.members ?? [:]).filter { $0.key != "_" }
+        if question.each != nil {
+            var values: [String?] = items.map { _ in nil }
+            for (bucket, names) in buckets {
+                for name in names.elements ?? [] { values[try position(name)] = bucket }
+            }
+            return values
+        }
+        guard buckets.count < 2 else {
+            throw CellError("\"\(question.name)\" has buckets; ask for a label of each item")
+        }
+        let names = buckets.values.first ?? result["choices"] ?? result
+        let chosen = try (names.elements ?? [names]).map(position).map { JSONTree(integer: $0) }
+        return [question.kind == .classification && chosen.count < 2 ? chosen.first?.json : JSONTree.array(chosen).json]
+    }
+}

@@ -1,0 +1,32 @@
+internal import DatasetReader
+internal import QuorumCore
+
+/// An item of a `<List>`, or a choice that a task brings.
+struct LabelStudioItem {
+    /// What results call it. A nested choice has the names of its parents first.
+    let path: [String]
+    let text: String
+
+    /// The items of a list, each followed by its children.
+    static func all(in list: JSONTree?, below parents: [String] = []) -> [LabelStudioItem] {
+        (list?.decoded.elements ?? []).flatMap { item -> [LabelStudioItem] in
+            let path = parents + [(item.member("alias", "value", "id") ?? item).cell]
+            let markup = item["html"]?.text.map { html in
+                let words = html.replacing(/<[^<>]*>/, with: " ").split(whereSeparator: \.isWhitespace)
+                return words.isEmpty ? html : words.joined(separator: " ")
+            }
+            let parts = [item["title"]?.name, item["body"]?.name, markup ?? item["value"]?.name].compactMap { $0 }
+            let own = LabelStudioItem(path: path, text: parts.isEmpty ? item.cell : parts.joined(separator: "\n\n"))
+            return [own] + all(in: item["children"], below: path)
+        }
+    }
+
+    /// A task's data, with the items of the form's lists as the texts that Label Studio shows.
+    static func shown(_ data: [String: JSONTree], in form: Form) -> [String: JSONTree] {
+        var data = data
+        for field in form.fields where field.isList && field.type.isText && data[field.name]?.decoded.elements != nil {
+            data[field.name] = .array(all(in: data[field.name]).map { .string($0.text) })
+        }
+        return data
+    }
+}

@@ -1,0 +1,35 @@
+internal import DatasetReader
+internal import QuorumCore
+internal import TableIO
+
+/// The columns of AudioSet's strong labels, or of DCASE's lists of sound events.
+struct EventColumns {
+    private static let layouts = [
+        ["segment_id", "start_time_seconds", "end_time_seconds", "label"],
+        ["filename", "onset", "offset", "event_label"],
+    ]
+
+    /// Those of the recording, the start, the end and the label.
+    private let names: [String]
+
+    var recording: String { names[0] }
+
+    /// Returns nil for any other table, and if the project has no use for events.
+    init?(_ table: Table, for project: Project?) {
+        guard project?.asksForSegments == true else { return nil }
+        let found = Self.layouts.map { $0.compactMap { ColumnLookup.find($0, in: table) } }
+        guard let names = found.first(where: { $0.count == 4 }) else { return nil }
+        self.names = names
+    }
+
+    /// Gives a row the usual names. AudioSet's framed labels also list what is not heard, which is no event.
+    func rename(in record: inout CorpusReader.Record) {
+        let isAbsent = record.removeValue(forKey: "present")?.text == "NOT_PRESENT"
+        for (own, usual) in zip(names.dropFirst(), ["start", "end", "label"]) {
+            var value = record.removeValue(forKey: own)
+            // These clips are too short for a comma to separate thousands.
+            if usual != "label", let text = value?.text { value = .string(text.replacing(",", with: ".")) }
+            record[usual] = isAbsent ? nil : value
+        }
+    }
+}

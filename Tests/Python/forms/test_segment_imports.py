@@ -1,0 +1,179 @@
+"""Timed files and corpora answer a form's segments."""
+
+import io
+import json
+import wave
+
+import pytest
+from playwright.sync_api import expect
+
+from support.browser import log_in
+from support.form_imports import EmptyForm, lines, zipped
+from support.review import refused
+
+TURNS = {"name": "turns", "kind": "segments"}
+WORDS = {"name": "words", "kind": "transcription", "each": "turns"}
+EVENTS = TURNS | {"labels": ["Dog", "Car"], "label_descriptions": {"Dog": "/m/0bt9lr"}}
+SAID = [(0.5, 2.0, "Ann", "Shall we start?"), (1.5, 3.25, "Bo", "Yes, let us.")]
+HEARD = [(0.5, 1.0, "Dog"), (1.0, 1.5, "Car"), (1.6, 2.0, "Dog")]
+AUDIOSET = "segment_id\tstart_time_seconds\tend_time_seconds\tlabel\n"
+
+
+def sound(seconds: int = 4) -> bytes:
+    content = io.BytesIO()
+    with wave.open(content, "wb") as file:
+        file.setparams((1, 2, 8000, 0, "NONE", ""))
+        file.writeframes(bytes([0, 20] * 10 + [0, 236] * 10) * 400 * seconds)
+    return content.getvalue()
+
+
+def answer(turns, track="speaker", words=False) -> dict:
+    segments = [{"start": round(turn[0] * 1000), "end": round(turn[1] * 1000), track: turn[2]} for turn in turns]
+    return {"turns": segments} | ({"words": [turn[3] for turn in turns]} if words else {})
+
+
+def rttm(turns) -> str:
+    return "".join(f"SPEAKER talk 1 {start} {end - start} <NA> <NA> {who} <NA> <NA>\n" for start, end, who, *_ in turns)
+
+
+def captions(turns) -> str:
+    return "WEBVTT\n" + "".join(f"\n00:{a:06.3f} --> 00:{b:06.3f}\n<v {who}>{text}\n" for a, b, who, text in turns)
+
+
+def textgrid(**tiers) -> str:
+    return f'File type = "ooTextFile"\nObject class = "TextGrid"\n0 4 <exists> {len(tiers)}\n' + "".join(
+        f'"IntervalTier" "{name}" 0 4 {len(own)}\n' + "".join(f'{each[0]} {each[1]} "{each[-1]}"\n' for each in own)
+        for name, own in tiers.items())
+
+
+def eaf(turns) -> str:
+    slots = "".join(f'<TIME_SLOT TIME_SLOT_ID="t{t}" TIME_VALUE="{t * 1000:.0f}"/>' for turn in turns for t in turn[:2])
+    tiers = "".join(
+        f'<TIER TIER_ID="{who}"><ANNOTATION><ALIGNABLE_ANNOTATION TIME_SLOT_REF1="t{start}" TIME_SLOT_REF2="t{end}">'
+        f"<ANNOTATION_VALUE>{text}</ANNOTATION_VALUE></ALIGNABLE_ANNOTATION></ANNOTATION></TIER>"
+        for start, end, who, text in turns)
+    return f"<ANNOTATION_DOCUMENT><TIME_ORDER>{slots}</TIME_ORDER>{tiers}</ANNOTATION_DOCUMENT>"
+
+
+def lhotse(turns) -> dict:
+    source = {"type": "file", "channels": [0], "source": "talk.wav"}
+    return {
+        "recordings.jsonl": lines({"id": "r", "sources": [source], "sampling_rate": 8000, "duration": 4}),
+        "supervisions.jsonl": lines(*(
+            {"id": who, "recording_id": "r", "start": start, "duration": end - start, "speaker": who, "text": text}
+            for start, end, who, text in turns))}
+
+
+def recorded(site, questions, cut: bool = False) -> EmptyForm:
+    """One task of four seconds, or six seconds in two tasks."""
+    form = EmptyForm(site, questions, audio="audio")
+    form.load(zipped({"talk.wav": sound(6 if cut else 4)}), "talk.zip" + ("" if cut else "&cut=whole"))
+    return form
+
+
+@pytest.mark.parametrize("questions, files, expected", [
+    ([TURNS, WORDS], {
+        "talk.vtt": captions(SAID), "talk.eaf": eaf(SAID), "talk.TextGrid": textgrid(Ann=SAID[:1], Bo=SAID[1:]),
+        "talk.srt": "".join(f"00:00:{a:06.3f} --> 00:00:{b:06.3f}\n{who}: {text}\n\n" for a, b, who, text in SAID),
+        "lhotse.zip": zipped(lhotse(SAID))}, answer(SAID, words=True)),
+    ([TURNS], {
+        "talk.rttm": rttm(SAID), "talk.eaf": eaf([(*turn[:3], "") for turn in SAID]),
+        "talk.TextGrid": textgrid(speaker=[turn[:3] for turn in SAID])}, answer(SAID)),
+    ([EVENTS], {
+        "talk.TextGrid": textgrid(events=HEARD),
+        "strong.tsv": AUDIOSET + "talk\t0.5\t1\t/m/0bt9lr\nTalk.wav\t1\t1,500\tcar\ntalk\t1.6\t2\tDog\n",
+    }, answer(HEARD, "label")),
+], ids=["words", "speakers", "events"])
+def test_every_format_gives_the_same_answer(site, questions, files, expected):
+    form = recorded(site, questions)
+    for number, (name, content) in enumerate(files.items()):
+        assert form.load(content, f"{name}&author=author{number}", "annotations")["left_out"] == []
+    assert form.answers() == [expected] * len(files)
+
+
+def test_a_corpus_brings_its_recordings_without_cutting_them_at_its_rows(site):
+    form = EmptyForm(site, [EVENTS], audio="audio")
+    table = "filename,onset,offset,event_label\nb.wav,,,\n" + "".join(f"a.wav,{a},{b},{name}\n" for a, b, name in HEARD)
+    form.load(zipped({"a.wav": sound(), "b.wav": sound(3), "events.csv": table}), "set.zip&cut=whole", "annotations")
+    assert form.answers() == [{"turns": []}, answer(HEARD, "label")]
+
+
+def test_times_move_into_the_chunks(site):
+    form = recorded(site, [TURNS], cut=True)
+    report = str(form.load(rttm([(1, 5.5, "Ann"), (5, 5, "Bo")]), "talk.rttm", "annotations"))
+    cut = form.tasks()[1]["chunk"]["start"]
+    assert form.answers() == [answer([(1, cut, "Ann")]), answer([(0, 5.5 - cut, "Ann")])]
+    assert "divided 1 segment" in report and "has no length" in report
+
+
+def test_timed_words_go_with_their_part_of_a_segment(site):
+    form = recorded(site, [TURNS, WORDS], cut=True)
+    words = [{"word": "Good", "start": 0.5, "end": 1}, {"word": "night", "start": 5, "end": 5.5}]
+    segment = {"start": 0.5, "end": 5.5, "text": "Good night", "speaker": "A", "words": words}
+    form.load(json.dumps({"segments": [segment]}), "talk.json", "annotations")
+    assert [each["words"] for each in form.answers()] == [["Good"], ["night"]]
+
+
+def test_a_cut_gives_way_to_words_without_times(site):
+    form = recorded(site, [TURNS, WORDS], cut=True)
+    form.load(captions([(1, 5, "Ann", "A long speech")]), "talk.vtt", "annotations")
+    [spoken] = [each for each in form.answers() if each["turns"]]
+    assert spoken["words"] == ["A long speech"] and spoken["turns"][0]["end"] - spoken["turns"][0]["start"] == 4000
+
+
+def test_what_does_not_fit_is_no_answer(site):
+    form = recorded(site, [EVENTS, WORDS], cut=True)
+    for row, words in [
+        ("1\t2\tCat", "is not a label"), ("500\t900\tDog", "after the end"), ("2\tsoon\tDog", "a later end"),
+        ("1\t2\tDog", "as drafts or gold"), ("1\t2\t", "no label"),
+    ]:
+        with refused(422, words):
+            form.load(f"{AUDIOSET}talk\t{row}\n", "strong.tsv", "annotations")
+    assert form.load(rttm(HEARD), "talk.rttm", "predictions")["predictions"] == 2
+    assert form.load(rttm(HEARD), "talk.rttm", "gold")["gold"] == 2
+
+
+def test_the_page_keeps_a_meeting_whole_beside_its_turns(site, new_page, tmp_path):
+    form = EmptyForm(site, [TURNS], audio="audio")
+    (tmp_path / "talk.wav").write_bytes(sound(9))
+    (tmp_path / "talk.rttm").write_text(rttm(SAID))
+    page = new_page(site.base)
+    log_in(page, "lead", f"{form.path}/sources")
+    page.locator("#cutting [name=cut]").select_option("whole")
+    page.locator("#cutting [name=as]").select_option("annotations")
+    page.locator("#files").set_input_files([tmp_path / "talk.rttm", tmp_path / "talk.wav"])
+    expect(page.locator("main")).to_contain_text('answers of "corpus"', timeout=30_000)
+    assert len(form.tasks()) == 1 and form.answers() == [answer(SAID)]
+
+
+def test_label_studios_regions_keep_their_questions_and_relations(site):
+    source = """<View><Audio name="a" value="$audio"/><Relations/>
+      <Labels name="turns" toName="a"><Label value="Talk"/><Label value="Hum"/></Labels>
+      <TextArea name="words" toName="a" perRegion="true" whenLabelValue="Talk" required="true"/></View>"""
+    form = recorded(site, site.lead.call("POST", "/api/v1/forms", {"source": source})["form"]["questions"])
+    result = [
+        {"id": "x", "from_name": "turns", "type": "labels", "value": {"start": 2, "end": 4.01, "labels": ["Talk"]}},
+        {"id": "y", "from_name": "turns", "type": "labels", "value": {"start": 0.5, "end": 1, "labels": ["Hum"]}},
+        {"id": "x", "from_name": "words", "type": "textarea", "value": {"start": 2, "end": 4.01, "text": ["Hi"]}},
+        {"type": "relation", "from_id": "x", "to_id": "y", "direction": "right"}]
+    export = [{"id": 1, "data": {"audio": "/data/talk.wav"}, "annotations": [{"completed_by": 1, "result": result}]}]
+    assert form.load(json.dumps(export), "export.json")["left_out"] == []
+    assert form.answers() == [
+        answer([(0.5, 1, "Hum", None), (2, 4, "Talk", "Hi")], "label", True) | {"relations": [{"from": 1, "to": 0}]}]
+
+
+def test_label_studios_hypotheses_come_beside_their_recording(site):
+    question = {"name": "heard_answer", "kind": "classification", "options": "heard"}
+    form = EmptyForm(site, [question], audio="audio", heard="text[]")
+    result = [{"from_name": "heard", "type": "choices", "value": {"choices": ["two"]}}]
+    data = {"audio": "/data/talk.wav", "heard": [{"value": "too"}, {"value": "two"}]}
+    export = json.dumps([{"id": 1, "data": data, "annotations": [{"completed_by": 1, "result": result}]}])
+    form.load(zipped({"export.json": export, "talk.wav": sound()}), "set.zip")
+    assert form.fields()[0]["heard"] == ["too", "two"] and form.answers() == [{"heard_answer": 1}]
+
+
+def test_segments_come_back_from_their_export(site, tmp_path):
+    form, copy = recorded(site, [TURNS, WORDS]), EmptyForm(site, [TURNS, WORDS], audio="audio")
+    form.load(captions(SAID), "talk.vtt", "annotations")
+    copy.run("import", *form.exported(tmp_path, "parquet"))
+    assert copy.answers() == [answer(SAID, words=True)]
