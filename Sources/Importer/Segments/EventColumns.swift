@@ -15,8 +15,10 @@ struct EventColumns {
     var recording: String { names[0] }
 
     /// Returns nil for any other table, and if the project has no use for events.
-    init?(_ table: Table, for project: Project?) {
-        guard project?.asksForSegments == true else { return nil }
+    ///
+    /// - Parameter project: nil in a preview, where the table must come with recordings.
+    init?(_ table: Table, in set: FileSet, for project: Project?) {
+        guard project?.asksForSegments ?? !set.recordingStems.isEmpty else { return nil }
         let found = Self.layouts.map { $0.compactMap { ColumnLookup.find($0, in: table) } }
         guard let names = found.first(where: { $0.count == 4 }) else { return nil }
         self.names = names

@@ -9,6 +9,7 @@ import { t } from "../i18n/messages.js";
 import { ALONE, TEAM } from "../projects/quorums.js";
 import { checkbox, field } from "../settings/controls.js";
 import { guidelinesField, nameField } from "../settings/project-fields.js";
+import { takesSegments } from "../sources/form-sources.js";
 import { previewTable } from "../sources/preview-table.js";
 import { dropZone } from "../ui/drop-zone.js";
 import { filesIn, shownName } from "../ui/folders.js";
@@ -191,7 +192,9 @@ export class FormStep {
     const named = outline.form((part) => (part === renamed ? outline.freeName("source_text") : part.name));
     const roles = ROLES.map((role) => [role, this.#inputs[`${role}_column`]?.value]);
     const columns = Object.fromEntries([...roles, ["text", renamed && renamed.name]].filter(([, column]) => column));
-    const settings = { ...this.#plan, kind: "form", form: named };
+    const mayBringSegments = takesSegments(named) && (dropped?.previews[0]?.tool || dropped?.companions.length);
+    const dispatch = mayBringSegments ? { prefill: true } : undefined;
+    const settings = { ...this.#plan, kind: "form", form: named, dispatch };
     const choices = { settings, columns, labelColumn: "", suggests: false, isAlone: !this.#isTeam };
     try {
       // If a table is refused, the form can still be changed, but the project is there.

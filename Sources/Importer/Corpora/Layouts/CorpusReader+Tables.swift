@@ -44,7 +44,7 @@ extension CorpusReader {
             return false
         }
         let isEmbedded = first[audio]?.isBinary == true
-        let events = EventColumns(first, for: project)
+        let events = EventColumns(first, in: set, for: project)
         use(
             member,
             as: events != nil ? .events : isEmbedded ? .embedded : audio == "audio_filepath" ? .nemo : .audiofolder)
@@ -124,7 +124,7 @@ extension CorpusReader {
         if let main = project?.form?.fields[0].name, let column = table[main + ".bytes"] ?? table[main] {
             return column.name
         }
-        if let events = EventColumns(table, for: project) { return events.recording }
+        if let events = EventColumns(table, in: set, for: project) { return events.recording }
         let known = ClipFields.Role.audio.names
         let named = table.columns.compactMap { column -> (rank: Int, column: Column)? in
             let name = column.isBinary ? MemberPath.stem(of: column.name) : column.name
