@@ -118,6 +118,8 @@ def test_chunks_still_tile_the_source_sample_for_sample(site, rate, subtype):
 
     # Moving the cut back gives the chunker's own waveform.
     restored = move_end(site.lead, moved, -4321)["new_tasks"][0]
+    # Moving a cut does not look for speech again.
+    del original_peaks["pauses"]
     assert json.loads(download(site.lead, f"/api/v1/tasks/{restored}/peaks")) == original_peaks
     assert_chunks_tile(site.lead, project, content)
 

@@ -26,7 +26,7 @@ struct ChunkEncoder: Sendable {
         }
         try file.finish()
         peaks.finish()
-        try [peaks].writeJSON(to: files.peaks)
+        try [peaks].writeJSON(to: files.peaks, pauses: speech.pauses(in: samples, rate: rate))
         return meter.levels
     }
 }

@@ -1,5 +1,8 @@
 /// The speech flags of the 10 ms frames in one chunk.
 struct SpeechFrames: Sendable {
+    /// Shorter gaps occur within words.
+    private static let minPauseFrames = 10
+
     /// The absolute frame index of the first flag.
     private let first: Int
     private let isSpeech: [Bool]
@@ -14,6 +17,16 @@ struct SpeechFrames: Sendable {
     subscript(frame: Int) -> Bool {
         let index = frame - first
         return isSpeech.indices.contains(index) && isSpeech[index]
+    }
+
+    /// The stretches without speech, in milliseconds from the start of the chunk's `samples`.
+    func pauses(in samples: Range<Int64>, rate: Int) -> [Range<Int>] {
+        let (start, length) = (Int(samples.lowerBound) * 1000 / rate, samples.count * 1000 / rate)
+        func time(_ index: Int) -> Int {
+            min(max((first + index) * 1000 / BandLevels.framesPerSecond - start, 0), length)
+        }
+        return isSpeech.split(separator: true).filter { $0.count >= Self.minPauseFrames }
+            .map { time($0.startIndex)..<time($0.endIndex) }
     }
 
     /// Returns the frame that contains a sample.

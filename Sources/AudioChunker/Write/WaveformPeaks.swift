@@ -46,11 +46,15 @@ struct WaveformPeaks: Sendable {
 }
 
 extension [WaveformPeaks] {
-    /// Writes the finished peaks of all channels as JSON.
-    func writeJSON(to path: String) throws(ChunkingError) {
+    /// Writes the finished peaks of all channels as JSON, with the `pauses` in milliseconds if they are known.
+    func writeJSON(to path: String, pauses: [Range<Int>]? = nil) throws(ChunkingError) {
         guard let first else { return }
         var json = [UInt8](jsonHead(length: first.data.count / 2))
         for (index, value) in interleaved().enumerated() { json.append(peak: value, isFirst: index == 0) }
+        if let pauses {
+            json += #"],"pauses":["#.utf8
+            json += pauses.map { "[\($0.lowerBound),\($0.upperBound)]" }.joined(separator: ",").utf8
+        }
         try writeFile(path, json + "]}\n".utf8)
     }
 
