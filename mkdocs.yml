@@ -42,6 +42,7 @@ nav:
       - data-lead.md
       - projects/
       - annotator.md
+      - segments.md
       - consensus.md
   - Checking data:
       - measuring.md

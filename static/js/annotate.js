@@ -46,6 +46,7 @@ function start() {
   const flags = new DeskFlags({ api, path, user, container: byId("flags") });
   const input = answerInput(project, {
     api,
+    player,
     container: byId("answer"),
     onChange: (answer) => desk.saveDraft(answer),
     onSubmit: () => desk.submit(),

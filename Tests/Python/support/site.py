@@ -57,10 +57,10 @@ class Site:
         client.call("POST", f"/api/v1/assignments/{served['assignment']['id']}/annotation", {"answer": answer})
         return True
 
-    def upload(self, project: dict, filename: str, content: bytes) -> None:
+    def upload(self, project: dict, filename: str, content: bytes, **options: str) -> None:
         """Uploads a file and waits until it is cut into chunks."""
         root = f"/api/v1/projects/{project['id']}"
-        query = urllib.parse.urlencode({"filename": filename, "group": filename})
+        query = urllib.parse.urlencode({"filename": filename, "group": filename} | options)
         self.lead.call("POST", f"{root}/sources?{query}", content, "application/octet-stream")
         wait_for(lambda: self._is_cut(root, filename), f"{filename} to be cut into chunks")
 

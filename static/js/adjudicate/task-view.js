@@ -38,7 +38,8 @@ export class TaskView {
     // A list of labels can be of any length, so the answers come before it.
     const afterText = hasLabelList ? byId("answers") : null;
     const onChange = () => this.#showDecision();
-    this.#input = answerInput(project, { api, container, afterText, onChange, isLabel: true, showsVotes: true });
+    const options = { api, player: this.#player, container, afterText, onChange, isLabel: true, showsVotes: true };
+    this.#input = answerInput(project, options);
     byId("input").hidden = this.#isTranscript;
     byId("edit").hidden = !this.#isTranscript;
     const onChoose = (answer) => this.#take(answer);

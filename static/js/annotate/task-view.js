@@ -102,7 +102,7 @@ export class TaskView {
     const form = byId("answer-form");
     const parent = (!isLocked && form.querySelector(".answer-input > .chosen-labels")) || form;
     if (byId("actions").parentElement !== parent) parent.append(byId("actions"));
-    const needsWidth = ".passage:not([hidden]) ~ * .label-list.long, .form-fields:not([hidden])";
+    const needsWidth = ".passage:not([hidden]) ~ * .label-list.long, .form-fields:not([hidden]), .segment-editor";
     byId("main").classList.toggle("wide", form.querySelector(needsWidth) !== null);
   }
 }

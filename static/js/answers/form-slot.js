@@ -18,6 +18,8 @@ export class FormSlot {
   /** @type {string[]} the votes that digits choose; inputs that are not typed have digits of their own */
   #texts = [];
   #clear;
+  /** A long value is slow to convert, and is asked for several times with each key. */
+  #last = { given: "", stored: "" };
   /** An expert reads comments, but writes none. */
   #isReadOnly;
   #task = {};
@@ -56,7 +58,9 @@ export class FormSlot {
 
   /** @returns {string} */
   get value() {
-    return this.#isReadOnly ? "" : storedValue(this.part.question, this.widget.value);
+    const given = this.#isReadOnly ? "" : this.widget.value;
+    if (given !== this.#last.given) this.#last = { given, stored: storedValue(this.part.question, given) };
+    return this.#last.stored;
   }
 
   get isMissing() {

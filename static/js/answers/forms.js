@@ -176,7 +176,7 @@ export function regionQuestion(form, question) {
 export function partsOf(form, question, fields, values) {
   const { each, role } = question;
   const parent = regionQuestion(form, question);
-  const regions = parent && valueAt(values, parent);
+  const regions = parent ? valueAt(values, parent) : "";
   /** @type {{subject: string, key?: string, index?: number, item?: any}[]} */
   let elements = [{ subject: "" }];
   if (parent) {

@@ -66,8 +66,9 @@ export function shapeOf(project) {
  * Formats a stored answer for display. Without the task's `chunk`, spans are shown as offsets. A question of a form
  * takes its `Part` in place of that.
  *
- * @param {{swapped?: boolean, limitedTo?: string}} [options] `swapped` names the sides of a comparison as somebody saw
- *   them swapped; `limitedTo` is another answer to a form, and only its questions are shown
+ * @param {{swapped?: boolean, limitedTo?: string, about?: (position: number) => string}} [options] `swapped` names the
+ *   sides of a comparison as somebody saw them swapped; `limitedTo` is another answer to a form, and only its questions
+ *   are shown; `about` is what is said about a segment
  * @returns {string}
  */
 export function answerText(project, answer, chunk = {}, options = {}) {

@@ -59,14 +59,14 @@ export class Controls {
     );
   }
 
-  show({ isLoaded, isPlaying, loops, playsExcerpt, position }, { duration, rate, hasNeighbours }) {
+  show({ isLoaded, isPlaying, loops, playsExcerpt, position }, { duration, rate, hasNeighbours, playsSpan }) {
     const { play, loop, context, spectrogram } = this.#buttons;
     play.disabled = !isLoaded;
     play.setAttribute("aria-label", isPlaying ? t("player.pause") : t("player.play"));
     play.classList.toggle("playing", isPlaying);
     loop.setAttribute("aria-pressed", loops);
     spectrogram.setAttribute("aria-pressed", settings.spectrogram);
-    context?.setAttribute("aria-pressed", playsExcerpt);
+    context?.setAttribute("aria-pressed", playsExcerpt && !playsSpan);
     context?.toggleAttribute("disabled", !hasNeighbours);
     if (this.#speed.value !== String(rate)) this.#speed.value = rate;
     this.#position.textContent = formatSeconds(Math.min(Math.max(position, 0), duration));

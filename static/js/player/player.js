@@ -16,8 +16,12 @@ const CONTEXT_SECONDS = 3;
 const MAX_EXCERPT_SECONDS = 120;
 const REPEATING_ACTIONS = new Set(["back", "forward", "slower", "faster", "zoom-in", "zoom-out"]);
 
-/** The audio player. The speed and looping carry over from task to task. */
-export class Player {
+/**
+ * The audio player. The speed and looping carry over from task to task.
+ *
+ * Events, for other views of its recording: `change`, and `zoom` (`detail` is the factor).
+ */
+export class Player extends EventTarget {
   #api;
   #options;
   #recordings;
@@ -28,6 +32,9 @@ export class Player {
   #recording = null;
   #track = null;
   #hasNeighbours = false;
+  /** Whether the last excerpt was a span of the chunk itself. */
+  #playsSpan = false;
+  #cued = null;
   #rate = 1;
 
   /**
@@ -36,6 +43,7 @@ export class Player {
    *   binds the shortcuts; `autoplay` starts each recording, unless the user has turned that off
    */
   constructor(api, { tape, controls }, { context = false, compact = false, keys = true, autoplay = !compact } = {}) {
+    super();
     this.#api = api;
     this.#options = { context, compact, keys, autoplay };
     this.#recordings = new RecordingLoader(api);
@@ -81,7 +89,15 @@ export class Player {
     }
     // The task can be done without its neighbours, so it is no error if they are out of reach.
     if (this.#options.context) this.#loadNeighbours().catch(() => {});
-    if (this.#options.autoplay && settings.autoplay) await this.#reportFailure(this.#transport.play());
+    if (this.#cued) this.#transport.seek(this.#cued[0]);
+    if (!this.#options.autoplay || !settings.autoplay) return;
+    if (this.#cued) this.playSpan(...this.#cued);
+    else await this.#reportFailure(this.#transport.play());
+  }
+
+  /** Makes the recording that is loading start with this span. */
+  cue(from, to) {
+    this.#cued = [from, to];
   }
 
   /** Downloads and holds the recordings of up to ten tasks, in this order. */
@@ -90,7 +106,7 @@ export class Player {
   }
 
   unload() {
-    this.#task = this.#recording = this.#track = null;
+    this.#task = this.#recording = this.#track = this.#cued = null;
     this.#hasNeighbours = false;
     this.#controls.notice.clear();
     this.#tape.show(null, 0);
@@ -110,6 +126,29 @@ export class Player {
     else await this.#reportFailure(this.#transport.play());
   }
 
+  get transport() {
+    return this.#transport;
+  }
+
+  get recording() {
+    return this.#recording;
+  }
+
+  /** Plays a span of the chunk: again and again if a region is looping, and otherwise once, exact to the sample. */
+  playSpan(from, to) {
+    if (!this.isLoaded) return;
+    const loops = this.#transport.region !== null;
+    this.#transport.seek(from);
+    if (loops) this.#transport.setLoop(true, [from, to]);
+    if (loops || to - from > MAX_EXCERPT_SECONDS) this.#reportFailure(this.#transport.play());
+    else this.#playExcerpt(from, to, true);
+  }
+
+  #zoom(factor) {
+    this.#tape.scrubber.zoom(factor);
+    this.dispatchEvent(new CustomEvent("zoom", { detail: factor }));
+  }
+
   #actions() {
     const transport = this.#transport;
     const changeSpeed = (step) => this.#setRate(SPEEDS[SPEEDS.indexOf(this.#rate) + step] ?? this.#rate);
@@ -121,8 +160,8 @@ export class Player {
       faster: () => changeSpeed(1),
       loop: () => transport.setLoop(!transport.loops),
       ...(this.#options.context && { context: () => this.#playWithContext() }),
-      "zoom-in": () => this.#tape.scrubber.zoom(2),
-      "zoom-out": () => this.#tape.scrubber.zoom(0.5),
+      "zoom-in": () => this.#zoom(2),
+      "zoom-out": () => this.#zoom(0.5),
       spectrogram: () => changeSetting("spectrogram", !settings.spectrogram),
     };
   }
@@ -164,7 +203,8 @@ export class Player {
     else this.#playExcerpt(Math.max(Math.min(time ?? 0, -CONTEXT_SECONDS), -MAX_EXCERPT_SECONDS), 0);
   }
 
-  #playExcerpt(from, to) {
+  #playExcerpt(from, to, isSpan = false) {
+    this.#playsSpan = isSpan;
     const track = this.#track;
     this.#reportFailure(this.#transport.playExcerpt(track, Math.max(from, track.start), Math.min(to, track.end)));
   }
@@ -187,6 +227,8 @@ export class Player {
     const duration = this.#recording?.duration ?? 0;
     this.#tape.scrubber.waveform.mark({ region: this.#transport.region });
     this.#tape.position = this.#transport.position;
-    this.#controls.show(this.#transport, { duration, rate: this.#rate, hasNeighbours: this.#hasNeighbours });
+    const state = { duration, rate: this.#rate, hasNeighbours: this.#hasNeighbours, playsSpan: this.#playsSpan };
+    this.#controls.show(this.#transport, state);
+    this.dispatchEvent(new Event("change"));
   }
 }

@@ -5,7 +5,7 @@ export class Recording {
   url;
   /** In seconds. */
   duration;
-  /** `{data, loudest, sampleRate, perSecond}`, or null until `loadPeaks` has finished. */
+  /** `{data, loudest, sampleRate, perSecond, pauses}`, or null until `loadPeaks` has finished. */
   peaks = null;
   /** The size of the downloaded audio in bytes. */
   size = 0;

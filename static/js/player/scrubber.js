@@ -11,7 +11,7 @@ const WHEEL_PIXELS_PER_DOUBLING = 200;
  * Click or drag to set the time; Shift-drag to select a region. The arrow keys work as on any slider, in smaller steps
  * with Shift. Ctrl and the wheel zoom, and the horizontal wheel scrolls.
  *
- * Events: `seek` (`detail` is the time in seconds) and `select` (`detail` is `[start, end]`).
+ * Events: `seek` (`detail` is the time in seconds), `select` (`detail` is `[start, end]`) and `view`.
  */
 export class Scrubber extends EventTarget {
   canvas;
@@ -34,7 +34,7 @@ export class Scrubber extends EventTarget {
     this.canvas.addEventListener("pointermove", (event) => this.#move(event));
     this.canvas.addEventListener("lostpointercapture", () => (this.#drag = null));
     this.canvas.addEventListener("keydown", (event) => this.#key(event));
-    this.canvas.addEventListener("wheel", (event) => this.#wheel(event), { passive: false });
+    this.followWheelOver(this.canvas);
   }
 
   /** Shows the track from 0 to `end`, zoomed out. */
@@ -70,6 +70,20 @@ export class Scrubber extends EventTarget {
     this.#setView((anchor ?? this.#value) - share * length, length);
   }
 
+  /** The seconds that are shown. */
+  get view() {
+    return this.#view;
+  }
+
+  set view({ from, to }) {
+    this.#setView(from, Math.min(to - from, this.#extent[1]));
+  }
+
+  /** Lets the wheel zoom and scroll over an element that has the same time axis. */
+  followWheelOver(target) {
+    target.addEventListener("wheel", (event) => this.#wheel(event), { passive: false });
+  }
+
   get #isZoomed() {
     return this.#view.to - this.#view.from < this.#extent[1] - 1e-6;
   }
@@ -80,6 +94,7 @@ export class Scrubber extends EventTarget {
     this.canvas.dataset.view = `${from.toFixed(2)}-${(from + length).toFixed(2)}`;
     this.waveform.mark({ extent: this.#isZoomed ? this.#extent : null });
     this.waveform.show(this.#track, this.#view);
+    this.#emit("view");
   }
 
   #emit(name, detail) {

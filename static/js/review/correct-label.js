@@ -36,8 +36,8 @@ export function correctLabel(api, project, task, { onUndo } = {}) {
   const dialog = openDialog(t("review.correct.title", { task: String(task.id) }), container, form);
   dialog.classList.add("correct-label");
   dialog.addEventListener("close", bindKey("submit", () => form.requestSubmit(), { within: dialog }));
-  if (task.chunk.text === null) addPlayer(api, task, dialog, container);
-  const input = answerInput(project, { api, container, isLabel: true });
+  const player = task.chunk.text === null ? addPlayer(api, task, dialog, container) : undefined;
+  const input = answerInput(project, { api, player, container, isLabel: true });
   input.show(task, replaces);
   input.focus();
   const initial = input.draft;
@@ -64,4 +64,5 @@ export function addPlayer(api, task, dialog, before) {
   player.load(playable(api, task));
   dialog.addEventListener("close", bindKey("play", () => player.toggle(), { within: dialog }));
   dialog.addEventListener("close", () => player.unload());
+  return player;
 }

@@ -128,7 +128,8 @@ export class FormVotes {
   /** Every question that has a value or a vote. Settled ones are folded. */
   overview() {
     const fields = fieldValues(this.#form, this.#task);
-    const rows = this.#form.questions.map((question) => this.#rows(partsOf(this.#form, question, fields, this.#settled)));
+    const rows = this.#form.questions
+      .map((/** @type {any} */ question) => this.#rows(partsOf(this.#form, question, fields, this.#settled)));
     return element("div", { class: "form-votes" }, rows);
   }
 

@@ -34,8 +34,8 @@ export function askForLabel({ api, project }, { count, row }, send) {
   const dialog = openDialog(t("tasks.action.label-title", { count }), container, form);
   dialog.classList.add("correct-label");
   dialog.addEventListener("close", bindKey("submit", () => form.requestSubmit(), { within: dialog }));
-  if (row?.chunk.text === null) addPlayer(api, row, dialog, container);
-  const input = answerInput(project, { api, container, isLabel: true });
+  const player = row?.chunk.text === null ? addPlayer(api, row, dialog, container) : undefined;
+  const input = answerInput(project, { api, player, container, isLabel: true });
   input.show(row ?? NO_TASK, row?.consensus?.label ?? "");
   input.focus();
   const initial = input.draft;

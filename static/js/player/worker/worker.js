@@ -1,6 +1,7 @@
 // Everything that takes time in proportion to a recording's length runs here, off the page's main thread.
 
 import { FlacFile } from "./flac.js";
+import { quietStretches } from "./quiet-stretches.js";
 import { spectrogram } from "./spectrogram.js";
 import { wavFile } from "./wav.js";
 
@@ -14,7 +15,9 @@ const operations = {
     const json = JSON.parse(await blob.text());
     const data = Int8Array.from(json.data);
     const loudest = data.reduce((max, value) => Math.max(max, Math.abs(value)), 0) / 128;
-    return { data, loudest, sampleRate: json.sample_rate, perSecond: json.sample_rate / json.samples_per_pixel };
+    const perSecond = json.sample_rate / json.samples_per_pixel;
+    const pauses = json.pauses ?? quietStretches(data, perSecond);
+    return { data, loudest, sampleRate: json.sample_rate, perSecond, pauses };
   },
 
   /** The minimum and maximum of each column, alternating. */

@@ -1,0 +1,102 @@
+import { element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { differences, withMatchedSpeakers } from "./comparison.js";
+import { drawLane } from "./lane.js";
+import { byTime, regionName, tracksOf } from "./segments.js";
+
+/**
+ * @typedef {import("./segments.js").Segment} Segment
+ * @typedef {{name: string, segments: Segment[]}} Version what has a quorum, or one person's answer
+ */
+
+/** Shorter differences are shaded, but the key does not stop at them. */
+const MIN_DIFFERENCE = 200;
+
+/** For an expert, a lane for each version. It is shaded where it differs from their segments, or else from the first. */
+export class AnswerLanes {
+  element = element("div", { class: "segment-lanes answer-lanes" });
+  #editor;
+  /** @type {Version[]} */
+  #versions = [];
+  /** @type {{segments: Segment[], differing: import("./segments.js").Region[]}[]} */
+  #compared = [];
+  /** @type {string | null} */
+  #comparedWith = null;
+  #taken = -1;
+
+  /** @param {import("./segment-answer.js").SegmentAnswer} editor */
+  constructor(editor) {
+    this.#editor = editor;
+    editor.axis.followWheelOver(this.element);
+  }
+
+  /** @param {Version[]} versions */
+  show(versions) {
+    [this.#versions, this.#comparedWith, this.#taken] = [versions, null, -1];
+    const { axis } = this.#editor;
+    const seek = (/** @type {MouseEvent} */ event) => axis.seek(axis.timeAt(event));
+    this.element.replaceChildren(...versions.map(({ name }, index) => {
+      const title = t("segments.start-from", { name });
+      const button = { class: "lane-name", type: "button", title, "aria-label": title, on: { click: () => this.take(index) } };
+      const canvas = element("canvas", { role: "img", "aria-label": name, on: { click: seek } });
+      return element("div", { class: "lane" }, element("button", button, element("bdi", {}, name)), canvas);
+    }));
+    this.#editor.redraw();
+  }
+
+  /** Replaces the expert's segments with a version, by default the next one. */
+  take(index = (this.#taken + 1) % this.#versions.length) {
+    if (!this.#versions[index]) return;
+    this.#taken = index;
+    this.#editor.timeline.replaceAll(this.#versions[index].segments);
+    this.#editor.announce(t("segments.taken", { name: this.#versions[index].name }));
+    this.#editor.focus();
+  }
+
+  visitNextDifference() {
+    const { axis } = this.#editor;
+    const all = this.#compare().flatMap(({ differing }) => differing)
+      .filter(({ start, end }) => end - start >= MIN_DIFFERENCE).sort(byTime);
+    const next = all.find(({ start }) => start > axis.playhead) ?? all[0];
+    if (next) axis.visit(next);
+    this.#editor.announce(next ? t("segments.difference", { name: regionName(next) }) : t("segments.no-difference"));
+  }
+
+  /** @param {import("./lane.js").Colors} colors */
+  draw(colors) {
+    const { timeline, axis: { view } } = this.#editor;
+    const compared = this.#compare();
+    const used = tracksOf([timeline, ...compared].flatMap(({ segments }) => segments));
+    const tracks = [...new Set([...timeline.tracks, ...used])];
+    const rows = tracks.filter((track) => used.includes(track));
+    const written = timeline.questions.find(({ isTyped }) => isTyped)?.name ?? "";
+    this.element.style.setProperty("--rows", rows.length);
+    compared.forEach(({ segments, differing }, index) => {
+      const canvas = this.element.children[index].lastChild;
+      const shades = differing.map(({ start, end, track }) =>
+        ({ start, end, row: rows.indexOf(track), color: colors.ink, opacity: 0.3 }));
+      const boxes = segments.map(({ start, end, track, answers }) => ({
+        start, end, row: rows.indexOf(track), color: colors.track(tracks.indexOf(track)), border: 1,
+        text: answers[written] || track,
+      }));
+      canvas.ariaLabel = t("segments.differences", { name: this.#versions[index].name, number: differing.length });
+      drawLane(canvas, [...shades, ...boxes], { view, colors, rows: rows.length });
+    });
+  }
+
+  #compare() {
+    const { timeline, value } = this.#editor;
+    if (value === this.#comparedWith) return this.#compared;
+    this.#comparedWith = value;
+    const reference = timeline.isAnswered ? timeline.segments : (this.#versions[0]?.segments ?? []);
+    let known = reference;
+    this.#compared = this.#versions.map((version) => {
+      const segments = timeline.hasSpeakers ? withMatchedSpeakers(version.segments, known) : version.segments;
+      // A speaker whom the reference lacks is still matched between the answers.
+      const tracks = new Set(tracksOf(known));
+      known = [...known, ...segments.filter(({ track }) => !tracks.has(track))].sort(byTime);
+      return { segments, differing: differences(segments, reference) };
+    });
+    return this.#compared;
+  }
+}

@@ -1,0 +1,64 @@
+import { element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { isTypingKey, keyOf } from "../keys/key-names.js";
+import { bindKey, keyHint } from "../keys/keys.js";
+
+/** The other commands are folded away. */
+const ALWAYS_SHOWN = [
+  "segment-take", "segment-difference", "segment-next-speech", "segment-all-speech", "segment-begin", "segment-finish",
+  "segment-split", "segment-join", "segment-delete", "segment-play", "segment-loop", "undo-span",
+];
+
+/** Gives each of the editor's commands its key, and a button that shows the key. */
+export class Toolbar {
+  element;
+  #editor;
+  /** @type {Map<HTMLElement, () => boolean>} */
+  #switches = new Map();
+
+  /**
+   * @param {import("./segment-answer.js").SegmentAnswer} editor
+   * @param {Record<string, import("./commands.js").Command>} commands
+   */
+  constructor(editor, commands) {
+    this.#editor = editor;
+    const row = (/** @type {string[]} */ actions) =>
+      element("div", { class: "row" }, actions.map((action) => this.#bind(action, commands[action])));
+    const others = Object.keys(commands).filter((action) => !ALWAYS_SHOWN.includes(action));
+    this.element = element(
+      "div",
+      { class: "segment-tools" },
+      row(ALWAYS_SHOWN.filter((action) => action in commands)),
+      element("details", {}, element("summary", { class: "note" }, t("segments.more-tools")), row(others)),
+    );
+  }
+
+  show() {
+    for (const [button, isOn] of this.#switches) button.ariaPressed = String(isOn());
+  }
+
+  /** @type {(action: string, command: import("./commands.js").Command) => HTMLElement} */
+  #bind(action, { run, repeats, edits, isOn }) {
+    const editor = this.#editor;
+    const name = { "undo-span": t("common.undo"), "redo-span": t("segments.redo") }[action] ?? t(`keys.action.${action}`);
+    const click = () => {
+      if (!(edits && editor.isLocked)) run();
+      editor.redraw();
+    };
+    // A segment's questions keep the keys for typing, choosing and undoing.
+    const when = (/** @type {KeyboardEvent} */ event) => {
+      const target = /** @type {HTMLElement} */ (event.target);
+      // A preview leaves the arrow keys to its page.
+      if (target === document.body) return !editor.axis.sound.hidden;
+      if (editor.element.contains(target) && !target.matches("input, select")) return true;
+      const isOwn = editor.element.contains(target) || editor.isInQuestions(target);
+      return isOwn && action.startsWith("segment-") && !isTypingKey(keyOf(event));
+    };
+    bindKey(action, click, { within: editor.element, when, repeats, name });
+    // A click leaves the focus and the caret where they are.
+    const on = { click, mousedown: (/** @type {Event} */ event) => event.preventDefault() };
+    const button = element("button", { class: "button quiet small", type: "button", on }, name, keyHint(action));
+    if (isOn) this.#switches.set(button, isOn);
+    return button;
+  }
+}
