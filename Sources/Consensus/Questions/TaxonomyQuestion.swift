@@ -18,15 +18,13 @@ struct TaxonomyQuestion: Question {
     }
 
     func decide(_ answers: [KeyedAnswer], policy: QuorumPolicy) -> QuorumDecision {
-        let quorum = SetQuorum(answers.map { nodes(in: $0.key) }, policy: policy)
-        return QuorumDecision(lacksOneBranch(quorum) ? .contested : quorum.outcome(key: answer), by: .pathQuorum)
+        let outcome = vote(answers, policy).outcome
+        // Any answer may leave the last undecided node without hope.
+        let wanted = max(policy.agree - answers.count, 1)
+        return QuorumDecision(outcome.state == .open ? .open(wanted: wanted) : outcome, by: .pathQuorum)
     }
 
-    func reason(for answers: [KeyedAnswer], policy: QuorumPolicy) -> String {
-        let quorum = SetQuorum(answers.map { nodes(in: $0.key) }, policy: policy)
-        return lacksOneBranch(quorum)
-            ? "No single branch of the tree has reached the quorum." : quorum.reason(noun: "label") { "“\($0)”" }
-    }
+    func reason(for answers: [KeyedAnswer], policy: QuorumPolicy) -> String { vote(answers, policy).reason }
 
     /// An answer may be more specific than the label.
     func matches(_ key: String, label: String) -> Bool {
@@ -53,9 +51,20 @@ struct TaxonomyQuestion: Question {
         return takesSeveral ? CanonicalAnswer.text(labels: deepest) : deepest.first ?? ""
     }
 
-    /// Whether every node is decided, but a question that takes one label is left with none.
-    private func lacksOneBranch(_ quorum: SetQuorum<String>) -> Bool {
-        !takesSeveral && quorum.outcome(key: answer).state == .settled
-            && LabelPath.deepest(of: quorum.accepted).count != 1
+    private func vote(_ answers: [KeyedAnswer], _ policy: QuorumPolicy) -> (outcome: QuorumOutcome, reason: String) {
+        let given = answers.prefix(policy.max).map { nodes(in: $0.key) }
+        var quorum = SetQuorum(given, policy: policy)
+        if quorum.state == .contested {
+            // Under a policy such as 2/2, a node can miss the quorum both ways. Below the top, its parent then stands.
+            let remaining = policy.max - given.count
+            let hopeless = Set(given.joined()).filter { node in
+                LabelPath.components(of: node).count > 1 && given.count { $0.contains(node) } + remaining < policy.agree
+            }
+            quorum = SetQuorum(given.map { $0.subtracting(hopeless) }, policy: policy)
+        }
+        guard takesSeveral || quorum.state != .settled || LabelPath.deepest(of: quorum.accepted).count == 1 else {
+            return (.contested, "No single branch of the tree has reached the quorum.")
+        }
+        return (quorum.outcome(key: answer), quorum.reason(noun: "label") { "“\($0)”" })
     }
 }

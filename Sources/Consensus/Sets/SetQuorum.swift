@@ -9,7 +9,7 @@ struct SetQuorum<Part: Hashable & Comparable> {
     init(_ answers: [Set<Part>], policy: QuorumPolicy) {
         votes = ElementVotes(policy)
         var numbers: [Part: Int] = [:]
-        for answer in answers.prefix(policy.max) where votes.outcome(key: { "" }).state == .open {
+        for answer in answers.prefix(policy.max) where state == .open {
             for part in answer.filter({ numbers[$0] == nil }).sorted() {
                 numbers[part] = parts.count
                 parts.append(part)
@@ -17,6 +17,8 @@ struct SetQuorum<Part: Hashable & Comparable> {
             votes.add(Set(answer.compactMap { numbers[$0] }))
         }
     }
+
+    var state: TaskState { votes.outcome { "" }.state }
 
     var accepted: Set<Part> { Set(zip(parts, votes.elements).filter { $1.verdict == true }.map(\.0)) }
 

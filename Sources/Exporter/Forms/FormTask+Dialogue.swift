@@ -51,6 +51,6 @@ extension Form {
 
 extension FormField {
     fileprivate var isSystemMessage: Bool {
-        ["system", "system_prompt", "system_message", "system_instruction"].contains(name.lowercased())
+        Self.systemNames.contains(name.lowercased())
     }
 }

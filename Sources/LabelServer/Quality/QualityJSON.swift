@@ -50,8 +50,10 @@ struct QualityJSON: Codable, Sendable, NamedSchema {
         @Nullable var wordErrorAlpha: Estimate?
         /// Krippendorff's alpha with ordinal distance. Only for numeric answers.
         @Nullable var ordinalAlpha: Estimate?
-        /// Krippendorff's alpha with partial credit. Only for a form's spans, segments, rankings, relations and trees.
+        /// Krippendorff's alpha with partial credit. Only for a form's spans, rankings, relations and trees.
         var similarityAlpha: Estimate?
+        /// The mean similarity of two answers to a task. Only for those, and for segments.
+        var meanSimilarity: Double?
     }
 
     struct Annotator: Codable, Sendable {

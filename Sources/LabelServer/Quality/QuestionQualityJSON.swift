@@ -47,10 +47,10 @@ struct QuestionQualityJSON: Codable, Sendable, NamedSchema {
         } else {
             agreement = QualityJSON.Agreement(
                 counts.votes.coded, answerKeys: counts.votes.answerKeys, type: settings.question.valueType)
-            agreement?.similarityAlpha = settings.similarityAlpha(
-                of: counts.votes.coded, answerKeys: counts.votes.answerKeys
-            )
-            .map { QualityJSON.Estimate($0.value, within: $0.interval) }
+            guard settings.matching.givesPartialCredit else { return }
+            let found = SimilarityAgreement(counts.votes.coded, keys: counts.votes.answerKeys, to: settings)
+            agreement?.similarityAlpha = found.alpha.map { QualityJSON.Estimate($0.value, within: $0.interval) }
+            agreement?.meanSimilarity = found.tasks.isEmpty ? nil : found.mean
         }
     }
 }

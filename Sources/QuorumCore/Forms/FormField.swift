@@ -10,6 +10,9 @@ package struct FormField: Sendable, Hashable {
         package var isFile: Bool { self == .audio || self == .image }
     }
 
+    /// The names under which a text is the system message of a chat.
+    package static let systemNames = ["system", "system_prompt", "system_message", "system_instruction"]
+
     package let name: String
     package let type: Content
     package let isList: Bool

@@ -79,11 +79,12 @@ def test_a_question_can_depend_on_the_label_of_its_segment(site):
 def test_two_experts_need_similar_segments_and_equal_choices(site):
     team = recording_team(site, [TURNS, choice("clear")], policy="2/2", adjudication={"experts": 2})
     task = team.vote(said((0, 1000, "A")) | {"clear": "yes"}, said((5000, 9000, "A")) | {"clear": "no"})
-    ids = {user["name"]: user["id"] for user in team.call("lead", "GET", "/users")["users"]}
+    ids = {user["name"]: user["id"] for user in team.call("lead", "GET", "/users")}
     states = []
     for name, end, clear in [("lead", 4000, "yes"), ("cy", 4000, "no"), ("dee", 900, "yes"), ("eve", 4080, "yes")]:
         if name != "lead":
-            team.call("lead", "PUT", f"{team.path}/members/{ids[name]}", {"role": "reviewer"})
+            member = f"/api/v1{team.path}/members/{ids[name]}"
+            site.lead.call("PUT", member, {"role": "reviewer"}, "application/json", {"If-Match": "*"})
         decision = {"action": "decide", "label": said((0, end, name)) | {"clear": clear}}
         team.call(name, "POST", f"/tasks/{task['id']}/adjudication", decision)
         states.append(team.tasks()[0]["state"])

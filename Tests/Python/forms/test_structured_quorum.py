@@ -71,6 +71,11 @@ def test_refusals(site, question, value, message):
         outcome(site, question, [value])
 
 
+def test_a_tree_settles_on_the_common_ancestor_under_a_unanimous_policy(site):
+    assert outcome(site, TREE, ["Fluency/Grammar", "Fluency/Spelling"], policy="2/2") == "Fluency"
+    assert outcome(site, TREE | {"kind": "multilabel"}, [["Fluency"], ["Style"]], policy="2/2") == "contested"
+
+
 def test_options_are_shuffled_for_each_person_and_the_expert_sees_the_undecided_pairs(site):
     team = FormTeam(site, [ORDER | {"ties": False}], [{"text": "Which?", "replies": list("abcdefghij")}], policy="2/2")
     first, second, again = (team.take(name)[0]["task"]["order"]["order"] for name in ("ann", "bob", "ann"))

@@ -12,12 +12,14 @@ import { formatCoefficient, formatInterval, matchRateCell } from "./rate-cells.j
  */
 
 /**
- * The alpha whose distance suits the answers.
+ * The alpha whose distance suits the answers. Segments have none, and their mean similarity stands in.
  *
  * @param {any} agreement
  */
 export function alphaOf(agreement) {
-  return agreement.similarity_alpha ?? agreement.word_error_alpha ?? agreement.ordinal_alpha ?? agreement.nominal_alpha;
+  const { similarity_alpha: alpha, mean_similarity: value } = agreement;
+  if (!alpha && value !== undefined) return { value, interval: { low: value, high: value }, isSimilarity: true };
+  return alpha ?? agreement.word_error_alpha ?? agreement.ordinal_alpha ?? agreement.nominal_alpha;
 }
 
 /**
@@ -72,7 +74,8 @@ export function accuracyByQuestion(project, { questions = [], annotators, models
 }
 
 /** @param {{value: number | null, interval: object | null}} alpha */
-function alphaCell({ value, interval }) {
+function alphaCell({ value, interval, isSimilarity }) {
+  if (isSimilarity) return t("quality.questions.similarity", { value: formatCoefficient(value) });
   const range = element("span", { class: "interval" }, formatInterval(interval, formatCoefficient));
   return [formatCoefficient(value), " ", range];
 }

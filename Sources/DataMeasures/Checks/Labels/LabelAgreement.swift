@@ -29,7 +29,7 @@ struct LabelAgreement: InMemoryCheck {
         }
         let (coded, tasks, workers, labels) = (columns.votes, columns.tasks, columns.workers, columns.labels)
         guard Agreement(coded).comparedItems > 0 else { return .skipped("no task has two votes") }
-        if let question = votes.question, question.matching.hasSimilarity || question.matching.match == .path {
+        if let question = votes.question, question.matching.givesPartialCredit {
             let found = SimilarityAgreement(
                 coded, keys: (0..<Int32(labels.count)).map { labels.value($0) }, to: question)
             return .measured(measurement(found, coded, tasks, data.settings.exampleLimit))

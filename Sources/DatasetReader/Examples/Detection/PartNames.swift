@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// Common column names for the parts of examples, in snake case and in order of preference.
 package enum PartNames {
     package static let chats = ["messages", "conversations", "conversation", "contents", "chat", "dialog", "dialogue"]
@@ -15,7 +17,7 @@ package enum PartNames {
         "support", "evidence", "schema", "sql_context", "table", "background", "history", "body", "premise",
         "starter_code",
     ]
-    package static let systems = ["system", "system_prompt", "system_message", "system_instruction"]
+    package static let systems = FormField.systemNames
     static let responses = [
         "output", "outputs", "response", "responses", "completion", "completions", "solution", "generated_solution",
         "canonical_solution", "answer", "answers", "final_answer", "expected_answer", "best_answer", "long_answer",

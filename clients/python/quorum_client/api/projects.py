@@ -108,6 +108,7 @@ class CreateProjectRequest(_CreateProjectRequestRequired, total=False):
     question: str | None
     scale: CreateProjectRequestScale | None
     scale_ends: CreateProjectRequestScaleEnds | None
+    similarity: float | None
     tolerance: int | None
 
 
@@ -164,6 +165,7 @@ class UpdateProjectRequest(TypedDict, total=False):
     question: str | None
     scale: UpdateProjectRequestScale | None
     scale_ends: UpdateProjectRequestScaleEnds | None
+    similarity: float | None
     tolerance: int | None
 
 

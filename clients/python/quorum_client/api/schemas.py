@@ -37,7 +37,10 @@ ExportVersionRequestFormat = Literal[
     "srt",
     "webvtt",
     "textgrid",
+    "eaf",
     "ctm",
+    "rttm",
+    "audioset",
     "csv",
     "conll",
     "chat",
@@ -46,7 +49,18 @@ ExportVersionRequestFormat = Literal[
     "sklearn",
 ]
 FlagReason = Literal["cut", "overlap", "language", "private", "question", "other"]
-FormQuestionKind = Literal["transcription", "classification", "multilabel", "rating", "span", "pairwise", "text"]
+FormQuestionKind = Literal[
+    "transcription",
+    "classification",
+    "multilabel",
+    "rating",
+    "span",
+    "pairwise",
+    "text",
+    "segments",
+    "ranking",
+    "relations",
+]
 GateVerdict = Literal["pass", "warn", "fail", "skipped", "not checked"]
 GroupBasis = Literal["text", "answer"]
 GroupState = Literal["proposed", "confirmed", "settled", "dissolved"]
@@ -79,9 +93,23 @@ ModelProblemCode = Literal[
 ]
 ModelTimeBasis = Literal["holdout", "no_draft", "all"]
 TaskState = Literal["open", "settled", "contested", "discarded"]
-ProjectAnswerShape = Literal["text", "label", "labels", "number", "spans", "form"]
-ProjectKind = Literal["transcription", "classification", "multilabel", "rating", "span", "pairwise", "text", "form"]
-ProjectMatch = Literal["answer", "word", "label", "median", "overlap", "verify", "none"]
+ProjectAnswerShape = Literal["text", "label", "labels", "number", "spans", "form", "segments", "ranking", "relations"]
+ProjectKind = Literal[
+    "transcription",
+    "classification",
+    "multilabel",
+    "rating",
+    "span",
+    "pairwise",
+    "text",
+    "form",
+    "segments",
+    "ranking",
+    "relations",
+]
+ProjectMatch = Literal[
+    "answer", "word", "label", "median", "overlap", "verify", "none", "path", "frame", "pair", "link"
+]
 SourceChannels = Literal["mix", "split"]
 SourceCut = Literal["pauses", "whole", "segments", "lines"]
 SourceState = Literal["queued", "chunking", "ready", "failed"]
@@ -427,6 +455,7 @@ class ServedTask(_ServedTaskRequired, total=False):
     drafts: dict[str, Any] | None
     language: str | None
     may_get_suggestion: bool | None
+    order: dict[str, list[int]] | None
     suggestion: str | None
     suggestion_words: list[ServedTaskSuggestionWordsItem] | None
     swapped: bool | None
@@ -601,6 +630,7 @@ class _FormQuestionRequired(TypedDict):
 
 class FormQuestion(_FormQuestionRequired, total=False):
     agree: int | None
+    collar: int | None
     each: str | None
     label_descriptions: dict[str, str] | None
     labels: list[str] | None
@@ -614,8 +644,12 @@ class FormQuestion(_FormQuestionRequired, total=False):
     role: str | None
     scale: FormQuestionScale | None
     scale_ends: FormQuestionScaleEnds | None
+    similarity: float | None
+    symmetric: bool | None
+    ties: bool | None
     title: str | None
     tolerance: int | None
+    transitive: bool | None
     when: dict[str, list[str] | list[int] | str | int] | None
 
 
@@ -889,6 +923,7 @@ class _QuestionStandingRequired(TypedDict):
 
 
 class QuestionStanding(_QuestionStandingRequired, total=False):
+    details: Any | None
     elements: list[QuestionStandingElementsItem] | None
 
 
@@ -949,7 +984,7 @@ class TaskRowLeading(TypedDict):
     support: int
 
 
-class TaskRow(TypedDict):
+class _TaskRowRequired(TypedDict):
     id: int
     annotators: list[str]
     answer: ComparedAnswer | None
@@ -971,6 +1006,10 @@ class TaskRow(TypedDict):
     skips: int
     state: TaskState
     withheld: bool
+
+
+class TaskRow(_TaskRowRequired, total=False):
+    questions: dict[str, QuestionStanding] | None
 
 
 class LookupMatchesItemVersionsItem(TypedDict):
@@ -1302,9 +1341,10 @@ class _ProjectRequired(TypedDict):
 
 class Project(_ProjectRequired, total=False):
     gold: ProjectGold | None
+    similarity: float | None
 
 
-class QualityAgreement(TypedDict):
+class _QualityAgreementRequired(TypedDict):
     answers: int
     fleiss_kappa: Estimate
     nominal_alpha: Estimate
@@ -1312,6 +1352,11 @@ class QualityAgreement(TypedDict):
     percent: Estimate
     tasks: int
     word_error_alpha: Estimate | None
+
+
+class QualityAgreement(_QualityAgreementRequired, total=False):
+    mean_similarity: float | None
+    similarity_alpha: Estimate | None
 
 
 class QualityAnnotatorsItemRecent(TypedDict):
@@ -1350,7 +1395,7 @@ class QualityModelsItem(TypedDict):
     word_error_rate: Estimate | None
 
 
-class QuestionQualityAgreement(TypedDict):
+class _QuestionQualityAgreementRequired(TypedDict):
     answers: int
     fleiss_kappa: Estimate
     nominal_alpha: Estimate
@@ -1358,6 +1403,11 @@ class QuestionQualityAgreement(TypedDict):
     percent: Estimate
     tasks: int
     word_error_alpha: Estimate | None
+
+
+class QuestionQualityAgreement(_QuestionQualityAgreementRequired, total=False):
+    mean_similarity: float | None
+    similarity_alpha: Estimate | None
 
 
 class QuestionQualityAnnotatorsItem(TypedDict):

@@ -1,19 +1,18 @@
-internal import Consensus
-internal import QuorumCore
+package import QuorumCore
 
 /// Agreement on answers that are rarely equal, such as segments and rankings, with partial credit.
-struct SimilarityAgreement {
+package struct SimilarityAgreement {
     /// How many bytes of answers are compared to estimate the disagreement by chance.
     private static let chanceBytes = 4_000_000
 
     /// With 1 minus the similarity as distance. nil for segments: most speech resembles that of any other recording,
     /// and a few long recordings leave nothing to estimate chance from.
-    let alpha: TranscriptAlpha?
+    package let alpha: TranscriptAlpha?
     /// The mean similarity of two answers, for each task that has several and in which somebody marked something.
-    private(set) var tasks: [(item: Int, similarity: Double)] = []
+    package private(set) var tasks: [(item: Int, similarity: Double)] = []
 
     /// - Parameter keys: The answer of each label code.
-    init(_ votes: CodedVotes, keys: [String], to settings: QuestionSettings) {
+    package init(_ votes: CodedVotes, keys: [String], to settings: QuestionSettings) {
         let question = settings.question
         func similarity(_ a: Int32, _ b: Int32) -> Double {
             a == b ? 1 : question.similarity(keys[Int(a)], label: keys[Int(b)])
@@ -30,5 +29,5 @@ struct SimilarityAgreement {
         }
     }
 
-    var mean: Double { tasks.isEmpty ? 1 : tasks.map(\.similarity).reduce(0, +) / Double(tasks.count) }
+    package var mean: Double { tasks.isEmpty ? 1 : tasks.map(\.similarity).reduce(0, +) / Double(tasks.count) }
 }
