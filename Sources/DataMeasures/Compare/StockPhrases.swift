@@ -40,10 +40,7 @@ extension PartitionedData {
         guard !columns.isEmpty, columns.allSatisfy(textColumns.contains), !roles.textIsAnswer,
             variant != nil || schema.hasInputText || !schema.hasParts
         else { return nil }
-        let bytes = try parts.reduce("\(Self.name(variant)).bytes") { part in
-            columns.flatMap(part.columns(named:)).reduce(0) { $0 + $1.asText().bytes.count }
-        }.get()
-        let maxBytes = min(Self.maxBytes, bytes / max(1, rowCount) / 2)
+        let maxBytes = min(Self.maxBytes, try meanBytes(of: columns) / 2)
         return { part in
             // Most datasets have no short texts, and need no keys.
             lazy var keys = variant.map(part.rowKeys)

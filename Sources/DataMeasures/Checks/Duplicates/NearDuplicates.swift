@@ -37,8 +37,13 @@ struct NearDuplicates: Check {
     }
 
     func measure(_ data: PartitionedData) throws -> Finding {
-        let (noProse, votes) = try together(data.reasonForNoProse, data.reasonRowsAreVotes)
-        if let reason = noProse ?? votes { return .skipped(reason) }
+        try data.startEarly(data.reasonRowsAreVotes)
+        return try data.ifProse(measureProse)
+    }
+
+    private func measureProse(_ data: PartitionedData) throws -> Finding {
+        if let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
+        if !data.schema.comparesTargets { try data.startEarly(data.repeatedStockPhrases) }
         let similar = SimilarClasses(data, scope: data.duplicateScope)
         let counts = try counts(similar, data)
         let isOversized = try similar.hasOversizedBuckets.get()

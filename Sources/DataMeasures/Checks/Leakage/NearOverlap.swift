@@ -21,7 +21,11 @@ struct NearOverlap: Check {
 
     func measure(_ data: PartitionedData) throws -> Finding {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
-        if let reason = try data.reasonForNoProse() { return .skipped(reason) }
+        return try data.ifProse(measureProse)
+    }
+
+    private func measureProse(_ data: PartitionedData) throws -> Finding {
+        try data.startEarly { try data.sharedStockPhrases(nil) }
         let similar = SimilarClasses(data)
         let comparesLabels = data.roles.label.map { data.hasColumn($0.column) } ?? false
         let (splitPairs, limit) = (data.splitPairs, data.settings.exampleLimit)

@@ -35,7 +35,10 @@ struct Perplexity: Check {
 
     func measure(_ data: PartitionedData) throws -> Finding {
         guard let name = data.roles.text?.column, data.hasColumn(name) else { return .skipped(data.reasonForNoTexts) }
-        if let reason = try data.reasonForNoProse() { return .skipped(reason) }
+        return try data.ifProse { try measure(name, in: $0) }
+    }
+
+    private func measure(_ name: String, in data: PartitionedData) throws -> Finding {
         let sample = try data.textSample(
             Array(data.splits.indices), maxTexts: Self.maxTexts / data.splits.count, distinct: true)
         return try sample.result(id) {

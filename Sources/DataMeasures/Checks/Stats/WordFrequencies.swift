@@ -42,7 +42,10 @@ struct WordFrequencies: Check {
 
     func measure(_ data: PartitionedData) throws -> Finding {
         guard let name = data.roles.text?.column, data.hasColumn(name) else { return .skipped(data.reasonForNoTexts) }
-        if let reason = try data.reasonForNoProse() { return .skipped(reason) }
+        return try data.ifProse { try measure(name, in: $0) }
+    }
+
+    private func measure(_ name: String, in data: PartitionedData) throws -> Finding {
         let fits = try data.splits.indices.mapTogether { split in
             try data.textSample([split], maxTexts: Self.maxTexts).result("\(id).\(split)") {
                 fit($0.sample, split: data.splits[split].name, threads: data.settings.threads)
