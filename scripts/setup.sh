@@ -2,7 +2,7 @@
 # Installs what Quorum needs on Debian 12 and says nothing when nothing is missing.
 #
 #   scripts/setup.sh          everything for tests and benchmarks
-#   scripts/setup.sh spark    that, and Java and PySpark (in .venv/readers/spark)
+#   scripts/setup.sh spark    that, and Java and PySpark 4 and 3.5 (in .venv/readers/spark and spark3)
 #   scripts/setup.sh system   the same as without an argument, except for the Python packages
 #   scripts/setup.sh build    only what the release build and the wheel need
 #   scripts/setup.sh demo     only what the demo needs, except for the Python packages
@@ -65,4 +65,4 @@ scripts/install-arrow.sh
 scripts/install-pdfium.sh
 scripts/install-silero.sh
 case $mode in all | spark) scripts/install-python.sh ;; esac
-[ "$mode" != spark ] || Tests/Readers/install.sh spark
+[ "$mode" != spark ] || for name in spark spark3; do Tests/Readers/install.sh $name; done

@@ -10,7 +10,7 @@ from support.python_package import quorum_data
 
 
 def rows(frame):
-    table = frame if isinstance(frame, pandas.DataFrame) else frame.toArrow().to_pandas()
+    table = frame if isinstance(frame, pandas.DataFrame) else frame.toPandas()
     return list(table.columns), sorted(table.fillna("").itertuples(index=False, name=None))
 
 
@@ -23,7 +23,7 @@ def assert_same(cleaned, expected):
 
 @pytest.mark.parametrize("keep", [(), "test"])
 @pytest.mark.filterwarnings("ignore::quorum_data.AmbiguousIndexWarning")
-def test_splits_are_cleaned_as_on_one_machine(spark, tmp_path, keep):
+def test_splits_are_cleaned_as_on_one_machine(spark, tmp_path, keep, as_if_large):
     splits = {name: table.drop(columns="user") for name, table in leaky_splits().items()}
     write_parts(tmp_path, splits)
     train, test = (spark.read.parquet(f"{tmp_path}/{name}-*.parquet") for name in splits)
@@ -35,10 +35,31 @@ def test_splits_are_cleaned_as_on_one_machine(spark, tmp_path, keep):
 
 
 @pytest.mark.parametrize("has_split_column", [False, True])
-def test_one_frame_is_divided_as_on_one_machine(spark, has_split_column):
+def test_one_frame_is_divided_as_on_one_machine(spark, has_split_column, scratch):
     table = pandas.concat([rows.assign(fold=split) for split, rows in leaky_splits().items()], ignore_index=True)
     table = table.drop(columns=["user"] if has_split_column else ["user", "fold"])
-    assert_same(clean(spark.createDataFrame(table), label="label"), quorum_data.clean(table, label="label"))
+    cleaned = clean(spark.createDataFrame(table), label="label", scratch=scratch)
+    assert_same(cleaned, quorum_data.clean(table, label="label"))
+
+
+@pytest.mark.filterwarnings("ignore::quorum_data.AmbiguousIndexWarning")
+def test_cleaning_through_spark_connect(connect, tmp_path):
+    splits = {name: table.drop(columns="user") for name, table in leaky_splits().items()}
+    frames = {name: connect.createDataFrame(table) for name, table in splits.items()}
+    cleaned = clean(frames, label="label", scratch=tmp_path)
+    assert_same(cleaned, quorum_data.clean(splits, label="label"))
+    assert list(tmp_path.iterdir()) == [cleaned.scratch]
+
+
+def test_rows_come_back_unchanged_from_the_scratch_folder(connect, tmp_path):
+    connect.conf.set("spark.sql.session.timeZone", "Asia/Tokyo")
+    frame = connect.range(9).selectExpr(
+        "timestamp_seconds(id) AS at", "cast(id / 4 AS decimal(9, 2)) AS `price.net`", "array(id) AS tags",
+        "map('a', id) AS counts", "named_struct('n', id) AS meta")
+    (cleaned,) = clean(frame, divide=False, scratch=tmp_path)
+    assert (cleaned.dtypes, sorted(cleaned.collect())) == (frame.dtypes, frame.collect())
+    with pytest.raises(quorum_data.CommandError, match="variant column 'v'"):
+        clean(frame.selectExpr("parse_json('1') AS v"), scratch=tmp_path)
 
 
 def test_moved_rows_that_do_not_fit_and_changes_that_are_lost(spark):

@@ -55,6 +55,33 @@ def test_the_report_is_that_of_one_machine(spark, folder):
         _ = report["duplicates.exact"].rows
 
 
+def test_the_frame_is_read_once_and_small_rounds_stay_on_the_driver(spark, folder, caplog, scratch):
+    rows_read = spark.sparkContext.accumulator(0)
+
+    def count(batches):
+        for batch in batches:
+            rows_read.add(batch.num_rows)
+            yield batch
+
+    frames = [frame.mapInArrow(count, frame.schema) for frame in read(spark, folder)]
+    with caplog.at_level(logging.INFO, "quorum_data.spark"):
+        report = measure(*frames, checks="duplicates.exact", scratch=scratch)
+    assert rows_read.value == sum(report.splits.values()) == 845
+    assert {"on the driver" in message for message in caplog.messages if ", reduce:" in message} == {True}
+
+
+def test_measuring_through_spark_connect(connect, folder, tmp_path, as_if_large):
+    frames = read(connect, folder)
+    assert_same(measure(*frames, buckets=2, scratch=tmp_path, **FEW_CHECKS), on_one_machine(folder, **FEW_CHECKS))
+    with pytest.raises(quorum_data.CommandError, match="stars"):
+        measure(frames[1], label="stars", scratch=tmp_path)
+    assert not list(tmp_path.iterdir())
+    with pytest.raises(TypeError, match="pass scratch="):
+        measure(*frames)
+    with pytest.raises(quorum_data.CommandError, match="scratch: .*missing: No such file"):
+        measure(*frames, scratch=tmp_path / "missing")
+
+
 def test_chats_and_a_benchmark_give_the_report_of_one_machine(spark, tmp_path):
     train, test = examples("openai", 90, 1), examples("openai", 30, 2)
     write_parts(tmp_path, {"train": pandas.DataFrame(train + test[:4]), "test": pandas.DataFrame(test)})
@@ -68,10 +95,10 @@ def test_chats_and_a_benchmark_give_the_report_of_one_machine(spark, tmp_path):
     assert report["leakage.exact_overlap"].verdict == report["leakage.reference"].verdict == "fail"
 
 
-def test_shuffled_rows_keep_their_file_and_row_when_a_task_fails(spark, folder, tmp_path):
+def test_shuffled_rows_keep_their_file_and_row_when_a_task_fails(spark, folder, tmp_path, as_if_large, scratch):
     train, test = read(spark, folder)
     with failing(spark, tmp_path, "*task*--records*") as has_failed:
-        report = measure(train.repartition(3), test.repartition(4, "label"), buckets=2, **FEW_CHECKS)
+        report = measure(train.repartition(3), test.repartition(4, "label"), buckets=2, scratch=scratch, **FEW_CHECKS)
     assert has_failed()
     assert_same(report, on_one_machine(folder, **FEW_CHECKS))
 
@@ -137,7 +164,7 @@ def test_a_frequent_text_is_not_shuffled_row_by_row(spark, caplog):
     frame = spark.range(rows, numPartitions=2).selectExpr("if(id % 1000 = 0, concat('text ', id), '') AS text")
     with caplog.at_level(logging.INFO, "quorum_data.spark"):
         report = measure(frame, text="text", checks="duplicates.exact", buckets=2)
-    assert_same(report, quorum_data.measure(frame.toArrow(), text="text", checks="duplicates.exact"))
+    assert_same(report, quorum_data.measure(frame.toPandas(), text="text", checks="duplicates.exact"))
     rounds = [record.channels for record in caplog.records if record.name == "quorum_data.spark"]
     assert 0 < sum(size for channels in rounds for name, size in channels.items() if name != "summary") < rows
 
@@ -175,7 +202,7 @@ def test_mistakes_are_refused(spark):
         measure(frame, "test.parquet")
 
 
-def test_a_killed_executor_changes_nothing(spark, folder, caplog):
+def test_a_killed_executor_changes_nothing(spark, folder, caplog, as_if_large, scratch):
     driver = psutil.Process(spark.sparkContext._gateway.proc.pid)
     commands = {child: child.as_dict(["cmdline"])["cmdline"] or [] for child in driver.children()}
     executors = [child for child, command in commands.items() if "--executor-id" in command]
@@ -191,7 +218,7 @@ def test_a_killed_executor_changes_nothing(spark, folder, caplog):
     logger.addFilter(kill_when_records_are_stored)
     try:
         with caplog.at_level(logging.INFO, logger.name):
-            report = measure(*read(spark, folder), buckets=2, **FEW_CHECKS)
+            report = measure(*read(spark, folder), buckets=2, scratch=scratch, **FEW_CHECKS)
     finally:
         logger.removeFilter(kill_when_records_are_stored)
     assert not killed[0].is_running()

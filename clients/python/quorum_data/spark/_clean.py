@@ -2,6 +2,7 @@
 
 import warnings
 from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
 
 from pyspark.sql import DataFrame
 from pyspark.sql import functions as F
@@ -9,12 +10,13 @@ from pyspark.sql.types import StringType
 
 from .._clean import NEW_SPLITS, misfit_warning, warn_about_loss
 from .._command import Command
-from .._errors import QuorumWarning
+from .._errors import CommandError, QuorumWarning
 from .._inputs import unused_name
+from .._types import StrPath
 from ._changes import DETAILS, Changes
 from ._dataset import Data, Dataset, Thresholds
 from ._frames import quoted
-from ._split import Split
+from ._split import Split, variant_columns
 from ._tasks import spark_job
 
 
@@ -23,9 +25,13 @@ class CleanResult:
 
     Attributes:
         splits: The splits by name, in the order in which they unpack.
+        scratch: The subfolder of `scratch=` that the frames read, if any. Delete it when you have written them.
     """
 
-    def __init__(self, splits: dict[str, DataFrame], inputs: Mapping[str, Split], changes: Changes) -> None:
+    def __init__(
+        self, splits: dict[str, DataFrame], inputs: Mapping[str, Split], changes: Changes, scratch: Path | None = None
+    ) -> None:
+        self.scratch = scratch
         self.splits = splits
         self._inputs = list(inputs.values())
         self._changes = changes
@@ -81,6 +87,7 @@ def clean(
     exact_labels: bool = False,
     thresholds: Thresholds | None = None,
     buckets: int | None = None,
+    scratch: StrPath | None = None,
 ) -> CleanResult:
     """Drop duplicate rows, and move related rows into one split, so that the splits no longer overlap.
 
@@ -88,7 +95,8 @@ def clean(
 
     Returns:
         The splits, in the order train, validation, test, or in that of the mapping that was passed. They read the
-        input again whenever they are used, so write them elsewhere before you replace it.
+        input again whenever they are used, so write them elsewhere before you replace it. With `scratch`, they read a
+        copy in the folder `CleanResult.scratch` instead.
 
     Raises:
         CommandError: The data cannot be cleaned, or `join_similar` is set, which needs all rows on one machine.
@@ -106,12 +114,12 @@ def clean(
         dataset = Dataset("quorum clean", train, validation, test, reference)
         roles = dict(label=label, text=text, id=id, split=split, group=group)
         roles |= dict(input=input, target=target, ignore=ignore)
-        job, plan = dataset.start(start, roles, thresholds, buckets)
-        with job:
-            job.run()
+        if scratch is not None:
+            _refuse_variants(dataset.frames)
+        with dataset.exchange(scratch, start.folder) as exchange:
+            plan = dataset.run(start, exchange, roles, thresholds, buckets)
             with spark_job(dataset.session, "quorum clean: list the changes"):
-                changes = Changes(job, dataset.session, dataset.splits.values())
-            job.keep_lineage()
+                changes = Changes(exchange, dataset.splits.values())
         report.add_options(plan=plan, fail_on="none", json="-")
         document = report.run()
 
@@ -129,7 +137,15 @@ def clean(
     for name in names if len(names) > 1 or not divide else NEW_SPLITS:
         frame = _assemble(name, inputs, changes)
         frames[name] = frame.drop(quoted(split_role["column"])) if split_role else frame
-    return CleanResult(frames, inputs, changes)
+    return CleanResult(frames, inputs, changes, None if scratch is None else exchange.folder.path)
+
+
+def _refuse_variants(frames: Mapping[str, DataFrame]) -> None:
+    """The copy in the scratch folder has variants as JSON, which lacks some of their types."""
+    for name, frame in frames.items():
+        if columns := variant_columns(frame):
+            message = f"{name}: the variant column '{columns[0]}' cannot be cleaned with scratch=; apply to_json to it"
+            raise CommandError(message, "not_supported")
 
 
 def _assemble(name: str, inputs: Mapping[str, Split], changes: Changes) -> DataFrame:
@@ -150,7 +166,7 @@ def _concatenated(frames: Sequence[DataFrame]) -> DataFrame:
     """A column that is text in any frame becomes text. Spark would parse the text instead, which can fail."""
     texts = {field.name for frame in frames for field in frame.schema if isinstance(field.dataType, StringType)}
     result, *others = (
-        frame.withColumns({name: quoted(name).cast("string") for name in frame.columns if name in texts})
+        frame.select(*(quoted(n).cast("string").alias(n) if n in texts else quoted(n) for n in frame.columns))
         for frame in frames
     )
     for frame in others:

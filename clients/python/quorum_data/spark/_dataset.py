@@ -1,17 +1,22 @@
 """The arguments that `measure` and `clean` share: the frames, and the roles of their columns."""
 
 from collections.abc import Mapping, Sequence
+from contextlib import AbstractContextManager, closing
 from pathlib import Path
 from typing import TypeAlias
 
 from pyspark.sql import DataFrame
 
-from .._command import Command
+from .._command import Command, expand
 from .._inputs import column_list, role_names
 from .._types import StrPath
-from ._job import Job
+from ._connect import is_connect
+from ._exchange import Exchange
+from ._folder_exchange import FolderExchange
+from ._job import run_rounds
+from ._shuffle_exchange import ShuffleExchange
 from ._split import Split, check_frame
-from ._tasks import active_session, spark_job
+from ._tasks import spark_job
 
 Data: TypeAlias = DataFrame | Mapping[str, DataFrame]
 Thresholds: TypeAlias = Mapping[str, Mapping[str, float]] | StrPath
@@ -30,23 +35,34 @@ class Dataset:
         test: DataFrame | None,
         reference: DataFrame | None = None,
     ) -> None:
-        frames = _named(train, validation, test)
-        for name, frame in [*frames.items(), *([] if reference is None else [("reference", reference)])]:
+        self.frames = _named(train, validation, test)
+        for name, frame in [*self.frames.items(), *([] if reference is None else [("reference", reference)])]:
             check_frame(name, frame)
         self.title = title
-        self.session = active_session(next(iter(frames.values())).sparkSession)
-        self._all: list[Split] = []
-        self.splits = {name: self._add(name, frame) for name, frame in frames.items()}
-        self._reference = None if reference is None else self._add("reference", reference)
+        self.session = next(iter(self.frames.values())).sparkSession
+        self.splits = {name: Split(name, frame) for name, frame in self.frames.items()}
+        self._reference = None if reference is None else Split("reference", reference)
 
-    def start(
+    def exchange(self, scratch: StrPath | None, temporary: Path) -> AbstractContextManager[Exchange]:
+        """Return the place for the job's parts and records. `temporary` is a folder on the driver."""
+        if scratch is not None:
+            return closing(FolderExchange(self.session, expand(scratch)))
+        if is_connect(self.session):
+            raise TypeError(
+                "Spark Connect cannot keep records on the executors; pass scratch=, a folder that this process and "
+                "every executor can write to"
+            )
+        return closing(ShuffleExchange(self.session, temporary))
+
+    def run(
         self,
         command: Command,
+        exchange: Exchange,
         roles: Mapping[str, str | Sequence[str] | None],
         thresholds: Thresholds | None,
         buckets: int | None,
-    ) -> tuple[Job, Path]:
-        """Complete and run `quorum mapreduce start`. Return the job and the path of its plan."""
+    ) -> Path:
+        """Read the frames, complete `quorum mapreduce start` and run its job. Return the path of the last plan."""
         plan = command.folder / "plan"
         for role, columns in roles.items():
             listed = columns if columns is None or isinstance(columns, str) else column_list(columns)
@@ -54,16 +70,20 @@ class Dataset:
         if isinstance(thresholds, Mapping):
             thresholds = command.write_json("thresholds", dict(thresholds))
         command.add_paths(thresholds=thresholds, plan=plan)
-        command.add_options(parts=[f"{name}={len(split.parts.numbers)}" for name, split in self.splits.items()])
-        command.add_options(reference_parts=self._reference and len(self._reference.parts.numbers), buckets=buckets)
+        self._load(exchange)
+        command.add_options(parts=[f"{name}={len(split.parts)}" for name, split in self.splits.items()])
+        command.add_options(reference_parts=self._reference and len(self._reference.parts), buckets=buckets)
         command.add_flags(json=True)
         command.run_silent()
-        return Job(self.session, self.title, self._all, plan), plan
+        run_rounds(self.title, plan, exchange)
+        return plan
 
-    def _add(self, name: str, frame: DataFrame) -> Split:
-        with spark_job(self.session, f"{self.title}: count the rows of {name}"):
-            self._all.append(Split(name, frame, self._all[-1].parts.numbers.stop if self._all else 0))
-        return self._all[-1]
+    def _load(self, exchange: Exchange) -> None:
+        first = 0
+        for split in filter(None, [*self.splits.values(), self._reference]):
+            with spark_job(self.session, f"{self.title}: read {split.name}"):
+                split.number_parts(exchange.load(split), first)
+            first += len(split.parts)
 
 
 def _named(train: Data, validation: DataFrame | None, test: DataFrame | None) -> dict[str, DataFrame]:

@@ -60,7 +60,7 @@ def origin_columns(frame: DataFrame) -> tuple[Column, Column] | None:
         return None
     for column in _items(plan.metadataOutput()):
         if column.name() == "_metadata" and "row_index" in list(column.dataType().fieldNames()):
-            metadata = frame.metadataColumn("_metadata")
+            metadata = Column(frame._jdf.metadataColumn("_metadata"))
             return metadata["file_path"], metadata["row_index"]
     return None
 

@@ -2,12 +2,11 @@
 
 import math
 from collections.abc import Iterable, Iterator, Mapping
-from typing import Any, Literal
+from typing import TYPE_CHECKING, Any, Literal
 
 import pyarrow as pa
-from pyspark import Broadcast
 from pyspark.sql import DataFrame, SparkSession
-from pyspark.sql.pandas.types import from_arrow_schema
+from pyspark.sql.pandas.types import from_arrow_schema, to_arrow_schema
 
 from .._command import Command, expand
 from .._errors import CommandError
@@ -16,6 +15,9 @@ from .._inputs import Inputs
 from .._types import Data, StrPath
 from ._storage import Location
 from ._tasks import active_session, spark_job, task_context, task_folder
+
+if TYPE_CHECKING:
+    from pyspark import Broadcast
 
 _TYPES = {
     "integer": pa.int64(),
@@ -112,8 +114,16 @@ def _sample(like: Any) -> tuple[Inputs | None, Rows | None]:
         return None if like is None else Inputs(like), None
     sizes = {name: frame.count() for name, frame in frames.items()}
     fraction = min(1.0, _SAMPLE_ROWS / max(1, sum(sizes.values())))
-    samples = {name: frame.sample(fraction, seed=0).toArrow() for name, frame in frames.items()}
+    samples = {name: _collect(frame.sample(fraction, seed=0)) for name, frame in frames.items()}
     return (Inputs(samples), sizes) if isinstance(like, Mapping) else (Inputs(samples["data"]), sizes["data"])
+
+
+def _collect(frame: Any) -> pa.Table:
+    if hasattr(DataFrame, "toArrow"):
+        return frame.toArrow()
+    # PySpark 3 has no public way.
+    batches = frame._collect_as_arrow()
+    return pa.Table.from_batches(batches) if batches else to_arrow_schema(frame.schema).empty_table()
 
 
 def _frame(

@@ -37,6 +37,7 @@ def measure(
     lexicon: StrPath | None = None,
     examples: int | None = None,
     buckets: int | None = None,
+    scratch: StrPath | None = None,
 ) -> Report[Any]:
     """Check Spark data frames for duplicates, leakage between splits, drift, label problems and more.
 
@@ -45,7 +46,9 @@ def measure(
     Args:
         train: The training split or, if no other split is passed, the whole dataset: one frame, or a mapping of split
             names to frames.
-        buckets: The number of tasks that compare rows. The default is one per 128 MB of data in memory.
+        buckets: The number of tasks that compare rows. The default is one per 64 MB of data in memory.
+        scratch: A folder that the driver and every executor can write to, under the same path. The tasks then exchange
+            their records through it, which costs less than Spark's shuffle. Spark Connect needs it.
 
     Returns:
         The report of `quorum_data.measure`. Its checks have examples, but not the complete lists `rows` and `surplus`.
@@ -71,9 +74,8 @@ def measure(
         start.add_options(checks=comma_separated(checks), probabilities=probabilities, examples=examples)
         start.add_flags(exact_labels=exact_labels)
         dataset = Dataset("quorum measure", train, validation, test, reference)
-        job, plan = dataset.start(start, roles, thresholds, buckets)
-        with job:
-            job.run()
+        with dataset.exchange(scratch, start.folder) as exchange:
+            plan = dataset.run(start, exchange, roles, thresholds, buckets)
 
         html, markdown = report.folder / "report.html", report.folder / "report.md"
         report.add_options(plan=plan, html=html, markdown=markdown)

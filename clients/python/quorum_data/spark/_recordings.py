@@ -34,7 +34,7 @@ def list_files(session: SparkSession, paths: StrPath | Iterable[StrPath], patter
     try:
         return reader.load(names).select("path")
     except AnalysisException as error:
-        if error.getCondition() != "PATH_NOT_FOUND":
+        if "[PATH_NOT_FOUND]" not in str(error):
             raise
         path = (error.getMessageParameters() or {})["path"].removeprefix("file:")
         raise CommandError(f"{path}: there is no such file or folder; check the path", "not_found") from None

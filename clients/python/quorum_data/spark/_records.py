@@ -4,13 +4,15 @@ import json
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any, BinaryIO, NamedTuple
 
 import pyarrow as pa
+import pyspark
 
 SUMMARY = "summary"
 #: Spark holds up to a hundred rows in memory while it stores them, so records are cut into small pieces.
-_PIECE_BYTES = 512 << 10
+#: Spark 3 also sends 10,000 rows to Python at once, whatever their size.
+_PIECE_BYTES = (16 if pyspark.__version__.startswith("3.") else 512) << 10
 
 
 class Piece(NamedTuple):
@@ -46,19 +48,27 @@ def headers(path: Path) -> Iterator[tuple[dict[str, Any], int, int]]:
 def pieces(path: Path, round: int, task: int, earlier_sizes: Mapping[str, int] | None = None) -> Iterator[Piece]:
     """Yield the records that a task wrote, and the bytes by channel, which travel with its summary."""
     sizes = Counter(earlier_sizes)
-    with open(path, "rb") as file:
-        for header, start, end in headers(path):
-            channel, size = header["channel"], end - start
-            bucket = task if header["bucket"] is None else header["bucket"]
-            sizes[channel] += size
-            for offset in range(0, size, _PIECE_BYTES):
-                content = file.read(min(_PIECE_BYTES, size - offset))
-                yield Piece(channel, bucket, f"{round}-{task}-{start}", size, offset, content)
+    for piece in record_pieces(path, round, task):
+        sizes[piece.channel] += len(piece.content)
+        yield piece
     yield Piece(SUMMARY, task, content=json.dumps(sizes).encode())
 
 
+def record_pieces(path: Path, round: int, task: int) -> Iterator[Piece]:
+    with open(path, "rb") as file:
+        for header, start, end in headers(path):
+            bucket = task if header["bucket"] is None else header["bucket"]
+            yield from cut(file, Piece(header["channel"], bucket, f"{round}-{task}-{start}", end - start))
+
+
+def cut(file: BinaryIO, whole: Piece) -> Iterator[Piece]:
+    """Yield the next `whole.size` bytes of a file."""
+    for offset in range(0, whole.size, _PIECE_BYTES):
+        yield whole._replace(offset=offset, content=file.read(min(_PIECE_BYTES, whole.size - offset)))
+
+
 def pieces_in(batches: Iterable[pa.RecordBatch]) -> Iterator[Piece]:
-    return (Piece(*row) for batch in batches for row in zip(*batch.to_pydict().values(), strict=True))
+    return (Piece(*(cell.as_py() for cell in row)) for batch in batches for row in zip(*batch.columns, strict=True))
 
 
 class Bucket:
@@ -87,6 +97,6 @@ def assemble(received: Iterable[Piece], folder: Path) -> dict[int, Bucket]:
     buckets: dict[int, Bucket] = {}
     for piece in received:
         if piece.bucket not in buckets:
-            buckets[piece.bucket] = Bucket(folder / f"bucket-{piece.bucket}")
+            buckets[piece.bucket] = Bucket(folder / f"received-{piece.bucket}")
         buckets[piece.bucket].add(piece)
     return buckets

@@ -1,60 +1,50 @@
-"""What executors do in one round of a job. Each step runs the program, and turns its records into rows."""
+"""One round of a job, and the runs of the program that it consists of."""
 
-from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-import pyarrow as pa
-from pyspark import Broadcast
-
 from .._command import Command
 from .._errors import CommandError
-from ._records import SCHEMA, Piece, assemble, pieces, pieces_in
-from ._split import Parts
-from ._tasks import arrow_batches, task_context, task_folder
-
-Batches = Iterable[pa.RecordBatch]
+from ._records import headers
+from ._split import Part
 
 
 @dataclass(frozen=True)
 class Round:
+    """The first line of a plan. `channels` are those that the tasks read."""
+
     number: int
-    plan: "Broadcast[bytes]"
+    step: str
+    tasks: int
+    channels: list[str]
 
-    def map(self, parts: Parts, batches: Batches) -> Iterator[pa.RecordBatch]:
-        with task_folder() as folder, Command("mapreduce task", folder) as command:
-            if part := parts.write(batches, command.input_path(parts.split)):
-                number, path = part
-                command.add_options(number=number, input=path, threads=task_context().cpus())
-                try:
-                    records = self._run(command)
-                except CommandError as error:
-                    raise CommandError(f"{error} ({parts.describe(number, path)})", error.code) from None
-                yield from _batches(pieces(records, self.number, number))
+    @classmethod
+    def of(cls, plan: Path) -> "Round":
+        header = next(headers(plan))[0]
+        return cls(header["round"], header["step"], header["tasks"], header["channels"])
 
-    def reduce(self, batches: Batches) -> Iterator[pa.RecordBatch]:
-        with task_folder() as folder:
-            for number, bucket in assemble(pieces_in(batches), folder).items():
-                with Command("mapreduce task", folder) as command:
-                    command.add_options(number=number, records=bucket.path, threads=task_context().cpus())
-                    yield from _batches(pieces(self._run(command), self.number, number))
 
-    def merge(self, batches: Batches) -> Iterator[pa.RecordBatch]:
-        with task_folder() as folder:
-            for number, bucket in assemble(pieces_in(batches), folder).items():
-                with Command("mapreduce merge", folder) as command:
-                    command.add_flags(partial=True)
-                    command.add_operands([str(bucket.path)])
-                    yield from _batches(pieces(self._run(command), self.number, number, bucket.sizes))
+def map_part(plan: Path, part: Part, rows: Path, out: Path, threads: int) -> None:
+    try:
+        _task(plan, out, number=part.number, input=rows, threads=threads)
+    except CommandError as error:
+        raise CommandError(f"{error} ({part.describe(rows)})", error.code) from None
 
-    def _run(self, command: Command) -> Path:
-        plan, out = command.folder / "plan", command.folder / "records"
-        plan.write_bytes(self.plan.value)
+
+def reduce_bucket(plan: Path, bucket: int, records: Path, out: Path, threads: int) -> None:
+    _task(plan, out, number=bucket, records=records, threads=threads)
+
+
+def merge(plan: Path, summaries: Path, out: Path, partial: bool = False) -> None:
+    with Command("mapreduce merge", out.parent) as command:
         command.add_options(plan=plan, out=out)
+        command.add_flags(partial=partial, json=True)
+        command.add_operands([str(summaries)])
+        command.run_silent()
+
+
+def _task(plan: Path, out: Path, **options: object) -> None:
+    with Command("mapreduce task", out.parent) as command:
+        command.add_options(plan=plan, out=out, **options)
         command.add_flags(json=True)
         command.run_silent()
-        return out
-
-
-def _batches(rows: Iterable[Piece]) -> Iterator[pa.RecordBatch]:
-    return arrow_batches((piece._asdict() for piece in rows), SCHEMA)

@@ -1,20 +1,20 @@
 """A data frame as the parts of a job."""
 
-import bisect
 import itertools
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any, NamedTuple
 from urllib.parse import unquote
 
 import pyarrow as pa
 from pyspark.sql import Column, DataFrame
 from pyspark.sql import functions as F
-from pyspark.sql.types import VariantType
 
 from .._errors import CommandError
 from .._frames.arrow import write_stream
+from . import _connect
 from ._frames import has_stable_order, origin_columns, pinned, sort_order
 
 FILE, ROW = "__quorum_file", "__quorum_row"
@@ -24,46 +24,63 @@ INDEX_BITS = 33
 _LISTED_FILES = 3
 
 
-@dataclass(frozen=True)
-class Parts:
-    """What a task needs to know of a split. Each partition that has rows is a part."""
+class Part(NamedTuple):
+    """A partition that has rows. Parts are numbered through all splits."""
 
+    number: int
     split: str
-    columns: list[str]
-    has_file_urls: bool
-    first: int
-    partitions: list[int]
+    partition: int
 
     @property
-    def numbers(self) -> range:
-        return range(self.first, self.first + len(self.partitions))
+    def first_position(self) -> int:
+        return self.partition << INDEX_BITS
 
-    def write(self, batches: Iterable[pa.RecordBatch], stem: Path) -> tuple[int, str] | None:
-        """Write a partition of `Split.rows` for the program. Return its part's number and its path, if it has rows."""
-        filled = (batch for batch in batches if batch.num_rows)
-        head = next(filled, None)
-        if head is None:
-            return None
-        # When Spark computes a lost partition again as part of a later stage, the task context has another number.
-        number = self.first + bisect.bisect_left(self.partitions, head[POSITION][0].as_py() >> INDEX_BITS)
-        tables = map(self._table, itertools.chain([head], filled))
-        return number, write_stream(tables, self._table(head).schema, stem)
-
-    def describe(self, number: int, path: str) -> str:
-        """Say which rows a part has, for an error message. `path` is from `write`."""
-        description = f"partition {self.partitions[number - self.first]} of {self.split}"
-        if FILE not in self.columns or ROW not in self.columns:
-            return description
-        with pa.memory_map(path) as file:
+    def describe(self, path: Path) -> str:
+        """Say which rows the part has in its file, for an error message."""
+        description = f"partition {self.partition} of {self.split}"
+        with pa.memory_map(str(path)) as file:
             table = pa.ipc.open_stream(file).read_all()
+            if not {FILE, ROW} <= set(table.column_names):
+                return description
             origins = pa.table({"file": table[FILE].cast(pa.large_string()), "row": table[ROW]})
             files = origins.group_by("file").aggregate([("row", "min"), ("row", "max")]).sort_by("file").to_pylist()
         ranges = ["{file}, rows {row_min} to {row_max}".format(**each) for each in files[:_LISTED_FILES]]
         others = [f"{len(files) - len(ranges):,} more"] if len(files) > len(ranges) else []
         return f"{description}: {'; '.join(ranges + others)}"
 
+
+class PartFile(NamedTuple):
+    path: Path
+    partition: int
+    rows: int
+
+
+@dataclass(frozen=True)
+class PartWriter:
+    """Writes the partitions of `Split.measured` as the program reads them."""
+
+    columns: list[str]
+    has_file_urls: bool
+
+    def write(self, batches: Iterable[pa.RecordBatch], stem: Path) -> PartFile | None:
+        """Write nothing if there are no rows."""
+        filled = (batch for batch in batches if batch.num_rows)
+        head = next(filled, None)
+        if head is None:
+            return None
+        sizes = []
+
+        def tables() -> Iterator[pa.Table]:
+            for batch in itertools.chain([head], filled):
+                sizes.append(batch.num_rows)
+                yield self._table(batch)
+
+        path = write_stream(tables(), self._table(head).schema, stem)
+        # When Spark computes a lost partition again as part of a later stage, the task context has another number.
+        return PartFile(Path(path), head[POSITION][0].as_py() >> INDEX_BITS, sum(sizes))
+
     def _table(self, batch: pa.RecordBatch) -> pa.Table:
-        columns = dict(zip(self.columns, batch.drop_columns(POSITION).columns, strict=True))
+        columns = dict(zip(self.columns, batch.columns[:-1], strict=True))
         for name, values in columns.items():
             # Spark labels instants with the session's time zone.
             if pa.types.is_timestamp(values.type) and values.type.tz:
@@ -76,35 +93,44 @@ class Parts:
 
 
 class Split:
-    """A frame whose rows have fixed positions.
+    """A frame whose rows have positions. These are fixed, except through Spark Connect.
 
     Attributes:
         rows: The frame's columns, named by their index because `mapInArrow` rejects some names, then the file and the
             row if they are known, and `POSITION`.
     """
 
-    def __init__(self, name: str, frame: DataFrame, first_part: int) -> None:
+    def __init__(self, name: str, frame: DataFrame) -> None:
         self.name = name
         self.columns: list[str] = frame.columns
-        origin = None if FILE in self.columns or ROW in self.columns else origin_columns(frame)
+        self.size = 0
+        self.parts: list[Part] = []
+        find_origin = _connect.origin_columns if _connect.is_connect(frame) else origin_columns
+        origin = None if FILE in self.columns or ROW in self.columns else find_origin(frame)
         columns = [*self.columns, FILE, ROW] if origin else self.columns
         self._ids = {name: f"c{index}" for index, name in enumerate(columns)}
+        self.writer = PartWriter(columns, origin is not None)
 
-        rows = pinned((frame.select("*", *origin) if origin else frame).toDF(*self._ids.values()))
+        rows = (frame.select("*", *origin) if origin else frame).toDF(*self._ids.values())
+        if _connect.is_connect(frame):
+            self.rows = rows.withColumn(POSITION, F.monotonically_increasing_id())
+            return
+        rows = pinned(rows)
         if not has_stable_order(rows):
             rows = rows.sortWithinPartitions(*self._stable_order(frame))
         self.rows = pinned(rows.withColumn(POSITION, F.monotonically_increasing_id()))
 
-        sizes = self.rows.groupBy(F.shiftright(POSITION, INDEX_BITS)).count().collect()
+    def number_parts(self, sizes: Mapping[int, int], first: int) -> None:
+        """Set `size` and `parts` from the number of rows in each partition that has any."""
         if not sizes:
-            raise CommandError(f"{name}: the table has no rows", "empty")
-        self.size: int = sum(size for _, size in sizes)
-        self.parts = Parts(name, columns, origin is not None, first_part, sorted(partition for partition, _ in sizes))
+            raise CommandError(f"{self.name}: the table has no rows", "empty")
+        self.size = sum(sizes.values())
+        self.parts = [Part(number, self.name, partition) for number, partition in enumerate(sorted(sizes), first)]
 
     def measured(self) -> DataFrame:
         """Return `rows` in types that the program reads."""
-        variants = [field.name for field in self.rows.schema if isinstance(field.dataType, VariantType)]
-        return self.rows.withColumns({name: F.to_json(name) for name in variants}) if variants else self.rows
+        texts = {name: F.to_json(name) for name in variant_columns(self.rows)}
+        return self.rows.withColumns(texts) if texts else self.rows
 
     def restored(self) -> list[Column]:
         """Return the columns of `rows` that the frame had, under their own names."""
@@ -121,8 +147,13 @@ class Split:
         yield F.xxhash64(F.to_json(F.struct(*self._ids.values())))
 
 
-def check_frame(name: str, frame: object) -> None:
-    if not isinstance(frame, DataFrame):
+def variant_columns(frame: DataFrame) -> list[str]:
+    return [name for name, kind in frame.dtypes if kind == "variant"]
+
+
+def check_frame(name: str, frame: Any) -> None:
+    # In PySpark 3, the frames of Spark Connect have a class of their own.
+    if not (isinstance(frame, DataFrame) or _connect.is_connect(frame) and hasattr(type(frame), "mapInArrow")):
         raise TypeError(f"{name} must be a Spark data frame, not {type(frame).__name__}; use spark.read for files")
     if frame.isStreaming:
         raise TypeError(f"{name} is a streaming data frame; pass a batch of it")

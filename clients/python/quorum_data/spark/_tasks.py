@@ -5,7 +5,7 @@ import os
 import re
 import tempfile
 from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from pathlib import Path
 from typing import Any
 
@@ -14,7 +14,9 @@ from pyspark import TaskContext
 from pyspark.sql import SparkSession
 
 from .._errors import CommandError
+from ._connect import is_connect
 
+Batches = Iterable[pa.RecordBatch]
 _DESCRIPTION = "spark.job.description"
 _BATCH_BYTES, _BATCH_ROWS = 16 << 20, 10_000
 
@@ -63,15 +65,21 @@ def _binary_size(value: object) -> int:
 @contextmanager
 def spark_job(session: SparkSession, description: str) -> Iterator[None]:
     """On the driver: describe the jobs of the block in Spark's UI, and raise a task's `CommandError` as such."""
-    context: Any = session.sparkContext
-    previous = context.getLocalProperty(_DESCRIPTION)
-    context.setLocalProperty(_DESCRIPTION, description)
     try:
-        yield
+        with nullcontext() if is_connect(session) else _described(session.sparkContext, description):
+            yield
     except Exception as error:
         if line := re.search(r'TaskError: (\{"message".*\})', str(error)):
             raise CommandError(**json.loads(line[1])) from None
         raise
+
+
+@contextmanager
+def _described(context: Any, description: str) -> Iterator[None]:
+    previous = context.getLocalProperty(_DESCRIPTION)
+    context.setLocalProperty(_DESCRIPTION, description)
+    try:
+        yield
     finally:
         context.setLocalProperty(_DESCRIPTION, previous)
 
@@ -79,6 +87,9 @@ def spark_job(session: SparkSession, description: str) -> Iterator[None]:
 def active_session(session: SparkSession | None = None) -> SparkSession:
     """Return `session` or the active one, provided that it has a SparkContext."""
     session = session or SparkSession.active()
-    if type(session).__module__.startswith("pyspark.sql.connect"):
-        raise TypeError("Spark Connect is not supported; use spark-submit, or a session with spark.api.mode=classic")
+    if is_connect(session):
+        raise TypeError(
+            "only measure and clean work through Spark Connect; use spark-submit, a session with "
+            "spark.api.mode=classic, or on Databricks the dedicated access mode"
+        )
     return session
