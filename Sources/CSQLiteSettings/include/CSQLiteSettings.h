@@ -1,7 +1,7 @@
 #ifndef QUORUM_CSQLITESETTINGS_H
 #define QUORUM_CSQLITESETTINGS_H
 
-/// Turns off SQLite's memory statistics. Has no effect once a database has been opened.
-void quorum_sqlite_disable_memory_statistics(void);
+/// Sets how SQLite uses memory. Call it once, before any database is opened.
+void quorum_sqlite_configure(void);
 
 #endif

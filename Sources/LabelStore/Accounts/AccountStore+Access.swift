@@ -38,7 +38,7 @@ extension AccountStore {
     package func authorization(
         of credential: Credential, to object: ProtectedObject?, at: Timestamp
     ) async throws(StoreError) -> Authorization? {
-        try await read { (db) throws(StoreError) in
+        try await lookUp { (db) throws(StoreError) in
             guard let (user, scopes, tokenProject) = try db.owner(of: credential, at: at) else { return nil }
             guard let object else {
                 return Authorization(user: user, scopes: scopes, tokenProject: tokenProject, membership: nil)

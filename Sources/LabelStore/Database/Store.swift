@@ -34,6 +34,20 @@ extension Store {
         }
     }
 
+    /// Like `read`, but cheaper. Only for a few index lookups, because the lookups of other requests wait for them.
+    func lookUp<Value: Sendable>(
+        operation: StaticString = #function, _ body: @escaping @Sendable (Transaction) throws(StoreError) -> Value
+    ) async throws(StoreError) -> Value {
+        let span = span(operation)
+        defer { span?.end() }
+        do throws(StoreError) {
+            return try await database.engine.lookUp { (db) throws(StoreError) in try Transaction.run(on: db, body) }
+        } catch {
+            span?.setStatus(SpanStatus(code: .error))
+            throw error
+        }
+    }
+
     /// Runs `body` in a write transaction, which may be retried.
     ///
     /// During a request with an idempotency key, the same transaction marks that request as applied.

@@ -106,10 +106,7 @@ extension LabelingStore.Transaction {
         try run(
             "UPDATE assignment SET state = 'live', place = NULL, expires_at = $2 WHERE id = $1", locked.assignment.id,
             expiresAt)
-        guard !locked.task.isGold else { return }
-        var counters = locked.task.counters
-        counters.leases += 1
-        try set(locked.task, to: counters)
+        try addLease(to: locked.task)
     }
 }
 

@@ -88,11 +88,7 @@ extension TaskDeciding {
     /// - Parameter requeues: Whether to move the task even if it was already available, because it is now open
     ///   to someone who was excluded.
     func set(_ task: LockedTask, to counters: TaskCounters, requeues: Bool = false) throws(StoreError) {
-        let isStarted = task.isStarted || counters.answers + counters.leases > 0
-        let becomesStarted = isStarted && !task.isStarted
-        let needsTurn = isStarted && counters.isAvailable && (!task.counters.isAvailable || requeues || becomesStarted)
-        // Turn 0 marks a task as started without queueing it, and nil keeps the current turn.
-        let turn: Int64? = if needsTurn { try nextTurn(in: task.project) } else if becomesStarted { 0 } else { nil }
+        let turn = try turn(of: task, with: counters, requeues: requeues)
         let isDiscarded = counters.state == .discarded
         try run(
             """
@@ -101,6 +97,25 @@ extension TaskDeciding {
             WHERE id = $1
             """, task.id, (isDiscarded ? TaskState.contested : counters.state).rawValue, isDiscarded,
             counters.answers, counters.leases, counters.wanted, counters.maxAnswers, turn)
+    }
+
+    /// Counts a new lease. Any number of annotators may hold a gold task, so its leases are not counted.
+    func addLease(to task: LockedTask) throws(StoreError) {
+        guard !task.isGold else { return }
+        var counters = task.counters
+        counters.leases += 1
+        // Unlike `set`, this leaves the indexes of the task's state alone.
+        try run(
+            "UPDATE task SET leases = $2, turn = COALESCE($3, turn) WHERE id = $1", task.id, counters.leases,
+            turn(of: task, with: counters, requeues: false))
+    }
+
+    /// - Returns: 0 to mark the task as started without queueing it, or nil to keep its turn.
+    private func turn(of task: LockedTask, with counters: TaskCounters, requeues: Bool) throws(StoreError) -> Int64? {
+        let isStarted = task.isStarted || counters.answers + counters.leases > 0
+        let becomesStarted = isStarted && !task.isStarted
+        let needsTurn = isStarted && counters.isAvailable && (!task.counters.isAvailable || requeues || becomesStarted)
+        return if needsTurn { try nextTurn(in: task.project) } else if becomesStarted { 0 } else { nil }
     }
 
     /// Returns the next turn: a sequence number that orders the project's queue of started tasks. The counter's row

@@ -72,12 +72,7 @@ extension LabelingStore.Transaction {
             if let id = try reassign(task, to: annotator.id, slot: slot, until: expiresAt) { id } else {
                 try insertAssignment(task, to: annotator, slot: slot, until: expiresAt, at: at)
             }
-        // Any number of annotators may hold a gold task, so its leases are not counted.
-        if !task.isGold {
-            var counters = task.counters
-            counters.leases += 1
-            try set(task, to: counters)
-        }
+        try addLease(to: task)
         return Assignment(id: id, task: task.id, annotator: annotator.id, expiresAt: expiresAt)
     }
 

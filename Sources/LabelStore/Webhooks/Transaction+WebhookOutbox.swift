@@ -10,14 +10,15 @@ extension WebhookEnqueuing {
             """
             INSERT INTO webhook_outbox (webhook, event, data, at)
             SELECT w.id, $2, $3, $4 FROM webhook w
-            WHERE w.project = $1 AND \(Webhook.isListening(for: "$5"))
+            WHERE w.project = $1 AND \(Webhook.isListening(for: "$5", dialect))
             \(dialect.forKeyShare)
             """, project, event.rawValue, data.json, at, event.pattern)
     }
 
     func isSubscribed(_ project: ProjectID, to event: WebhookEvent) throws(StoreError) -> Bool {
         try exists(
-            "SELECT 1 FROM webhook w WHERE w.project = $1 AND \(Webhook.isListening(for: "$2"))", project, event.pattern
+            "SELECT 1 FROM webhook w WHERE w.project = $1 AND \(Webhook.isListening(for: "$2", dialect))", project,
+            event.pattern
         )
     }
 
@@ -25,7 +26,7 @@ extension WebhookEnqueuing {
         try fetchAll(
             """
             SELECT DISTINCT w.project FROM webhook w JOIN project p ON p.id = w.project
-            WHERE p.deleted_at IS NULL AND \(Webhook.isListening(for: "$1"))
+            WHERE p.deleted_at IS NULL AND \(Webhook.isListening(for: "$1", dialect))
             """, event.pattern)
     }
 
@@ -45,12 +46,13 @@ extension WebhookEnqueuing {
 
 extension Webhook {
     /// SQL condition: `webhook w` is active and subscribes to the event whose `pattern` the placeholder stands for.
-    fileprivate static func isListening(for placeholder: String) -> String {
-        "w.disabled_at IS NULL AND w.paused_at IS NULL AND w.events LIKE \(placeholder)"
+    fileprivate static func isListening(for placeholder: String, _ dialect: Dialect) -> String {
+        // SQLite compiles a statement again whenever the pattern of a `LIKE` is bound.
+        "w.disabled_at IS NULL AND w.paused_at IS NULL AND \(dialect.text("w.events", contains: placeholder))"
     }
 }
 
 extension WebhookEvent {
-    /// `webhook.events` has a space on both sides of each name, so LIKE matches whole names.
-    fileprivate var pattern: String { "% \(rawValue) %" }
+    /// `webhook.events` has a space on both sides of each name, so this matches whole names.
+    fileprivate var pattern: String { " \(rawValue) " }
 }

@@ -7,6 +7,11 @@ protocol Engine: Sendable {
         _ body: @escaping @Sendable (any Connection) throws(StoreError) -> Value
     ) async throws(StoreError) -> Value
 
+    /// Like `read`, for a few index lookups. Other lookups may wait for them.
+    func lookUp<Value: Sendable>(
+        _ body: @escaping @Sendable (any Connection) throws(StoreError) -> Value
+    ) async throws(StoreError) -> Value
+
     /// Runs statements atomically and durably.
     ///
     /// The transaction may be retried, so `body` must have no side effects outside the database.

@@ -51,6 +51,12 @@ final class PostgresEngine: Engine {
         try await transaction("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY", body)
     }
 
+    func lookUp<Value: Sendable>(
+        _ body: @escaping @Sendable (any Connection) throws(StoreError) -> Value
+    ) async throws(StoreError) -> Value {
+        try await read(body)
+    }
+
     func write<Value: Sendable>(
         _ body: @escaping @Sendable (any Connection) throws(StoreError) -> Value
     ) async throws(StoreError) -> Value {

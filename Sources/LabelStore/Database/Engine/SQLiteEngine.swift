@@ -21,16 +21,16 @@ final class SQLiteEngine: Engine {
 
     private let pool: DatabasePool
     private let writer: SQLiteWriter
+    private let lookups: SQLiteLookups
 
-    /// Turns off SQLite's memory statistics, which take a global lock on every allocation. Runs once, before the first
-    /// database opens.
-    private static let disableMemoryStatistics: Void = quorum_sqlite_disable_memory_statistics()
+    /// Runs once, before the first database opens.
+    private static let configureLibrary: Void = quorum_sqlite_configure()
 
     /// - Parameters:
     ///   - allowsReadOnly: Whether to open a file that cannot be written. Writes then fail one by one.
     ///   - readsInOrder: Whether pages are mostly read once, so that a large cache would be wasted.
     init(path: String, allowsReadOnly: Bool = false, readsInOrder: Bool = false) throws(StoreError) {
-        Self.disableMemoryStatistics
+        Self.configureLibrary
         var configuration = Configuration()
         configuration.busyMode = .timeout(Double(Self.busyTimeoutSeconds))
         configuration.maximumReaderCount = 4
@@ -50,6 +50,7 @@ final class SQLiteEngine: Engine {
             throw StoreError(sqlite: error)
         }
         writer = SQLiteWriter(pool: pool)
+        lookups = SQLiteLookups(beside: pool)
     }
 
     /// Makes a connection try a busy lock every half millisecond. SQLite's own handler backs off to 100 ms, and would
@@ -121,6 +122,12 @@ final class SQLiteEngine: Engine {
         return try result.get()
     }
 
+    func lookUp<Value: Sendable>(
+        _ body: @escaping @Sendable (any Connection) throws(StoreError) -> Value
+    ) async throws(StoreError) -> Value {
+        try await lookups.read(body)
+    }
+
     func write<Value: Sendable>(
         _ body: @escaping @Sendable (any Connection) throws(StoreError) -> Value
     ) async throws(StoreError) -> Value {
@@ -177,7 +184,8 @@ final class SQLiteEngine: Engine {
 
     func close() async {
         await withCheckedContinuation { continuation in
-            DispatchQueue.global().async { [pool] in
+            DispatchQueue.global().async { [pool, lookups] in
+                lookups.close()
                 try? pool.close()
                 continuation.resume()
             }

@@ -1,5 +1,4 @@
 internal import GRDB
-internal import Synchronization
 
 /// Batches concurrent writes into one transaction so that they share a disk sync (group commit).
 ///
@@ -7,9 +6,6 @@ internal import Synchronization
 /// only its own changes. No caller is resumed before the batch is durable, not even with an error, because any result
 /// may depend on earlier writes in the batch.
 final class SQLiteWriter: Sendable {
-    /// Bounds the latency of the first write in a batch.
-    private static let maxBatchSize = 128
-
     /// A queued write.
     private struct Write: Sendable {
         /// Runs inside the open transaction.
@@ -26,14 +22,8 @@ final class SQLiteWriter: Sendable {
         let resume: @Sendable () -> Void
     }
 
-    private struct Queue {
-        var waiting: [Write] = []
-        /// Whether the writer thread is processing the queue.
-        var isDraining = false
-    }
-
     private let pool: DatabasePool
-    private let queue = Mutex(Queue())
+    private let queue = BatchQueue<Write>()
 
     init(pool: DatabasePool) {
         self.pool = pool
@@ -55,25 +45,10 @@ final class SQLiteWriter: Sendable {
     }
 
     private func add(_ write: Write) {
-        let wasIdle = queue.withLock { queue in
-            queue.waiting.append(write)
-            defer { queue.isDraining = true }
-            return !queue.isDraining
-        }
-        guard wasIdle else { return }
+        guard queue.add(write) else { return }
         pool.asyncWriteWithoutTransaction { [self] database in
             let connection = SQLiteConnection(database: database)
-            while let batch = nextBatch() { Self.commit(batch, on: connection) }
-        }
-    }
-
-    /// Dequeues the oldest writes, or marks the queue as idle and returns nil.
-    private func nextBatch() -> ArraySlice<Write>? {
-        queue.withLock { queue in
-            let batch = queue.waiting.prefix(Self.maxBatchSize)
-            queue.waiting.removeFirst(batch.count)
-            queue.isDraining = !batch.isEmpty
-            return batch.isEmpty ? nil : batch
+            while let batch = queue.nextBatch() { Self.commit(batch, on: connection) }
         }
     }
 
