@@ -236,6 +236,7 @@ CREATE TABLE audit_head (
     sequence INTEGER NOT NULL,
     hash TEXT NOT NULL
 );
+CREATE TRIGGER text_change_chunk AFTER UPDATE OF text, option_a, option_b, metadata ON chunk BEGIN INSERT INTO text_change (segment, task) SELECT s.id, t.id FROM task t JOIN text_segment s ON s.project = t.project AND s.number = t.id / 4096 WHERE t.chunk = NEW.id; END;
 
 -- What a task asks about: a part of a recording or a text, or a row of a table.
 CREATE TABLE chunk (
@@ -305,6 +306,8 @@ CREATE INDEX companion_recording_recording ON companion_recording (recording);
 CREATE TRIGGER label_tally_delete AFTER DELETE ON consensus BEGIN INSERT INTO label_tally (project, period, writer, labels, bulk) SELECT t.project, OLD.decided_at / 900000, 0, -(1), -(CASE WHEN OLD.method = 'prediction' OR (OLD.method <> 'adjudicated' AND NOT EXISTS (SELECT 1 FROM annotation a WHERE a.task = OLD.task AND a.knew_others = 0)) THEN 1 ELSE 0 END) FROM task t WHERE t.id = OLD.task AND OLD.method <> 'gold' ON CONFLICT (project, period, writer) DO UPDATE SET labels = label_tally.labels + excluded.labels, bulk = label_tally.bulk + excluded.bulk; END;
 CREATE TRIGGER label_tally_insert AFTER INSERT ON consensus BEGIN INSERT INTO label_tally (project, period, writer, labels, bulk) SELECT t.project, NEW.decided_at / 900000, 0, +(1), +(CASE WHEN NEW.method = 'prediction' OR (NEW.method <> 'adjudicated' AND NOT EXISTS (SELECT 1 FROM annotation a WHERE a.task = NEW.task AND a.knew_others = 0)) THEN 1 ELSE 0 END) FROM task t WHERE t.id = NEW.task AND NEW.method <> 'gold' ON CONFLICT (project, period, writer) DO UPDATE SET labels = label_tally.labels + excluded.labels, bulk = label_tally.bulk + excluded.bulk; END;
 CREATE TRIGGER label_tally_update AFTER UPDATE OF task, method, decided_at ON consensus BEGIN INSERT INTO label_tally (project, period, writer, labels, bulk) SELECT t.project, OLD.decided_at / 900000, 0, -(1), -(CASE WHEN OLD.method = 'prediction' OR (OLD.method <> 'adjudicated' AND NOT EXISTS (SELECT 1 FROM annotation a WHERE a.task = OLD.task AND a.knew_others = 0)) THEN 1 ELSE 0 END) FROM task t WHERE t.id = OLD.task AND OLD.method <> 'gold' ON CONFLICT (project, period, writer) DO UPDATE SET labels = label_tally.labels + excluded.labels, bulk = label_tally.bulk + excluded.bulk; INSERT INTO label_tally (project, period, writer, labels, bulk) SELECT t.project, NEW.decided_at / 900000, 0, +(1), +(CASE WHEN NEW.method = 'prediction' OR (NEW.method <> 'adjudicated' AND NOT EXISTS (SELECT 1 FROM annotation a WHERE a.task = NEW.task AND a.knew_others = 0)) THEN 1 ELSE 0 END) FROM task t WHERE t.id = NEW.task AND NEW.method <> 'gold' ON CONFLICT (project, period, writer) DO UPDATE SET labels = label_tally.labels + excluded.labels, bulk = label_tally.bulk + excluded.bulk; END;
+CREATE TRIGGER text_change_label AFTER INSERT ON consensus BEGIN INSERT INTO text_change (segment, task) SELECT s.id, t.id FROM task t JOIN text_segment s ON s.project = t.project AND s.number = t.id / 4096 WHERE t.id = NEW.task AND s.has_labels = 1; END;
+CREATE TRIGGER text_change_relabel AFTER UPDATE OF task, label ON consensus BEGIN INSERT INTO text_change (segment, task) SELECT s.id, t.id FROM task t JOIN text_segment s ON s.project = t.project AND s.number = t.id / 4096 WHERE t.id = NEW.task AND s.has_labels = 1; END;
 CREATE TRIGGER training_tally_delete AFTER DELETE ON consensus BEGIN INSERT INTO training_tally (project, model, writer, labels) SELECT t.project, COALESCE((SELECT m.id FROM model_debut m WHERE m.project = t.project AND m.predicted_at <= OLD.decided_at ORDER BY m.predicted_at DESC, m.id DESC LIMIT 1), 0), 0, -(1) FROM task t WHERE t.id = OLD.task AND OLD.method NOT IN ('gold', 'prediction') ON CONFLICT (project, model, writer) DO UPDATE SET labels = training_tally.labels + excluded.labels; END;
 CREATE TRIGGER training_tally_insert AFTER INSERT ON consensus BEGIN INSERT INTO training_tally (project, model, writer, labels) SELECT t.project, COALESCE((SELECT m.id FROM model_debut m WHERE m.project = t.project AND m.predicted_at <= NEW.decided_at ORDER BY m.predicted_at DESC, m.id DESC LIMIT 1), 0), 0, +(1) FROM task t WHERE t.id = NEW.task AND NEW.method NOT IN ('gold', 'prediction') ON CONFLICT (project, model, writer) DO UPDATE SET labels = training_tally.labels + excluded.labels; END;
 CREATE TRIGGER training_tally_update AFTER UPDATE OF task, method, decided_at ON consensus BEGIN INSERT INTO training_tally (project, model, writer, labels) SELECT t.project, COALESCE((SELECT m.id FROM model_debut m WHERE m.project = t.project AND m.predicted_at <= OLD.decided_at ORDER BY m.predicted_at DESC, m.id DESC LIMIT 1), 0), 0, -(1) FROM task t WHERE t.id = OLD.task AND OLD.method NOT IN ('gold', 'prediction') ON CONFLICT (project, model, writer) DO UPDATE SET labels = training_tally.labels + excluded.labels; INSERT INTO training_tally (project, model, writer, labels) SELECT t.project, COALESCE((SELECT m.id FROM model_debut m WHERE m.project = t.project AND m.predicted_at <= NEW.decided_at ORDER BY m.predicted_at DESC, m.id DESC LIMIT 1), 0), 0, +(1) FROM task t WHERE t.id = NEW.task AND NEW.method NOT IN ('gold', 'prediction') ON CONFLICT (project, model, writer) DO UPDATE SET labels = training_tally.labels + excluded.labels; END;
@@ -763,6 +766,7 @@ CREATE TABLE project (
     scale_lowest INTEGER,
     scale_highest INTEGER CHECK ((kind = 'rating') = (scale_highest IS NOT NULL) AND (scale_lowest IS NULL) = (scale_highest IS NULL)),
     form TEXT CHECK (form IS NULL OR kind = 'form'),
+    similarity REAL NOT NULL DEFAULT 0 CHECK (similarity >= 0 AND similarity <= 1),
     CHECK (agree >= 1 AND agree <= max_answers)
 );
 
@@ -1082,6 +1086,34 @@ CREATE TABLE task_group_member (
 );
 CREATE INDEX task_group_member_group ON task_group_member (task_group, task);
 
+-- Tasks whose text or label has changed since their segment of the text index was built.
+CREATE TABLE text_change (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    segment INTEGER NOT NULL REFERENCES text_segment (id),
+    task INTEGER NOT NULL
+);
+CREATE INDEX text_change_segment ON text_change (segment);
+
+-- A page of a segment's Bloom filters.
+CREATE TABLE text_filter (
+    segment INTEGER NOT NULL REFERENCES text_segment (id),
+    page INTEGER NOT NULL,
+    masks TEXT NOT NULL,
+    PRIMARY KEY (segment, page)
+);
+
+-- The part of the text index for a project's tasks in a range of 4,096 IDs. Without pages, it is not built yet.
+CREATE TABLE text_segment (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    project INTEGER NOT NULL REFERENCES project (id),
+    number INTEGER NOT NULL,
+    stamp INTEGER NOT NULL,
+    has_labels INTEGER NOT NULL CHECK (has_labels IN (0, 1)),
+    pages INTEGER CHECK (pages > 0),
+    revision INTEGER NOT NULL DEFAULT 0,
+    UNIQUE (project, number)
+);
+
 -- Labels from people, by the model whose prediction the task had. Triggers keep it.
 CREATE TABLE training_tally (
     project INTEGER NOT NULL REFERENCES project (id) ON DELETE CASCADE,
@@ -1271,7 +1303,8 @@ CREATE TABLE version_project (
     gold_accuracy REAL,
     gold_answers INTEGER NOT NULL,
     holdout REAL CHECK (holdout >= 0 AND holdout <= 1) NOT NULL DEFAULT 0,
-    form TEXT
+    form TEXT,
+    similarity REAL NOT NULL DEFAULT 0 CHECK (similarity >= 0 AND similarity <= 1)
 );
 
 -- Who has opened a version's report or export, and so may no longer answer its tasks.

@@ -22,6 +22,7 @@ package struct BackgroundWork: Sendable {
                 tasks: [BatchedWork.relabelings(in: store), BatchedWork.copies(in: store)],
                 interval: BatchedWork.interval, logger: logger),
             Housekeeping(tasks: [BatchedWork.taskActions(in: store)], interval: BatchedWork.interval, logger: logger),
+            Housekeeping(tasks: [TextIndexing(store: store)], interval: settings.housekeepingInterval, logger: logger),
         ]
         services = settings.workers > 0 ? [jobs, modelRuns] + maintenance + [webhooks] : maintenance
     }

@@ -258,6 +258,13 @@ extension DeclaredTable {
             "model_task", [.item: "problem_detail", .setting: "model", .nothingPersonal: "outcome problem"],
             deleteWithTasks),
         DeclaredTable("answer_reader", [:], deleteWithTasks),
+        // The segment comes first, so that a build under way cannot store its filter afterwards.
+        DeclaredTable(
+            "text_segment", [:],
+            .set(TextSegment.reset, with: .tasks, where: "id IN (\(TextSegment.covering(markedTasks)))")),
+        DeclaredTable(
+            "text_filter", [.item: "masks"],
+            .delete(with: .tasks, where: "segment IN (\(TextSegment.covering(markedTasks)))")),
         DeclaredTable(
             "task", [.item: "item", .nothingPersonal: "state"], .delete(with: .tasks, where: "id IN (\(markedTasks))")),
         DeclaredTable(

@@ -27,7 +27,7 @@ enum Schema {
         sql(v58ModelDownloads),
         sql(v59Forms),
         sql(v60FieldFiles),
-        sql(v61ChunkProfiles), sql(v62Similarity),
+        sql(v61ChunkProfiles), sql(v62Similarity), sql(v63TextIndex),
     ]
 
     /// A migration that only runs statements.

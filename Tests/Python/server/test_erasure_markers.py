@@ -19,6 +19,7 @@ KEPT = "keepsake"
 # Columns that may hold something personal, but into which this test cannot put a readable marker.
 UNREADABLE = {
     "chunk_profile.profile",  # derived from sound; see test_kept_profiles.py
+    "text_filter.masks",  # hashed; see test_text_index.py
     "account.password_hash", "idempotency_key.answer", "model.sealed_key", "webhook.secret",  # hashed or encrypted
     "identity.issuer", "identity.subject",  # need a provider; see test_oidc.py
     "model.currency", "model.key_variable", "storage_rule.types", "prediction.words",  # codes and numbers

@@ -35,7 +35,7 @@ struct CaselessPattern {
     }
 
     /// The scalar, followed by its other cases that are one scalar long.
-    private static func cases(of scalar: Unicode.Scalar) -> [Unicode.Scalar] {
+    static func cases(of scalar: Unicode.Scalar) -> [Unicode.Scalar] {
         let upper = scalar.properties.uppercaseMapping
         // Greek has a second lower-case sigma for the end of a word.
         let mappings = [scalar.properties.lowercaseMapping, upper, upper.lowercased(), upper == "Σ" ? "ς" : ""]

@@ -28,8 +28,9 @@ extension ReviewStore {
         revealing: Bool, model: String?, for viewer: Viewer
     ) async throws(StoreError) -> TaskPage {
         try await read(for: viewer) { (db) throws(StoreError) in
-            let matches = try TaskQuery(listing: filter, in: project, db: db)
-                .page(in: order, after: cursor, limit: limit + 1, db: db)
+            var query = try TaskQuery(listing: filter, in: project, db: db)
+            if let indexed = try db.indexedMatches(of: filter, in: project) { query.require(among: indexed) }
+            let matches = try query.page(in: order, after: cursor, limit: limit + 1, db: db)
             var tasks = try db.foundTasks(
                 matches.prefix(limit).map(\.task), in: project.id, revealing: revealing, for: viewer.id)
             if let model { try db.addPredictions(of: model, to: &tasks) }
@@ -46,11 +47,13 @@ extension ReviewStore {
     ) async throws(StoreError) -> [TaskState: Int] {
         try await read { (db) throws(StoreError) in
             var filter = filter
+            let indexed = try db.indexedMatches(of: filter, in: project)
             // Each count reads its own range of an index, which is faster than grouping.
             var counts: [TaskState: Int] = [:]
             for state in TaskState.allCases {
                 filter.state = state
                 var query = try TaskQuery(listing: filter, in: project, db: db)
+                if let indexed { query.require(among: indexed) }
                 // Testing `t.gold` would read every row instead of only the index.
                 query.require("t.id NOT IN (SELECT g.id FROM task g WHERE g.project = $1 AND g.gold = 1)")
                 counts[state] = try db.queryOnce("SELECT COUNT(*) \(query.clauses)", query.arguments).first?.decode(

@@ -17,7 +17,9 @@ struct TaskQuery {
     var usesGoldLabels = false
     private(set) var arguments: [any SQLConvertible] = []
     private var conditions: [String] = []
-    private var tables: Set<Table> = []
+    private(set) var tables: Set<Table> = []
+    /// The tasks whose number or item ID is the filter's text.
+    private(set) var namedTasks: [TaskID] = []
 
     init(_ filter: TaskFilter, in project: Project, db: any Connection) throws(StoreError) {
         self.project = project
@@ -31,10 +33,7 @@ struct TaskQuery {
             // Selects the index `task_search`.
             require("t.chunk <> 0")
         }
-        if let tasks = filter.tasks {
-            // There can be more of them than a statement has placeholders.
-            require("t.id IN (\(([0] + tasks.map(\.value).sorted()).map { String($0) }.joined(separator: ", ")))")
-        }
+        if let tasks = filter.tasks { require(among: tasks.map(\.value)) }
         if let isFlagged = filter.isFlagged {
             require(
                 """
@@ -112,6 +111,11 @@ struct TaskQuery {
         tables.formUnion(needed)
     }
 
+    mutating func require(among tasks: [Int64]) {
+        // There can be more of them than a statement has placeholders.
+        require("t.id IN (\(([0] + tasks.sorted()).map { String($0) }.joined(separator: ", ")))")
+    }
+
     /// The condition that any of the texts contains `part`, in any case.
     mutating func anyOf(_ texts: [String], contains part: String) -> String {
         let pattern = CaselessPattern(part, dialect: dialect)
@@ -143,6 +147,7 @@ struct TaskQuery {
         var named = try db.all("SELECT id FROM task WHERE project = $1 AND item IN ($2, $3)", project.id, name, text)
             .decodeAll(TaskID.self)
         if let number = TaskID(name) { named = isReference ? [number] : named + [number] }
+        namedTasks = named
         let isNamed = named.map { "t.id = \(bind($0))" }
         // Any other text that starts with `#`, such as a hashtag, is searched for.
         if isReference, !named.isEmpty { return require(isNamed.joined(separator: " OR ")) }
@@ -153,7 +158,7 @@ struct TaskQuery {
     }
 
     /// The words and quoted phrases of a search. The longest come first, because they rule out the most tasks.
-    private static func terms(of text: String) -> [String] {
+    static func terms(of text: String) -> [String] {
         let parts = text.split(separator: "\"", omittingEmptySubsequences: false).enumerated()
         let terms = parts.flatMap {
             $0.offset % 2 == 1 ? [$0.element] : $0.element.split(whereSeparator: \.isWhitespace)

@@ -234,6 +234,10 @@ extension SourceStore.Transaction {
             WHERE prediction IN (SELECT id FROM prediction WHERE task IN (\(Self.tasksOfSource)))
             """, source)
         for table in dependentTables { try run("DELETE FROM \(table) WHERE task IN (\(Self.tasksOfSource))", source) }
+        // A later erasure of the source would no longer find their words in the text index.
+        let segments = TextSegment.covering(Self.tasksOfSource)
+        try run("UPDATE text_segment SET \(TextSegment.reset) WHERE id IN (\(segments))", source)
+        try run("DELETE FROM text_filter WHERE segment IN (\(segments))", source)
         try run("DELETE FROM task WHERE id IN (\(Self.tasksOfSource))", source)
         try run("DELETE FROM chunk WHERE source = $1", source)
     }
