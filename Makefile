@@ -86,6 +86,7 @@ bench-pages: ## Load times of every page and of the task searches, in a project 
 	@scripts/setup.sh
 	@scripts/build.sh release
 	@.venv/bin/python Benchmarks/pages.py --tasks $(or $(TASKS),1000000)
+	@.venv/bin/python Benchmarks/search.py --tasks $(or $(TASKS),1000000)
 
 bench-server: ## Label cycles per second with 1 to 256 clients, 10,000 and 1,000,000 tasks; LABEL_STUDIO=1 compares
 	@scripts/setup.sh
