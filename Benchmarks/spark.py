@@ -1,15 +1,19 @@
 """quorum_data.spark.measure on two local executors: is its report the plain command's, and what does it cost?
 
-    spark.py [--documents 100000] [--rows 1000000] [--partitions 64] [--generated 24000] [corpus] [table] [scaling]
+    spark.py [--documents 100000] [--rows 1000000] [--partitions 64] [--generated 24000] [--megabytes 2048] [--scratch]
+             [corpus] [table] [scaling] [large]
 
 `corpus` and `table` are the data of measure_peers.py. `scaling` measures generated texts, and ten times as many in ten
-times as many partitions. It exits with 1 if a report differs.
+times as many partitions. `large` is 2 GB of them in partitions of 128 MB, and needs about 40 GB of disk. `--scratch`
+exchanges records through a folder. The plain command runs the checks that Spark has run.
+It exits with 1 if a report differs.
 """
 
 import argparse
 import json
 import sys
 import tempfile
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -24,8 +28,9 @@ sys.path.insert(0, str(ROOT / "Tests" / "Python"))
 
 from support.mapreduce import differences, without_paths
 
-WORKLOADS = ["corpus", "table", "scaling"]
+WORKLOADS = ["corpus", "table", "scaling", "large"]
 GENERATED_PARTITIONS = 8
+LARGE_PARTITION_MB, GENERATED_ROWS_PER_MB = 128, 1024
 
 
 def write_split(rows: pa.Table, folder: Path, files: int) -> None:
@@ -57,17 +62,32 @@ def write_table(folder: Path, rows: int, partitions: int) -> Path:
 def write_generated(folder: Path, rows: int, partitions: int) -> Path:
     whole = folder.with_suffix(".whole")
     timed([QUORUM, "generate", ROOT / "Benchmarks/schemas/texts.yaml", "--rows", str(rows), "--out", whole])
-    for split, files in ("train", partitions - partitions // 8), ("test", partitions // 8):
+    test_files = max(1, partitions // 8)
+    for split, files in ("train", partitions - test_files), ("test", test_files):
         write_split(pq.read_table(sorted(whole.glob(f"{split}*.parquet"))), folder / split, files)
     return folder
 
 
-def compare(folder: Path) -> dict[str, Any]:
+def datasets(folder: Path, options: argparse.Namespace) -> Iterator[Path]:
+    if "corpus" in options.workloads:
+        yield write_corpus(folder / "corpus", options.documents, options.partitions)
+    if "table" in options.workloads:
+        yield write_table(folder / "table", options.rows, options.partitions)
+    for factor in (1, 10) if "scaling" in options.workloads else ():
+        yield write_generated(folder / f"{factor}x", factor * options.generated, factor * GENERATED_PARTITIONS)
+    if "large" in options.workloads:
+        partitions = max(2, options.megabytes // LARGE_PARTITION_MB)
+        yield write_generated(folder / "large", options.megabytes * GENERATED_ROWS_PER_MB, partitions)
+
+
+def compare(folder: Path, scratch: bool) -> dict[str, Any]:
     """Measures a dataset both ways, and prints the differences, the rounds and the shuffled bytes."""
     splits = [part for split in ("train", "test") for part in (f"--{split}", f"{folder}/{split}/*.parquet")]
-    plain = timed([QUORUM, "measure", *splits, "--json", folder / "plain.json", "--fail-on", "none", "--quiet"])
-    timed([sys.executable, ROOT / "Benchmarks/spark_driver.py", folder])
+    timed([sys.executable, ROOT / "Benchmarks/spark_driver.py", folder, *([folder] if scratch else [])])
     result: dict[str, Any] = json.loads((folder / "spark.json").read_text())
+    checks = ",".join(check["id"] for check in result["report"]["checks"])
+    output = ["--json", str(folder / "plain.json"), "--fail-on", "none", "--quiet"]
+    plain = timed([QUORUM, "measure", *splits, "--checks", checks, *output])
     reports = result["report"], json.loads((folder / "plain.json").read_text())
     found = list(differences(*(without_paths(each) | {"seconds": 0} for each in reports)))
     rows = sum(split["rows"] for split in result["report"]["inputs"])
@@ -108,21 +128,15 @@ def main() -> None:
     parser.add_argument("workloads", nargs="*", default=WORKLOADS)
     for name, default in ("documents", 100_000), ("rows", 1_000_000), ("partitions", 64), ("generated", 24_000):
         parser.add_argument(f"--{name}", type=int, default=default)
+    parser.add_argument("--megabytes", type=int, default=2048)
+    parser.add_argument("--scratch", action="store_true")
     options = parser.parse_args()
     if not set(options.workloads) <= set(WORKLOADS) or options.partitions < 4:
         parser.error(f"the workloads are {', '.join(WORKLOADS)}, and they need at least 4 partitions")
     require_binary()
 
-    results = {}
     with tempfile.TemporaryDirectory() as temporary:
-        folder = Path(temporary)
-        if "corpus" in options.workloads:
-            results["corpus"] = compare(write_corpus(folder / "corpus", options.documents, options.partitions))
-        if "table" in options.workloads:
-            results["table"] = compare(write_table(folder / "table", options.rows, options.partitions))
-        for factor in (1, 10) if "scaling" in options.workloads else ():
-            data = write_generated(folder / f"{factor}x", factor * options.generated, factor * GENERATED_PARTITIONS)
-            results[data.name] = compare(data)
+        results = {data.name: compare(data, options.scratch) for data in datasets(Path(temporary), options)}
     summarize(results)
     sys.exit(any(each["differences"] for each in results.values()))
 

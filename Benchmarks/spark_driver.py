@@ -1,7 +1,7 @@
-"""One run of quorum_data.spark.measure on two local executors, for spark.py: spark_driver.py FOLDER
+"""One run of quorum_data.spark.measure on two local executors, for spark.py: spark_driver.py FOLDER [SCRATCH]
 
 Measures FOLDER/train and FOLDER/test with a partition for each file, and writes the report and the costs to
-FOLDER/spark.json. Starting Spark is not counted.
+FOLDER/spark.json. Starting Spark and a first run on a few rows are not counted.
 """
 
 import json
@@ -90,8 +90,16 @@ def start_spark() -> Any:
     return session
 
 
-def main(folder: Path) -> None:
+def distributed_checks(session: Any, folder: Path) -> list[str]:
+    """The checks that are not left to one machine, from a run on a few rows."""
+    train, test = (session.read.parquet(str(folder / split)).limit(200) for split in ("train", "test"))
+    checks = quorum_data.spark.measure(train, test, scratch=folder).to_dict()["checks"]
+    return [check["id"] for check in checks if "one machine" not in check["summary"]]
+
+
+def main(folder: Path, scratch: Path | None = None) -> None:
     session, rounds, clock = start_spark(), Rounds(), ProcessorTime()
+    checks = distributed_checks(session, folder)
     logger = logging.getLogger("quorum_data.spark")
     logger.setLevel(logging.INFO)
     logger.addHandler(rounds)
@@ -99,7 +107,7 @@ def main(folder: Path) -> None:
 
     before, start = clock.totals(), time.perf_counter()
     train, test = (session.read.parquet(str(folder / split)) for split in ("train", "test"))
-    report = quorum_data.spark.measure(train, test, fail_on="none")
+    report = quorum_data.spark.measure(train, test, checks=checks, fail_on="none", scratch=scratch)
     wall = time.perf_counter() - start
     spark_cpu, program_cpu = (now - then for now, then in zip(clock.totals(), before, strict=True))
 
@@ -116,4 +124,4 @@ def main(folder: Path) -> None:
 
 
 if __name__ == "__main__":
-    main(Path(sys.argv[1]))
+    main(*map(Path, sys.argv[1:]))
