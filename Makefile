@@ -32,10 +32,11 @@ test-readers: ## Exports with readers that need their own environments, 50 crash
 	@scripts/build.sh debug
 	@.venv/bin/python -m pytest -q Tests/Readers
 
-test-spark: ## quorum_data.spark on two local executors
+test-spark: ## quorum_data.spark on two local executors: PySpark 4, Spark Connect and PySpark 3.5
 	@scripts/setup.sh spark
 	@scripts/build.sh debug
 	@.venv/readers/spark/bin/python -m pytest -q Tests/Spark
+	@.venv/readers/spark3/bin/python -m pytest -q Tests/Spark
 
 screenshots: ## Every page for each role, wide and narrow, light and dark, in three languages, in .build/screenshots; and the tutorials
 	@scripts/setup.sh
