@@ -22,7 +22,7 @@ struct FormQuorum {
         }
         for var settings in form.questions where settings.isVoted {
             let name = settings.name
-            settings.matching.keepsSplits = form.questions.contains { $0.each == name || $0.on == name }
+            settings.matching.hasDependents = form.questions.contains { $0.each == name || $0.on == name }
             let agree = max((settings.agree ?? question.agree) + policy.agree - question.agree, 1)
             let own = votes(on: settings).enumerated().map { element, values -> Ballot? in
                 guard label.asks(settings, about: element, of: form) else { return nil }

@@ -14,7 +14,11 @@ struct TaxonomyQuestion: Question {
     var valueType: ValueType { flat.valueType }
 
     func canonical(_ answer: String, in context: AnswerContext) throws(AnswerError) -> String {
-        self.answer(of: labels(in: try flat.canonical(answer, in: context)))
+        let chosen = labels(in: try flat.canonical(answer, in: context))
+        if let branch = forbiddenBranch(among: chosen) {
+            throw AnswerError("answer", "\"\(branch)\" has labels below it; choose one of them.")
+        }
+        return self.answer(of: chosen)
     }
 
     func decide(_ answers: [KeyedAnswer], policy: QuorumPolicy) -> QuorumDecision {
@@ -51,6 +55,14 @@ struct TaxonomyQuestion: Question {
         return takesSeveral ? CanonicalAnswer.text(labels: deepest) : deepest.first ?? ""
     }
 
+    private func forbiddenBranch(among nodes: Set<String>) -> String? {
+        guard settings.matching.needsLeaves else { return nil }
+        return LabelPath.deepest(of: nodes).sorted().first { node in
+            let prefix = (node + "/").utf8
+            return settings.labels.contains { $0.utf8.starts(with: prefix) }
+        }
+    }
+
     private func vote(_ answers: [KeyedAnswer], _ policy: QuorumPolicy) -> (outcome: QuorumOutcome, reason: String) {
         let given = answers.prefix(policy.max).map { nodes(in: $0.key) }
         var quorum = SetQuorum(given, policy: policy)
@@ -64,6 +76,9 @@ struct TaxonomyQuestion: Question {
         }
         guard takesSeveral || quorum.state != .settled || LabelPath.deepest(of: quorum.accepted).count == 1 else {
             return (.contested, "No single branch of the tree has reached the quorum.")
+        }
+        if quorum.state == .settled, let branch = forbiddenBranch(among: quorum.accepted) {
+            return (.contested, "“\(branch)” has reached the quorum, but no label below it has.")
         }
         return (quorum.outcome(key: answer), quorum.reason(noun: "label") { "“\($0)”" })
     }

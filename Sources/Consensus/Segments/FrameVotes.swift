@@ -22,6 +22,13 @@ struct MarkedFrames {
     var count: Int { runs.reduce(0) { $0 + $1.count } }
 }
 
+extension TimedSegment {
+    init(frames: Range<Int>, track: String) {
+        let frame = MarkedFrames.milliseconds
+        self.init(start: frames.lowerBound * frame, end: frames.upperBound * frame, track: track)
+    }
+}
+
 /// A vote of "in" or "out" on each frame of one track. The first side to reach the quorum keeps the frame.
 ///
 /// Frames with the same votes are stored together, so the work depends on the segments, not on their length.

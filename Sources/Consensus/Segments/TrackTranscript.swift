@@ -13,6 +13,16 @@ struct TrackTranscript {
         let words: Range<Int>
     }
 
+    /// After how many words a segment of the label ends.
+    private struct End {
+        let candidates: ClosedRange<Int>
+        let likeliest: Int
+        /// The milliseconds between the label's boundary and the answer's own, if it has one.
+        let misfit: Int
+    }
+
+    /// How many words may lie between two boundaries that count as the same.
+    private static let edgeWords = 3
     /// How many words on each side of a cut are compared.
     private static let context = 8
     /// How many words a cut may lie from where an even pace of speech puts it.
@@ -36,10 +46,13 @@ struct TrackTranscript {
         for track in Dictionary(grouping: label.indices, by: { label[$0].track }).values {
             var transcripts = zip(texts, overlaps).map { TrackTranscript($0, $1, on: track, collar: collar) }
             for (number, position) in track.enumerated() {
-                let estimates = transcripts.map { $0.end(of: number, at: label[position].end) }
+                let next = track.dropFirst(number + 1).first.map { label[$0].start }
+                let estimates = transcripts.map { $0.end(of: number, at: label[position].end, nextStart: next ?? .max) }
+                let speaking = estimates.enumerated().compactMap { answer, end in end.map { (answer: answer, end: $0) }
+                }
                 let guide =
-                    estimates.prefix(guides).firstIndex { $0?.candidates.count == 1 }
-                    ?? estimates.firstIndex { $0 != nil }
+                    (speaking.filter { $0.answer < guides }.min { $0.end.misfit < $1.end.misfit } ?? speaking.first)?
+                    .answer
                 guard let guide, let stop = estimates[guide]?.likeliest else { continue }
                 let around = transcripts[guide].keys(around: stop)
                 for case (let answer, let end?) in estimates.enumerated() {
@@ -58,11 +71,11 @@ struct TrackTranscript {
         for case (let position, let text?) in zip(overlaps.answer.indices, texts) {
             let (segment, targets) = (overlaps.answer[position], overlaps.overlapped[position])
             guard targets.first.flatMap({ numbers[$0] }) != nil else { continue }
-            let lengths = targets.map { segment.overlap(with: overlaps.label[$0]) }
-            // A careless edge that reaches into the next segment does not cover it.
-            let enough = min(lengths.max() ?? 0, collar + 1)
-            let covered = zip(targets, lengths).filter { $1 >= min(enough, overlaps.label[$0].length / 2) }
-                .compactMap { numbers[$0.0] }
+            // A careless edge that reaches into another segment does not cover it.
+            let covered = targets.filter {
+                let target = overlaps.label[$0]
+                return segment.overlap(with: target) >= min(collar + 1, segment.length / 2, target.length / 2)
+            }.compactMap { numbers[$0] }
             if let first = covered.min(), let last = covered.max() { spoken.append((segment, first...last, text)) }
         }
         spoken.sort { ($0.covered.lowerBound, $0.covered.upperBound) < ($1.covered.lowerBound, $1.covered.upperBound) }
@@ -75,15 +88,24 @@ struct TrackTranscript {
         keys = words.map { String(decoding: bytes[$0], as: UTF8.self).lowercased().filter { !$0.isPunctuation } }
     }
 
-    /// After how many words one of the label's segments may end, or nil if the answer says nothing in it.
-    private func end(of number: Int, at time: Int) -> (candidates: ClosedRange<Int>, likeliest: Int)? {
-        guard let last = ahead.prefix(while: { $0.covered.lowerBound <= number }).last else { return nil }
-        let end = max(last.words.upperBound, taken)
-        guard last.covered.upperBound > number else { return (end...end, end) }
-        let start = max(last.words.lowerBound, taken)
+    /// Where one of the label's segments may end, or nil if the answer says nothing in it.
+    private func end(of number: Int, at time: Int, nextStart: Int) -> End? {
+        let reached = ahead.prefix { $0.covered.lowerBound <= number }
+        guard let last = reached.last else { return nil }
+        let (start, end) = (max(last.words.lowerBound, taken), max(last.words.upperBound, taken))
+        guard last.covered.upperBound > number else {
+            guard let next = ahead.dropFirst(reached.count).first, next.covered.lowerBound == number + 1 else {
+                return End(candidates: end...end, likeliest: end, misfit: 0)
+            }
+            let (late, early) = (max(last.segment.end - nextStart, 0), max(time - next.segment.start, 0))
+            let first = late > 0 ? max(end - Self.edgeWords, start) : end
+            let final = early > 0 ? min(end + Self.edgeWords, max(next.words.upperBound, end)) : end
+            return End(candidates: first...final, likeliest: end, misfit: late + early)
+        }
         let share = Double(time - last.segment.start) / Double(last.segment.length)
         let even = min(max(last.words.lowerBound + Int((share * Double(last.words.count)).rounded()), start), end)
-        return ((start...end).clamped(to: even - Self.reach...even + Self.reach), even)
+        let candidates = (start...end).clamped(to: even - Self.reach...even + Self.reach)
+        return End(candidates: candidates, likeliest: even, misfit: .max)
     }
 
     private func keys(around cut: Int) -> (before: [String], after: [String]) {

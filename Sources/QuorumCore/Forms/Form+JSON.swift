@@ -58,6 +58,7 @@ extension QuestionSettings {
         if matching.match == .overlap { members["overlap"] = .number("\(matching.overlap)") }
         if matching.similarity > 0 { members["similarity"] = .number("\(matching.similarity)") }
         if matching.match == .frame { members["collar"] = JSONTree(integer: matching.collar) }
+        members["leaves"] = .bool(matching.needsLeaves)
         members["symmetric"] = .bool(matching.isSymmetric)
         members["transitive"] = .bool(matching.isTransitive)
         members = members.filter { !$0.value.isBlank }
@@ -80,6 +81,7 @@ extension QuestionSettings {
         matching.similarity = tree["similarity"]?.numeral.flatMap { Double($0) } ?? 0
         matching.collar = tree["collar"]?.integer ?? matching.collar
         matching.allowsTies = tree["ties"] != .bool(false)
+        matching.needsLeaves = tree["leaves"] == .bool(true)
         matching.isSymmetric = tree["symmetric"] == .bool(true)
         matching.isTransitive = tree["transitive"] == .bool(true)
         if let names = tree["normalisation"]?.strings {

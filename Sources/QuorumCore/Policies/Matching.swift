@@ -11,10 +11,12 @@ package struct Matching: Sendable, Hashable {
     /// The longest disagreement at the edge of a segment that is forgiven, in milliseconds.
     package var collar = 500
     package var allowsTies = true
+    /// Whether only the leaves of a tree can be chosen, and settle.
+    package var needsLeaves = false
     package var isSymmetric = false
     package var isTransitive = false
-    /// Whether segments that touch stay apart if a quorum has them apart. It is not stored, but follows from the form.
-    package var keepsSplits = false
+    /// Whether later questions are about its segments, so that each of them matters. It is not stored, but follows from the form.
+    package var hasDependents = false
 
     package var hasSimilarity: Bool { [.overlap, .frame, .pair, .link].contains(match) }
 

@@ -65,6 +65,34 @@ def test_a_split_that_a_quorum_made_stays_and_a_doubtful_word_contests_only_its_
     assert [each["label"] for each in task["questions"]["words"]["elements"]] == ["good day", None]
 
 
+@pytest.mark.parametrize("questions", [[TURNS], [TURNS, WORDS]])
+def test_speech_without_a_quorum_for_its_speaker_does_not_become_silence(site, questions):
+    answers = [said((0, 3000, "A", "one"), (4000, 5000, name, "two"), (6000, 9000, "B", "three")) for name in "ABC"]
+    task = recording_team(site, questions).vote(*({q["name"]: each[q["name"]] for q in questions} for each in answers))
+    assert task["questions"]["turns"]["details"]["undecided"] == said((4000, 5000, "?"))["turns"]
+
+
+@pytest.mark.parametrize("order", [1, -1])
+def test_a_cut_has_its_time_and_its_words_from_the_same_answer(site, order):
+    answers = [
+        said((1000, 4300, "A", "one two"), (4400, 4750, "A", "three")),
+        said((1000, 3850, "A", "one"), (3950, 4750, "A", "two three"))]
+    task = recording_team(site, [TURNS, WORDS]).vote(*answers[::order])
+    assert label(task) == said((1000, 3900, "S1", "one"), (3900, 4750, "S1", "two three"))
+
+
+def test_an_outvoted_segment_gives_no_words_to_one_that_it_grazes(site):
+    task = recording_team(site, [TURNS, WORDS]).vote(
+        said((0, 1100, "A", "one"), (1000, 9000, "B", "two")), said((0, 1100, "A", "one"), (1000, 9000, "A", "two")),
+        said((0, 1000, "A", "one")))
+    assert label(task)["words"] == ["one", "two"]
+
+
+def test_equal_answers_keep_a_segment_inside_another(site):
+    answer = said((1000, 5000, "S1", "quite so"), (2000, 2400, "S1", "[laugh]"))
+    assert label(recording_team(site, [TURNS, WORDS]).vote(answer, answer)) == answer
+
+
 def test_one_person_keeps_their_names_and_times(site):
     answer = said((3, 2001, "Zoe", "one"), (1500, 1800, "Zoe", "two"), (2001, 4000, "Ann", "three"))
     assert label(recording_team(site, [TURNS, WORDS], policy="1/1").vote(answer)) == answer

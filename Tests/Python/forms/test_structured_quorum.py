@@ -47,9 +47,11 @@ def change(team, question, action, labels, **more):
     (choice("good", kind="multilabel", labels=[], options="replies"), [[2, 0], [0, 1], [2]], [0, 2]),
     (TREE, ["Fluency/Grammar", "Fluency/Spelling", "Fluency/Grammar"], "Fluency/Grammar"),
     (TREE, ["Fluency/Grammar", "Fluency/Spelling", "Style"], "Fluency"),
+    (TREE | {"leaves": True}, ["Fluency/Grammar", "Fluency/Spelling", "Style"], "contested"),
     (TREE, ["Fluency/Grammar", "Accuracy", "Style"], "contested"),
     (TREE | {"kind": "multilabel"}, [["Fluency/Grammar", "Style"], ["Fluency"], ["Style"]], ["Fluency", "Style"]),
     (LINKS | {"symmetric": True}, [[link(2, 0)], [link(0, 2)]], [link(0, 2)]),
+    (LINKS | {"transitive": True}, [[link(0, 2)], [link(1, 2)], [link(0, 1), link(1, 2)]], "contested"),
     (LINKS, [[link(2, 0)], [link(0, 2)], [link(0, 1)]], "contested"),
 ])
 def test_outcomes(site, question, values, expected):
@@ -61,6 +63,7 @@ def test_outcomes(site, question, values, expected):
     (ORDER, [0, 1, 1], "each of the 3 options once"),
     (ORDER | {"ties": False}, [0, [1, 2]], "allows no ties"),
     (choice("best", labels=[], options="replies"), 3, "position from 0 to 2"),
+    (TREE | {"leaves": True}, "Fluency", "has labels below it"),
     (LINKS, [link(0, 3)], "two of the 3 parts"),
     (LINKS | {"labels": ["answers"]}, [link(0, 1)], "not a list of relations"),
     (LINKS | {"collar": 100}, [], "does not apply"),

@@ -35,6 +35,9 @@ extension FormJSON {
         guard form.questions.contains(where: \.isVoted) else {
             throw DomainError.invalid("form.questions", "This form has only comments; add a question to vote on.")
         }
+        for question in form.questions where question.kind == .ranking {
+            try DomainError.prefixingFields(with: "form") { try Self.requireFree([question.name + "_ranks"], in: form) }
+        }
         return form
     }
 
@@ -58,10 +61,12 @@ extension FormJSON {
         guard !isQuestion || name.allSatisfy(isAllowedInQuestionName) else {
             throw DomainError.invalid("name", "\"\(name)\" cannot name a question; use letters, digits, _ and -.")
         }
-        let columns = isQuestion ? Form.columns(ofQuestion: name) : [name]
-        guard !columns.contains(where: form.columns.contains) else {
-            throw DomainError.invalid("name", "Exports already have a column \"\(name)\"; choose another name.")
-        }
+        try requireFree(isQuestion ? Form.columns(ofQuestion: name) : [name], in: form)
         return name
+    }
+
+    private static func requireFree(_ columns: [String], in form: Form) throws {
+        guard let taken = columns.first(where: form.columns.contains) else { return }
+        throw DomainError.invalid("name", "Exports already have a column \"\(taken)\"; choose another name.")
     }
 }

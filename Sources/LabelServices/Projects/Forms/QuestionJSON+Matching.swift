@@ -8,14 +8,13 @@ extension QuestionJSON {
     func matching(of policy: QuorumPolicy) throws -> Matching {
         var matching = Matching(policy)
         let owners: [(field: String, isGiven: Bool, match: QuorumMatch)] = [
-            ("collar", collar != nil, .frame), ("ties", ties != nil, .pair),
+            ("collar", collar != nil, .frame), ("ties", ties != nil, .pair), ("leaves", leaves != nil, .path),
             ("symmetric", symmetric != nil, .link), ("transitive", transitive != nil, .link),
         ]
         if let stray = owners.first(where: { $0.isGiven && $0.match != matching.match }) {
             throw Self.inapplicable(stray.field)
         }
-        // One mention more or less changes all its pairs, so large groups resemble each other little.
-        let similarity = similarity ?? (transitive == true ? 0 : Matching.defaultSimilarity)
+        let similarity = similarity ?? Matching.defaultSimilarity
         guard (0...1).contains(similarity) else {
             throw DomainError.invalid(
                 "similarity", "The share \(similarity) is out of range; give a number from 0 to 1.")
@@ -26,6 +25,7 @@ extension QuestionJSON {
         }
         matching.similarity = matching.hasSimilarity ? similarity : 0
         matching.collar = try FieldRules.integer(collar, field: "collar", in: Self.collars) ?? matching.collar
+        matching.needsLeaves = leaves ?? false
         matching.allowsTies = ties ?? true
         matching.isTransitive = transitive ?? false
         matching.isSymmetric = symmetric ?? false
@@ -38,6 +38,7 @@ extension QuestionJSON {
         case .median: tolerance = matching.tolerance
         case .overlap: overlap = matching.overlap
         case .frame: collar = matching.collar
+        case .path: leaves = matching.needsLeaves
         case .pair: ties = matching.allowsTies
         case .link: (symmetric, transitive) = (matching.isSymmetric, matching.isTransitive)
         default: break

@@ -34,6 +34,8 @@ struct QuestionJSON: Codable, Sendable, NamedSchema, ConstrainedSchema {
     var collar: Int?
     /// Whether a ranking may have ties.
     var ties: Bool?
+    /// Whether only the leaves of a tree can be chosen, and settle.
+    var leaves: Bool?
     /// Whether relations have no direction.
     var symmetric: Bool?
     /// Whether relations form groups, as in coreference.
