@@ -8,12 +8,14 @@ internal import QuorumCore
 struct AnswerSpelling {
     let question: QuestionSettings
     private let type: ValueType
+    private let exactLabels: Set<String>
     /// The labels by their normalised spelling. Those whose spellings collide are omitted.
     private let labels: [String: String]
 
     init(_ question: QuestionSettings) {
         self.question = question
         type = question.memberType
+        exactLabels = Set(question.labels)
         func index(by name: (String) -> String?) -> [String: String] {
             Dictionary(grouping: question.labels.filter { name($0) != nil }) { LabelSpellings.key(name($0) ?? "") }
                 .compactMapValues { $0.count == 1 ? $0[0] : nil }
@@ -27,19 +29,19 @@ struct AnswerSpelling {
     }
 
     func label(_ name: String) -> String? {
-        if question.labels.contains(name) { return name }
+        if exactLabels.contains(name) { return name }
         let key = LabelSpellings.key(name)
         // The tags of tokens have underscores for spaces.
         return labels[key] ?? labels[key.replacing("_", with: " ")]
-            ?? (question.matching.match == .path ? path(key) : nil)
+            ?? (question.matching.match == .path ? path(name) : nil)
     }
 
-    /// Finds `A / B` and `A > B`, also as a form from Label Studio has them: shortened, or with ∕ for a slash in a name.
-    private func path(_ key: String) -> String? {
-        let levels = key.replacing(" > ", with: " / ").split(separator: " / ")
-        let path = levels.map { String($0).trimmed.replacing("/", with: "∕") }.joined(separator: "/")
-        return labels[path]
-            ?? question.labels.first { $0.hasSuffix("…") && path.hasPrefix(LabelSpellings.key(String($0.dropLast()))) }
+    /// Finds Label Studio's `A / B`, and `A > B`.
+    private func path(_ name: String) -> String? {
+        let paths = [
+            PathNotation.path(levels: name.split(separator: " / ").map { String($0) }), PathNotation.path(name),
+        ]
+        return paths.compactMap { exactLabels.contains($0) ? $0 : labels[LabelSpellings.key($0)] }.first
     }
 
     /// An option's label or position. Options that are fields may also go by their names.
@@ -55,15 +57,7 @@ struct AnswerSpelling {
         if let text = value.text {
             return text.split(separator: ">").map { $0.split(separator: "=").map { .string(String($0).trimmed) } }
         }
-        // The Hub stores a list of objects as an object of lists.
-        guard let options = value["value"]?.elements ?? value.elements?.map({ $0["value"] ?? $0 }) else { return nil }
-        let given = value["rank"]?.elements ?? value.elements?.compactMap { $0["rank"] } ?? []
-        guard !given.isEmpty else { return options.map { $0.elements ?? [$0] } }
-        let ranks = given.compactMap(\.finiteNumber)
-        guard ranks.count == options.count else { return nil }
-        return Dictionary(grouping: options.indices) { ranks[$0] }.sorted { $0.key < $1.key }.map {
-            $0.value.map { options[$0] }
-        }
+        return value.tiers
     }
 
     func corrected(_ value: JSONTree) throws(CellError) -> JSONTree { try corrected(value, as: type) }

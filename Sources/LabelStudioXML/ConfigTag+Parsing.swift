@@ -1,7 +1,7 @@
 import CExpat
 
 extension ConfigTag {
-    private static let maxTags = 10_000
+    private static let maxTags = 20_000
     private static let maxDepth = 50
 
     /// All tags of a document, in order.

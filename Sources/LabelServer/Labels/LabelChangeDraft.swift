@@ -1,3 +1,4 @@
+import DatasetReader
 import LabelServices
 import LabelStore
 
@@ -21,11 +22,13 @@ struct LabelChangeDraft: Decodable, Sendable, ConstrainedSchema {
     let confirm: Bool?
 
     /// - Throws: `DomainError` that names the invalid field.
-    func validated() throws -> LabelChange {
-        guard (1...LabelChange.maxLabels).contains(labels.count) else {
-            throw DomainError.invalid("labels", "List 1 to \(LabelChange.maxLabels) labels; got \(labels.count).")
+    func validated(inTree isTree: Bool) throws -> LabelChange {
+        let limits: LabelLimits = isTree ? .tree : .list
+        guard (1...limits.count).contains(labels.count) else {
+            throw DomainError.invalid("labels", "List 1 to \(limits.count) labels; got \(labels.count).")
         }
-        let labels = try ProjectDraft.validLabels(labels)
+        let labels = try ProjectDraft.validLabels(isTree ? PathNotation.paths(labels) : labels, limits: limits)
+        let to = isTree ? self.to.map { PathNotation.path($0) } : self.to
         guard to == nil || action == .rename || action == .merge else {
             throw DomainError.invalid("to", "Only \"rename\" and \"merge\" take \"to\"; leave it out.")
         }
@@ -34,19 +37,19 @@ struct LabelChangeDraft: Decodable, Sendable, ConstrainedSchema {
         case .reorder: return .reorder(labels)
         case .retire: return .retire(labels)
         case .restore: return .restore(labels)
-        case .merge: return .merge(labels, into: try target())
+        case .merge: return .merge(labels, into: try Self.target(to, limits: limits))
         case .rename:
             guard labels.count == 1 else {
                 throw DomainError.invalid("labels", "Rename one label at a time, or merge several.")
             }
-            return .rename(labels[0], to: try target())
+            return .rename(labels[0], to: try Self.target(to, limits: limits))
         }
     }
 
-    private func target() throws -> String {
+    private static func target(_ to: String?, limits: LabelLimits) throws -> String {
         guard let to, !FieldRules.trimmed(to).isEmpty else {
             throw DomainError.invalid("to", "The new name is missing; enter one.")
         }
-        return try FieldRules.name(to, field: "to", maxLength: ProjectDraft.maxLabelLength)
+        return try FieldRules.name(to, field: "to", maxLength: limits.length)
     }
 }

@@ -28,7 +28,8 @@ struct LabelController: Controller {
             body: .json(LabelChangeDraft.self),
             response: .json(LabelChangeJSON.self)
         ) { _, context, draft in
-            let change = try draft.validated()
+            let question = try await store.projects.project(context.project).votedQuestion(named: draft.question)
+            let change = try draft.validated(inTree: question.matching.match == .path)
             let preview = try await store.projects.preview(change, to: draft.question, in: context.project, at: .now)
             guard draft.confirm ?? false else { return LabelChangeJSON(preview, state: .preview) }
             try await store.projects.apply(

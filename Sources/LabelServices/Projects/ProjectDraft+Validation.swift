@@ -4,7 +4,6 @@ import QuorumCore
 extension ProjectDraft {
     private static let maxNameLength = 100
     private static let maxGuidelinesLength = 100_000
-    package static let maxLabelLength = LabelChange.maxNameLength
     private static let maxErrorKinds = 50
 
     /// Validates the settings and fills in the defaults.
@@ -21,7 +20,7 @@ extension ProjectDraft {
             scale: question.scale,
             policy: policy,
             chunking: try Self.chunking(chunking),
-            dispatch: try Self.dispatch(dispatch),
+            dispatch: try Self.dispatch(dispatch, prefills: form != nil),
             adjudication: try Self.adjudication(adjudication, for: question.kind),
             gold: try Self.gold(gold),
             wording: question.wording,
@@ -58,17 +57,19 @@ extension ProjectDraft {
     }
 
     /// Validates the names of labels, which must be distinct.
-    package static func validLabels(_ input: [String]) throws -> [String] {
-        try distinctNames(input, field: "labels") { "The label \"\($0)\" is listed twice; remove one." }
+    package static func validLabels(_ input: [String], limits: LabelLimits) throws -> [String] {
+        try distinctNames(input, field: "labels", limits: limits) { "The label \"\($0)\" is listed twice; remove one." }
     }
 
-    private static func distinctNames(_ input: [String], field: String, ifRepeated message: (String) -> String) throws
+    private static func distinctNames(
+        _ input: [String], field: String, limits: LabelLimits = .list, ifRepeated message: (String) -> String
+    ) throws
         -> [String]
     {
-        var names: [String] = []
+        var (names, seen) = ([String](), Set<String>())
         for (index, text) in input.enumerated() {
-            let name = try FieldRules.name(text, field: "\(field).\(index)", maxLength: maxLabelLength)
-            guard !names.contains(name) else {
+            let name = try FieldRules.name(text, field: "\(field).\(index)", maxLength: limits.length)
+            guard seen.insert(name).inserted else {
                 throw DomainError.invalid("\(field).\(index)", message(name))
             }
             names.append(name)
@@ -122,13 +123,13 @@ extension ProjectDraft {
             rate: rate ?? 0, givesFeedback: draft?.feedback ?? false, minAccuracy: minAccuracy, minAnswers: minAnswers)
     }
 
-    private static func dispatch(_ draft: Dispatch?) throws -> DispatchPolicy {
+    private static func dispatch(_ draft: Dispatch?, prefills: Bool) throws -> DispatchPolicy {
         let order = try draft?.order.map {
             try FieldRules.choice($0, field: "dispatch.order", of: DispatchPolicy.Order.self)
         }
         var policy = DispatchPolicy(
             order: order ?? .sequential, seed: draft?.seed?.value ?? UInt64.random(in: 0...UInt64(UInt32.max)),
-            servesOwnUploads: draft?.ownUploads ?? true, showsPredictions: draft?.prefill ?? false)
+            servesOwnUploads: draft?.ownUploads ?? true, showsPredictions: draft?.prefill ?? prefills)
         policy.holdout = try share(draft?.holdout, field: "dispatch.holdout") ?? 0
         return policy
     }

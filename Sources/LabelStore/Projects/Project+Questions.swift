@@ -5,7 +5,7 @@ extension Project {
     /// The question that a request names. A project that asks only one needs no name.
     ///
     /// - Throws: `.invalid` with the field `question`.
-    func votedQuestion(named name: String?) throws(StoreError) -> QuestionSettings {
+    package func votedQuestion(named name: String?) throws(StoreError) -> QuestionSettings {
         let voted = questions.filter(\.isVoted)
         let matching = voted.filter { name == nil || $0.name == name }
         guard matching.count == 1 else {

@@ -69,6 +69,11 @@ def test_a_rank_beside_labels_is_no_ranking(vote):
     assert vote(rows[:2])[0] == {"t": ("good", 1)}
 
 
+def test_arrows_separate_levels_too(vote):
+    rows = cells(t=["A > B > C", "A > B", "A/B/D"], slash=["A > I/O", "A > I/P"])
+    assert vote(rows, "--match", "path")[0] == {"t": ("A/B", 3), "slash": ("A", 2)}
+
+
 def test_the_deepest_nodes_with_a_majority_win(vote):
     rows = cells(up=["Style/Odd", "style / Long", "Sense"], leaf=["A/B/C", "A/B/C", "A"], none=["Z/B", "Y/B", "X/B"])
     labels, report = vote(rows + [("case", "w0", "Style")], "--match", "path", "--policy", "2/3")
@@ -91,3 +96,18 @@ def test_the_deepest_nodes_with_a_majority_win(vote):
 )
 def test_refusals(vote, rows, options, words):
     assert words in vote(rows, *options, status=2)
+
+
+RANKER = {"from_name": "order", "type": "ranker", "value": {"ranker": {"order": ["b", "a"]}}}
+
+
+@pytest.mark.parametrize("record", [
+    {"data": {"text": "Hi"}, "annotations": [{"completed_by": 1, "result": [RANKER]}]},
+    *({"fields": {"text": "Hi"}, "responses": {"order": [{"user_id": "ann", "value": value}]}}
+      for value in (["b", "a"], {"value": ["a", "b"], "rank": [2, 1]})),
+])
+def test_rankings_of_label_studio_and_argilla(record, tmp_path):
+    (tmp_path / "export.json").write_text(json.dumps([record | {"id": 1}]))
+    command = [quorum_binary(), "consensus", tmp_path / "export.json", "--out", "-", "--method", "copeland"]
+    [row] = csv.DictReader(subprocess.check_output(command, text=True).splitlines())
+    assert json.loads(row["label"]) == [["b"], ["a"]]

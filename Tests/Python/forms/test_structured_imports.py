@@ -70,13 +70,16 @@ def test_label_studios_rankers_relations_trees_and_dynamic_choices(site):
         {"from_name": "topic", "type": "taxonomy", "value": {"taxonomy": [["IT", "I/O"], ["IT", LONG]]}}]
     relation = {"type": "relation", "from_id": "b", "to_id": "a", "direction": "left"}
     annotations = [
-        {"completed_by": 1, "result": [*result, relation | {"labels": ["met"]}]},
+        {"completed_by": 1, "result": [*result, relation, relation | {"labels": ["met"]}]},
         {"completed_by": 2, "result": [*result, relation]}]
     report = form.load(json.dumps([{"id": 1, "data": data, "annotations": annotations}]), "export.json")
-    assert report["left_out"] == ["1 answer left out: a relation has no label (row 1)"]
-    assert form.fields() == [{"text": "Ada met Bo", "hits": ["A\n\na", "b"], "offers": ["p", "q", "q"]}]
+    assert report["left_out"] == [
+        "1 relation left out: it has no label (row 1)",
+        "1 answer left out: none of its relations can be taken: it has no label (row 1)"]
+    assert "set aside as metadata: hits.title" in str(report)
+    assert form.fields() == [{"text": "Ada met Bo", "hits": ["a", "b"], "offers": ["p", "q", "q"]}]
     [answer] = form.answers()
     assert [span["start"] for span in answer.pop("names")] == [0, 8]
     assert answer == {
         "relations": [{"from": 0, "to": 1, "label": "met"}], "order": [[1], [0]], "piles": [None, "keep"], "pick": [1],
-        "topic": ["IT/I\N{DIVISION SLASH}O", f"IT/{LONG}"[:99] + "…"]}
+        "topic": ["IT/I\N{DIVISION SLASH}O", f"IT/{LONG}"]}

@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 
 from support.browser import NARROW, log_in
 from support.form_imports import EmptyForm, fields_of, lines, zipped
-from support.form_pages import answer_form, answers, check_look, fill_form, open_form, press, slot
+from support.form_pages import SELECT, answer_form, answers, check_look, fill_form, open_form, press, slot
 from support.forms import FormTeam, choice
 from support.pictures import encoded, scene
 from support.recordings import recording
@@ -182,6 +182,42 @@ def test_a_large_tree_and_the_turns_of_a_chat_take_keys(site, new_page):
     answer_form(page, team.project["form"], {})
     assert answers(team) == [{"topic": "Field b/Topic k/Case bk2", "others": ["Field a", "Field c/Topic m/Case cm7"],
                               "urgent": 1, "threads": [link(0, 2)]}]
+
+
+def test_a_sole_label_marks_at_once_and_nested_spans_get_brackets(site, new_page):
+    team = FormTeam(site, [
+        {"name": "names", "kind": "span", "labels": ["person"]},
+        {"name": "same", "kind": "relations", "transitive": True},
+    ], [{"text": TEXT}])
+    page = open_form(new_page(site.base), "ann", team.id)
+    for words in ("Bo", "her", "her dog"):
+        page.locator(".marked-text").evaluate(SELECT, span(words))
+    drawn = """(pieces) => pieces.map((piece) => ["::before", "::after"]
+      .map((side) => getComputedStyle(piece, side).content.replace(/none|"/g, "")).join(piece.textContent))"""
+    for pieces in (".tagged", ".link-end"):
+        assert page.locator(pieces).evaluate_all(drawn) == ["Bo", "[[her]", " dog]"]
+    check_look(page, "nested")
+
+
+def test_a_tree_of_leaves_only_opens_its_branches(site, new_page):
+    team = FormTeam(site, [choice("topic", labels=["Pets/Cats", "Pets/Dogs"], match="path", leaves=True), choice("ok")])
+    page = open_form(new_page(site.base), "ann", team.id)
+    page.keyboard.type("pets\n")
+    expect(page.get_by_role("option")).to_have_count(2)
+    press(page, "0 2")
+    answer_form(page, team.project["form"], {"ok": "yes"})
+    assert answers(team) == [{"topic": "Pets/Dogs", "ok": "yes"}]
+
+
+def test_an_expert_is_told_of_a_cycle_and_sees_each_answer_once(site, new_page):
+    team = FormTeam(site, [{"name": "order", "kind": "ranking", "options": "replies"}], [{"replies": list("xyz")}])
+    team.vote({"order": [0, 1, 2]}, {"order": [1, 2, 0]}, {"order": [2, 0, 1]})
+    page = new_page(site.base)
+    log_in(page, "lead", f"/adjudicate/{team.id}")
+    expect(slot(page, "order")).to_contain_text("form a cycle")
+    expect(page.locator(".answer-groups .answer:visible")).to_have_count(3)
+    page.locator("#answers").get_by_role("checkbox").check()
+    expect(page.locator(".authors:visible")).to_have_count(3)
 
 
 def test_an_expert_sees_undecided_pairs_and_votes_between_the_decided_spans(site, new_page):

@@ -43,7 +43,9 @@ export class TaskView {
     byId("input").hidden = this.#isTranscript;
     byId("edit").hidden = !this.#isTranscript;
     const onChoose = (answer) => this.#take(answer);
-    this.#answers = new AnswerPanel(byId("answers"), { api, project, onChoose, onReturn });
+    const [first, ...others] = hasQuestions ? project.form.questions : [];
+    const isRepeated = Boolean(first) && others.length === 0 && !first.each && !shapeOf(first).isTimed;
+    this.#answers = new AnswerPanel(byId("answers"), { api, project, onChoose, onReturn, isRepeated });
     this.#picker = new WordPicker(byId("words"), onChoose);
     this.#reasons = new Reasons(project);
     byId("reasons").append(this.#reasons.element);

@@ -30,11 +30,11 @@ import { isWithin } from "./trees/label-tree.js";
  */
 export function questionAsProject(project, question) {
   const { kind, labels = [], label_descriptions = {}, scale = null, scale_ends, match, tolerance, overlap } = question;
-  const { options, optional, ties, symmetric, transitive } = question;
+  const { options, optional, ties, symmetric, transitive, leaves } = question;
   return {
     ...project,
     kind, labels, label_descriptions, scale, scale_ends, match, tolerance, overlap,
-    options, optional, ties, symmetric, transitive,
+    options, optional, ties, symmetric, transitive, leaves,
     question: titleOf(question),
     policy: question.agree ? project.policy?.replace(/^\d+/, question.agree) : project.policy,
   };

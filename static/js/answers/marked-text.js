@@ -1,6 +1,7 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { languageTag } from "../ui/said.js";
+import { bracketsOf } from "./nesting.js";
 import { TextUnits } from "./text-units.js";
 
 /**
@@ -13,6 +14,7 @@ export class MarkedText {
   });
   #text = new TextUnits("");
   #spans = [];
+  #brackets = bracketsOf([]);
   #mark = null;
   /** Whether the mark is the browser's native selection, which needs no highlight from us. */
   #isSelected = false;
@@ -60,6 +62,7 @@ export class MarkedText {
   /** @param {{start: number, end: number, label: string, color: number}[]} spans */
   draw(spans) {
     this.#spans = spans;
+    this.#brackets = bracketsOf(spans);
     this.#highlight(null);
   }
 
@@ -84,9 +87,10 @@ export class MarkedText {
     const names = spans.filter((span) => span.end === end).map((span) => span.label);
     const isMarked = this.#mark !== null && overlaps(this.#mark);
     const classes = [spans.length > 0 && `tagged color-${spans.at(-1).color}`, isMarked && "marked"];
+    const dataset = { start: String(start), depth: spans.length, ...this.#brackets({ start, end }) };
     return element(
       "span",
-      { class: classes.filter(Boolean).join(" "), dataset: { start: String(start) } },
+      { class: classes.filter(Boolean).join(" "), dataset },
       this.#text.slice({ start, end }),
       names.length > 0 &&
         element("span", { class: "span-name", "aria-hidden": "true", dataset: { label: names.join(", ") } }),

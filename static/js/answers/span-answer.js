@@ -56,12 +56,15 @@ export class SpanAnswer {
   #buttons = new Map();
   /** The label that every new mark gets, also in the next task, or null. */
   #picked = null;
+  /** What is picked when no other label is: the sole label of a form's question, or null. */
+  #default;
   /** A state is the spans, or null for no answer. */
   #history = new EditHistory(null);
 
-  constructor(project, { root, onChange }) {
+  constructor(project, { root, onChange, isInForm }) {
     this.#root = root;
     this.#labels = project.labels;
+    this.#picked = this.#default = isInForm && project.labels.length === 1 ? project.labels[0] : null;
     this.#onChange = onChange;
     this.#text = new MarkedText({
       onMark: (text) => this.#announce(text === "" ? "" : t("answers.spans.marked", { text })),
@@ -120,7 +123,7 @@ export class SpanAnswer {
 
   #button({ label, ...item }) {
     const button = labelButton(item, this.#colorOf(label), () => this.#choose(label));
-    button.setAttribute("aria-pressed", "false");
+    button.setAttribute("aria-pressed", String(label === this.#picked));
     this.#buttons.set(label, button);
     return button;
   }
@@ -129,7 +132,7 @@ export class SpanAnswer {
   #choose(label) {
     this.focus();
     if (this.#text.mark) this.#add(label);
-    else this.#pick(label === this.#picked ? null : label);
+    else this.#pick(label === this.#picked ? this.#default : label);
   }
 
   #pick(label) {
@@ -148,9 +151,9 @@ export class SpanAnswer {
 
   /** Clears the mark, or else puts the picked label down. Only then is Esc left to the page. */
   #escape(event) {
-    if (event.key !== "Escape" || event.defaultPrevented || (!this.#text.mark && this.#picked === null)) return;
+    if (event.key !== "Escape" || event.defaultPrevented || (!this.#text.mark && this.#picked === this.#default)) return;
     event.preventDefault();
-    this.#pick(this.#text.mark ? this.#picked : null);
+    this.#pick(this.#text.mark ? this.#picked : this.#default);
     this.#text.clearMark();
   }
 

@@ -15,10 +15,11 @@ export function matchingInputs(question, inputs) {
     set: (/** @type {boolean} */ isOn) => (question.match = isOn ? "path" : undefined),
   };
   const collar = { min: 0, max: 10_000, placeholder: 500, disabled: false };
-  const similarity = { ...SIMILARITY, ...(question.transitive && { placeholder: 0 }), disabled: false };
+  const similarity = { ...SIMILARITY, disabled: false };
   const isTested = ["span", "segments", "relations"].includes(kind) && match !== "answer";
   return [
     isChoice(question) && Boolean(question.labels) && inputs.toggle("match", t("builder.tree"), tree),
+    match === "path" && inputs.toggle("leaves", t("builder.leaves")),
     kind === "ranking" && inputs.toggle("ties", t("builder.ties"), { value: question.ties ?? true }),
     kind === "relations" && inputs.toggle("transitive", t("builder.transitive")),
     kind === "relations" && !question.transitive && inputs.toggle("symmetric", t("builder.symmetric")),

@@ -60,6 +60,7 @@ export class Outline {
         nameOf(parent),
         answersTo(parent).filter((value) => values.includes(value)),
       ]);
+      const labels = new Set(question.labels);
       const descriptions = Object.entries(question.label_descriptions ?? {});
       return withoutBlanks({
         ...question,
@@ -67,7 +68,7 @@ export class Outline {
         name: nameOf(question),
         options: question.options.map(nameOf),
         when: Object.fromEntries(conditions),
-        label_descriptions: Object.fromEntries(descriptions.filter(([label]) => question.labels?.includes(label))),
+        label_descriptions: Object.fromEntries(descriptions.filter(([label]) => labels.has(label))),
       });
     });
     return { fields: this.fields.map((field) => withoutBlanks({ ...field, name: nameOf(field) })), questions };
@@ -127,6 +128,7 @@ export class Outline {
       if (minLabels && question.options.length === 0) question.labels ??= [];
       else if (!mayHaveLabels) question.labels = question.label_descriptions = undefined;
       if (question.match === "path" && !question.labels) delete question.match;
+      if (question.match !== "path") delete question.leaves;
       if (shape === "number") question.scale ??= { lowest: 1, highest: 5 };
       else delete question.scale;
     }

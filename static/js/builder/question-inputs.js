@@ -14,7 +14,7 @@ import { answersTo, kindOfQuestion, MAX_SCALE, QUESTION_KINDS } from "./outline.
 /** These do not carry over to another kind. */
 const OF_ONE_KIND = [
   "scale", "scale_ends", "match", "tolerance", "overlap", "normalisation",
-  "similarity", "collar", "ties", "symmetric", "transitive",
+  "similarity", "collar", "ties", "symmetric", "transitive", "leaves",
 ];
 
 const titled = (/** @type {any[]} */ parts) => parts.map((part) => [part, titleOf(part)]);

@@ -152,7 +152,7 @@ export class LabelEditor {
     return openFormDialog({
       title,
       content: [
-        nameLabel && field("to", nameLabel, { value: labels[0], maxlength: 100, dir: "auto", required: true }),
+        nameLabel && field("to", nameLabel, { value: labels[0], dir: "auto", required: true }),
         previewList(preview, action),
         preview.estimated && element("p", { class: "hint" }, t("labels.estimated")),
         element("p", {}, t(`labels.consequence.${action}`)),

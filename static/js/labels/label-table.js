@@ -4,6 +4,9 @@ import { formatCount, formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
 
+/** A tree can have ten times as many labels. The search finds the others. */
+const MAX_ROWS = 1_000;
+
 /** The tables of current and retired labels, with their counts and controls. */
 export class LabelTable {
   #project;
@@ -88,11 +91,12 @@ export class LabelTable {
     );
     const max = Math.max(1, ...this.#labels.map((label) => label.answers));
     const order = this.#order;
-    const body = element("tbody", {}, labels.map((label) => this.#row(label, max, order)));
+    const body = element("tbody", {}, labels.slice(0, MAX_ROWS).map((label) => this.#row(label, max, order)));
     return element(
       "div",
       { class: "table-frame", role: "group", "aria-label": title, tabindex: 0 },
       element("table", { class: "table rows labels-table" }, element("thead", {}, head), body),
+      labels.length > MAX_ROWS && element("p", { class: "note muted" }, t("labels.more")),
     );
   }
 
@@ -135,11 +139,10 @@ export class LabelTable {
   }
 
   #actions(name, order) {
-    const index = order.indexOf(name);
     const describe = () => this.#editor.describe(name, this.#descriptions.get(name));
     return [
-      this.#button("↑", t("labels.move-up", { name }), index > 0 && (() => this.#move(name, -1))),
-      this.#button("↓", t("labels.move-down", { name }), index < order.length - 1 && (() => this.#move(name, 1))),
+      this.#button("↑", t("labels.move-up", { name }), name !== order[0] && (() => this.#move(name, -1))),
+      this.#button("↓", t("labels.move-down", { name }), name !== order.at(-1) && (() => this.#move(name, 1))),
       this.#button(t("labels.describe"), t("labels.describe-one", { name }), describe),
       this.#button(t("labels.rename"), t("labels.rename-one", { name }), () => this.#editor.rename(name)),
       this.#button(t("labels.retire"), t("labels.retire-one", { name }), () => this.#editor.retire([name], order)),

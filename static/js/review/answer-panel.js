@@ -14,6 +14,7 @@ export class AnswerPanel {
   #onChoose;
   #onReturn;
   #takesDigits;
+  #isRepeated;
   #heading = element("h2");
   #list = element("div");
   #showsNames = element("input", { type: "checkbox", checked: localStorage.getItem(SHOWS_NAMES) !== null });
@@ -24,8 +25,10 @@ export class AnswerPanel {
    * @param {object} options
    * @param {(answer: string) => void} options.onChoose
    * @param {() => void} options.onReturn called when an answer has gone back to its author
+   * @param {boolean} [options.isRepeated] the input lists the answers that count, so this only has to add the rest
    */
-  constructor(container, { api, project, onChoose, onReturn }) {
+  constructor(container, { api, project, onChoose, onReturn, isRepeated = false }) {
+    this.#isRepeated = isRepeated;
     this.#api = api;
     this.#project = project;
     this.#onChoose = onChoose;
@@ -59,6 +62,8 @@ export class AnswerPanel {
   }
 
   #render() {
+    const addsDetail = this.#showsNames.checked || this.#task.annotations.some((each) => each.set_aside);
+    this.#list.hidden = this.#isRepeated && !addsDetail;
     const hint = (index) => this.#takesDigits && digitHint(index);
     this.#list.replaceChildren(
       answerGroups(this.#project, this.#task, {

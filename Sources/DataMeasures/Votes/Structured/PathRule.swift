@@ -18,7 +18,7 @@ struct PathRule: StructureRule {
 
     func names(in cell: String) -> [[String]]? {
         let labels = (Self.list(in: cell)?.map { $0.name ?? "" } ?? [cell]).map { label in
-            LabelPath.components(of: label).map { Self.trimmed($0) }.joined(separator: "/")
+            LabelPath.components(of: PathNotation.path(label)).map { Self.trimmed($0) }.joined(separator: "/")
         }
         return labels.allSatisfy(LabelPath.isWellFormed) ? labels.map(LabelPath.nodes) : nil
     }

@@ -48,8 +48,13 @@ struct ConvertedForm {
         draft.name = freeName(spelling, suffix: "answer", columns: Form.columns(ofQuestion:))
         draft.title = heading(question.title, of: draft.name)
         var seen: Set<String> = []
-        let distinct = labels.filter { seen.insert(FieldRules.normalised($0.name)).inserted }
-        if distinct.count < labels.count { note(question.name, "lists a label twice, which is kept once") }
+        var repeated: String?
+        let distinct = labels.filter { label in
+            if seen.insert(FieldRules.normalised(label.name)).inserted { return true }
+            repeated = repeated ?? label.name
+            return false
+        }
+        if let repeated { note(question.name, "lists the label \"\(repeated)\" twice, which is kept once") }
         draft.labels = distinct.map(\.name)
         var descriptions: [String: String] = [:]
         for (name, description) in distinct {

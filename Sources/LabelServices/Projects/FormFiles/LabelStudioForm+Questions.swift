@@ -1,3 +1,5 @@
+import DatasetReader
+import LabelStore
 import LabelStudioXML
 import QuorumCore
 
@@ -58,7 +60,7 @@ extension LabelStudioForm {
             return tag["choice"] == "multiple" || labelCount == 1 ? .multilabel : .classification
         case "taxonomy" where !tag.isSet("labeling"):
             question.match = QuorumMatch.path.rawValue
-            if tag.isSet("leafsOnly") { converted.note(question.name, "also takes labels that have others below them") }
+            question.leaves = tag.isSet("leafsOnly")
             return tag["maxUsages"] == "1" ? .classification : .multilabel
         case "ranker":
             guard let list = fields.first, list.isList else { throw Unsupported(reason: "it is about no <List>") }
@@ -131,13 +133,9 @@ extension LabelStudioForm {
             && tags.allSatisfy { $0["whenLabelValue"] == nil }
     }
 
-    /// In a tree, a slash within a name becomes ∕, and a long path is shortened. Imports know both.
     private func name(of label: ConfigLabel, in control: ConfigTag) -> String {
         guard control.type == "taxonomy" else { return label.aliases.joined(separator: ConfigLabel.pathSeparator) }
-        let levels = label.aliases.map { FieldRules.trimmed($0).replacing("/", with: "∕") }
-        let path = levels.joined(separator: "/").unicodeScalars
-        guard label.isLeaf, path.count > ProjectDraft.maxLabelLength else { return String(path) }
-        return String(path.prefix(ProjectDraft.maxLabelLength - 1)) + "…"
+        return PathNotation.path(levels: label.aliases)
     }
 
     /// A label has the name that results give it, so that exported answers fit.
@@ -149,19 +147,22 @@ extension LabelStudioForm {
             return children.compactMap { bucket in bucket["name"].map { ($0, bucket["title"]) } }
         }
         guard ["choices", "taxonomy", "labels", "paragraphlabels"].contains(tag.type) else { return [] }
-        let labels = tags.labels(of: control).filter { $0.isLeaf || !tag.isSet("leafsOnly") }
+        let labels = tags.labels(of: control)
         if tag.type == "choices", tag.field != nil, labels.isEmpty { return [] }
         let variable = /\$[A-Za-z_]\S*/
         guard tag.field == nil, tag["apiUrl"] == nil,
             !labels.contains(where: { $0.values.last?.wholeMatch(of: variable) != nil })
         else { throw Unsupported(reason: "its labels differ by task") }
+        let limits: LabelLimits = tag.type == "taxonomy" ? .tree : .list
         return try labels.map { label in
             let name = name(of: label, in: tag)
-            guard name.unicodeScalars.count <= ProjectDraft.maxLabelLength else {
+            guard name.unicodeScalars.count <= limits.length else {
                 throw Unsupported(
-                    reason: "a label has over \(ProjectDraft.maxLabelLength) characters; give it an alias")
+                    reason:
+                        "the label \"\(label.values.last?.prefix(40) ?? "")\" has over \(limits.length) characters; give it an alias"
+                )
             }
-            let shown = label.values.last == label.aliases.last && !name.hasSuffix("…") ? nil : label.values.last
+            let shown = label.values.last == label.aliases.last ? nil : label.values.last
             return (name, [shown, label.hint].compactMap { $0 }.joined(separator: ": "))
         }
     }

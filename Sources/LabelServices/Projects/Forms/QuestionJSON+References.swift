@@ -1,4 +1,6 @@
 import Consensus
+import DatasetReader
+import LabelStore
 import QuorumCore
 
 /// Validates what a question says about fields and earlier questions.
@@ -10,7 +12,7 @@ extension QuestionJSON {
         let isAskedOnce = [.pairwise, .segments, .relations].contains(question.kind)
         question.each = try Self.reference(self.each, "each", among: isAskedOnce ? [] : lists + regions)
         let list = question.each.flatMap { form[field: $0] }
-        question.role = try FieldRules.optionalName(role, field: "role", maxLength: ProjectDraft.maxLabelLength)
+        question.role = try FieldRules.optionalName(role, field: "role", maxLength: LabelLimits.list.length)
         if question.role != nil, list?.isList != false { throw Self.inapplicable("role") }
 
         // The field that it is asked about comes first, to be the default. One element of it counts as one text.
@@ -77,7 +79,9 @@ extension QuestionJSON {
             throw DomainError.invalid(
                 "when", "\"\(name.prefix(100))\" is no earlier choice or rating about the same thing; name one.")
         }
-        let (allowed, listed) = (parent.conditionValues, Set(values))
+        let (allowed, listed) = (
+            parent.conditionValues, Set(parent.matching.match == .path ? PathNotation.paths(values) : values)
+        )
         if let unknown = values.isEmpty ? "" : listed.subtracting(allowed).min() {
             _ = try reference(unknown, "when.\(name)", among: allowed)
         }

@@ -1,8 +1,9 @@
+import DatasetReader
 import LabelStore
 import QuorumCore
 
 extension QuestionJSON {
-    private static let maxLabels = LabelChange.maxLabels
+    var isTree: Bool { match == QuorumMatch.path.rawValue }
 
     /// Validates the settings that a form's question shares with a project of one kind, and fills in the defaults.
     func settings(policy: String, isInForm: Bool) throws -> (question: QuestionSettings, policy: QuorumPolicy) {
@@ -17,10 +18,11 @@ extension QuestionJSON {
 
     private func validLabels(for kind: TaskKind) throws -> [String] {
         let input = labels ?? []
+        let limits: LabelLimits = isTree ? .tree : .list
         // Without labels, segments have speakers, relations have no type, and the others take options from each task.
         let needsNone = [.segments, .relations, .ranking].contains(kind) || kind.isChoice && options != nil
         if input.isEmpty, needsNone || !kind.hasLabels { return [] }
-        guard let counts = kind == .ranking ? kind.optionCounts : kind.hasLabels ? kind.minLabels...Self.maxLabels : nil
+        guard let counts = kind == .ranking ? kind.optionCounts : kind.hasLabels ? kind.minLabels...limits.count : nil
         else { throw DomainError.invalid("labels", "A \(kind.rawValue) project has no labels; leave them out.") }
         func counted(_ labels: [String]) throws -> [String] {
             guard !counts.contains(labels.count) else { return labels }
@@ -29,8 +31,8 @@ extension QuestionJSON {
                 "A \(kind.rawValue) project needs \(counts.lowerBound) to \(counts.upperBound) labels to choose from; "
                     + "got \(labels.count).")
         }
-        let labels = try ProjectDraft.validLabels(counted(input))
-        guard match == QuorumMatch.path.rawValue else { return labels }
+        guard isTree else { return try ProjectDraft.validLabels(counted(input), limits: limits) }
+        let labels = try ProjectDraft.validLabels(PathNotation.paths(counted(input)), limits: limits)
         if let index = labels.firstIndex(where: { !LabelPath.isWellFormed($0) }) {
             throw DomainError.invalid(
                 "labels.\(index)",

@@ -1,3 +1,4 @@
+import DatasetReader
 import QuorumCore
 
 extension QuestionJSON {
@@ -16,9 +17,10 @@ extension QuestionJSON {
         wording.question = try line(title, titleField, maxLength: Self.maxQuestionLength)
         wording.lowestRating = try line(scaleEnds?.lowest, "scale_ends.lowest", maxLength: Self.maxScaleEndLength)
         wording.highestRating = try line(scaleEnds?.highest, "scale_ends.highest", maxLength: Self.maxScaleEndLength)
+        let known = Set(labels)
         for (name, text) in (labelDescriptions ?? [:]).sorted(by: { $0.key < $1.key }) {
-            let label = FieldRules.normalised(name)
-            guard labels.contains(label) else {
+            let label = FieldRules.normalised(isTree ? PathNotation.path(name) : name)
+            guard known.contains(label) else {
                 throw DomainError.invalid(
                     "label_descriptions", "\"\(name.prefix(100))\" is not a label of this project; reload.")
             }

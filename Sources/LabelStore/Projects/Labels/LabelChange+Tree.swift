@@ -5,17 +5,19 @@ extension LabelChange {
     /// The changes of single labels that make up this one.
     func steps(inTree labels: ProjectLabels) throws(StoreError) -> [LabelChange] {
         var known = Set(labels.all)
-        func descendants(of label: String) -> [String] {
-            labels.all.filter { LabelPath.nodes(to: $0).dropLast().contains(label) }
-        }
+        let subjects = self.subjects
         switch self {
         case .reorder: return [self]
         case .add(let new):
-            return [.add(LabelPath.addingAncestors(to: new).filter { new.contains($0) || !known.contains($0) })]
-        case .retire(let chosen): return [.retire(chosen + chosen.flatMap(descendants))]
+            known.subtract(new)
+            return [.add(LabelPath.addingAncestors(to: new).filter { !known.contains($0) })]
+        case .retire(let chosen):
+            return [
+                .retire(chosen + labels.all.filter { !subjects.isDisjoint(with: LabelPath.nodes(to: $0).dropLast()) })
+            ]
         case .restore(let chosen):
             return [
-                .restore(LabelPath.addingAncestors(to: chosen).filter { chosen.contains($0) || known.contains($0) })
+                .restore(LabelPath.addingAncestors(to: chosen).filter { subjects.contains($0) || known.contains($0) })
             ]
         case .rename(_, let target), .merge(_, let target):
             let (moved, ancestors) = (subjects, LabelPath.nodes(to: target).dropLast())
@@ -43,11 +45,11 @@ extension ProjectLabels {
     /// - Throws: `.invalid` unless the current labels are a tree.
     func requireTree() throws(StoreError) {
         if let label = current.first(where: {
-            !LabelPath.isWellFormed($0) || $0.unicodeScalars.count > LabelChange.maxNameLength
+            !LabelPath.isWellFormed($0) || $0.unicodeScalars.count > LabelLimits.tree.length
         }) {
             throw StoreError(
                 .invalid,
-                "\"\(label)\" is no path of at most \(LabelChange.maxNameLength) characters; write one like Fluency/Grammar.",
+                "\"\(label)\" is no path of at most \(LabelLimits.tree.length) characters; write one like Fluency/Grammar.",
                 field: "labels")
         }
         if let missing = Set(current.flatMap(LabelPath.nodes)).subtracting(current).min() {

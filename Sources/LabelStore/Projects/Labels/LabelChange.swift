@@ -12,10 +12,6 @@ package enum LabelChange: Sendable, Hashable {
     /// Makes retired labels available again, after the current ones.
     case restore([String])
 
-    /// The maximum number of labels that can be chosen.
-    package static let maxLabels = 1000
-    package static let maxNameLength = 100
-
     /// The labels whose answers the change concerns.
     var subjects: Set<String> {
         switch self {
@@ -33,6 +29,10 @@ package enum LabelChange: Sendable, Hashable {
             Dictionary(uniqueKeysWithValues: subjects.map { ($0, target) })
         case .add, .reorder, .retire, .restore: [:]
         }
+    }
+
+    static func successors(of steps: [LabelChange]) -> [String: String] {
+        steps.reduce(into: [:]) { all, step in all.merge(step.successors) { $1 } }
     }
 
     /// Whether answers that differed may become equal.
@@ -56,76 +56,78 @@ package enum LabelChange: Sendable, Hashable {
 }
 
 extension ProjectLabels {
-    /// Returns the labels after a change.
+    /// Returns the labels after the steps of one change. No step may rename what an earlier one has named.
     ///
     /// - Throws: `.invalid` with the field `labels` or `to`.
-    func applying(_ change: LabelChange, kind: TaskKind, at: Timestamp) throws(StoreError) -> ProjectLabels {
+    func applying(
+        _ steps: [LabelChange], kind: TaskKind, limits: LabelLimits, at: Timestamp
+    ) throws(StoreError) -> ProjectLabels {
         guard kind.hasLabels else {
             throw StoreError(.invalid, "A \(kind.rawValue) project has no labels to change.", field: "labels")
         }
-        if let unknown = change.subjects.subtracting(all).min() {
-            throw StoreError(.invalid, "\"\(unknown)\" is not a label of this project; reload.", field: "labels")
-        }
-        var result = self
-        switch change {
-        case .add(let labels):
-            for label in labels { try requireUnused(label, field: "labels") }
-            result.current += labels
-        case .reorder(let labels):
-            guard labels.count == current.count, Set(labels) == Set(current) else {
-                throw StoreError(.invalid, "The new order must list every current label once; reload.", field: "labels")
+        var (result, known) = (self, Set(all))
+        for step in steps {
+            if let unknown = step.subjects.filter({ !known.contains($0) }).min() {
+                throw StoreError(.invalid, "\"\(unknown)\" is not a label of this project; reload.", field: "labels")
             }
-            result.current = labels
-        case .rename(let label, let target):
-            try requireUnused(target, field: "to")
-            result.replace([label], by: target)
-        case .merge(let labels, let target):
-            guard Set(labels + [target]).intersection(all).count >= 2 else {
-                throw StoreError(.invalid, "A merge needs at least two of the project's labels.", field: "labels")
+            switch step {
+            case .add(let labels):
+                for label in labels { try claim(label, among: &known, field: "labels") }
+                result.current += labels
+            case .reorder(let labels):
+                guard labels.count == current.count, Set(labels) == Set(current) else {
+                    throw StoreError(
+                        .invalid, "The new order must list every current label once; reload.", field: "labels")
+                }
+                result.current = labels
+            case .rename(_, let target):
+                try claim(target, among: &known, field: "to")
+            case .merge(let labels, let target):
+                guard Set(labels + [target]).count(where: { known.contains($0) }) >= 2 else {
+                    throw StoreError(.invalid, "A merge needs at least two of the project's labels.", field: "labels")
+                }
+            case .retire(let labels):
+                result.current.removeAll(where: Set(labels).contains)
+                for label in labels { result.retired[label] = retired[label] ?? at }
+            case .restore(let labels):
+                for label in labels where result.retired.removeValue(forKey: label) != nil {
+                    result.current.append(label)
+                }
             }
-            result.replace(change.subjects, by: target)
-        case .retire(let labels):
-            result.current.removeAll(where: Set(labels).contains)
-            for label in labels { result.retired[label] = retired[label] ?? at }
-        case .restore(let labels):
-            for label in labels where result.retired.removeValue(forKey: label) != nil { result.current.append(label) }
         }
+        result.replace(by: LabelChange.successors(of: steps))
         // A former name that is used again is a new label.
         for label in result.all { result.successors[label] = nil }
-        guard (kind.minLabels...LabelChange.maxLabels).contains(result.current.count) else {
+        guard (kind.minLabels...limits.count).contains(result.current.count) else {
             throw StoreError(
                 .invalid,
-                "The project needs \(kind.minLabels) to \(LabelChange.maxLabels) labels to choose from; this change "
+                "The project needs \(kind.minLabels) to \(limits.count) labels to choose from; this change "
                     + "would leave \(result.current.count).", field: "labels")
         }
         return result
     }
 
-    private func requireUnused(_ label: String, field: String) throws(StoreError) {
-        guard !current.contains(label) else {
-            throw StoreError(.invalid, "The project already has the label \"\(label)\".", field: field)
-        }
+    private func claim(_ label: String, among known: inout Set<String>, field: String) throws(StoreError) {
         guard retired[label] == nil else {
             throw StoreError(.invalid, "\"\(label)\" is a retired label; bring it back instead.", field: field)
         }
+        guard known.insert(label).inserted else {
+            throw StoreError(.invalid, "The project already has the label \"\(label)\".", field: field)
+        }
     }
 
-    /// The target keeps its position, or else takes the first of the replaced labels'. It is retired only if they all
+    /// A target keeps its position, or else takes the first of the replaced labels'. It is retired only if they all
     /// were.
-    private mutating func replace(_ labels: Set<String>, by target: String) {
-        if !current.contains(target) {
-            if let position = current.firstIndex(where: labels.contains) {
-                current[position] = target
-                retired[target] = nil
-            } else {
-                retired[target] = retired[target] ?? labels.compactMap { retired[$0] }.max()
-            }
+    private mutating func replace(by targets: [String: String]) {
+        var placed = Set(current)
+        current = current.compactMap { label in
+            guard let target = targets[label] else { return label }
+            return placed.insert(target).inserted ? target : nil
         }
-        current.removeAll(where: labels.contains)
-        successors = successors.mapValues { labels.contains($0) ? target : $0 }
-        for label in labels {
-            retired[label] = nil
-            successors[label] = target
+        for (target, moves) in Dictionary(grouping: targets, by: \.value) {
+            let latest = moves.compactMap { retired.removeValue(forKey: $0.key) }.max()
+            retired[target] = placed.contains(target) ? nil : retired[target] ?? latest
         }
+        successors = successors.mapValues { targets[$0] ?? $0 }.merging(targets) { $1 }
     }
 }

@@ -12,7 +12,7 @@ struct PlannedLabelChange {
     let project: Project
 
     var subjects: Set<String> { Set(steps.flatMap(\.subjects)) }
-    var successors: [String: String] { Self.successors(of: steps) }
+    var successors: [String: String] { LabelChange.successors(of: steps) }
 
     /// - Throws: `.invalid` for an impossible change.
     init(
@@ -20,7 +20,7 @@ struct PlannedLabelChange {
     ) throws(StoreError) {
         let question = try project.votedQuestion(named: name)
         guard var form = project.form else {
-            let after = try before.applying(change, kind: question.kind, at: at)
+            let after = try before.applying([change], kind: question.kind, limits: .list, at: at)
             (self.change, self.steps, self.merges) = (change, [change], change.merges)
             self.labels = after
             self.project = project.withLabels(after.current)
@@ -32,8 +32,7 @@ struct PlannedLabelChange {
         let old = before.named(by: question.unqualified)
         let isTree = question.matching.match == .path
         let steps = isTree ? try change.steps(inTree: old) : [change]
-        var new = old
-        for step in steps { new = try new.applying(step, kind: question.kind, at: at) }
+        let new = try old.applying(steps, kind: question.kind, limits: isTree ? .tree : .list, at: at)
         if isTree { try new.requireTree() }
         for (index, other) in form.questions.enumerated() {
             if other.name == question.name { form.questions[index].labels = new.current }
@@ -55,10 +54,6 @@ struct PlannedLabelChange {
         self.project = changed
     }
 
-    private static func successors(of steps: [LabelChange]) -> [String: String] {
-        steps.reduce(into: [:]) { all, step in all.merge(step.successors) { $1 } }
-    }
-
     /// What a question's `when` lists after the change. It must hold for exactly the answers that it held for.
     private static func condition(
         _ listed: Set<String>, of question: String, after steps: [LabelChange], from old: ProjectLabels,
@@ -67,7 +62,7 @@ struct PlannedLabelChange {
         func holds(_ values: Set<String>, for label: String) -> Bool {
             !values.isDisjoint(with: isTree ? LabelPath.nodes(to: label) : [label])
         }
-        let successors = Self.successors(of: steps)
+        let successors = LabelChange.successors(of: steps)
         let renamed = Set(listed.map { successors[$0] ?? $0 })
         guard old.all.allSatisfy({ holds(listed, for: $0) == holds(renamed, for: successors[$0] ?? $0) }) else {
             throw StoreError(

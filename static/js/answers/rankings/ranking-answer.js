@@ -6,7 +6,7 @@ import { addToShortcuts } from "../../keys/keys.js";
 import { fixedKeyList } from "../../keys/shortcuts-dialog.js";
 import { said } from "../../ui/said.js";
 import { digitBadge, option, question } from "../option.js";
-import { rankingText, readTiers, undecidedPairs, writeTiers } from "./ranking-text.js";
+import { contestReasons, rankingText, readTiers, writeTiers } from "./ranking-text.js";
 import { dragRow } from "./row-drag.js";
 import { moved, placed, tierOf, tieToggled } from "./tiers.js";
 
@@ -81,7 +81,7 @@ export class RankingAnswer {
     this.#confirmed.checked = given !== null;
     this.#rows = options.map((each, index) => this.#row(each, index));
     this.#current = tiers.flat()[0];
-    this.#undecided.replaceChildren(details?.undecided.length ? undecidedPairs(details.undecided, options) : "");
+    this.#undecided.replaceChildren(...(details ? contestReasons(details, options) : []));
     this.#draw();
   }
 

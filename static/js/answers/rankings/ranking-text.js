@@ -2,7 +2,7 @@
 
 import { element } from "../../dom.js";
 import { optionAt } from "../../fields/options.js";
-import { formatCount } from "../../i18n/format.js";
+import { formatCount, formatList } from "../../i18n/format.js";
 import { t } from "../../i18n/messages.js";
 
 /**
@@ -34,8 +34,21 @@ export function rankingText(stored, options) {
   return stored.map((tier) => tier.map((name) => titleOf(name, options)).sort().join(" = ")).join(" > ");
 }
 
+/**
+ * Why a ranking is contested. If every pair has a quorum, they contradict each other.
+ *
+ * @type {(details: {draft: Name[][], undecided: any[]}, options: Option[]) => HTMLElement[]}
+ */
+export function contestReasons({ draft, undecided }, options) {
+  if (undecided.length > 0) return [undecidedPairs(undecided, options)];
+  return draft.filter((tier) => tier.length > 2).map((tier) => {
+    const names = formatList(tier.map((name) => titleOf(name, options)).sort());
+    return element("p", {}, t("answers.ranking.cycle", { names }));
+  });
+}
+
 /** @type {(pairs: {options: Name[], votes: number[]}[], options: Option[]) => HTMLElement} */
-export function undecidedPairs(pairs, options) {
+function undecidedPairs(pairs, options) {
   const headings = ["pair", "first", "second", "tied"].map((name) => t(`answers.ranking.undecided.${name}`));
   const rows = pairs.map(({ options: names, votes }) => {
     const [first, second] = names.map((name) => element("bdi", {}, titleOf(name, options)));

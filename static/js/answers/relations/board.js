@@ -1,6 +1,7 @@
 import { element, svgElement } from "../../dom.js";
 import { optionText } from "../../fields/options.js";
 import { t } from "../../i18n/messages.js";
+import { bracketsOf } from "../nesting.js";
 import { arc, curveBesideRows, curveInText } from "./arcs.js";
 
 /**
@@ -102,12 +103,14 @@ export class Board {
     spans.sort((a, b) => a.end - a.start - (b.end - b.start));
     const showsLabels = new Set(spans.map(({ label }) => label)).size > 1;
     for (const { position, label } of spans) this.#ends[position].tag.dataset.label = showsLabels ? label : "";
+    const brackets = bracketsOf(spans);
     const edges = [...new Set([0, codePoints.length, ...spans.flatMap(({ start, end }) => [start, end])])];
     return edges.sort((a, b) => a - b).slice(1).flatMap((end, index) => {
       const words = codePoints.slice(edges[index], end).join("");
       const over = spans.filter((span) => span.start < end && end <= span.end);
       if (over.length === 0) return [words];
-      const piece = element("span", { class: "link-end", dataset: { end: over[0].position } }, words);
+      const dataset = { end: over[0].position, depth: over.length, ...brackets({ start: edges[index], end }) };
+      const piece = element("span", { class: "link-end", dataset }, words);
       for (const { position } of over) this.#ends[position].pieces.push(piece);
       return [piece, ...over.filter((span) => span.end === end).map(({ position }) => this.#ends[position].tag)];
     });

@@ -21,6 +21,7 @@ export class TreeAnswer {
   #descriptions;
   #options;
   #takesSeveral;
+  #needsLeaves;
   /** Names that start with a digit need those keys for the search. */
   #hasDigits;
   #list = element("div", { class: "tree-rows", role: "listbox", id: uniqueID("tree"), tabindex: -1 });
@@ -49,6 +50,7 @@ export class TreeAnswer {
     this.#descriptions = new Map(Object.entries(project.label_descriptions));
     this.#options = options;
     this.#takesSeveral = project.kind === "multilabel";
+    this.#needsLeaves = Boolean(project.leaves);
     this.#hasDigits = ![...this.#tree.nodes.values()].some(({ name }) => /^\d/.test(name));
     this.#list.ariaLabel = project.question;
     this.#list.ariaMultiSelectable = this.#takesSeveral;
@@ -72,7 +74,7 @@ export class TreeAnswer {
   /** @type {(task: unknown, value: string) => void} */
   show(task, value) {
     const labels = value && this.#takesSeveral ? LabelSetAnswer.labelsIn(value) : [value];
-    this.#chosen = this.#takesSeveral && value === "[]" ? [""] : labels.filter((label) => this.#tree.nodes.has(label));
+    this.#chosen = this.#takesSeveral && value === "[]" ? [""] : labels.filter((label) => this.#offers(label));
     this.#open();
     this.#fold(this.#isComplete);
   }
@@ -86,6 +88,12 @@ export class TreeAnswer {
     if (!this.#hasDigits || this.#search.value !== "") return false;
     this.#take(this.#rows.find(({ code }) => code === digit));
     return true;
+  }
+
+  /** @param {string} label */
+  #offers(label) {
+    const node = this.#tree.nodes.get(label);
+    return node !== undefined && !(this.#needsLeaves && node.children.length > 0);
   }
 
   /** A form with a tree for each span stays short if the answered ones are folded. */
@@ -149,12 +157,14 @@ export class TreeAnswer {
       { node, text: node.name, code: index < 9 ? String(index + 1) : "", opens: node.children.length > 0 }
     ));
     const text = branch.parent ? t("answers.tree.in-general", { label: branch.name }) : t("answers.none-fits");
-    return branch.parent || this.#takesSeveral ? [...rows, { node: branch, text, code: "0" }] : rows;
+    const isOffered = branch.parent ? this.#offers(branch.path) : this.#takesSeveral;
+    return isOffered ? [...rows, { node: branch, text, code: "0" }] : rows;
   }
 
   #draw() {
     const found = this.#search.value.trim() === "" ? null : this.#tree.search(this.#search.value);
-    this.#rows = found?.slice(0, MAX_MATCHES).map((node) => ({ node, text: node.path })) ?? this.#branchRows();
+    const matches = found?.slice(0, MAX_MATCHES).map((node) => ({ node, text: node.path, opens: !this.#offers(node.path) }));
+    this.#rows = matches ?? this.#branchRows();
     this.#list.replaceChildren(...this.#rows.map((row, index) => this.#rowElement(row, index)));
     this.#back.hidden = !this.#branch.parent;
     this.#back.replaceChildren(element("bdi", {}, this.#branch.name));
