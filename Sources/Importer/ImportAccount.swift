@@ -58,7 +58,9 @@ package struct ImportAccount: Sendable {
                     + "as common among all of them: review these tasks, or import into a project with a larger quorum")
         }
         if counts.predictions > 0, !project.dispatch.showsPredictions {
-            note("annotators do not see the predictions, because the project does not prefill answers")
+            note(
+                "annotators do not see the predictions, because the project does not prefill answers; "
+                    + "turn on \"Prefill answers\" in its settings")
         }
     }
 

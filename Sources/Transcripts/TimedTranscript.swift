@@ -44,14 +44,22 @@ package struct TimedTranscript: Sendable, Hashable {
         }
     }
 
+    /// Stands for a speaker whom the file does not name. Further such speakers of one cue get a number after it.
+    package static let unnamedSpeaker = "unknown"
+
     /// The recording's name, if the file states it.
     package var recording: String?
     package var language: String?
     package var segments: [Segment]
+    /// The stretches that the file marks as not transcribed. They are no pauses.
+    package var exclusions: [Range<Double>]
 
-    package init(recording: String? = nil, language: String? = nil, segments: [Segment]) {
+    package init(
+        recording: String? = nil, language: String? = nil, segments: [Segment], exclusions: [Range<Double>] = []
+    ) {
         self.recording = recording
         self.language = language
         self.segments = segments
+        self.exclusions = exclusions
     }
 }

@@ -40,6 +40,7 @@ package struct TranscriptFile: Sendable {
             case .ctm: try NISTLines.ctm(text)
             case .stm: try NISTLines.stm(text)
             case .rttm: try NISTLines.rttm(text)
+            case .audacity: try AudacityLabels.read(text)
             case nil:
                 throw text.error(
                     "it is not a timed transcript; give the JSON or TSV of Whisper, or an SRT, WebVTT, TextGrid, EAF, "
@@ -48,7 +49,7 @@ package struct TranscriptFile: Sendable {
         transcripts = content.transcripts.map { transcript in
             // Names in a row look like words, but make no utterance.
             let mayBeNames =
-                [.textgrid, .eaf].contains(format) || transcript.segments.contains { use.isLabel($0.text) }
+                [.textgrid, .eaf, .audacity].contains(format) || transcript.segments.contains { use.isLabel($0.text) }
             return transcript.normalised(joiningWords: use == .words || !mayBeNames)
         }
         tool = content.tool
@@ -76,7 +77,7 @@ package struct TranscriptFile: Sendable {
     private static func captions(_ text: TranscriptText, tool: String, for use: TranscriptUse) throws(TranscriptError)
         -> TranscriptContent
     {
-        let captions = Captions(text.utf8)
+        let captions = Captions(text.utf8, findsTurns: use != .words)
         if captions.captions.isEmpty, let first = captions.skipped.first {
             throw text.error(line: first.line, "\(first.reason.rawValue); write 00:00:01,000 --> 00:00:02,500")
         }
@@ -115,6 +116,7 @@ extension TimedTranscript {
         segments.sort { $0.start < $1.start }
         return TimedTranscript(
             recording: recording, language: language.flatMap(LanguageCode.tag),
-            segments: joiningWords && segments.areSingleWords ? segments.joinedIntoUtterances() : segments)
+            segments: joiningWords && segments.areSingleWords ? segments.joinedIntoUtterances() : segments,
+            exclusions: exclusions)
     }
 }

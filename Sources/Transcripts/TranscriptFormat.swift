@@ -6,7 +6,7 @@ package enum TranscriptFormat: String, Sendable, CaseIterable {
     case whisper
     /// Their TSV and CSV.
     case whisperTable = "whisper-tsv"
-    case srt, vtt, sbv, textgrid, eaf, ctm, stm, rttm
+    case srt, vtt, sbv, textgrid, eaf, ctm, stm, rttm, audacity
 
     private static let startLength = 64 << 10
 
@@ -35,6 +35,8 @@ package enum TranscriptFormat: String, Sendable, CaseIterable {
             self = start.starts(with: "WEBVTT".utf8) ? .vtt : .srt
         } else if ["tsv", "csv"].contains(`extension`), SegmentTable.recognises(start) {
             self = .whisperTable
+        } else if `extension` == "txt", AudacityLabels.recognises(start) {
+            self = .audacity
         } else {
             return nil
         }
@@ -53,6 +55,7 @@ package enum TranscriptFormat: String, Sendable, CaseIterable {
         case .ctm: "timed words (CTM)"
         case .stm: "timed utterances (STM)"
         case .rttm: "speaker turns (RTTM)"
+        case .audacity: "Audacity's labels"
         }
     }
 }

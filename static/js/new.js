@@ -14,7 +14,7 @@ import { FormStep } from "./new/form-step.js";
 import { Launch } from "./new/launch.js";
 import { freeName, propose } from "./new/proposal.js";
 import { ProposalForm } from "./new/proposal-form.js";
-import { contentOf, needsForm, proposeForm } from "./new/proposed-form.js";
+import { contentOf, jobFor, needsForm, proposeForm } from "./new/proposed-form.js";
 import { ProjectForm } from "./projects/project-form.js";
 import { ALONE } from "./projects/quorums.js";
 import { dropZone } from "./ui/drop-zone.js";
@@ -74,6 +74,7 @@ async function open(files, start = null, dropped = null) {
   const data = files.filter((file) => file !== formFile);
   if (data.length > 0) dropped = await readData(data);
   if (start) showForm(dropped, start);
+  else if (dropped && jobFor(dropped)) await openJob(jobFor(dropped), dropped);
   else if (dropped && !needsForm(dropped)) showProposal(dropped);
   else await openJob("", dropped);
 }

@@ -5,7 +5,9 @@ enum RecordingCuts {
     /// A speaker who pauses for longer than this many seconds begins a new turn.
     private static let turnPause = 1.0
     /// The shortest task that a moved cut may leave, in seconds.
-    private static let minLength = 0.5
+    static let minLength = 0.5
+    /// The longest task that the chunker makes, in seconds.
+    static let maxWholeLength = 3600.0
 
     /// - Parameters:
     ///   - utterances: Sorted by their start.

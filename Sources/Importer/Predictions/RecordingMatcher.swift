@@ -23,6 +23,8 @@ struct RecordingMatcher {
         var isDraft: Bool {
             if case .draft = role { true } else { false }
         }
+        /// The stretches that must stay open. People complete a draft anyway.
+        var exclusions: [Range<Double>] { isDraft ? [] : timeline?.value.exclusions ?? [] }
         var part: Omissions.Part { isDraft ? .prediction : .answer }
     }
 
@@ -114,7 +116,10 @@ struct RecordingMatcher {
     }
 
     private mutating func segmentItems(for contributions: [Contribution]) async throws -> [ImportedItem] {
+        let namesSpeakers = contributions.contains { $0.timeline?.value.namesSpeakers(in: project.form) == true }
+        if namesSpeakers { try await joinTasks(for: contributions) }
         try await adjustCuts(for: contributions)
+        if namesSpeakers, tasks.chunks.count > Set(tasks.chunks.map(\.channel)).count { tally.partedSpeakers += 1 }
         var items: [Int: ImportedItem] = [:]
         let fields = ItemFields(path: file.name, project: project, settings: context.settings)
         for contribution in contributions {
@@ -347,13 +352,31 @@ extension RecordingMatcher {
         return true
     }
 
+    /// Speakers are local to a task, so the default cuts give way to a file that knows them throughout.
+    private mutating func joinTasks(for contributions: [Contribution]) async throws {
+        guard tasks.chunks.count > 1, work.source.cutting == .pauses,
+            project.chunking.maximum == ChunkingSettings.default.maximum,
+            tasks.time.length <= RecordingCuts.maxWholeLength, contributions.allSatisfy(\.exclusions.isEmpty),
+            mayChangeCuts(for: contributions), try await store.sources.mayRecut(file.source)
+        else { return }
+        try await recut(
+            at: [Cutting.Segment(start: tasks.time.lowerBound, end: tasks.time.upperBound)], splitsChannels: false)
+        tally.joined += 1
+        account.uncountedTasks[file.source, default: 0] += tasks.chunks.count
+    }
+
+    /// A clip stays a clip, and drafts are not worth the loss of other drafts.
+    private func mayChangeCuts(for contributions: [Contribution]) -> Bool {
+        guard context.recordings != nil, tasks.areConsecutive, work.answers.isEmpty,
+            tasks.chunks.count > 1 || work.source.cutting == .pauses
+        else { return false }
+        return work.drafts.isEmpty || !contributions.allSatisfy(\.isDraft)
+    }
+
     private mutating func adjustCuts(for contributions: [Contribution]) async throws {
         let areDrafts = contributions.allSatisfy(\.isDraft)
-        // A clip stays a clip, and drafts are not worth the loss of other drafts.
-        guard tasks.areConsecutive, tasks.chunks.count > 1 || work.source.cutting == .pauses, work.answers.isEmpty,
-            work.drafts.isEmpty || !areDrafts
-        else { return }
-        var gaps: [Range<Double>] = []
+        guard mayChangeCuts(for: contributions) else { return }
+        var gaps = contributions.flatMap(\.exclusions)
         for contribution in contributions where !contribution.isDraft {
             gaps += try await untranscribed(in: deal(contribution).shares, of: contribution).values.joined()
         }
@@ -364,7 +387,7 @@ extension RecordingMatcher {
                 tasks, around: leading.filter { !$0.hasWordTimes && !$0.text.isEmpty }.map(\.time), untranscribed: gaps,
                 maxLength: maxLength, limit: max(2 * maxLength, areDrafts ? 0 : 60),
                 tolerance: project.asksForSegments ? 0.0005 : RecordingTasks.tolerance),
-            context.recordings != nil, try await store.sources.mayRecut(file.source)
+            try await store.sources.mayRecut(file.source)
         else { return }
         try await recut(at: segments, splitsChannels: false)
         tally.adjusted.add(tasks: tasks.chunks.count)

@@ -16,6 +16,8 @@ struct RecordingTally {
     var cut = Cuts(), adjusted = Cuts()
     var estimated = 0, overshot = 0, mixedSpeakers = 0, staleDrafts = 0, replacedGold = 0
     var dividedSegments = 0, shortenedSegments = 0, emptyAnswers = 0
+    /// The recordings with named speakers that became one task, and those that have several.
+    var joined = 0, partedSpeakers = 0
     var replacedDrafts: [String: Int] = [:]
     var languages: [String: Int] = [:]
     /// The models whose drafts are no longer the latest, and those whose drafts went with their tasks.
@@ -26,7 +28,7 @@ struct RecordingTally {
         sum.adjusted.add(tasks: more.adjusted.tasks, recordings: more.adjusted.recordings)
         for field in [
             \RecordingTally.estimated, \.overshot, \.mixedSpeakers, \.staleDrafts, \.replacedGold, \.dividedSegments,
-            \.shortenedSegments, \.emptyAnswers,
+            \.shortenedSegments, \.emptyAnswers, \.joined, \.partedSpeakers,
         ] {
             sum[keyPath: field] += more[keyPath: field]
         }
@@ -41,6 +43,12 @@ struct RecordingTally {
         let notes: [(applies: Bool, text: String)] = [
             (cut.recordings > 0, "cut \(cut.description); what lies between them has no task"),
             (adjusted.recordings > 0, "moved cuts to where segments end, and so cut \(adjusted.description)"),
+            (joined > 0, "kept \(counted(joined, "recording")) whole, so that each speaker stays one person"),
+            (
+                partedSpeakers > 0,
+                "in \(counted(partedSpeakers, "recording")), a speaker counts as another person in each task; --whole "
+                    + "adds a recording of up to an hour as one"
+            ),
             (
                 !removedModels.isEmpty,
                 "the drafts of \(names(removedModels)) went with the old tasks; import them again"

@@ -54,12 +54,26 @@ struct DividedTimeline {
                 }
             }
         }
+        if !isDraft { refuse(timeline.exclusions, row: row) }
         let utterances = timeline.utterances
         // Such times may be in another unit, or of another recording.
         if !isDraft, let late = utterances.first(where: { $0.hasWords(after: latestTime) }) {
             refuseAll(late.row, RecordingTasks.overshootReason)
         } else if !utterances.isEmpty, shares.allSatisfy({ $0.row == nil && $0.problem == nil }) {
             refuseAll(row, "none of its segments lies in a task; check their times")
+        }
+    }
+
+    /// An answer would say that nobody speaks there. What is too short for a task of its own counts as a pause.
+    private mutating func refuse(_ exclusions: [Range<Double>], row: Int) {
+        for time in exclusions {
+            for index in tasks.indices(touching: time)
+            where time.clamped(to: tasks.chunks[index].time).length > RecordingCuts.minLength - RecordingTasks.precision
+            {
+                shares[index].problem = (
+                    row, "the task has a stretch that the file excludes from scoring; label it, or import drafts"
+                )
+            }
         }
     }
 

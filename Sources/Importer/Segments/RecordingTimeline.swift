@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import Transcripts
 
 /// An answer to a form with segments, in the times of a whole recording. Every format of segments is read into one.
 struct RecordingTimeline: Sendable {
@@ -17,8 +18,17 @@ struct RecordingTimeline: Sendable {
     /// Relations between the marks, and answers about the whole recording.
     var others: [String: JSONTree] = [:]
     var score: Double?
+    /// The stretches about which it says nothing.
+    var exclusions: [Range<Double>] = []
 
     var utterances: [Utterance] { marks.values.joined().map(\.utterance) }
+
+    func namesSpeakers(in form: Form?) -> Bool {
+        marks.contains { name, marks in
+            form?[question: name]?.hasLabels == false
+                && marks.contains { !$0.track.hasPrefix(TimedTranscript.unnamedSpeaker) }
+        }
+    }
 }
 
 extension RecordingTimeline {

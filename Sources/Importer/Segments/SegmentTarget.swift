@@ -1,9 +1,8 @@
 internal import QuorumCore
+internal import Transcripts
 
 /// The question that a file's utterances or events answer, and the track that each goes on.
 struct SegmentTarget {
-    private static let unnamedSpeaker = "unknown"
-
     let question: QuestionSettings
     let transcription: QuestionSettings?
     private let spelling: AnswerSpelling
@@ -40,10 +39,11 @@ struct SegmentTarget {
             said.text = ""
         }
         if track == nil, said.channel == nil {
-            account.note("the segments that name no speaker were all given to one, \"\(Self.unnamedSpeaker)\"")
+            account.note(
+                "the segments that name no speaker were all given to one, \"\(TimedTranscript.unnamedSpeaker)\"")
         }
         return RecordingTimeline.Mark(
-            utterance: said, track: track ?? said.channel.map { "channel \($0 + 1)" } ?? Self.unnamedSpeaker)
+            utterance: said, track: track ?? said.channel.map { "channel \($0 + 1)" } ?? TimedTranscript.unnamedSpeaker)
     }
 
     private func label(of said: Utterance, stated: String?, _ account: inout ImportAccount) -> String {

@@ -6,7 +6,8 @@ internal import Transcripts
 extension ImportFormat {
     static let transcripts = TranscriptFormat.allCases.map { format in
         ImportFormat(
-            name: format.rawValue, title: format.title, resemblesTable: [.whisper, .whisperTable].contains(format)
+            name: format.rawValue, title: format.title,
+            resemblesTable: [.whisper, .whisperTable, .audacity].contains(format)
         ) { input, _ in
             TranscriptFormat(extension: input.fileExtension, start: input.start) == format
         } open: { input, context in
@@ -97,11 +98,14 @@ final class TranscriptReader: ItemReader {
     private func content(of transcript: TimedTranscript, row: Int) -> RecordingAnswer.Content {
         guard let target else { return .segments(transcript.segments) }
         let utterances = transcript.segments.enumerated().compactMap { Utterance($1, row: row + $0) }
-        let marks = utterances.map { target.mark($0, &account) }
+        let textsAreNames = format == .audacity && target.transcription == nil
+        let marks = utterances.map {
+            target.mark($0, label: textsAreNames && !$0.text.isEmpty ? $0.text : nil, &account)
+        }
         if marks.contains(where: { !$0.utterance.text.isEmpty }), let words = target.transcription {
             account.take("text", as: "\"\(words.name)\"")
         }
-        return .timeline(RecordingTimeline(marks: [target.question.name: marks]))
+        return .timeline(RecordingTimeline(marks: [target.question.name: marks], exclusions: transcript.exclusions))
     }
 
     private func checkFit(_ role: RecordingAnswer.Role) throws(ImportError) {

@@ -11,7 +11,7 @@ struct TableImport: Sendable {
         case labelStudio = "label-studio"
         case prodigy, doccano, argilla, mturk, toloka, spacy, tokens, conll, lines
         case whisperTable = "whisper-tsv"
-        case whisper, srt, vtt, sbv, textgrid, eaf, ctm, stm, rttm
+        case whisper, srt, vtt, sbv, textgrid, eaf, ctm, stm, rttm, audacity
         case csv, tsv, jsonl
         case untimedText = "untimed-text"
     }

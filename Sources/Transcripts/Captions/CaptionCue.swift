@@ -9,6 +9,8 @@ struct CaptionCue {
         /// The bytes of the file's line.
         var range: Range<Int>
         var speaker: String?
+        /// Whether it began with `>>`, or with something like a name.
+        var mayChangeSpeaker = false
         /// The times at which the text from an offset on is spoken, in the order of the offsets.
         var times: [(offset: Int, seconds: Double)] = []
         /// The offset of the first underlined byte.

@@ -50,13 +50,17 @@ package struct Captions: Sendable {
 
     /// Reads WebVTT if the text begins with `WEBVTT`, and otherwise SRT or SBV.
     ///
-    /// - Parameter utf8: The decoded file, without a byte order mark.
-    package init(_ utf8: [UInt8]) {
+    /// - Parameters:
+    ///   - utf8: The decoded file, without a byte order mark.
+    ///   - findsTurns: Whether dashes and unfinished sentences also say who speaks.
+    package init(_ utf8: [UInt8], findsTurns: Bool = false) {
         let file = CueFile(utf8)
         let (cues, guessed) = SpeakerLabels.extract(from: CueRepeats.remove(from: file.cues))
-        captions = cues.flatMap(\.captions)
+        let turns = findsTurns ? CueTurns(cues) : nil
+        captions = (turns?.cues ?? cues).flatMap(\.captions)
         let names = guessed.prefix(20).joined(separator: ", ") + (guessed.count > 20 ? ", …" : "")
-        notes = guessed.isEmpty ? [] : ["took these words before a colon for speakers, not for speech: \(names)"]
+        let guesses = guessed.isEmpty ? [] : ["took these words before a colon for speakers, not for speech: \(names)"]
+        notes = guesses + (turns?.notes ?? [])
         skipped = file.skipped
         language = file.language
     }

@@ -43,6 +43,7 @@ enum SpeakerLabels {
             var speaker: String?
             for (index, label) in labels.enumerated() where cue.rows[index].speaker == nil {
                 let text = cue.rows[index].text
+                cue.rows[index].mayChangeSpeaker = label != nil || text.starts(with: ">>".utf8)
                 if let label, label.style == .marked || names.contains(label.name), label.style != .plain || index == 0
                 {
                     speaker = label.name

@@ -6,6 +6,7 @@ struct NISTLines {
 
     private var names: [String] = []
     private var segments: [String: [Segment]] = [:]
+    private var exclusions: [String: [Range<Double>]] = [:]
 
     /// `recording channel start duration word [confidence]`
     static func ctm(_ text: TranscriptText) throws(TranscriptError) -> TranscriptContent {
@@ -35,6 +36,7 @@ struct NISTLines {
     /// `recording channel speaker start end [<labels>] text`
     static func stm(_ text: TranscriptText) throws(TranscriptError) -> TranscriptContent {
         var lines = NISTLines()
+        var hasAlternatives = false
         for (line, fields) in fields(of: text) {
             guard fields.count >= 5, let time = TimedTranscript.time(from: Double(fields[3]), to: Double(fields[4]))
             else {
@@ -47,11 +49,38 @@ struct NISTLines {
             }
             // TED-LIUM ends a line with the utterance's ID.
             if words.last?.hasPrefix("(\(fields[0])-") == true { words.removeLast() }
-            let said = words.compactMap(word).joined(separator: " ")
-            guard !said.isEmpty, said.lowercased() != "ignore_time_segment_in_scoring" else { continue }
-            lines.add(fields[0], fields[1], time, said, speaker: fields[2])
+            let chosen = firstAlternatives(in: words)
+            if chosen.count < words.count { hasAlternatives = true }
+            let said = chosen.compactMap(word).joined(separator: " ")
+            if said.lowercased() == "ignore_time_segment_in_scoring" {
+                lines.exclusions[fields[0], default: []].append(time.lowerBound..<time.upperBound)
+            } else if !said.isEmpty {
+                lines.add(fields[0], fields[1], time, said, speaker: fields[2])
+            }
         }
-        return lines.content("stm")
+        var content = lines.content("stm")
+        if case let count = lines.exclusions.values.joined().count, count > 0 {
+            content.notes.append("in \(count) of its lines, a stretch is excluded from scoring and has no transcript")
+        }
+        if hasAlternatives { content.notes.append("of alternatives such as { yeah / yes }, the first was taken") }
+        return content
+    }
+
+    /// Resolves `{ um / uh / @ }`, where `@` is no word. Braces that do not close are kept as text.
+    private static func firstAlternatives(in words: ArraySlice<String>) -> [String] {
+        var chosen: [String] = []
+        // For each open brace, whether its words are being skipped.
+        var skips: [Bool] = []
+        for word in words {
+            switch word {
+            case "{": skips.append(skips.last ?? false)
+            case "/" where !skips.isEmpty: skips[skips.count - 1] = true
+            case "}" where !skips.isEmpty: skips.removeLast()
+            case "@" where !skips.isEmpty: break
+            default: if skips.last != true { chosen.append(word) }
+            }
+        }
+        return skips.isEmpty ? chosen : Array(words)
     }
 
     /// `SPEAKER recording channel start duration <NA> <NA> speaker …`
@@ -123,7 +152,7 @@ struct NISTLines {
                 let channel = segments[index].channel.map { channels.contains(0) ? $0 : $0 - 1 }
                 segments[index].channel = channels.count > 1 ? channel : nil
             }
-            return TimedTranscript(recording: name, segments: finish(segments))
+            return TimedTranscript(recording: name, segments: finish(segments), exclusions: exclusions[name] ?? [])
         }
         return TranscriptContent(tool: tool, transcripts: transcripts)
     }

@@ -36,6 +36,10 @@ def rttm(turns) -> str:
     return "".join(f"SPEAKER talk 1 {start} {end - start} <NA> <NA> {who} <NA> <NA>\n" for start, end, who, *_ in turns)
 
 
+def audacity(turns) -> str:
+    return "".join(f"{start:f}\t{end:f}\t{name}\r\n\\\t100.0\t900.0\r\n" for start, end, name, *_ in turns)
+
+
 def captions(turns) -> str:
     return "WEBVTT\n" + "".join(f"\n00:{a:06.3f} --> 00:{b:06.3f}\n<v {who}>{text}\n" for a, b, who, text in turns)
 
@@ -77,9 +81,10 @@ def recorded(site, questions, cut: bool = False) -> EmptyForm:
         "talk.srt": "".join(f"00:00:{a:06.3f} --> 00:00:{b:06.3f}\n{who}: {text}\n\n" for a, b, who, text in SAID),
         "lhotse.zip": zipped(lhotse(SAID))}, answer(SAID, words=True)),
     ([TURNS], {
-        "talk.rttm": rttm(SAID), "talk.eaf": eaf([(*turn[:3], "") for turn in SAID]),
+        "talk.rttm": rttm(SAID), "talk.txt": audacity(SAID), "talk.eaf": eaf([(*turn[:3], "") for turn in SAID]),
         "talk.TextGrid": textgrid(speaker=[turn[:3] for turn in SAID])}, answer(SAID)),
     ([EVENTS], {
+        "talk.txt": audacity(HEARD),
         "talk.TextGrid": textgrid(events=HEARD),
         "strong.tsv": AUDIOSET + "talk\t0.5\t1\t/m/0bt9lr\nTalk.wav\t1\t1,500\tcar\ntalk\t1.6\t2\tDog\n",
     }, answer(HEARD, "label")),
@@ -103,7 +108,7 @@ def test_times_move_into_the_chunks(site):
     report = str(form.load(rttm([(1, 5.5, "Ann"), (5, 5, "Bo")]), "talk.rttm", "annotations"))
     cut = form.tasks()[1]["chunk"]["start"]
     assert form.answers() == [answer([(1, cut, "Ann")]), answer([(0, 5.5 - cut, "Ann")])]
-    assert "divided 1 segment" in report and "has no length" in report
+    assert "divided 1 segment" in report and "has no length" in report and "another person in each task" in report
 
 
 def test_timed_words_go_with_their_part_of_a_segment(site):
@@ -141,9 +146,70 @@ def test_the_page_keeps_a_meeting_whole_beside_its_turns(site, new_page, tmp_pat
     log_in(page, "lead", f"{form.path}/sources")
     page.locator("#cutting [name=cut]").select_option("whole")
     page.locator("#cutting [name=as]").select_option("annotations")
+    page.locator("#cutting [name=author]").fill("kim")
     page.locator("#files").set_input_files([tmp_path / "talk.rttm", tmp_path / "talk.wav"])
-    expect(page.locator("main")).to_contain_text('answers of "corpus"', timeout=30_000)
+    expect(page.locator("main")).to_contain_text('answers of "kim"', timeout=30_000)
     assert len(form.tasks()) == 1 and form.answers() == [answer(SAID)]
+
+
+def test_the_import_page_asks_whose_answers_they_are(site, new_page, tmp_path):
+    form = recorded(site, [TURNS])
+    (tmp_path / "talk.tsv").write_text("start\tend\tspeaker\ttext\n0.5\t2\tAnn\tHello\n")
+    page = new_page(site.base)
+    log_in(page, "lead", f"{form.path}/sources")
+    page.locator("#files").set_input_files(tmp_path / "talk.tsv")
+    page.locator("#import-form [name=as]").select_option("annotations")
+    page.locator("#import-author").fill("noor")
+    page.locator("#import-submit").click()
+    expect(page.locator("#import-outcome")).to_contain_text("noor")
+
+
+def test_a_new_project_takes_turns_as_visible_drafts_of_one_task(site, new_page, tmp_path):
+    (tmp_path / "talk.wav").write_bytes(sound(70))
+    (tmp_path / "talk.rttm").write_text(rttm(SAID))
+    page = new_page(site.base)
+    log_in(page, "lead", "/new")
+    page.locator("#choosing .drop input").first.set_input_files([tmp_path / "talk.rttm", tmp_path / "talk.wav"])
+    expect(page.locator("[name=job]")).to_have_value("speaker-turns")
+    expect(page.locator("[name=cut] option:enabled")).to_contain_text(["names the speakers", "One task per file"])
+    expect(page.locator("[name=cut] option:enabled")).to_have_count(2)
+    page.locator("#settings button.primary").click()
+    expect(page.locator("#outcome")).to_contain_text("kept 1 recording whole", timeout=30_000)
+    page.locator("#outcome a.primary").click()
+    expect(page.locator("main")).to_contain_text("Bo")
+
+
+def test_named_speakers_keep_a_recording_whole_and_their_names_in_tiers(site, tmp_path):
+    form = EmptyForm(site, [TURNS], {"chunking": {}}, audio="audio")
+    turns = [(1, 5, "Ann"), (20, 50, "Bo"), (60, 65, "Ann")]
+    result = form.load(zipped({"talk.wav": sound(70), "talk.txt": audacity(turns)}), "talk.zip", "annotations")
+    assert result["items"] == 1 and form.answers() == [answer(turns)] and "another person" not in str(result)
+    for folder in form.exported(tmp_path, "textgrid", "eaf"):
+        assert '"Ann"' in min(folder.glob("train/*")).read_text()
+
+
+def test_a_stretch_that_is_not_scored_is_no_silence(site):
+    stm = "talk 1 Ann 0.2 1 { yeah / { yes / yep } } { @ / uh } ok\ntalk 1 x 1.5 2.5 ignore_time_segment_in_scoring\n"
+    form = recorded(site, [TURNS, WORDS], cut=True)
+    assert "excludes from scoring" in str(form.load(stm, "talk.stm", "annotations")["left_out"])
+    assert form.answers()[0]["words"] == ["yeah ok"]
+    unanswered = [task["chunk"] for task, votes in zip(form.tasks(), form.votes(), strict=True) if not votes]
+    assert (unanswered[0]["start"], unanswered[-1]["end"]) == (1.5, 2.5)
+    whole = recorded(site, [TURNS, WORDS])
+    with refused(422, "excludes from scoring"):
+        whole.load(stm, "talk.stm", "annotations")
+    assert whole.load(stm, "talk.stm", "predictions")["predictions"] == 1
+
+
+def test_dashes_part_speakers_and_a_sentence_keeps_its_own(site):
+    cues = ["- Tea?\n- Yes,\nplease.", "ANN: It is", "very cold.", "-5 at noon.", "ANN: So", ">> no more"]
+    srt = "".join(f"00:00:{n / 2:06.3f} --> 00:00:{n / 2 + 0.4:06.3f}\n{cue}\n\n" for n, cue in enumerate(cues))
+    form = recorded(site, [TURNS, WORDS])
+    assert "several unnamed people" in str(form.load(srt, "talk.srt", "annotations"))
+    [given] = form.answers()
+    assert {words: turn["speaker"] for turn, words in zip(given["turns"], given["words"], strict=True)} == {
+        "Tea?": "unknown", "Yes, please.": "unknown 2", "It is": "ANN", "very cold.": "ANN", "-5 at noon.": "unknown",
+        "So": "ANN", "no more": "unknown"}
 
 
 def test_label_studios_regions_keep_their_questions_and_relations(site):

@@ -30,9 +30,9 @@ def fields_of(**types: str) -> list[dict]:
 
 
 class EmptyForm(FormTeam):
-    def __init__(self, site: Site, questions=None, **types: str):
+    def __init__(self, site: Site, questions=None, settings: dict | None = None, **types: str):
         self.questions = questions or [choice("good")]
-        super().__init__(site, self.questions, (), fields_of(**types), "1/3")
+        super().__init__(site, self.questions, (), fields_of(**types), "1/3", **settings or {})
 
     def load(self, content: str | bytes, name: str = "rows.jsonl", subject: str = "items", to: str = "imports") -> dict:
         query = "" if subject == "items" else f"&as={subject}"

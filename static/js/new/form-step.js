@@ -9,7 +9,7 @@ import { t } from "../i18n/messages.js";
 import { ALONE, TEAM } from "../projects/quorums.js";
 import { checkbox, field } from "../settings/controls.js";
 import { guidelinesField, nameField } from "../settings/project-fields.js";
-import { takesSegments } from "../sources/form-sources.js";
+import { updateCuttingFields } from "../sources/cutting.js";
 import { previewTable } from "../sources/preview-table.js";
 import { dropZone } from "../ui/drop-zone.js";
 import { filesIn, shownName } from "../ui/folders.js";
@@ -49,6 +49,7 @@ export class FormStep {
   #editor = new FormEditor(() => {
     this.#isEdited = true;
     this.#showTask();
+    this.#update();
   });
 
   /**
@@ -78,7 +79,7 @@ export class FormStep {
     byId("settings").replaceChildren(form);
     byId("first-task").replaceChildren(this.#preview.element, element("p", { class: "hint" }, t("builder.try")));
     this.#showTask();
-    this.#nameButton();
+    this.#update();
     new Form(form, { submit: () => this.#create(form) });
     warnBeforeLeaving(() => this.#isEdited && form.checkVisibility());
   }
@@ -112,7 +113,7 @@ export class FormStep {
     cancel.dataset.untilCreated = "";
     return element(
       "form",
-      { class: "stack loose", novalidate: true, autocomplete: "off", on: { input: () => this.#nameButton() } },
+      { class: "stack loose", novalidate: true, autocomplete: "off", on: { input: () => this.#update() } },
       settings(this.#originFields(ways), this.#dataFields(ways)),
       this.#editor.element,
       settings(
@@ -176,7 +177,8 @@ export class FormStep {
     this.#preview.show(this.#editor.outline, own ?? this.#start.samples);
   }
 
-  #nameButton() {
+  #update() {
+    updateCuttingFields(this.#inputs, this.#editor.outline.form());
     const next = this.#isTeam ? t("start.invite") : t("start.label");
     this.#button.textContent = this.#dropped || this.#inputs.samples?.checked ? next : t("start.import");
   }
@@ -192,9 +194,7 @@ export class FormStep {
     const named = outline.form((part) => (part === renamed ? outline.freeName("source_text") : part.name));
     const roles = ROLES.map((role) => [role, this.#inputs[`${role}_column`]?.value]);
     const columns = Object.fromEntries([...roles, ["text", renamed && renamed.name]].filter(([, column]) => column));
-    const mayBringSegments = takesSegments(named) && (dropped?.previews[0]?.tool || dropped?.companions.length);
-    const dispatch = mayBringSegments ? { prefill: true } : undefined;
-    const settings = { ...this.#plan, kind: "form", form: named, dispatch };
+    const settings = { ...this.#plan, kind: "form", form: named };
     const choices = { settings, columns, labelColumn: "", suggests: false, isAlone: !this.#isTeam };
     try {
       // If a table is refused, the form can still be changed, but the project is there.

@@ -111,7 +111,7 @@ export class Launch {
     byId("proposal").hidden = true;
     const isTranscribing =
       takesSegments(settings.form) || KINDS[/** @type {keyof typeof KINDS} */ (settings.kind)]?.medium === "audio";
-    queue.add(files, (file) => uploadOptions(file, upload, isTranscribing));
+    queue.add(files, (file) => uploadOptions(file, upload, isTranscribing, settings.form));
     const uploaded = await queue.finished();
     showStatus(t("progress.next.cutting.title"));
     // A transcript may have its recording cut again, so nobody should start on it before.

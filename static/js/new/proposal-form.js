@@ -5,6 +5,7 @@ import { t } from "../i18n/messages.js";
 import { ALONE } from "../projects/quorums.js";
 import { checkbox, columns, field, lines, numberField, radio } from "../settings/controls.js";
 import { nameField, questionField } from "../settings/project-fields.js";
+import { updateCuttingFields } from "../sources/cutting.js";
 import { formatName } from "../sources/import-result.js";
 import { previewTable } from "../sources/preview-table.js";
 import { shownName } from "../ui/folders.js";
@@ -186,6 +187,7 @@ export class ProposalForm {
       inputs[role].required = hasTextPair;
       inputs.text.required = !hasTextPair;
     }
+    updateCuttingFields(inputs, null);
     const choices = this.#choices;
     const { files, previews } = this.#dropped;
     this.#rows.replaceChildren(

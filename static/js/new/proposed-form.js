@@ -1,6 +1,8 @@
 // Proposes a form for the files that a project starts with.
 
 import { holdsFiles } from "../fields/values.js";
+import { sortOf } from "../sources/file-sorts.js";
+import { filesIn } from "../ui/folders.js";
 import { answersTo, bringsAnswers } from "./proposal.js";
 
 /** @typedef {import("./dropped-files.js").Dropped} Dropped */
@@ -12,6 +14,18 @@ import { answersTo, bringsAnswers } from "./proposal.js";
  */
 export function needsForm({ previews: [preview] }) {
   return Boolean(preview?.form?.needed) && (!bringsAnswers(preview) || preview.tool === "picture");
+}
+
+/**
+ * The job of the gallery that these files are made for, or "".
+ *
+ * @param {Dropped} dropped
+ */
+export function jobFor({ files, companions, previews: [preview] }) {
+  const others = [...files.flatMap(filesIn), ...companions].filter((file) => sortOf(file) !== "recording");
+  // Beside a transcript, turns are more likely meant to cut the recording.
+  const areTurns = others.length > 0 && others.every(({ name }) => /\.rttm$/i.test(name));
+  return areTurns || preview?.tool === "rttm" ? "speaker-turns" : "";
 }
 
 /**

@@ -13,7 +13,8 @@ import { languageOptions } from "../sources/languages.js";
  * @returns {Record<string, string>}
  */
 export function uploadChoices(inputs) {
-  const entries = [...DETAILS, "cut", "as"].map((name) => [name, inputs[name]?.value.trim() ?? ""]);
+  const valueOf = (/** @type {HTMLInputElement=} */ input) => (input && !input.disabled ? input.value.trim() : "");
+  const entries = [...DETAILS, "cut", "as", "author"].map((name) => [name, valueOf(inputs[name])]);
   return { ...Object.fromEntries(entries), channels: inputs.channels?.checked ? inputs.channels.value : "" };
 }
 

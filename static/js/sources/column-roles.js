@@ -15,6 +15,7 @@ export class ColumnRoles {
   #kind;
   #form;
   #inputs = byId("import-form").elements;
+  #author = element("input", { class: "input", maxlength: 200, dir: "auto" });
   #preview;
   /** The column for each role, or "" for none. It outlasts a change of what the rows are. */
   #chosen;
@@ -31,8 +32,9 @@ export class ColumnRoles {
   /**
    * @param {object} preview the response of `POST /projects/:project/import-previews`
    * @param {string} [subject] what the user has already said that the rows are
+   * @param {string} [author] and whose
    */
-  show(preview, subject) {
+  show(preview, subject, author = "") {
     const { as, format } = this.#inputs;
     this.#preview = this.#form ? withoutOwnColumns(preview, this.#form) : preview;
     this.#chosen = { ...this.#preview.roles };
@@ -45,6 +47,7 @@ export class ColumnRoles {
     as.disabled = preview.subjects.length === 1;
     as.value = preview.subjects.includes(subject) ? subject : this.#likelyContent();
     byId("import-roles").replaceChildren();
+    this.#author.value = author;
     this.#render();
   }
 
@@ -63,7 +66,7 @@ export class ColumnRoles {
     if (filled.length > 0) query.form_columns = JSON.stringify(Object.fromEntries(filled));
     if (this.#tool !== null && this.#tool !== this.#preview.format) query.format = this.#tool;
     if (this.#tool === null && query.as === "items") query.keep_table = "true";
-    for (const name of ["model", "label_column", "cut"]) {
+    for (const name of ["model", "label_column", "cut", "author"]) {
       const input = this.#inputs[name];
       if (input?.value.trim() && !input.closest("[hidden]")) query[name] = input.value.trim();
     }
@@ -161,6 +164,9 @@ export class ColumnRoles {
       const cut = element("select", { class: "input" }, element("option", { value: "" }, t("cut.unchanged")), cuts);
       selects.push(field(t("cut.label"), "cut", cut));
     }
+    const mayLackAnnotators =
+      this.#isTranscript || (this.#isAudio && this.#tool !== null && !FREE_FIELDS.includes(this.#tool));
+    if (as.value === "annotations" && mayLackAnnotators) selects.push(field(t("import.author"), "author", this.#author));
     const modelInput = element("input", { class: "input", maxlength: 200, dir: "auto", value: model?.value });
     modelInput.required = this.#tool === null;
     format.closest(".field").hidden = as.value !== "items" && this.#preview.format === null;

@@ -4,22 +4,23 @@ import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { field, select } from "../ui/field.js";
 import { sortOf } from "./file-sorts.js";
+import { takesSegments } from "./form-sources.js";
 
 const POLL_INTERVAL_MS = 500;
+const TRANSCRIPT_CUTS = ["segments", "speakers"];
 /** The optional facts about a file. */
 export const DETAILS = ["group", "language", "licence", "consent"];
 
 /** @typedef {{recordings: boolean, texts: boolean, transcripts: boolean}} Uploads what may be uploaded */
 
 /**
- * The fields `cut`, `channels` and `as`, as far as they apply.
+ * The fields `cut`, `channels`, `as` and `author`, as far as they apply.
  *
  * @param {Uploads} uploads
- * @param {boolean} transcriptsCut whether a transcript may cut its recording
  * @returns {HTMLElement[]}
  */
-export function cuttingFields({ recordings, texts, transcripts }, transcriptsCut = transcripts) {
-  const cuts = ["whole", ...(texts ? ["lines"] : []), ...(transcriptsCut ? ["segments", "speakers"] : [])];
+export function cuttingFields({ recordings, texts, transcripts }) {
+  const cuts = ["whole", ...(texts ? ["lines"] : []), ...(transcripts ? TRANSCRIPT_CUTS : [])];
   const usual = !texts ? t("cut.pauses") : recordings ? t("cut.pauses-or-sentences") : t("cut.sentences");
   /** @type {(name: string, options: string[][]) => HTMLElement} */
   const choice = (name, options) => select(name, /** @type {[string, string][]} */ (options), "");
@@ -27,9 +28,30 @@ export function cuttingFields({ recordings, texts, transcripts }, transcriptsCut
   const split = element("input", { type: "checkbox", name: "channels", value: "split" });
   return [
     cut,
-    ...(transcripts ? [subjectField(t("cut.as"))] : []),
+    ...(transcripts ? [subjectField(t("cut.as")), authorField()] : []),
     ...(recordings ? [element("label", { class: "check" }, split, t("cut.channels"))] : []),
   ];
+}
+
+function authorField() {
+  return field(t("import.author"), element("input", { name: "author", maxlength: 200, dir: "auto" }));
+}
+
+/**
+ * Shows the parts of `cuttingFields` that apply now. Timed files answer a form's segments, so they cannot also cut.
+ *
+ * @param {Record<string, any>} inputs
+ * @param {import("./form-sources.js").Form | null} form
+ */
+export function updateCuttingFields({ cut, as, author }, form) {
+  if (!author) return;
+  author.closest(".field").hidden = author.disabled = as.value !== "annotations";
+  for (const option of cut.options) {
+    option.hidden = option.disabled = takesSegments(form) && TRANSCRIPT_CUTS.includes(option.value);
+    if (option.disabled && option.selected) cut.value = "";
+  }
+  const hasSpeakers = form?.questions.some(({ kind, labels }) => kind === "segments" && !labels?.length);
+  if (form) cut.options[0].text = hasSpeakers ? t("cut.pauses-or-whole") : t("cut.pauses");
 }
 
 /**
@@ -49,12 +71,13 @@ export function subjectField(label) {
  * @param {File} file
  * @param {Record<string, string>} entries
  * @param {boolean} isTranscribing whether a text is a recording's transcript, rather than something to label
+ * @param {import("./form-sources.js").Form | null} form with segments, a text may be Audacity's labels
  * @returns {Record<string, string>}
  */
-export function uploadOptions(file, { cut, channels, as, ...details }, isTranscribing) {
+export function uploadOptions(file, { cut, channels, as, author, ...details }, isTranscribing, form) {
   const among = (/** @type {string[]} */ ...cuts) => (cuts.includes(cut) ? cut : "");
   const sort = sortOf(file);
-  const forTranscript = sort === "text" ? {} : { as, cut: among("segments", "speakers") };
+  const forTranscript = sort === "text" && !takesSegments(form) ? {} : { as, author, cut: among(...TRANSCRIPT_CUTS) };
   const forText = { cut: among("whole", "lines") };
   const options = sort === "recording" ? { cut: among("whole"), channels } : isTranscribing ? forTranscript : forText;
   return filled({ ...details, ...options });
@@ -67,9 +90,9 @@ export function uploadOptions(file, { cut, channels, as, ...details }, isTranscr
  * @param {boolean} takesSubject whether it has transcripts that may count as answers
  * @returns {Record<string, string>}
  */
-export function importOptions({ as, ...others }, takesSubject) {
+export function importOptions({ as, author, ...others }, takesSubject) {
   // Transcripts are suggestions by default, and saying so would keep an export from bringing its items.
-  return filled({ ...others, as: takesSubject && as !== "predictions" ? as : "" });
+  return filled({ ...others, ...(takesSubject && as !== "predictions" && { as, author }) });
 }
 
 /** @param {Record<string, string | undefined>} entries */

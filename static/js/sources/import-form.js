@@ -77,8 +77,9 @@ export class ImportForm {
       const preview = await this.#upload("import-previews", { filename: file.name });
       table.stagedPath = `${this.#path}/import-previews/${preview.file}`;
       if (table !== this.#table) return this.#discard(table);
-      table.options = importOptions(uploadEntries(), preview.format !== null);
-      this.#roles.show(preview, table.options.as);
+      const { author, ...options } = importOptions(uploadEntries(), preview.format !== null);
+      table.options = options;
+      this.#roles.show(preview, options.as, author);
       showDetails(table.options);
       byId("import-choices").hidden = byId("import-submit").hidden = false;
       byId("import-cutting").hidden = !(this.#takesTexts && preview.format === null && CUTTABLE.test(file.name));

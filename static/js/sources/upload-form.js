@@ -3,7 +3,7 @@ import { byId, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { dropZone } from "../ui/drop-zone.js";
 import { FormDraft } from "../ui/unsaved.js";
-import { cuttingFields, uploadOptions } from "./cutting.js";
+import { cuttingFields, updateCuttingFields, uploadOptions } from "./cutting.js";
 import { sortOf, toImport } from "./file-sorts.js";
 import { cutMedium, dropHint, formOf, takesSegments, withNamedFiles } from "./form-sources.js";
 import { languageOptions } from "./languages.js";
@@ -28,16 +28,19 @@ export function enableUploadForm(project, queue, importForm) {
   const transcripts = taskForm ? takesSegments(taskForm) : medium === "audio";
   byId("cutting").hidden = medium === null;
   const uploads = { recordings: medium !== "text", texts: medium !== "audio", transcripts };
-  byId("cutting").append(...cuttingFields(uploads, transcripts && !taskForm));
+  byId("cutting").append(...cuttingFields(uploads));
   const translation = element("input", { type: "checkbox", name: "translation", value: "true" });
   if (transcripts) byId("cutting").append(element("label", { class: "check" }, translation, t("upload.translation")));
   const draft = new FormDraft(form, "upload");
+  const update = () => updateCuttingFields(form.elements, taskForm);
+  form.addEventListener("change", update);
+  update();
   byId("languages").append(...languageOptions());
   form.addEventListener("submit", (event) => event.preventDefault());
 
   function upload(files) {
     const entries = { ...uploadEntries(), translation: "" };
-    queue.add(files, (file) => uploadOptions(file, entries, transcripts));
+    queue.add(files, (file) => uploadOptions(file, entries, transcripts, taskForm));
     draft.markSaved();
   }
 

@@ -26,8 +26,10 @@ struct Cue {
     static func tiers(of cues: [Cue]) -> [(name: String, cues: [Cue])] {
         var tiers: [(name: String, cues: [Cue])] = []
         var indices: [String: [Int]] = [:]
+        // Only the speakers of different tasks have to be told apart.
+        let isOneTask = Set(cues.map(\.example.chunk.ordinal)).count == 1
         for cue in cues {
-            let speaker = cue.example.trackName
+            let speaker = (isOneTask ? cue.example.utterance?.track : nil) ?? cue.example.trackName
             let own = indices[speaker, default: []]
             if let free = own.first(where: { tiers[$0].cues.last?.end ?? .zero <= cue.start }) {
                 tiers[free].cues.append(cue)

@@ -63,7 +63,7 @@ extension CorpusReader {
 
     /// Such a recording is no clip, however short the text that the recogniser wrote beside its timed files.
     private func hasRecognisersOutput(_ stem: String) -> Bool {
-        [".json", ".srt", ".vtt", ".tsv"].contains {
+        [".json", ".srt", ".vtt", ".tsv", ".txt"].contains {
             set.contains(stem + $0) && TranscriptFormat(detecting: set.path(of: stem + $0)) != nil
         }
     }
