@@ -38,7 +38,9 @@ extension ExportRun {
                     survey.skipped[reason, default: 0] += 1
                     continue
                 }
-                if let caveat = implementation.caveat(for: example) { survey.caveats[caveat, default: 0] += 1 }
+                for case let caveat? in [implementation.caveat(for: example), example.form?.caveat] {
+                    survey.caveats[caveat, default: 0] += 1
+                }
                 var size: Int64 = 0
                 if readsRecordings, let span = example.audio {
                     size = try await media.size(of: span.mediaKey, chunk: example.chunkDescription)

@@ -152,10 +152,12 @@ package struct Importer: Sendable {
             try await format.reader(of: input, context), matcher: SourceMatcher(store: store, context),
             of: Self.batchSize)
         var groups = SingleGroupWatch()
+        var ofContents = ImportAccount()
         var batch = try await batches.next()
         while let items = batch {
             try Task.checkCancellation()
             groups.add(items)
+            for note in items.flatMap({ $0.content?.notes ?? [] }) { ofContents.note(note) }
             // Read the next batch while the database processes this one.
             async let nextBatch = batches.next()
             do {
@@ -166,6 +168,7 @@ package struct Importer: Sendable {
             batch = try await nextBatch
         }
         var account = await batches.account()
+        account += ofContents
         account.format = format
         if let note = groups.note { account.note(note) }
         return await (account, batches.header)

@@ -1,7 +1,7 @@
 /// Counts the parts of a file that were skipped because they are empty or do not fit the project.
 package struct Omissions: Sendable, Equatable {
     package enum Part: String, Sendable {
-        case record, answer, prediction
+        case record, answer, prediction, relation
     }
 
     package struct Reason: Sendable, Equatable {

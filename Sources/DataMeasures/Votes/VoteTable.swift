@@ -41,10 +41,13 @@ package struct VoteTable: Sendable {
             .map { [$0.task, $0.worker] } ?? []
         let ranked = keys.isEmpty ? nil : try ranks?.find(in: source, keys: keys, path: path)
         chosen.label = ranked?.rank ?? chosen.label
-        guard let found = DetectedVotes(source, chosen, areVotes: true) else {
+        guard let found = DetectedVotes(source, chosen, areVotes: true, areRankings: structure == .rankings) else {
             throw Self.missingColumnsError(source, chosen, path: path)
         }
         guard found.table.rowCount > 0 else {
+            if let other = DetectedVotes(source, chosen, areVotes: true, areRankings: true), other.table.rowCount > 0 {
+                throw DatasetError("empty", path, "its answers are rankings; combine them with --method copeland")
+            }
             throw DatasetError(
                 "empty", path,
                 found.openChoice ?? (["the file has no usable answers"] + found.notes).joined(separator: "; "))

@@ -7,6 +7,8 @@ package struct ResponseReading {
     package private(set) var answer: ExportedAnswer?
     /// The parts of a transcript, in time order.
     package var segments: [LabelStudioResult.Segment] = []
+    /// A reason for each relation that the answer lacks.
+    package var droppedRelations: [String] = []
     /// Why it is left out.
     package private(set) var omission: String?
 

@@ -12,6 +12,7 @@ package struct ToolExport {
         package var question: String?
         /// Whether responses keep their `values` and `regions`, which take much memory.
         package var keepsOriginals = false
+        var readsRankings = false
 
         package init(id: String? = nil, text: String? = nil, annotator: String? = nil, question: String? = nil) {
             self.id = id
@@ -88,6 +89,7 @@ package struct ToolExport {
             let marked = fields.areRecordings ? text.flatMap { ItemFieldNames.isRecording($0) ? nil : $0 } : text
             var responses = layout.responses(
                 row, text: marked ?? (fields.areRecordings ? nil : Self.longestText(in: data)))
+            for index in responses.indices where choices.readsRankings { responses[index].readRankings() }
             for index in responses.indices where !choices.keepsOriginals {
                 (responses[index].values, responses[index].regions) = ([:], [])
             }

@@ -22,10 +22,14 @@ package struct DetectedVotes: Sendable {
     /// - Parameters:
     ///   - specified: the column names that the user specified.
     ///   - areVotes: whether the table is known to contain votes.
+    ///   - areRankings: whether the lists in a tool's export are orders.
     /// - Returns: nil if no votes are recognised.
-    package init?(_ source: Table, _ specified: VoteColumns.Names = VoteColumns.Names(), areVotes: Bool = false) {
+    package init?(
+        _ source: Table, _ specified: VoteColumns.Names = VoteColumns.Names(), areVotes: Bool = false,
+        areRankings: Bool = false
+    ) {
         if let tool = LabelingTool(detectedIn: source), areVotes || Self.namesAnnotators(tool, source),
-            let votes = DetectedVotes(source, of: tool, specified)
+            let votes = DetectedVotes(source, of: tool, specified, areRankings: areRankings)
         {
             self = votes
             return
@@ -50,11 +54,12 @@ package struct DetectedVotes: Sendable {
     /// If the user has to choose a question, there are no votes and a note says so.
     ///
     /// - Returns: nil if the user named a column of labels that is none of the tool's questions.
-    private init?(_ source: Table, of tool: LabelingTool, _ specified: VoteColumns.Names) {
+    private init?(_ source: Table, of tool: LabelingTool, _ specified: VoteColumns.Names, areRankings: Bool) {
         var builder = VoteTableBuilder()
         do {
-            let export = try ToolExport(
-                source, of: tool, .init(id: specified.task, annotator: specified.worker, question: specified.label))
+            var choices = ToolExport.Choices(id: specified.task, annotator: specified.worker, question: specified.label)
+            choices.readsRankings = areRankings
+            let export = try ToolExport(source, of: tool, choices)
             let question = try export.question(for: nil)
             builder = VoteTableBuilder(export, question: question)
             sourceColumns = export.voteColumns

@@ -45,6 +45,7 @@ extension Example {
         let options = task.fields.options(of: question).map { $0.answer ?? "" }
         let given = task.votes.compactMap { vote in question.ranking(in: vote.key).map { (vote, $0.choices) } }
         let choices = ranking.choices
+        let skipReasons = ranking.skipReasons(among: options)
         return ranking.pairs.enumerated().map { number, pair in
             let votes = given.map { vote, own in vote.answering(own[number], key: own[number]) }
             let support = votes.prefix(label.votes).count { $0.key == choices[number] }
@@ -52,7 +53,8 @@ extension Example {
                 startByte: passage.startByte, endByte: passage.endByte, text: passage.text,
                 pair: TextPair(a: options[pair.a], b: options[pair.b]), metadata: passage.metadata)
             return narrowed(
-                to: TaskPart(number, .pair(a: pair.a, b: pair.b), votes: votes), content: .text(texts),
+                to: TaskPart(number, .pair(a: pair.a, b: pair.b), votes: votes, skipReason: skipReasons[number]),
+                content: .text(texts),
                 label: label.replaced(by: choices[number], support: support))
         }
     }
@@ -78,4 +80,22 @@ extension Form {
 extension Ranking {
     /// Each of its pairs as the answer to a comparison.
     fileprivate var choices: [String] { pairs.map { choice(between: $0.a, and: $0.b).rawValue } }
+
+    /// For each pair, why it would teach nothing because options have the same text.
+    fileprivate func skipReasons(among texts: [String]) -> [String?] {
+        let firsts = texts.map { texts.firstIndex(of: $0) }
+        let preferences = pairs.map { pair -> [Int?]? in
+            let winner = choice(between: pair.a, and: pair.b)
+            let both = [firsts[pair.a], firsts[pair.b]]
+            return winner == .tie ? nil : winner == .a ? both : [both[1], both[0]]
+        }
+        let all = Set(preferences.compactMap { $0 })
+        var seen: Set<[Int?]> = []
+        return preferences.map { preference -> String? in
+            guard let preference else { return nil }
+            if preference[0] == preference[1] { return "identical responses" }
+            if all.contains([preference[1], preference[0]]) { return "ranked both ways" }
+            return seen.insert(preference).inserted ? nil : "repeated pair"
+        }
+    }
 }

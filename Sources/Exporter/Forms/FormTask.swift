@@ -52,6 +52,16 @@ final class FormTask: Sendable {
         return answer.asks(question, about: element, of: view.form) ? "question left blank" : "question not asked"
     }
 
+    /// Says that the view has the ends of relations without the relations.
+    var caveat: String? {
+        guard let ends = view.question?.name,
+            view.form.questions.contains(where: {
+                $0.kind == .relations && $0.on == ends && answer.members[$0.name]?.elements?.isEmpty == false
+            })
+        else { return nil }
+        return "the relations are left out. To keep them, export the whole form as JSON Lines or Parquet"
+    }
+
     /// The answers to what the view presents.
     var votes: [VersionVote] { view.question.map { votes(on: $0).first ?? [] } ?? given.map(\.vote) }
 

@@ -83,14 +83,20 @@ struct FormView: Sendable {
 
 extension TaskFields {
     /// These fields as one text. Each of several follows its name.
-    func plainText(of fields: [FormField]) -> String {
+    ///
+    /// - Parameter options: If they are one list, its items get letters, since one may refer to others by them.
+    func plainText(of fields: [FormField], lettering options: [String] = []) -> String {
         func text(of value: JSONTree) -> String {
             if let elements = value.elements { return elements.map(text).joined(separator: "\n") }
             guard let role = value["role"]?.text else { return value.answer ?? "" }
             return "\(role): \(value["content"]?.answer ?? "")\(value["tool_calls"]?.answer ?? "")"
         }
-        return fields.compactMap { field in
-            values[field.name].map { (fields.count > 1 ? "\(field.name): " : "") + text(of: $0) }
+        return fields.compactMap { field -> String? in
+            if field.isList, options == [field.name] {
+                let lines = elements(of: field.name).enumerated().map { "\(OptionLetter.at($0)). \(text(of: $1))" }
+                return (fields.count > 1 ? "\(field.name):\n" : "") + lines.joined(separator: "\n")
+            }
+            return values[field.name].map { (fields.count > 1 ? "\(field.name): " : "") + text(of: $0) }
         }.joined(separator: "\n\n")
     }
 }

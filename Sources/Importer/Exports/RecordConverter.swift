@@ -151,6 +151,7 @@ struct RecordConverter {
         return readings.compactMap { reading in
             let response = reading.response
             let part: Omissions.Part = if case .model = response.author { .prediction } else { .answer }
+            for reason in reading.droppedRelations { leftOut.add(.relation, row: response.row, reason) }
             do throws(ImportError) {
                 guard let reason = reading.omission else { return (try role(of: response), reading) }
                 leftOut.add(part, row: response.row, reason)

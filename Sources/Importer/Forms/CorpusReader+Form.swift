@@ -46,6 +46,7 @@ extension CorpusReader {
         if set.contains(clip.manifest) { answers?.path = set.path(of: clip.manifest) }
         let metadata = json(of: rest)
         let content = try answers?.content(of: form, cells: record, group: nil, metadata: metadata, row: clip.row)
+        for note in content?.notes ?? [] { account.note(note) }
         (clip.otherFields, clip.files) = (content?.metadata, content?.files ?? [])
     }
 

@@ -27,6 +27,10 @@ struct FormColumns {
             // The Hub's image folders call it `file_name`.
             let isMainFile = field.type.isFile && field == form.fields[0]
             fields[field.name] = embedded ?? column(name) ?? (isMainFile ? table["file_name"] : nil)
+            // Parquet has a column for each member of an object.
+            if fields[field.name] == nil, field.isList, field.type.isText {
+                fields[field.name] = ListItems.textMembers.compactMap { table["\(name).\($0)"] }.first
+            }
         }
         // An export lists everybody's comments, which are no part of one answer.
         let isExport = form.questions.contains { table[$0.name + "_votes"] != nil }

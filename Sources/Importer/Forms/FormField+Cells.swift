@@ -34,7 +34,7 @@ extension FormField {
     }
 
     private func items(of cell: JSONTree) throws(CellError) -> [JSONTree] {
-        guard let items = cell.unpacked().elements else {
+        guard let items = type.isText ? ListItems(cell)?.shown : cell.unpacked().elements else {
             throw CellError("it is not a list; write it like [\"first\", \"second\"]")
         }
         return items

@@ -15,8 +15,12 @@ extension FormResponse {
         return question.value(of: labels.map { TimedSegment(start: from, end: to, track: $0.cell) }).elements ?? []
     }
 
-    /// - Parameter ends: The region of each span or segment.
-    static func relations(in regions: [JSONTree], of question: QuestionSettings, between ends: [JSONTree])
+    /// - Parameters:
+    ///   - ends: The region of each span or segment.
+    ///   - dropped: Gets a reason for each relation that is left out of the answer.
+    static func relations(
+        in regions: [JSONTree], of question: QuestionSettings, between ends: [JSONTree], dropped: inout [String]
+    )
         throws(CellError) -> String?
     {
         guard ends.allSatisfy({ $0["id"] != nil }) else {
@@ -26,11 +30,14 @@ extension FormResponse {
         var links: [JSONTree] = []
         for relation in regions where relation["type"]?.text == "relation" {
             guard let from = positions[relation["from_id"]?.cell], let to = positions[relation["to_id"]?.cell] else {
-                throw CellError("a relation links something that is no part of \"\(question.on ?? "")\"")
+                dropped.append("it links something that is no part of \"\(question.on ?? "")\"")
+                continue
             }
             var labels: [JSONTree?] = relation["labels"]?.elements ?? []
-            guard labels.isEmpty ? question.labels.count < 2 : question.hasLabels else {
-                throw CellError(labels.isEmpty ? "a relation has no label" : "the form's relations have no labels")
+            guard labels.isEmpty || question.hasLabels else { throw CellError("the form's relations have no labels") }
+            guard !labels.isEmpty || question.labels.count < 2 else {
+                dropped.append("it has no label")
+                continue
             }
             if labels.isEmpty { labels = [question.labels.first.map(JSONTree.string)] }
             let direction = relation["direction"]?.text
@@ -44,6 +51,8 @@ extension FormResponse {
                 }
             }
         }
+        // The rest would say that nothing is related, which is the opposite of what the person meant.
+        if links.isEmpty, let reason = dropped.last { throw CellError("none of its relations can be taken: \(reason)") }
         return links.isEmpty ? nil : JSONTree.array(links).json
     }
 

@@ -5,6 +5,7 @@ internal import QuorumCore
 /// Reads a response in another tool's export as an answer to a form, by the names of the questions.
 struct FormResponse {
     private(set) var answer = FormAnswer()
+    private(set) var droppedRelations: [String] = []
     private let response: ExportedResponse
     private let form: Form
     private let fields: TaskFields
@@ -64,7 +65,8 @@ struct FormResponse {
     private mutating func regionValues(of question: QuestionSettings) throws(CellError) -> [String?] {
         let regions = response.regions.filter { $0["from_name"]?.text == question.name }
         if question.kind == .relations {
-            return [try Self.relations(in: response.regions, of: question, between: marked[question.on ?? ""] ?? [])]
+            let ends = marked[question.on ?? ""] ?? []
+            return [try Self.relations(in: response.regions, of: question, between: ends, dropped: &droppedRelations)]
         }
         guard let list = question.each else {
             let (locator, segments) = (
@@ -192,8 +194,10 @@ extension ExportedRecord {
             joined.map { response in
                 if let reason = response.omission { return ResponseReading(response, omission: reason) }
                 do throws(CellError) {
-                    let answer = try FormResponse(response, to: form, about: fields, items: items).answer
-                    return ResponseReading(response, answer: .text(answer.json))
+                    let read = try FormResponse(response, to: form, about: fields, items: items)
+                    var reading = ResponseReading(response, answer: .text(read.answer.json))
+                    reading.droppedRelations = read.droppedRelations
+                    return reading
                 } catch {
                     return ResponseReading(response, omission: error.message)
                 }

@@ -12,6 +12,12 @@ extension ItemFields {
         of form: Form, cells: [String: JSONTree], group: String?, metadata: String?, row: Int
     ) throws(ImportError) -> ImportedContent {
         var members = metadata.flatMap { JSONTree.string($0).unpacked().members } ?? [:]
+        var notes: [String] = []
+        for field in form.fields where field.isList && field.type.isText {
+            guard let items = cells[field.name].flatMap(ListItems.init) else { continue }
+            members.merge(items.setAside(from: field.name)) { column, _ in column }
+            notes += items.notes(on: field.name)
+        }
         // No cell may pass for a stored file, whatever becomes of the form.
         members = members.mapValues { value in
             (value.elements ?? [value]).contains { FieldFile($0) != nil } ? .string(value.json) : value
@@ -38,7 +44,7 @@ extension ItemFields {
         let json = try validated(JSONTree.object(members).json, row, "the fields and other columns")
         return ImportedContent(
             text: text, group: group ?? settings.details.group ?? Self.defaultGroup(groupKey, nil),
-            metadata: members.isEmpty ? nil : json, form: form, files: files)
+            metadata: members.isEmpty ? nil : json, form: form, files: files, notes: notes)
     }
 
     /// Covers everything that annotators see of an item.

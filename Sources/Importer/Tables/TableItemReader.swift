@@ -33,6 +33,7 @@ final class TableItemReader: SynchronousItemReader {
     private var row = 0
     private var batch: Batch?
     private var sourcePredictions: [SourcePrediction] = []
+    private var resolver: OptionResolver?
     private var repeats = RepeatedContents()
     /// Whether the file has the columns of a form's fields. A later batch may lack those that are empty in it.
     private var fillsForm = false
@@ -44,15 +45,26 @@ final class TableItemReader: SynchronousItemReader {
         options.format = format
         source = .file(try TableBatches(input.path, options: options))
         fields = ItemFields(path: input.path, project: context.project, settings: context.settings)
+        resolver = OptionResolver(fields, store: context.store)
     }
 
     /// - Parameter format: the name of the format that the table was made from.
     init(_ table: Table, named format: String, _ input: ImportInput, _ context: ImportContext) {
         source = .converted(table, format: format)
         fields = ItemFields(path: input.path, project: context.project, settings: context.settings)
+        resolver = OptionResolver(fields, store: context.store)
     }
 
     private var keepsTable: Bool { fields.settings.keepsTable && fields.settings.subject == .items }
+
+    nonisolated(nonsending) func next() async throws -> [ImportedItem]? {
+        guard var items = try nextItems() else {
+            for note in resolver?.notes ?? [] { account.note(note) }
+            return nil
+        }
+        try await resolver?.resolve(&items)
+        return items
+    }
 
     func nextItems() throws(ImportError) -> [ImportedItem]? {
         guard var batch = try nextBatch() else { return nil }

@@ -91,3 +91,8 @@ def test_a_prompt_leaks_with_other_replies_but_not_with_other_choices(site, tmp_
     rows = [row | {"group": str(n)} for n, row in enumerate(rows)]
     done = Frozen(site, [question], rows, lambda *_: {question["name"]: value}, FIELDS).export("chat", tmp_path)
     assert ("gate stopped" in done.stderr, bool(done.returncode)) == (leaks, leaks), done.stderr
+
+
+def test_spans_without_their_relations_say_so(ranked, tmp_path):
+    assert "the relations are left out" in ranked.export("conll", tmp_path / "spans").stderr
+    assert "the relations are left out" not in ranked.export("jsonl", tmp_path / "whole").stderr

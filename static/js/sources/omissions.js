@@ -1,7 +1,7 @@
 import { t, translateServerMessage } from "../i18n/messages.js";
 
 /** One of the importer's lines, such as "2 answers left out: skipped (ann.jsonl, row 3 first)". */
-const OMISSION = /(\d+) (record|answer|prediction)s? left out: (.*?) \((?:([^()]*), )?row (\d+)(?: first)?\)/g;
+const OMISSION = /(\d+) (record|answer|relation|prediction)s? left out: (.*?) \((?:([^()]*), )?row (\d+)(?: first)?\)/g;
 /** The command line's words for a suggestion. Quoted text and file names are the user's, so they match apart. */
 const SUGGESTION = /"[^"]*"|“[^”]*”|(?<=^| )(?:draft|prediction)(s?)(?=$|[ ,;]|\.(?!\w))/g;
 

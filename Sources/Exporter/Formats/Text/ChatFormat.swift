@@ -60,7 +60,9 @@ struct ChatFormat: FineTuningFormat {
             return task.dialogue + [request, reply]
         }
         let system = instruction.isEmpty ? [] : [ChatMessage(role: "system", content: instruction)]
-        let text = example.form.map { $0.fields.plainText(of: $0.view.context) } ?? example.passage?.text
+        let text =
+            example.form.map { $0.fields.plainText(of: $0.view.context, lettering: question?.options ?? []) }
+            ?? example.passage?.text
         return system + [ChatMessage(role: "user", content: text ?? ""), reply]
     }
 }

@@ -61,13 +61,16 @@ package struct ImportedContent: Sendable, Hashable {
     package let files: [NewFieldFile]
     /// What tells it from other items, besides `pair`: its text, or all its fields.
     package let identity: String
+    /// What the user should know about how it was read. They are not stored.
+    package let notes: [String]
 
     package init(
         text: String, pair: TextPair? = nil, group: String, metadata: String? = nil, form: Form? = nil,
-        files: [NewFieldFile] = []
+        files: [NewFieldFile] = [], notes: [String] = []
     ) {
         self.form = form
         self.files = files
+        self.notes = notes
         identity = form?.identity(text: text, metadata: metadata) ?? text
         self.text = text
         self.pair = pair

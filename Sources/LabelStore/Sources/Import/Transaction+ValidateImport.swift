@@ -1,5 +1,5 @@
 internal import Consensus
-internal import QuorumCore
+package import QuorumCore
 
 /// The parts of an existing task that an imported row must match.
 private struct ExistingItem {
@@ -121,6 +121,17 @@ extension SourceStore.Transaction {
             return item.content.map(stored.hasText) ?? true
         }
         return Set(matching.map(\.row))
+    }
+}
+
+extension SourceStore {
+    /// The text and metadata of those items that the project already has.
+    package func contents(of items: [ImportedItem], in project: ProjectID) async throws(StoreError)
+        -> [ItemReference: (text: String?, metadata: String?)]
+    {
+        try await read { (db) throws(StoreError) in
+            try db.existing(items, in: project).mapValues { (text: $0.text, metadata: $0.metadata) }
+        }
     }
 }
 
