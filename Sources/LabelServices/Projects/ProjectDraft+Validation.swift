@@ -20,7 +20,7 @@ extension ProjectDraft {
             scale: question.scale,
             policy: policy,
             chunking: try Self.chunking(chunking),
-            dispatch: try Self.dispatch(dispatch, prefills: form != nil),
+            dispatch: try Self.dispatch(dispatch, prefills: form?.questions.contains { $0.kind == .segments } == true),
             adjudication: try Self.adjudication(adjudication, for: question.kind),
             gold: try Self.gold(gold),
             wording: question.wording,

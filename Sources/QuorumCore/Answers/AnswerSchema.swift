@@ -3,6 +3,7 @@ public struct AnswerSchema: Sendable, Hashable {
     public static let maxSpans = 1000
     /// In Unicode scalars.
     public static let maxTranscriptLength = 10_000
+    private static let maxListedLabels = 100
 
     public let kind: TaskKind
     /// The labels that the project defines; empty if its kind has none.
@@ -28,9 +29,10 @@ public struct AnswerSchema: Sendable, Hashable {
     /// Returns the label with exactly the bytes that the project uses for it.
     package func label(_ submitted: String, at field: String) throws(AnswerError) -> String {
         guard let label = labels.first(where: { $0 == submitted }) else {
+            let names = labels.prefix(Self.maxListedLabels) + (labels.count > Self.maxListedLabels ? ["…"] : [])
             throw AnswerError(
                 field,
-                "\"\(submitted.prefix(200))\" is not a label of this project; choose one of: \(labels.joined(separator: ", "))."
+                "\"\(submitted.prefix(200))\" is not a label of this project; choose one of: \(names.joined(separator: ", "))."
             )
         }
         return label

@@ -1,5 +1,6 @@
 """Each job of the gallery goes from a file through three annotators to an export that `datasets` loads."""
 
+import itertools
 import subprocess
 
 import datasets
@@ -9,9 +10,13 @@ from support.gallery import ANSWERS, GALLERY, JOBS, LabeledJob
 from support.program import quorum_binary
 from support.run_size import quick_or_whole
 
+PREFERENCES = sum(
+    len(better) * len(worse)
+    for answer in ANSWERS["rank-replies"] for better, worse in itertools.combinations(answer["ranking"], 2))
 # The format that a job's trainer reads, and one of its columns.
 TRAINED = {
     "compare-replies": ("preference", lambda row: row["chosen"][:7], ["Take a ", "Jupiter"]),
+    "rank-replies": ("preference", lambda row: row["chosen"] != row["rejected"], [True] * PREFERENCES),
     "question-answering": ("squad", lambda row: row["answers"]["text"], [["1964"], ["Mira Holt"], []]),
     "write-reply": (
         "chat", lambda row: row["messages"][-1]["content"], [each["reply"] for each in ANSWERS["write-reply"]]),

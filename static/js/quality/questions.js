@@ -73,7 +73,7 @@ export function accuracyByQuestion(project, { questions = [], annotators, models
   ];
 }
 
-/** @param {{value: number | null, interval: object | null}} alpha */
+/** @param {{value: number | null, interval: object | null, isSimilarity?: boolean}} alpha */
 function alphaCell({ value, interval, isSimilarity }) {
   if (isSimilarity) return t("quality.questions.similarity", { value: formatCoefficient(value) });
   const range = element("span", { class: "interval" }, formatInterval(interval, formatCoefficient));

@@ -634,6 +634,7 @@ class FormQuestion(_FormQuestionRequired, total=False):
     each: str | None
     label_descriptions: dict[str, str] | None
     labels: list[str] | None
+    leaves: bool | None
     match: ProjectMatch | None
     normalisation: list[str] | None
     on: str | None
