@@ -32,7 +32,7 @@ KINDS = {
         "type": datasets.Value("int64"),
     },
     "span": {
-        "project": {"labels": ["person", "place"]},
+        "project": {"labels": ["person", "place"], "similarity": 0.5},
         "answers": [
             [{"start": 0, "end": 3, "label": "person"}, {"start": 8, "end": 12, "label": "place"}],
             [{"start": 0, "end": 3, "label": "person"}],

@@ -41,9 +41,12 @@ def service(tmp_path_factory):
 
 def test_schemathesis_finds_nothing(service, tmp_path):
     base, token = service
+    # Schemathesis would wait only ten seconds for the document, which a busy machine can exceed.
+    with urllib.request.urlopen(base + "/openapi.json", timeout=120) as document:
+        (tmp_path / "openapi.json").write_bytes(document.read())
     command = [
         sys.executable, "-m", "schemathesis.cli", "--config-file", str(HERE / "support/schemathesis.toml"), "run",
-        base + "/openapi.json", "--url", base,
+        "openapi.json", "--url", base,
         "--header", f"Authorization: Bearer {token}", "--checks", ",".join(CHECKS),
         "--phases", quick_or_whole("examples,fuzzing", "examples,coverage,fuzzing"),
         "--max-examples", quick_or_whole("2", "4"),

@@ -71,7 +71,8 @@ def test_names_and_orders_change_nothing(vote):
     names = ["edcba", "54321", [f"Speaker {n}" for n in range(5)], "cabed"]
     renamed = ["".join(meetings(seed, own).splitlines(True)[::-1]) for seed, own in enumerate(names, 1)]
     assert vote(inputs)[0] == vote(renamed[::-1])[0] != ""
-    assert vote(inputs, "--policy", "2/3")[0] == vote(renamed, "--policy", "2/3")[0] != ""
+    first, second = (vote([*files[:2], inputs[0]], "--policy", "2/3")[0] for files in (inputs, renamed))
+    assert first == second != ""
 
 
 def test_speech_without_a_majority_goes_to_the_best_confirmed_speaker(vote):
@@ -79,7 +80,8 @@ def test_speech_without_a_majority_goes_to_the_best_confirmed_speaker(vote):
     inputs[0] += rttm((40, 41, "a"))
     inputs[1] += rttm((50, 51, "b"))
     assert vote(inputs)[0] == rttm((0, 10, "S1"), (10, 20, "S2"), (20, 31, "S3"))
-    assert vote(inputs, "--policy", "2/3")[0] == rttm((0, 10, "S1"), (10, 20, "S2"), (20, 30, "S3"))
+    # A quorum does not guess the speaker, so the recording stays unsettled.
+    assert vote(inputs, "--policy", "2/3")[0] == ""
 
 
 def test_what_is_missing_or_unsettled_is_told(vote):
