@@ -97,15 +97,9 @@ extension GraphEdge {
 extension ComponentMember {
     /// The components of a graph in memory.
     fileprivate static func all(of edges: [GraphEdge]) -> [ComponentMember] {
-        var nodes: [Key128] = []
-        var indices: [Key128: Int32] = [:]
-        func index(of node: Key128) -> Int32 {
-            if let index = indices[node] { return index }
-            indices[node] = Int32(nodes.count)
-            nodes.append(node)
-            return Int32(nodes.count - 1)
-        }
-        let pairs = edges.filter { $0.a != $0.b }.map { (index(of: $0.a), index(of: $0.b)) }
+        var index = KeyIndex()
+        let pairs = edges.filter { $0.a != $0.b }.map { (Int32(index.insert($0.a)), Int32(index.insert($0.b))) }
+        let nodes = index.keys
         var sets = UnionFind(count: nodes.count)
         for (a, b) in pairs { sets.union(a, b) }
         return nodes.indices.map { ComponentMember(node: nodes[$0], root: nodes[Int(sets.find(Int32($0)))]) }

@@ -8,7 +8,8 @@ package final class Partitioned<Element> {
     let step: Step
     /// The shuffles whose records the element is computed from.
     let inputs: [Operation]
-    private let compute: () throws -> Element
+    /// Nil once it has run, which frees the elements that only this one was computed from.
+    private var compute: (() throws -> Element)?
     private var cached: Element?
 
     init(job: Job, step: Step, inputs: [Operation], compute: @escaping () throws -> Element) {
@@ -25,8 +26,8 @@ package final class Partitioned<Element> {
 
     func element() throws -> Element {
         if let cached { return cached }
-        let element = try compute()
-        cached = .some(element)
+        let element = try compute!()
+        (cached, compute) = (.some(element), nil)
         return element
     }
 

@@ -29,9 +29,6 @@ final class MeasuredData: MeasurementContext {
 
     var splits: [Dataset.Split] { input.splits }
 
-    /// Whether the label is a regression target rather than a class.
-    private(set) lazy var labelIsContinuous =
-        labelCodes.map { LabelKind(ValueCounts($0), areNames: labelsAreNames).isContinuous } ?? false
     /// Whether the texts are sentences rather than names or categories.
     private(set) lazy var textIsProse = computeTextIsProse()
 

@@ -67,18 +67,17 @@ public struct CleanPlan: Sendable {
         var settings = settings
         if joiningSimilar { settings.isThorough = true }
         let partitioned = PartitionedData(PartitionedDataset(input.locatingRecordings()), settings: settings)
-        let (data, rules): (MeasuredData, CleanRules)
         do {
-            (data, rules) = (try partitioned.parts.whole!, try CleanRules(partitioned, options: options))
+            let (data, rules) = (try partitioned.parts.whole!, try CleanRules(partitioned, options: options))
+            self = if joiningSimilar { try Self.joiningSimilar(data, rules) } else { try CleanPlan(data, rules, nil) }
         } catch {
             // Nothing else can be thrown, because a local job has no summary to wait for.
             throw error as! DatasetError
         }
-        self = if joiningSimilar { try Self.joiningSimilar(data, rules) } else { try CleanPlan(data, rules, nil) }
     }
 
     /// Plans again until the cleaned splits have no rewordings in each other.
-    private static func joiningSimilar(_ data: MeasuredData, _ rules: CleanRules) throws(DatasetError) -> CleanPlan {
+    private static func joiningSimilar(_ data: MeasuredData, _ rules: CleanRules) throws -> CleanPlan {
         var similar = Resemblances(data)
         var plan = try CleanPlan(data, rules, similar)
         for _ in 0..<RewordingSearch.maxRounds {
@@ -89,58 +88,24 @@ public struct CleanPlan: Sendable {
         return plan
     }
 
-    private init(_ data: MeasuredData, _ rules: CleanRules, _ similar: Resemblances?) throws(DatasetError) {
-        let equal =
-            rules.comparedColumns.map { data.rowGroups(by: $0, normalised: true) }
-            ?? RowGroups(keys: [rules.keys(in: data)])
-        let (isContaminated, isUnlabeled) = (rules.contamination(in: data), rules.missingLabels(in: data))
-        var keptRows = [(split: Int, row: Int)?](repeating: nil, count: equal.groupCount)
-        for split in data.splits.indices.sorted(by: { rules.rank(of: $0) < rules.rank(of: $1) }) {
-            for (row, group) in equal.groupOfRow[split].enumerated() where keptRows[Int(group)] == nil {
-                keptRows[Int(group)] = (split, row)
-            }
-        }
-        // Groups of equal rows with a relative in a preserved split are dropped. The rest move as connected components.
-        let relations = RowRelations(data, inputEquality: rules.inputEquality, sets: similar?.sets ?? [])
-        let relatives = relations.relatives(ofRowsIn: rules.preserved, equal)
-        let components = RowComponents(data, equal, relations) { relatives[$0] != nil }
-        let destinations =
-            rules.divides
-            ? components.assignStratified(
-                Self.strata(data, keptRows.map { $0!.row }), isContinuous: data.labelIsContinuous)
-            : components.assignByMajority(keptRows.map { $0!.split }, rules)
+    private init(_ whole: MeasuredData, _ rules: CleanRules, _ similar: Resemblances?) throws {
+        // A job computes each summary once, so every plan needs a job of its own.
+        let data = PartitionedData(Job().parts { _ in whole }, of: whole.outline, settings: whole.settings)
+        let cleaning = Cleaning(data: data, rules: rules, resemblances: similar)
+        let outcomes = try cleaning.run()
+        try cleaning.limitLoss(outcomes)
         var rows = [[(split: Int, row: Int)]](repeating: [], count: rules.outputs.count)
         var changes: [Change] = []
-        var copies = data.splits.map { _ in 0 }
-        for split in data.splits.indices {
-            for (row, number) in equal.groupOfRow[split].enumerated() {
-                let (kept, relative) = (keptRows[Int(number)]!, relatives[Int(number)])
-                let group = CleanRules.Group(
-                    keptSplit: kept.split, hasRelative: relative != nil,
-                    isContaminated: isContaminated[split][row]
-                        || similar?.rewordsReference(split: split, row: row) == true,
-                    isUnlabeled: isUnlabeled[split][row], destination: destinations[Int(number)])
-                let (to, cause) = rules.outcome(split: split, isKept: kept == (split, row), in: group)
-                if let to { rows[to].append((split, row)) }
-                guard let cause else { continue }
-                if cause == .duplicate, kept.split == split { copies[split] += 1 }
-                let instead = cause == .duplicate ? kept : cause == .related ? relative : nil
-                changes.append(
-                    Change(
-                        split: split, row: row, to: to, reason: cause.reason, explanation: cause.explanation,
-                        kept: instead))
-            }
+        try outcomes.whole!.forEachRow { source, outcome in
+            let (split, row) = (source.address.table, source.address.ordinal)
+            if let to = outcome.to { rows[to].append((split, row)) }
+            guard let cause = outcome.cause else { return }
+            changes.append(
+                Change(
+                    split: split, row: row, to: outcome.to, reason: cause.reason, explanation: cause.explanation,
+                    kept: outcome.kept.map { ($0.table, $0.ordinal) }))
         }
-        try rules.requireRowsLeft(rows.map(\.count), copies: copies)
-        splits = rules.outputs
-        self.rows = rows
-        self.changes = changes
+        (splits, self.rows, self.changes) = (rules.outputs, rows, changes)
         warnings = similar?.warnings ?? []
-    }
-
-    /// The stratum of each of `rows` in the only split.
-    private static func strata(_ data: MeasuredData, _ rows: [Int]) -> [Int] {
-        guard let codes = data.labelCodes?.ordered().codes[0] else { return rows.map { _ in 0 } }
-        return rows.map { Int(codes[$0]) + 1 }
     }
 }

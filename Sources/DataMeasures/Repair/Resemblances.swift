@@ -31,9 +31,7 @@ struct Resemblances {
         alike.sorted { $0.lexicographicallyPrecedes($1) }.map { $0.map(numbers.place) }
     }
 
-    func rewordsReference(split: Int, row: Int) -> Bool {
-        likeReference.contains(numbers.number(split: split, row: row))
-    }
+    var rewordingsOfReference: [(split: Int, row: Int)] { likeReference.map(numbers.place) }
 
     /// Adds the rewordings that measuring the cleaned data would find, and returns whether any is new.
     mutating func addLeaks(of plan: CleanPlan) -> Bool {

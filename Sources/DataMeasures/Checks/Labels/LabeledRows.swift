@@ -38,7 +38,7 @@ struct LabeledRows {
             usable.map { hashes[$0.split][$0.index] ^ (vectors?.hash(of: $0.position) ?? 0) }
         )
         .map { usable[$0] }
-        var relations = RowRelations(data, inputEquality: data.inputVariants.last).codes.map { codes in
+        var relations = data.relationCodes(inputEquality: data.inputVariants.last).map { codes in
             ordered.map { Int(codes[$0.split][$0.index]) }
         }
         if let vectors { relations.append(ordered.map { Int(vectors.hash(of: $0.position) >> 1) }) }

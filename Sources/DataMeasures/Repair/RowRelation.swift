@@ -1,0 +1,74 @@
+internal import CoreAlgorithms
+internal import DatasetReader
+internal import TableIO
+internal import TextSimilarity
+
+/// Something other than similar text that forces rows into the same split if they have it in common.
+enum RowRelation {
+    case input(RowEquality)
+    case recording(column: String)
+    case group(ColumnRoles.Role)
+    /// The column of a part that ties rows together, such as a passage.
+    case part(column: String)
+
+    static func all(_ data: some MeasurementContext, inputEquality: RowEquality?) -> [RowRelation] {
+        let groups = data.roles.groups.filter { data.hasColumn($0.column) }.map(RowRelation.group)
+        if data.roles.textIsAnswer || data.variants.isEmpty, let audio = data.roles.audio?.column {
+            return [.recording(column: audio)] + groups
+        }
+        let parts = data.schema.parts.filter(\.tiesRows).map { RowRelation.part(column: $0.column) }
+        return [inputEquality].compactMap { $0.map(RowRelation.input) } + parts + groups
+    }
+
+    /// Whether the relatives of preserved rows are dropped. A group column that was only detected drops none.
+    var dropsRows: Bool { if case .group(let role) = self { role.choice == .given } else { true } }
+
+    /// Numbers the values of the whole dataset, by split and row. A row without a value has -1.
+    func codes(in whole: MeasuredData) -> [[Int32]] {
+        let codes =
+            switch self {
+            case .input(let variant): whole.rowGroups(variant).groupOfRow
+            case .recording(let column): whole.rowGroups(by: [column], normalised: false).groupOfRow
+            case .group(let role): whole.valueCodes(role.column).codes
+            case .part(let column): whole.rowGroups(by: [column], normalised: true).groupOfRow
+            }
+        guard let isMissing = missingValues(in: whole) else { return codes }
+        return zip(codes, isMissing).map { zip($0, $1).map { code, isMissing in isMissing ? -1 : code } }
+    }
+
+    /// Hashes the values of a part. Unlike codes, hashes mean the same in every task.
+    func keys(in part: MeasuredData) -> KeyedPart {
+        let keys =
+            switch self {
+            case .input(let variant): part.rowKeys(variant)
+            case .recording(let column): part.rowKeys(by: [column], normalised: false)
+            case .group(let role): part.rowKeys(by: [role.column], normalised: false)
+            case .part(let column): part.rowKeys(by: [column], normalised: true)
+            }
+        let isMissing = missingValues(in: part)
+        return KeyedPart(part) { isMissing?[$0][$1] == true ? nil : keys[$0][$1] }
+    }
+
+    /// Whether each row is tied to nothing, by split. Nil if every row has a value.
+    private func missingValues(in data: MeasuredData) -> [[Bool]]? {
+        switch self {
+        case .input, .recording: nil
+        case .group(let role): data.columns(named: role.column).map { (0..<$0.count).map($0.isNull) }
+        case .part(let column):
+            data.columns(named: column).map { $0.asText() }.map { text in
+                (0..<text.count).map { text.range($0).isEmpty }
+            }
+        }
+    }
+}
+
+extension MeasuredData {
+    /// The codes of every relation, and those of the clusters of similar texts.
+    func relationCodes(inputEquality: RowEquality?) -> [[[Int32]]] {
+        let codes = RowRelation.all(self, inputEquality: inputEquality).map { $0.codes(in: self) }
+        guard !roles.textIsAnswer, let similar = similarRows else { return codes }
+        var classes = UnionFind(count: similar.classCount)
+        for pair in similar.near + similar.contained { classes.union(pair.a, pair.b) }
+        return codes + [similar.classOfRow.map { $0.map { $0 < 0 ? -1 : classes.find($0) } }]
+    }
+}

@@ -1,0 +1,95 @@
+internal import DatasetReader
+internal import MapReduce
+
+extension Cleaning {
+    /// Says that a row of a group has a trait.
+    struct Link: BitwiseCopyable {
+        let group: RowKey
+        let trait: RowKey
+    }
+
+    struct Traits {
+        let links: Partitioned<[Link]>
+        /// A row of a preserved split for each trait that one has, in the bucket of the trait.
+        let preserved: Partitioned<KeyTable<RowAddress>>
+        /// Nil if texts are not compared.
+        let similarTexts: SimilarTexts?
+    }
+
+    struct SimilarTexts {
+        /// The traits of two texts that are near duplicates, or of which one contains the other.
+        let pairs: Partitioned<[GraphEdge]>
+        /// Whether too many texts were similar for all of their pairs to be found.
+        let lacksPairs: Deferred<Bool>
+    }
+
+    /// Finds the traits of every group, and the texts that are similar.
+    func collectTraits(_ parts: Partitioned<KeyedPart>) -> Traits {
+        let classes = rules.comparesTexts ? SimilarClasses(data) : nil
+        let texts = classes?.parts ?? data.parts.map { KeyedPart($0) { _, _ in nil } }
+        let found = parts.zip(texts).map { traits(of: $0, texts: $1) }
+        // The copies of a row have the same links, which would all go to one task.
+        let links = found.map { isLocal ? $0.links : Self.distinct($0.links) }
+        return Traits(
+            links: links.shuffled("clean.links") { (link: Link) in link.group.low },
+            preserved: found.map(\.preserved).shuffledByKey("clean.preserved"),
+            similarTexts: classes.map(similarTexts))
+    }
+
+    private struct PartTraits {
+        var links: [Link] = []
+        var preserved = KeyTable<RowAddress>()
+    }
+
+    // Tags keep the kinds of traits apart. The tag of a relation is its index.
+    private var textTag: Int { rules.relations.count }
+    private var resemblanceTag: Int { textTag + 1 }
+
+    private func traits(of part: KeyedPart, texts: KeyedPart) -> PartTraits {
+        var found = PartTraits()
+        found.links.reserveCapacity(part.rowCount * (rules.relations.count + (rules.comparesTexts ? 1 : 0)))
+        func add(_ trait: RowKey, split: Int, row: Int, dropsRows: Bool = true) {
+            found.links.append(Link(group: part.key(split, row)!, trait: trait))
+            if dropsRows, rules.isPreserved[split] {
+                found.preserved.add(part.data.address(split, row: row), for: trait)
+            }
+        }
+        for (tag, relation) in rules.relations.enumerated() {
+            let values =
+                isLocal
+                ? KeyedPart(whole: part.data, groups: relation.codes(in: part.data)) : relation.keys(in: part.data)
+            let dropsRows = relation.dropsRows
+            values.forEachRow { add($0.tagged(tag), split: $1, row: $2, dropsRows: dropsRows) }
+        }
+        texts.forEachRow { add($0.tagged(textTag), split: $1, row: $2) }
+        for (number, rows) in (resemblances?.sets ?? []).enumerated() {
+            for (split, row) in rows {
+                add(RowKey(group: Int32(number)).tagged(resemblanceTag), split: split, row: row)
+            }
+        }
+        return found
+    }
+
+    private func similarTexts(_ classes: SimilarClasses) -> SimilarTexts {
+        var pairs = classes.pairs.map { $0.map { GraphEdge($0.a.tagged(textTag), $0.b.tagged(textTag)) } }
+        // One machine finds the pairs in its part, and the later stages work on buckets.
+        if isLocal { pairs = pairs.shuffled("clean.pairs") { (pair: GraphEdge) in pair.a.low } }
+        return SimilarTexts(pairs: pairs, lacksPairs: classes.hasOversizedBuckets)
+    }
+
+    private static func distinct(_ links: [Link]) -> [Link] {
+        KeyTable(links.lazy.map { ($0.group.adding($0.trait.high).adding($0.trait.low), $0) }).values
+    }
+}
+
+extension [GraphEdge] {
+    /// The distinct ends of the edges.
+    var nodes: [RowKey] {
+        var nodes = KeyIndex()
+        for edge in self {
+            nodes.insert(edge.a)
+            nodes.insert(edge.b)
+        }
+        return nodes.keys
+    }
+}

@@ -1,0 +1,39 @@
+internal import CoreAlgorithms
+internal import DatasetReader
+internal import MapReduce
+
+extension Cleaning {
+    /// A set of equal rows.
+    struct Group: BitwiseCopyable {
+        var kept: RowAddress
+        /// The stratum of the kept row.
+        var stratum: Int
+        /// The sum of the rows' hashes, which orders groups independently of row order. Only dividing needs it.
+        var tieBreaker: UInt64
+    }
+
+    /// Brings equal rows together, and chooses the one that is kept.
+    func groupDuplicates(_ parts: Partitioned<KeyedPart>) -> Partitioned<KeyTable<Group>> {
+        parts.map(groups).shuffledByKey("clean.groups", merge: merge)
+    }
+
+    private func groups(in part: KeyedPart) -> KeyTable<Group> {
+        let hashes = rules.divides ? CanonicalOrder.hashes([part.data.splits[0].table])[0] : nil
+        let strata = rules.strata.codes(part.data)
+        var groups = KeyTable<Group>(capacity: part.rowCount)
+        for (index, split) in part.data.splits.enumerated() {
+            for row in 0..<split.rowCount {
+                let group = Group(
+                    kept: RowAddress(table: index, ordinal: split.ordinal(row)), stratum: Int(strata?[row] ?? 0),
+                    tieBreaker: ByteHash.hash(word: hashes?[row] ?? 0, seed: 0))
+                groups.add(group, for: part.key(index, row)!) { merge(&$0, $1) }
+            }
+        }
+        return groups
+    }
+
+    private func merge(_ group: inout Group, _ other: Group) {
+        if rules.prefers(other.kept, to: group.kept) { (group.kept, group.stratum) = (other.kept, other.stratum) }
+        group.tieBreaker &+= other.tieBreaker
+    }
+}
