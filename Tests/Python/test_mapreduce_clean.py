@@ -58,6 +58,17 @@ def test_related_rows_are_dropped_or_moved(tmp_path):
     assert ([split["split"] for split in job.report()["inputs"]], job.report()["checks"]) == (list(splits), [])
 
 
+def test_a_crowd_of_near_duplicates_is_dropped_for_its_first_kept_row(tmp_path):
+    """They are too many for all pairs to be compared, and too small a share of the texts to be a template."""
+    texts = [" ".join(f"word{text}x{word}" for word in range(8)) for text in range(2000)]
+    crowd = [" ".join(f"shared{word}" for word in range(40)) + f" end{number}" for number in range(120)]
+    splits = {"train": texts[10:] + crowd[2:], "test": texts[:10] + crowd[:2]}
+    counts, _ = clean_both_ways(tmp_path, {name: pandas.DataFrame({"text": rows}) for name, rows in splits.items()},
+                                "--text", "text", "--keep", "test", "--max-loss", 1)
+    assert counts == {("", RELATED): 118}
+    assert set(pandas.read_csv(tmp_path / "plan.csv").kept_position.dropna()) == {10}
+
+
 def test_a_single_split_is_divided(tmp_path):
     rng = numpy.random.default_rng(2)
     rows = 4000

@@ -55,11 +55,10 @@ extension Cleaning {
             }
         }
         for (tag, relation) in rules.relations.enumerated() {
-            let values =
-                isLocal
-                ? KeyedPart(whole: part.data, groups: relation.codes(in: part.data)) : relation.keys(in: part.data)
             let dropsRows = relation.dropsRows
-            values.forEachRow { add($0.tagged(tag), split: $1, row: $2, dropsRows: dropsRows) }
+            values(of: relation, in: part.data).forEachRow {
+                add($0.tagged(tag), split: $1, row: $2, dropsRows: dropsRows)
+            }
         }
         texts.forEachRow { add($0.tagged(textTag), split: $1, row: $2) }
         for (number, rows) in (resemblances?.sets ?? []).enumerated() {
@@ -68,6 +67,18 @@ extension Cleaning {
             }
         }
         return found
+    }
+
+    private func values(of relation: RowRelation, in part: MeasuredData) -> KeyedPart {
+        guard isLocal else { return relation.keys(in: part) }
+        // One machine leaves out the values that only one row has. A preserved row needs them to be its own relative.
+        let codes = relation.codes(in: part)
+        var rows = [Int32](repeating: 0, count: Int(codes.joined().max() ?? 0) + 1)
+        for code in codes.joined() where code >= 0 { rows[Int(code)] += 1 }
+        let shared = zip(codes, rules.isPreserved).map { codes, isPreserved in
+            isPreserved ? codes : codes.map { $0 >= 0 && rows[Int($0)] > 1 ? $0 : -1 }
+        }
+        return KeyedPart(whole: part, groups: shared)
     }
 
     private func similarTexts(_ classes: SimilarClasses) -> SimilarTexts {
@@ -79,17 +90,5 @@ extension Cleaning {
 
     private static func distinct(_ links: [Link]) -> [Link] {
         KeyTable(links.lazy.map { ($0.group.adding($0.trait.high).adding($0.trait.low), $0) }).values
-    }
-}
-
-extension [GraphEdge] {
-    /// The distinct ends of the edges.
-    var nodes: [RowKey] {
-        var nodes = KeyIndex()
-        for edge in self {
-            nodes.insert(edge.a)
-            nodes.insert(edge.b)
-        }
-        return nodes.keys
     }
 }

@@ -46,3 +46,15 @@ extension Partitioned where Element == KeyTable<RowAddress> {
             .spread("clean.from_roots", along: spokes) { $0 = min($0, $1) }
     }
 }
+
+extension [GraphEdge] {
+    /// The distinct ends of the edges.
+    fileprivate var nodes: [RowKey] {
+        var nodes = KeyIndex()
+        for edge in self {
+            nodes.insert(edge.a)
+            nodes.insert(edge.b)
+        }
+        return nodes.keys
+    }
+}

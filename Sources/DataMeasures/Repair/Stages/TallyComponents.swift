@@ -28,15 +28,13 @@ extension Cleaning {
         private(set) var total: Tally
         private(set) var tallies: [Tally]
 
-        /// Adds up tallies, by component.
+        /// - Parameter tallies: One for each component and category.
         static func all(_ tallies: [Tally]) -> KeyTable<Component> {
-            var sums = KeyTable<Tally>(capacity: tallies.count)
-            for tally in tallies { sums.add(tally, for: tally.key) { $0.add($1) } }
-            var components = KeyTable<Component>()
-            for sum in sums.values {
-                components.add(Component(total: sum, tallies: [sum]), for: sum.component) { component, _ in
-                    component.total.add(sum)
-                    component.tallies.append(sum)
+            var components = KeyTable<Component>(capacity: tallies.count)
+            for tally in tallies {
+                components.add(Component(total: tally, tallies: [tally]), for: tally.component) { component, _ in
+                    component.total.add(tally)
+                    component.tallies.append(tally)
                 }
             }
             return components
@@ -49,13 +47,15 @@ extension Cleaning {
         by category: @escaping (Group) -> Int
     ) -> Partitioned<KeyTable<Component>> {
         groups.zip(components).map { groups, components in
-            var tallies = KeyTable<Tally>()
+            var tallies = KeyTable<Tally>(capacity: components.keys.count)
             for (key, group) in groups.entries {
                 guard let component = components[key] else { continue }
                 let tally = Tally(group, component: component, category: category(group))
                 tallies.add(tally, for: tally.key) { $0.add($1) }
             }
-            return tallies.values
-        }.shuffled("clean.tallies") { (tally: Tally) in tally.component.low }.map(Component.all)
+            return tallies
+        }.shuffledByKey("clean.tallies") { (sum: inout Tally, other) in sum.add(other) }.map {
+            Component.all($0.values)
+        }
     }
 }

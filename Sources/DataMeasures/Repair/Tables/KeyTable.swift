@@ -44,6 +44,6 @@ extension KeyTable {
 }
 
 extension RowKey {
-    /// A key that differs from this one, and for each tag. Consecutive keys stay consecutive, which suits `KeyIndex`.
+    /// Another key for each tag, in the same bucket. Consecutive keys stay consecutive, which suits `KeyIndex`.
     func tagged(_ tag: Int) -> RowKey { RowKey(high: ByteHash.hash(word: UInt64(tag), seed: high), low: low) }
 }
