@@ -18,9 +18,6 @@ from ._source import Source
 from ._types import Column, Columns, Data, FrameT, References, Split, StrPath, Values
 from ._vectors import add_embeddings
 
-#: The splits into which the program divides a single table.
-NEW_SPLITS = ["train", "validation", "test"]
-
 
 class CleanResult(Generic[FrameT]):
     """The cleaned splits. Unpack it like a tuple, or index it by a split's name.
@@ -171,9 +168,8 @@ def clean(
         plan = inputs.without_redundant_files(parse_table(command.read(plan_file)))
 
     names = list(inputs.sources) if inputs.has_named_splits else [part["split"] for part in report["inputs"]]
-    if len(names) == 1 and divide:
-        names = NEW_SPLITS
-    _warn_about_losses(plan)
+    names = output_splits(names, divide)
+    warn_about_losses(Counter(zip(plan["split"], plan["to"], strict=True)))
     if reference is not None and report["settings"]["columns"]["text"] is None:
         message = "the data has no texts, so no row was dropped for the reference; pass it as test, with keep='test'"
         warnings.warn(message, QuorumWarning, stacklevel=2)
@@ -200,25 +196,28 @@ def clean(
     return CleanResult(inputs.adapter.split_mapping(frames), plan, inputs)
 
 
-def _warn_about_losses(plan: ColumnValues) -> None:
-    sizes = Counter(plan["split"])
-    routes = Counter(zip(plan["split"], plan["to"], strict=True))
+def output_splits(names: list[str], divide: bool) -> list[str]:
+    """Return the names of the cleaned splits, given those of the input."""
+    return ["train", "validation", "test"] if len(names) == 1 and divide else names
+
+
+def warn_about_losses(routes: Counter[tuple[str, str | None]]) -> None:
+    """`routes` counts the rows by their old split and their new one, which is None if they are dropped."""
+    sizes: Counter[str] = Counter()
+    for (split, _), rows in routes.items():
+        sizes[split] += rows
     for split, size in sizes.items():
         dropped = routes[split, None]
         # Dividing a single table moves every row, which is no loss.
         moved = size - dropped - routes[split, split] if len(sizes) > 1 else 0
-        warn_about_loss(split, size, dropped, moved, can_keep=len(sizes) > 1, stacklevel=4)
-
-
-def warn_about_loss(split: str, size: int, dropped: int, moved: int, *, can_keep: bool, stacklevel: int) -> None:
-    if dropped + moved > size / 2:
-        advice = ", and pass keep= for a split that must not change" if can_keep else ""
-        warnings.warn(
-            f"{split} loses {dropped + moved:,} of its {size:,} rows ({dropped:,} dropped, {moved:,} moved); "
-            f"review .changes{advice}",
-            QuorumWarning,
-            stacklevel=stacklevel,
-        )
+        if dropped + moved > size / 2:
+            advice = ", and pass keep= for a split that must not change" if len(sizes) > 1 else ""
+            warnings.warn(
+                f"{split} loses {dropped + moved:,} of its {size:,} rows ({dropped:,} dropped, {moved:,} moved); "
+                f"review .changes{advice}",
+                QuorumWarning,
+                stacklevel=3,
+            )
 
 
 def _positions(split: str, plan: ColumnValues, inputs: Inputs) -> list[tuple[Source, list[int]]]:

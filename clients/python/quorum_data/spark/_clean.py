@@ -1,6 +1,7 @@
 """`clean`: remove duplicates and leakage on a cluster."""
 
 import warnings
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 
@@ -8,7 +9,7 @@ from pyspark.sql import DataFrame
 from pyspark.sql import functions as F
 from pyspark.sql.types import StringType
 
-from .._clean import NEW_SPLITS, misfit_warning, warn_about_loss
+from .._clean import misfit_warning, output_splits, warn_about_losses
 from .._command import Command
 from .._errors import CommandError, QuorumWarning
 from .._inputs import unused_name
@@ -125,16 +126,14 @@ def clean(
 
     inputs = dataset.splits
     names = list(inputs) if len(inputs) > 1 else [part["split"] for part in document["inputs"]]
-    for name in names:
-        size, dropped = changes.count(split=name), changes.count(split=name, to=None)
-        # Dividing a single table moves every row, which is no loss.
-        moved = size - dropped - changes.count(split=name, to=name) if len(names) > 1 else 0
-        warn_about_loss(name, size, dropped, moved, can_keep=len(names) > 1, stacklevel=3)
+    outputs = output_splits(names, divide)
+    routes = {(name, to): changes.count(split=name, to=to) for name in names for to in [*outputs, None]}
+    warn_about_losses(Counter(routes))
 
     # The split column would name the old split of each moved row.
     split_role = document["settings"]["columns"]["split"]
     frames = {}
-    for name in names if len(names) > 1 or not divide else NEW_SPLITS:
+    for name in outputs:
         frame = _assemble(name, inputs, changes)
         frames[name] = frame.drop(quoted(split_role["column"])) if split_role else frame
     return CleanResult(frames, inputs, changes, None if scratch is None else exchange.folder.path)
