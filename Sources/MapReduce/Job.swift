@@ -21,7 +21,7 @@ package final class Job {
         let inbox: Inbox
     }
 
-    private static let bytesPerBucket = 64 << 20
+    private static let bytesPerBucket = 128 << 20
     /// Keys and sketches take about this much for every row, however short it is.
     private static let bytesPerRow = 256
 

@@ -2,19 +2,24 @@ internal import CBOR
 internal import CoreAlgorithms
 
 /// Assigns keys to reduce tasks.
+@usableFromInline
 package struct Buckets: Sendable {
-    package let count: Int
+    @usableFromInline package let count: Int
 
     package init(of job: Job) { count = job.bucketCount }
 
     /// The bucket of a key. It is hashed again, so that the keys of one bucket have no bits in common.
+    @usableFromInline
     package func bucket(of key: UInt64) -> Int {
         Int(ByteHash.hash(word: key, seed: 0x6275_636b_6574).multipliedFullWidth(by: UInt64(count)).high)
     }
 
     /// Groups elements by the bucket of their key, in their original order.
+    @inlinable
     package func divide<Element>(_ elements: some Sequence<Element>, by key: (Element) -> UInt64) -> [Int: [Element]] {
-        Dictionary(grouping: elements) { bucket(of: key($0)) }
+        var groups = [[Element]](repeating: [], count: count)
+        for element in elements { groups[bucket(of: key(element))].append(element) }
+        return Dictionary(uniqueKeysWithValues: zip(0..., groups).filter { !$0.1.isEmpty })
     }
 }
 

@@ -8,6 +8,7 @@ final class PartitionedData: MeasurementContext {
     let outline: DatasetOutline
     let settings: MeasureSettings
     let parts: Partitioned<MeasuredData>
+    private var partValues: [String: Any] = [:]
 
     init(_ dataset: PartitionedDataset, settings: MeasureSettings) {
         outline = dataset.outline
@@ -32,6 +33,14 @@ final class PartitionedData: MeasurementContext {
     /// The distinct values of a column that at least one split has, counted by split. Each is in one bucket.
     func valueCounts(_ column: String) -> Partitioned<ValueCounts> {
         parts.map { ValueCounts($0.paddedCodes(column)) }.shuffledByValue("values.\(column)", tables: splits.count)
+    }
+
+    /// Computes something from this task's part only once, however many operations ask for it by that name.
+    func oncePerPart<Value>(_ name: String, _ compute: () -> Value) -> Value {
+        if let value = partValues[name] { return value as! Value }
+        let value = compute()
+        partValues[name] = value
+        return value
     }
 
     /// On one machine, encodes columns on all threads, before summaries ask for them one at a time.

@@ -28,7 +28,7 @@ struct Population {
     let name: String
     /// An index into the splits; one more than the last for the reference.
     let table: Int
-    let candidates: (MeasuredData) -> Candidates
+    var candidates: (MeasuredData) -> Candidates
     /// The number of rows to sample, if it differs from that of the other populations.
     var limit: Int? = nil
 
@@ -66,6 +66,13 @@ extension PartitionedData {
                 let samples = populations.map { data.sample(from: $0, limit: $0.limit ?? limit, distinct: distinct) }
                 return RowSample(data: data, rows: samples.map(\.rows), available: samples.map(\.available))
             }
+        }
+        let populations = populations.map { population in
+            var shared = population
+            shared.candidates = { part in
+                self.oncePerPart("population.\(population.name)") { population.candidates(part) }
+            }
+            return shared
         }
         let selections = try populations.mapTogether {
             try SampleSelection(from: $0, in: parts, limit: $0.limit ?? limit, maxSize: maxSize, distinct: distinct)

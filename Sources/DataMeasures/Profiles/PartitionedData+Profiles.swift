@@ -7,12 +7,15 @@ extension PartitionedData {
     func profiles() throws -> [[ColumnProfile]] {
         // One machine parses each column once, and keeps its encoding for other checks.
         if let whole = try parts.whole { return whole.profiles }
+        let texts = Dictionary(uniqueKeysWithValues: textColumns.map { ($0, RepeatedTexts(of: $0, in: self)) })
+            .compactMapValues { $0 }
+        try startEarly { try numberSeries(storedNumberKinds).splitters() }
         let columns = try profiledColumns()
         let (numeric, others) = try together(
             { try numericProfiles(columns.flatMap { $0 }) },
             {
                 try columns.mapTogether { columns in
-                    try columns.mapTogether { $0.numberKind == nil ? try valueProfile($0) : nil }
+                    try columns.mapTogether { $0.numberKind == nil ? try valueProfile($0, texts[$0.name]) : nil }
                 }
             })
         return zip(columns, others).map { columns, others in
@@ -38,6 +41,27 @@ extension PartitionedData {
         }.get() == 0
     }
 
+    /// The columns that are stored as numbers, with their kind in each split. Mostly, no others hold any.
+    private var storedNumberKinds: [String: [SortKeyKind?]] {
+        var kinds: [String: [SortKeyKind?]] = [:]
+        for (index, split) in splits.enumerated() {
+            for field in split.columns where field.type == .int64 || field.type == .float64 {
+                kinds[field.name, default: splits.map { _ in nil }][index] = field.type == .int64 ? .integers : .reals
+            }
+        }
+        return kinds
+    }
+
+    /// A series for each column, in the order of their names.
+    private func numberSeries(_ kinds: [String: [SortKeyKind?]]) -> SortedSeries {
+        let columns = kinds.sorted { $0.key < $1.key }
+        let name = kinds == storedNumberKinds ? "profiles.numbers" : "profiles.parsed_numbers"
+        return SortedSeries(data: self, name: name, count: columns.count, tables: splits.count) { part, series, split in
+            let (column, kinds) = columns[series]
+            return kinds[split].map { ParsedNumbers(part.splits[split].table[column]!)!.keys(as: $0) } ?? []
+        }
+    }
+
     /// The profiles of the numeric columns by name and split.
     private func numericProfiles(_ columns: [ProfiledColumn]) throws -> [String: [ColumnProfile?]] {
         let byName = Dictionary(grouping: columns.filter { $0.numberKind != nil }, by: \.name)
@@ -45,10 +69,7 @@ extension PartitionedData {
         let kinds = names.map { name in
             splits.indices.map { split in byName[name]!.first { $0.split == split }?.numberKind }
         }
-        let series = SortedSeries(data: self, name: "profiles.numbers", count: names.count, tables: splits.count) {
-            part, series, split in
-            kinds[series][split].map { ParsedNumbers(part.splits[split].table[names[series]]!)!.keys(as: $0) } ?? []
-        }
+        let series = numberSeries(Dictionary(uniqueKeysWithValues: zip(names, kinds)))
         let summaries = try series.summarise { series, range in
             kinds[series].enumerated().map { NumberSummary(range, table: $0, kind: $1 ?? .reals) }
         } then: { (series, range, first: [NumberSummary]) in
@@ -66,7 +87,14 @@ extension PartitionedData {
         return Dictionary(uniqueKeysWithValues: zip(names, profiles))
     }
 
-    private func valueProfile(_ column: ProfiledColumn) throws -> ColumnProfile {
+    private func valueProfile(_ column: ProfiledColumn, _ texts: RepeatedTexts?) throws -> ColumnProfile {
+        ColumnProfile(
+            column.name, rows: splits[column.split].rowCount, values: try valueSummary(column, texts),
+            type: column.type, form: column.form)
+    }
+
+    private func valueSummary(_ column: ProfiledColumn, _ texts: RepeatedTexts?) throws -> ValueSummary {
+        if let texts, !column.form.areDates { return try texts.summary(of: column.split, form: column.form) }
         let (values, table) =
             if column.type == .binary {
                 (digestCounts(column), 0)
@@ -75,11 +103,9 @@ extension PartitionedData {
             } else {
                 (valueCounts(column.name, in: [column.split]), 0)
             }
-        let summary = try values.reduce("profiles.values.\(column.split).\(column.name)") {
+        return try values.reduce("profiles.values.\(column.split).\(column.name)") {
             ValueSummary($0, table: table, type: column.type, form: column.form)
         }.get()
-        return ColumnProfile(
-            column.name, rows: splits[column.split].rowCount, values: summary, type: column.type, form: column.form)
     }
 
     /// Binary cells can be large and are never shown, so only their hashes are shuffled.

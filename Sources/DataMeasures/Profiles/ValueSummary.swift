@@ -33,6 +33,8 @@ struct TextForm: Mergeable {
 struct ValueSummary: Mergeable {
     /// The number of ways to write true and false in upper and lower case.
     private static let booleanSpellings = 48
+    /// With this many distinct values, a profile depends only on the number of those that occur once.
+    static let manyValues = max(booleanSpellings, ColumnProfile.topLimit) + 1
 
     private(set) var distinct: Int
     /// The number of cells that are not missing.
@@ -66,6 +68,12 @@ struct ValueSummary: Mergeable {
         areBooleans = areBooleans && other.areBooleans
         guard let first = other.earliest else { return }
         for date in [first, other.latest] { date.withUnsafeBytes { include(date: $0) } }
+    }
+
+    /// Counts further values that occur once. There must be `manyValues` already, unless `count` is 0.
+    mutating func addUniqueValues(_ count: Int) {
+        distinct += count
+        rows += count
     }
 
     private mutating func include(date: UnsafeRawBufferPointer) {

@@ -14,6 +14,21 @@ private struct PostingsOfShard: Codable {
 
 /// The shuffles of `ShardedSearch`.
 extension Partitioned {
+    /// Sends each pair to the shards of both of its texts, or once if that is the same shard.
+    func sentToShards<Pair: BitwiseCopyable>(
+        _ name: String, of a: @escaping (Pair) -> TextID, _ b: @escaping (Pair) -> TextID
+    ) -> Partitioned<Element> where Element == [Pair] {
+        shuffled(
+            name,
+            divide: { pairs, _ in
+                var byShard = Dictionary(grouping: pairs) { a($0).shard }
+                for pair in pairs where a(pair).shard != b(pair).shard {
+                    byShard[b(pair).shard, default: []].append(pair)
+                }
+                return byShard.mapValues { Packed($0) }
+            }, merge: { $0.flatMap(\.elements) })
+    }
+
     /// Sends each item together with its text. A bucket gets a text only once, however many items refer to it.
     func sentWithTexts<Item: BitwiseCopyable>(
         _ name: String, text: @escaping (Item) -> TextID, to bucket: @escaping (Item, Buckets) -> Int
@@ -34,7 +49,7 @@ extension Partitioned where Element == [ShardPostings.Posting] {
         enumerated().map { [(shard: $0.number, postings: $0.element)] }.shuffled(
             name,
             divide: { own, buckets in
-                Dictionary(grouping: own[0].postings) { buckets.bucket(of: $0.key) }.mapValues {
+                buckets.divide(own[0].postings, by: \.key).mapValues {
                     PostingsOfShard(shard: own[0].shard, postings: Packed($0))
                 }
             }, merge: { $0.map { (shard: $0.shard, postings: $0.postings.elements) } })

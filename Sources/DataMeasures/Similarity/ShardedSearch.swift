@@ -6,8 +6,8 @@ internal import TextSimilarity
 ///
 /// 1. Parts send one text of each class to its shard, a bucket that has one range of keys.
 /// 2. Shards sketch their texts, and send the bands and passages to the buckets of their hashes.
-/// 3. Texts with the same band or passage become candidates, which go to the shard of their first text.
-/// 4. That shard sends its text to the shard of the second text, which verifies the pair.
+/// 3. Texts with the same band or passage become candidates, which go to the shards of both texts.
+/// 4. The shard of the first text sends it to that of the second, which verifies the pair.
 ///
 /// The members of an oversized bucket stay where they are. Only its pool is gathered, and the leaders go to the members.
 struct ShardedSearch {
@@ -35,27 +35,31 @@ struct ShardedSearch {
             .map { PostingLists(bands: $0, passages: $1) }
         hasOversizedBuckets = lists.reduce("\(scope.rawValue).oversized") { $0.oversizedBuckets.count }.map { $0 > 0 }
 
-        let candidates = lists.map(\.candidates).sent("\(scope.rawValue).candidates") { candidate, _ in
-            candidate.a.shard
+        let candidates = lists.map(\.candidates).sentToShards("\(scope.rawValue).candidates", of: \.a, \.b)
+            .map(Candidate.selected).enumerated()
+        let firstTexts = candidates.map { shard, all in all.filter { $0.a.shard == shard } }.zip(shards)
+            .sentWithTexts("\(scope.rawValue).candidate_texts", text: \.a) { candidate, _ in candidate.b.shard }
+        let secondTexts: Partitioned<ShardTexts>
+        let leaders: Partitioned<([Leader], ShardTexts)>
+        // This is known from the round that sends the candidates, before anything below can run.
+        if (try? hasOversizedBuckets.get()) == false {
+            // A shard then sends itself the few texts that it will verify, and is not read again.
+            secondTexts = candidates.map { shard, all in all.map(\.b).filter { $0.shard == shard } }.zip(shards)
+                .sentWithTexts("\(scope.rawValue).second_texts", text: { $0 }, to: { (text: TextID, _) in text.shard })
+                .map(\.1)
+            leaders = secondTexts.map { _ in ([], ShardTexts(joining: [])) }
+        } else {
+            secondTexts = shards
+            leaders = Self.leaders(lists, shards: shards, boilerplate: boilerplate, threads: threads, scope: scope)
         }
-        .map(Candidate.selected).zip(shards)
-        .sentWithTexts("\(scope.rawValue).candidate_texts", text: \.a) { candidate, _ in candidate.b.shard }
-        let leaders = Self.leaders(lists, shards: shards, boilerplate: boilerplate, threads: threads, scope: scope)
-        let verified = candidates.zip(leaders).zip(shards.zip(boilerplate)).map { received, own in
+        let verified = firstTexts.zip(leaders).zip(secondTexts.zip(boilerplate)).map { received, own in
             let (candidates, leaders) = received
             return VerifiedPair.all(
                 in: own.0, candidates: candidates.0, leaders: leaders.0,
                 others: ShardTexts(joining: [candidates.1, leaders.1]), boilerplate: own.1, threads: threads)
         }
 
-        let pairs = verified.shuffled(
-            "\(scope.rawValue).pairs",
-            divide: { pairs, _ in
-                var byShard = Dictionary(grouping: pairs, by: \.a.shard)
-                for pair in pairs where pair.a.shard != pair.b.shard { byShard[pair.b.shard, default: []].append(pair) }
-                return byShard.mapValues { Packed($0) }
-            }, merge: { $0.flatMap(\.elements) }
-        ).enumerated()
+        let pairs = verified.sentToShards("\(scope.rawValue).pairs", of: \.a, \.b).enumerated()
         nearPairCount = pairs.reduce("\(scope.rawValue).pair_count") { shard, pairs in
             pairs.count { !$0.isContainment && $0.a.shard == shard }
         }

@@ -38,8 +38,10 @@ struct SimilarClasses {
             return
         }
         parts = data.parts.map { part in
-            let keys = part.similarityTexts(scope).map {
-                $0.contentHashes().map { $0.map { RowKey(high: $0.high, low: $0.low) } }
+            let keys = data.oncePerPart("\(scope.rawValue).keys") {
+                part.similarityTexts(scope).map {
+                    $0.contentHashes().map { $0.map { RowKey(high: $0.high, low: $0.low) } }
+                }
             }
             return KeyedPart(part) { keys[$0][$1] }
         }

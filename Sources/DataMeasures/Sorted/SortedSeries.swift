@@ -67,14 +67,23 @@ struct SortedSeries {
         return (0..<count).map { summaries[$0]! }
     }
 
-    private func ranges() throws -> Ranges {
+    /// About two ranges a bucket balance the load, and keep the plan small however many series there are.
+    private var rangesPerSeries: Int {
         let buckets = data.parts.job.bucketCount
-        // About two ranges a bucket balance the load, and keep the plan small however many series there are.
-        let perSeries = min(buckets, (2 * buckets + count - 1) / count)
-        let splitters = try Splitters.sampled(
+        return min(buckets, (2 * buckets + count - 1) / count)
+    }
+
+    /// Where a distributed job divides each series. This takes a pass over the data before the one that sorts.
+    func splitters() throws -> [Splitters] {
+        guard count > 0 else { return [] }
+        return try Splitters.sampled(
             name, from: data.parts, series: count, rows: data.outline.tables.reduce(0) { $0 + $1.rowCount },
-            ranges: perSeries
+            ranges: rangesPerSeries
         ) { part, series in (0..<tables).flatMap { keys(part.input, series, $0) } }
+    }
+
+    private func ranges() throws -> Ranges {
+        let (buckets, perSeries, splitters) = (data.parts.job.bucketCount, rangesPerSeries, try splitters())
         let runs = data.parts.map { sort($0.input, splitters, perSeries: perSeries) }
         // This is computed in the round that writes the shuffle, so the buckets know it.
         let sizes = runs.reduce("\(name).sizes") { runs in

@@ -1,4 +1,5 @@
 import ArgumentParser
+import CSystemCalls
 import DataMeasures
 import MapReduce
 
@@ -6,6 +7,9 @@ import MapReduce
 struct MapReduceTaskCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "task", abstract: "Run one task of the plan's round, and write its records.")
+
+    /// Each operation of a task frees and allocates buffers of the size of its part. Reusing them avoids page faults.
+    private static let retainedFreeBytes: Int32 = 256 << 20
 
     @Option(help: ArgumentHelp("The plan of the round.", valueName: "file"))
     var plan: String
@@ -35,6 +39,7 @@ struct MapReduceTaskCommand: ParsableCommand {
     }
 
     func run() throws {
+        keep_free_memory(Self.retainedFreeBytes)
         try MapReduceCommand.reportingFailure(json: json) {
             try MapReduceCommand.checkOutput(out, option: "--out")
             let plan = try Plan(readingFrom: plan)

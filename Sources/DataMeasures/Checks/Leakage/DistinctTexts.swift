@@ -11,12 +11,14 @@ struct DistinctTexts: Codable {
     private let ordinals: [Int]
     private let ends: [Int]
 
-    /// - Parameter limit: The number of rows to remember for each text. The first always is.
-    init(_ split: Dataset.Split, column name: String, limit: Int) {
-        let column = split.table[name]!
+    /// - Parameters:
+    ///   - chosen: The rows to take, in ascending order.
+    ///   - limit: The number of rows to remember for each text. The first always is.
+    init(_ split: Dataset.Split, column name: String, rows chosen: [Int], limit: Int) {
+        let column = chosen.count == split.rowCount ? split.table[name]! : split.table[name]!.rows(chosen)
         let codes = ValueCodes([Column(name: name, storage: .utf8(column.asText()), validity: column.validity)])
         var rows = [[Int]](repeating: [], count: codes.count)
-        for (row, code) in codes.codes[0].enumerated() where code >= 0 && rows[Int(code)].count < max(1, limit) {
+        for (row, code) in zip(chosen, codes.codes[0]) where code >= 0 && rows[Int(code)].count < max(1, limit) {
             rows[Int(code)].append(split.ordinal(row))
         }
         self.init(codes.values, counts: codes.counts(table: 0), rows: rows)

@@ -76,6 +76,7 @@ struct IndexLeakage: Check {
         _ data: PartitionedData, _ column: String, _ forms: Deferred<[IdentifierForm]>
     ) throws -> (statistic: Double, p: Double, effect: Double)? {
         guard let label = data.roles.label?.column, data.hasColumn(label) else { return nil }
+        try data.startEarly { try splitters(data, column) }
         let forms = try forms.get()
         guard forms.allSatisfy(\.areNumeric), let labels = try LabelBins(data) else { return nil }
         let rows = data.parts.map { part in
@@ -84,10 +85,19 @@ struct IndexLeakage: Check {
                 return { numbers[$0].isNaN ? nil : SortKey.of(numbers[$0]) }
             }
         }
-        let splitters = try Splitters.sampled(
-            id, from: rows, series: 1, rows: data.rowCount, ranges: data.parts.job.bucketCount
-        ) { rows, _ in rows.entries.map(\.key) }
-        return try LabelRanks("\(id).ranks", rows, splitters: splitters[0]).test()
+        return try LabelRanks("\(id).ranks", rows, splitters: try splitters(data, column)).test()
+    }
+
+    /// Each part samples its identifiers if they are numbers there, so this waits for no summary.
+    private func splitters(_ data: PartitionedData, _ column: String) throws -> Splitters {
+        let ranges = data.parts.job.bucketCount
+        return try Splitters.sampled(id, from: data.parts, series: 1, rows: data.rowCount, ranges: ranges) { part, _ in
+            part.splits.flatMap { split -> [UInt64] in
+                let identifiers = split.table[column]!
+                let form = IdentifierForm(identifiers)
+                return form.areNumeric ? form.numbers(identifiers).filter { !$0.isNaN }.map { SortKey.of($0) } : []
+            }
+        }[0]
     }
 
     private func table(_ column: String, _ data: PartitionedData) -> FindingTable<Overlap> {

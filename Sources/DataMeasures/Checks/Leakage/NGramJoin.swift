@@ -23,16 +23,21 @@ struct NGramJoin {
     private let homes: [Partitioned<Home>]
     private let settings: MeasureSettings
 
-    /// - Parameter tables: The number of tables that have the column.
-    init(_ data: PartitionedData, column: String, tables: Int) {
+    /// - Parameters:
+    ///   - tables: The number of tables that have the column.
+    ///   - suspects: Includes all rows that share an n-gram with another table. Nil for all rows.
+    init(_ data: PartitionedData, column: String, tables: Int, suspects: RowMarks?) {
         let settings = data.settings
         self.settings = settings
         homes = (0..<tables).map { table in
-            data.parts.map { DistinctTexts($0.input[table: table], column: column, limit: settings.exampleLimit) }
-                .shuffled(
-                    "ngram.texts.\(table)", divide: { $0.divided(among: $1) },
-                    merge: { DistinctTexts(merging: $0, limit: settings.exampleLimit) }
-                ).map { Home(texts: $0, corpus: NGramCorpus($0.texts.column, threads: settings.threads)) }
+            data.parts.map { part in
+                let split = part.input[table: table]
+                let rows = (0..<split.rowCount).filter { suspects?.contains(part.address(table, row: $0)) ?? true }
+                return DistinctTexts(split, column: column, rows: rows, limit: settings.exampleLimit)
+            }.shuffled(
+                "ngram.texts.\(table)", divide: { $0.divided(among: $1) },
+                merge: { DistinctTexts(merging: $0, limit: settings.exampleLimit) }
+            ).map { Home(texts: $0, corpus: NGramCorpus($0.texts.column, threads: settings.threads)) }
         }
     }
 

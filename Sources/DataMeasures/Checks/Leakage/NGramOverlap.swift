@@ -62,13 +62,17 @@ struct NGramOverlap: Check {
         let corpora = data.parts.map { part in
             tables.map { NGramCorpus(part.input[table: $0].table[column]!, threads: part.settings.threads) }
         }
+        // This shares the pass that finds the lengths, so it assumes the longest n-grams.
+        let screening = Screening("ngram.screening", of: data, tables: tables.count, scope: .otherTable) {
+            Screening.Hashes(passagesOf: $0, column: column, length: Self.lengths.upperBound)
+        }
         let lengths = try corpora.reduce("ngram.lengths") { $0.map(TextLengths.init) }.get()
         let sides = zip(tables, data.outline.tables).map { table, split in
             Side(
                 table: table, name: split.name, rows: split.rowCount,
                 isSeen: table == data.trainingSplit || table == data.splits.count, lengths: lengths[table])
         }
-        let overlaps = try corpora.whole.map { search(sides, $0, data) } ?? join(sides, column, data)
+        let overlaps = try corpora.whole.map { search(sides, $0, data) } ?? join(sides, column, screening, data)
         let worst = overlaps.max { rank($0) < rank($1) }!
         let isClean = overlaps.allSatisfy { $0.hits.rows == 0 && $0.hits.spanRows == 0 }
         let notable = overlaps.filter { isNotable($0, data) }
@@ -144,8 +148,12 @@ struct NGramOverlap: Check {
     }
 
     /// Makes the same comparisons in a distributed job.
-    private func join(_ sides: [Side], _ column: String, _ data: PartitionedData) throws -> [Overlap] {
-        let join = NGramJoin(data, column: column, tables: sides.count)
+    private func join(
+        _ sides: [Side], _ column: String, _ screening: Screening?, _ data: PartitionedData
+    ) throws -> [Overlap] {
+        let isScreened = sides.prefix(data.splits.count).allSatisfy { $0.length == Self.lengths.upperBound }
+        let suspects = isScreened ? try screening?.marks() : nil
+        let join = NGramJoin(data, column: column, tables: sides.count, suspects: suspects)
         let pairs = sides.prefix(data.splits.count).flatMap { from in
             sides.filter { $0.table != from.table }.map { (from, $0) }
         }

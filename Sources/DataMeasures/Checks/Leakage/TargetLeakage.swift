@@ -42,19 +42,22 @@ struct TargetLeakage: Check {
         let train = data.trainingSplit
         let split = data.splits[train]
         guard data.hasLabels(train) else { return .skipped("split '\(split.name)' has no labels to train on") }
+        try data.startEarly { try data.sampleInPlace(from: .rows(of: train), limit: Self.maxRows) }
+        let withLabel = data.valueCounts(label).reduce("\(id).with_label") { $0.counts[train].reduce(0, +) }
         let kind = try data.labelKind()!
         guard kind.isContinuous || (2...Self.maxClasses).contains(kind.count) else {
-            let labeled = try data.valueCounts(label).reduce("\(id).labeled") { $0.counts[train].reduce(0, +) }.get()
             return .skipped(
-                labeled < Self.minRows
+                try withLabel.get() < Self.minRows
                     ? Self.tooFewRows
                     : "there \(kind.count == 1 ? "is" : "are") \(Wording.count(kind.count, "label")); 2 to "
                         + "\(Self.maxClasses) are needed, or numbers")
         }
         let model: any TargetModel =
             kind.isContinuous ? NumericTarget(label: label) : ClassTarget(try LabelClasses(data))
-        let labeled = try data.parts.reduce("\(id).labeled") { model.labeledRows(in: $0, split: train).count { $0 } }
-            .get()
+        let labeled =
+            kind.isContinuous
+            ? try data.parts.reduce("\(id).labeled") { model.labeledRows(in: $0, split: train).count { $0 } }.get()
+            : try withLabel.get()
         guard labeled >= Self.minRows else { return .skipped(Self.tooFewRows) }
         let population: Population =
             labeled == split.rowCount

@@ -44,6 +44,7 @@ struct CorrelatedColumns: Check {
     func measure(_ data: PartitionedData) throws -> Finding {
         let train = data.trainingSplit
         guard data.splits[train].rowCount > 2 else { return .skipped("there are fewer than three rows") }
+        try data.startEarly { try data.sampleInPlace(from: .rows(of: train), limit: Self.maxRows) }
         let (redundant, (kinds, sample)) = try together {
             try RedundantColumns(data, split: train)
         } _: {
@@ -51,10 +52,10 @@ struct CorrelatedColumns: Check {
                 if case .categories(let count) = $0.kind { count <= Self.maxCategories } else { true }
             }
             let names = Set(kinds.map(\.name))
-            return (
-                kinds,
-                try data.sample(id, from: [.rows(of: train)], limit: Self.maxRows, columns: names)
-            )
+            let sample = try data.sample(id, from: [.rows(of: train)], limit: Self.maxRows, columns: names)
+            // A sample is sent once a result is asked of it. Waiting for the redundant columns would cost a pass.
+            try data.startEarly { sample.result("\(id).available") { $0.available } }
+            return (kinds, sample)
         }
         return try sample.result(id) { measure($0, $0.features(kinds, in: [train]), redundant) }.get()
     }

@@ -46,7 +46,7 @@ def measure(
     Args:
         train: The training split or, if no other split is passed, the whole dataset: one frame, or a mapping of split
             names to frames.
-        buckets: The number of tasks that compare rows. The default is one per 64 MB of data in memory.
+        buckets: The number of tasks that compare rows. The default is one per 128 MB of data in memory.
         scratch: A folder that the driver and every executor can write to, under the same path. The tasks then exchange
             their records through it, which costs less than Spark's shuffle. Spark Connect needs it.
 
