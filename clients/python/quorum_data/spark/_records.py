@@ -11,8 +11,9 @@ import pyspark
 
 SUMMARY = "summary"
 #: Spark holds up to a hundred rows in memory while it stores them, so records are cut into small pieces.
-#: Spark 3 also sends 10,000 rows to Python at once, whatever their size.
-_PIECE_BYTES = (16 if pyspark.__version__.startswith("3.") else 512) << 10
+#: From 512 KB on, the JVM's default collector may also give each a region of its own.
+#: Spark 3 sends 10,000 rows to Python at once, whatever their size.
+_PIECE_BYTES = (16 if pyspark.__version__.startswith("3.") else 256) << 10
 
 
 class Piece(NamedTuple):

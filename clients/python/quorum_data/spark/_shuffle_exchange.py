@@ -19,6 +19,7 @@ from ._frames import StoredFrame
 from ._records import SCHEMA, SUMMARY, Bucket, Piece, assemble, cut, pieces, pieces_in, record_pieces
 from ._round import Round, map_part, merge, reduce_bucket
 from ._split import Part, PartWriter, Split
+from ._stored_output import StoredOutput
 from ._tasks import Batches, arrow_batches, task_context, task_folder
 
 if TYPE_CHECKING:
@@ -27,7 +28,6 @@ if TYPE_CHECKING:
 _PIECES = from_arrow_schema(SCHEMA)
 #: How many summaries a task or the driver merges.
 _FAN_IN = 64
-_SHUFFLE_TASK_BYTES = 256 << 20
 
 
 class ShuffleExchange(Exchange):
@@ -36,9 +36,8 @@ class ShuffleExchange(Exchange):
     def __init__(self, session: SparkSession, folder: Path) -> None:
         super().__init__(session, folder)
         self._parts: dict[Split, StoredFrame] = {}
-        #: The records and their size, for each round that the executors have run.
-        self._outputs: dict[int, StoredFrame] = {}
-        self._bytes: dict[int, int] = {}
+        #: For each round that the executors have run.
+        self._outputs: dict[int, StoredOutput] = {}
         self._fetched: set[str] = set()
         self._plans: list[Broadcast[bytes]] = []
 
@@ -50,9 +49,9 @@ class ShuffleExchange(Exchange):
     def run(self, round: Round, plan: Path) -> Counter[str]:
         tasks = _Tasks(round.number, self.session.sparkContext.broadcast(plan.read_bytes()))
         self._plans.append(tasks.plan)
-        output = StoredFrame(self._map(tasks) if round.step == "map" else self._reduce(tasks, round))
+        output = StoredOutput(self._map(tasks) if round.step == "map" else self._reduce(tasks, round))
         self._outputs[round.number] = output
-        summaries, count = output.frame.where(F.col("channel") == SUMMARY), round.tasks
+        summaries, count = output.whole.frame.where(F.col("channel") == SUMMARY), round.tasks
         while count > _FAN_IN:
             count = math.ceil(count / _FAN_IN)
             grouped = summaries.withColumn("bucket", F.floor(F.col("bucket") / _FAN_IN).cast("int"))
@@ -60,7 +59,7 @@ class ShuffleExchange(Exchange):
         collected = Bucket(self.folder.summaries(round.number) / "collected")
         for row in summaries.collect():
             collected.add(Piece(*row))
-        self._bytes[round.number] = collected.sizes.total()
+        output.sizes = collected.sizes
         return collected.sizes
 
     def fetch(self, channels: Collection[str]) -> None:
@@ -82,8 +81,10 @@ class ShuffleExchange(Exchange):
         return split.rows
 
     def close(self) -> None:
-        for stored in [*self._parts.values(), *self._outputs.values()]:
-            stored.unpersist()
+        for part in self._parts.values():
+            part.unpersist()
+        for output in self._outputs.values():
+            output.unpersist()
         for plan in self._plans:
             plan.destroy()
 
@@ -106,8 +107,7 @@ class ShuffleExchange(Exchange):
         context, frames = self.session.sparkContext, []
         for round in sorted({self.writers[channel] for channel in channels if channel in self.writers}):
             if round in self._outputs:
-                tasks = max(context.defaultParallelism, self._bytes[round] // _SHUFFLE_TASK_BYTES)
-                frames.append(self._outputs[round].frame.where(F.col("channel").isin(*channels)).coalesce(tasks))
+                frames.append(self._outputs[round].select(channels))
             else:
                 files = enumerate(self.folder.files(round))
                 written = (piece for number, file in files for piece in record_pieces(file, round, number))

@@ -18,7 +18,7 @@ from ._connect import is_connect
 
 Batches = Iterable[pa.RecordBatch]
 _DESCRIPTION = "spark.job.description"
-_BATCH_BYTES, _BATCH_ROWS = 16 << 20, 10_000
+_BATCH_BYTES, _BATCH_ROWS = 4 << 20, 10_000
 
 
 class TaskError(Exception):
