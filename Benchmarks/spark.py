@@ -4,13 +4,14 @@
              [corpus] [table] [scaling] [large]
 
 `corpus` and `table` are the data of measure_peers.py. `scaling` measures generated texts, and ten times as many in ten
-times as many partitions. `large` is 2 GB of them in partitions of 128 MB, and needs about 40 GB of disk. `--scratch`
+times as many partitions. `large` is 2 GB of them in partitions of 128 MB, and needs about 25 GB of disk. `--scratch`
 exchanges records through a folder. The plain command runs the checks that Spark has run.
 It exits with 1 if a report differs.
 """
 
 import argparse
 import json
+import shutil
 import sys
 import tempfile
 from collections.abc import Iterator
@@ -65,6 +66,7 @@ def write_generated(folder: Path, rows: int, partitions: int) -> Path:
     test_files = max(1, partitions // 8)
     for split, files in ("train", partitions - test_files), ("test", test_files):
         write_split(pq.read_table(sorted(whole.glob(f"{split}*.parquet"))), folder / split, files)
+    shutil.rmtree(whole)
     return folder
 
 
@@ -98,25 +100,30 @@ def compare(folder: Path, scratch: bool) -> dict[str, Any]:
     channels.append(("total", sum(result["channels"].values())))
     sizes = [[name, size / 1e6, size / rows] for name, size in channels]
     report(f"{folder.name}: records written", ["channel", "MB", "bytes a row"], sizes)
-    cpu = result["spark_cpu"] + result["program_cpu"]
-    return result | {"plain": plain, "rows": rows, "differences": found, "cpu": cpu}
+    cpu = {"cpu": sum(result["cpu_by_place"].values()), "program_cpu": result["cpu_by_place"]["program"]}
+    maps = sum(", map:" in line for line in result["rounds"])
+    return result | cpu | {"plain": plain, "rows": rows, "differences": found, "maps": maps}
 
 
 def summarize(results: dict[str, dict[str, Any]]) -> None:
     report(
         "Seconds, without starting Spark",
-        ["data", "rows", "rounds", "plain", "Spark", "ratio", "plain CPU", "Spark CPU", "in the program", "ratio"],
+        ["data", "rows", "rounds", "map passes", "plain", "Spark", "ratio", "plain CPU", "Spark CPU", "JVM", "Python",
+         "program", "ratio"],
         [
-            [name, f"{each['rows']:,}", len(each["rounds"]), each["plain"].wall, each["wall"],
-             each["wall"] / each["plain"].wall, each["plain"].cpu, each["cpu"], each["program_cpu"],
+            [name, f"{each['rows']:,}", len(each["rounds"]), each["maps"], each["plain"].wall, each["wall"],
+             each["wall"] / each["plain"].wall, each["plain"].cpu, each["cpu"], *each["cpu_by_place"].values(),
              each["cpu"] / each["plain"].cpu]
             for name, each in results.items()
         ],
     )
     report(
-        "The driver's peak memory in MB",
-        ["data", "JVM", "Python", "program", "sum"],
-        [[name, *each["driver_mb"].values(), sum(each["driver_mb"].values())] for name, each in results.items()],
+        "Peak memory in MB, of the driver and of the plain command",
+        ["data", "JVM", "Python", "program", "sum", "plain"],
+        [
+            [name, *each["driver_mb"].values(), sum(each["driver_mb"].values()), each["plain"].peak_mb]
+            for name, each in results.items()
+        ],
     )
     if "10x" in results:
         whole, program = (results["10x"][key] / results["1x"][key] for key in ("cpu", "program_cpu"))

@@ -33,7 +33,7 @@ class ProcessorTime(threading.Thread):
 
     def __init__(self) -> None:
         super().__init__(daemon=True)
-        self._seen: dict[int, tuple[float, float]] = {}
+        self._seen: dict[int, dict[str, float]] = {}
         self._sampling = 0.0
 
     def run(self) -> None:
@@ -42,11 +42,14 @@ class ProcessorTime(threading.Thread):
             self._sample()
             self._sampling = time.thread_time()
 
-    def totals(self) -> tuple[float, float]:
-        """Seconds in Spark and Python, and in the program."""
+    def totals(self) -> dict[str, float]:
+        """Seconds by where they were spent."""
         self._sample()
-        own, children = zip(*self._seen.values(), strict=True)
-        return sum(own) - self._sampling, sum(children)
+        totals = {"JVM": 0.0, "Python": -self._sampling, "program": 0.0}
+        for seen in list(self._seen.values()):
+            for place, seconds in seen.items():
+                totals[place] += seconds
+        return totals
 
     def _sample(self) -> None:
         for process in [psutil.Process(), *psutil.Process().children(recursive=True)]:
@@ -54,17 +57,26 @@ class ProcessorTime(threading.Thread):
                 # The program's time goes to the Python process that waits for it.
                 if process.name() != QUORUM.name:
                     times = process.cpu_times()
-                    self._seen[process.pid] = times.user + times.system, times.children_user + times.children_system
+                    self._seen[process.pid] = {
+                        "JVM" if process.name() == "java" else "Python": times.user + times.system,
+                        "program": times.children_user + times.children_system,
+                    }
 
 
 class Rounds(logging.Handler):
-    def __init__(self) -> None:
+    """What each round has cost. The first includes reading the frames."""
+
+    def __init__(self, clock: ProcessorTime) -> None:
         super().__init__()
         self.lines: list[str] = []
         self.channels: Counter[str] = Counter()
+        self._clock, self._before = clock, clock.totals()
 
     def emit(self, record: Any) -> None:
-        self.lines.append(record.getMessage())
+        now = self._clock.totals()
+        spent = ", ".join(f"{place} {seconds - self._before[place]:.1f}" for place, seconds in now.items())
+        self._before = now
+        self.lines.append(f"{record.getMessage()}; CPU: {spent}")
         self.channels.update(record.channels)
 
 
@@ -79,13 +91,19 @@ def start_spark() -> Any:
         "spark.driver.host": "127.0.0.1",
         "spark.driver.memory": "512m",
         "spark.driver.extraJavaOptions": "-XX:+UseSerialGC",
+        "spark.executor.memory": "2g",
+        "spark.executor.extraJavaOptions": "-XX:+UseSerialGC",
         "spark.ui.enabled": "false",
         "spark.ui.showConsoleProgress": "false",
+        # As docs/scale/cost.md advises.
+        "spark.rdd.compress": "false",
+        "spark.shuffle.compress": "false",
+        "spark.sql.execution.arrow.maxBytesPerBatch": "4m",
         # Neither divide files nor combine them.
         "spark.sql.files.maxPartitionBytes": "1g",
         "spark.sql.files.openCostInBytes": "1g",
     }
-    session = SparkSession.builder.master("local-cluster[2,1,1024]").config(map=settings).getOrCreate()
+    session = SparkSession.builder.master("local-cluster[2,1,2048]").config(map=settings).getOrCreate()
     session.range(2, numPartitions=2).mapInArrow(lambda batches: batches, "id long").collect()
     return session
 
@@ -98,8 +116,9 @@ def distributed_checks(session: Any, folder: Path) -> list[str]:
 
 
 def main(folder: Path, scratch: Path | None = None) -> None:
-    session, rounds, clock = start_spark(), Rounds(), ProcessorTime()
+    session, clock = start_spark(), ProcessorTime()
     checks = distributed_checks(session, folder)
+    rounds = Rounds(clock)
     logger = logging.getLogger("quorum_data.spark")
     logger.setLevel(logging.INFO)
     logger.addHandler(rounds)
@@ -109,7 +128,7 @@ def main(folder: Path, scratch: Path | None = None) -> None:
     train, test = (session.read.parquet(str(folder / split)) for split in ("train", "test"))
     report = quorum_data.spark.measure(train, test, checks=checks, fail_on="none", scratch=scratch)
     wall = time.perf_counter() - start
-    spark_cpu, program_cpu = (now - then for now, then in zip(clock.totals(), before, strict=True))
+    cpu = {place: seconds - before[place] for place, seconds in clock.totals().items()}
 
     memory = {
         "JVM": peak_mb(session.sparkContext._gateway.proc.pid),
@@ -117,7 +136,7 @@ def main(folder: Path, scratch: Path | None = None) -> None:
         # An upper bound, because a child inherits the peak of this process.
         "program": resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss / 1024,
     }
-    costs = {"wall": wall, "spark_cpu": spark_cpu, "program_cpu": program_cpu, "driver_mb": memory}
+    costs = {"wall": wall, "cpu_by_place": cpu, "driver_mb": memory}
     result = {"report": report.to_dict(), "rounds": rounds.lines, "channels": rounds.channels, **costs}
     (folder / "spark.json").write_text(json.dumps(result))
     session.stop()
