@@ -1,3 +1,4 @@
+internal import CSignal
 internal import Foundation
 
 /// Measures integrated loudness in LUFS (ITU-R BS.1770-4, EBU R 128).
@@ -6,39 +7,46 @@ internal import Foundation
 struct Loudness {
     /// The K-weighting filter: a shelf that models the head, followed by a high-pass.
     private struct Filter {
-        private let shelf: Biquad
-        private let highPass: Biquad
-        /// The last two values before, between and after the stages.
-        private var inputs = (0.0, 0.0)
-        private var shelved = (0.0, 0.0)
-        private var outputs = (0.0, 0.0)
+        private let stages: [[Double]]
+        private let length: Int
+        /// A row for the values before, between and after the stages, with the margins that `signal_biquad` needs.
+        private var rows: [Double]
 
-        init(rate: Int) {
-            shelf = .headShelf(rate: Double(rate))
-            highPass = .highPass(rate: Double(rate))
+        init(rate: Int, length: Int) {
+            stages = [Biquad.headShelf(rate: Double(rate)), .highPass(rate: Double(rate))].map(\.responses)
+            self.length = length
+            rows = Array(repeating: 0, count: (stages.count + 1) * (length + 5))
         }
 
-        mutating func weigh(_ sample: Double) -> Double {
-            let middle = shelf.apply(sample, inputs: inputs, outputs: shelved)
-            let result = highPass.apply(middle, inputs: shelved, outputs: outputs)
-            (inputs, shelved, outputs) = ((sample, inputs.0), (middle, shelved.0), (result, outputs.0))
-            return result
+        /// Filters the next `length` samples, which lie `stride` apart, and returns their energy.
+        mutating func weigh(_ samples: UnsafePointer<Float>, stride: Int) -> Double {
+            rows.withUnsafeMutableBufferPointer { [stages, length] buffer in
+                func row(_ index: Int) -> UnsafeMutablePointer<Double> {
+                    buffer.baseAddress! + 2 + index * (length + 5)
+                }
+                for index in 0...stages.count { (row(index) - 2).update(from: row(index) + length - 2, count: 2) }
+                let input = row(0)
+                for index in 0..<length { input[index] = Double(samples[index &* stride]) }
+                var energy = 0.0
+                for index in stages.indices {
+                    energy = signal_biquad(stages[index], row(index), row(index + 1), length)
+                }
+                return energy
+            }
         }
     }
 
     private let stepLength: Int
     private let weights: [Double]
     private var filters: [Filter]
-    private var filled = 0
-    /// The weighted energy of each channel in the current step.
-    private var energies: [Double]
+    /// The samples that do not fill a step yet.
+    private var pending: [Float] = []
     /// The weighted energy of each 100 ms step.
     private var steps: [Double] = []
 
     init(rate: Int, channels: Int) {
         stepLength = max(1, (rate + 5) / 10)
-        filters = Array(repeating: Filter(rate: rate), count: channels)
-        energies = Array(repeating: 0, count: channels)
+        filters = Array(repeating: Filter(rate: rate, length: stepLength), count: channels)
         weights = (0..<channels).map { channel in
             guard channels >= 5 else { return 1 }
             return channels >= 6 && channel == 3 ? 0 : channel >= channels - 2 ? 1.41 : 1
@@ -47,26 +55,20 @@ struct Loudness {
 
     /// Adds interleaved samples.
     mutating func add(_ samples: UnsafeBufferPointer<Float>) {
-        let channels = filters.count
-        var index = 0
-        while index + channels <= samples.count {
-            let frames = min(stepLength - filled, (samples.count - index) / channels)
-            for channel in 0..<channels {
-                let weight = weights[channel]
-                var (filter, sum) = (filters[channel], energies[channel])
-                for frame in 0..<frames {
-                    let filtered = filter.weigh(Double(samples[index &+ frame &* channels &+ channel]))
-                    sum += weight * filtered * filtered
+        let (channels, length) = (filters.count, stepLength * filters.count)
+        pending += samples
+        let end = pending.count - pending.count % length
+        pending.withUnsafeBufferPointer { samples in
+            for start in stride(from: 0, to: end, by: length) {
+                var energy = 0.0
+                for channel in 0..<channels {
+                    let first = samples.baseAddress! + start + channel
+                    energy += weights[channel] * filters[channel].weigh(first, stride: channels)
                 }
-                (filters[channel], energies[channel]) = (filter, sum)
-            }
-            index += frames * channels
-            filled += frames
-            if filled == stepLength {
-                steps.append(energies.reduce(0, +))
-                (energies, filled) = (energies.map { _ in 0 }, 0)
+                steps.append(energy)
             }
         }
+        pending.removeFirst(end)
     }
 
     /// The gated loudness, or nil if the audio is shorter than 400 ms or stays below -70 LUFS.
@@ -89,15 +91,22 @@ struct Loudness {
     }
 }
 
-/// A second-order IIR filter in direct form I, where a result waits only two operations for the previous one.
+/// A second-order IIR filter.
 private struct Biquad {
     let b: (Double, Double, Double)
     let a: (Double, Double)
 
-    @inline(__always)
-    func apply(_ sample: Double, inputs: (Double, Double), outputs: (Double, Double)) -> Double {
-        let forward: Double = b.0 * sample + b.1 * inputs.0 + b.2 * inputs.1
-        return forward - a.1 * outputs.1 - a.0 * outputs.0
+    /// The filter in the form that `signal_biquad` takes.
+    var responses: [Double] {
+        (0..<8).flatMap { place in
+            let unit = (0..<8).map { $0 == place ? 1.0 : 0 }
+            var outputs = Array(unit[6...])
+            for n in 0..<4 {
+                let forward: Double = b.0 * unit[n + 2] + b.1 * unit[n + 1] + b.2 * unit[n]
+                outputs.append(forward - a.0 * outputs[n + 1] - a.1 * outputs[n])
+            }
+            return outputs[2...]
+        }
     }
 
     /// The first K-weighting stage at any sample rate, from the bilinear transform of its analogue prototype. The

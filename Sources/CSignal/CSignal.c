@@ -5,6 +5,7 @@
 #pragma STDC FP_CONTRACT OFF
 
 #define INLINE static inline __attribute__((always_inline))
+#define UNROLLED _Pragma("clang loop unroll(full)")
 
 /// Defines `signal_NAME`, which runs the inline function `NAME` as compiled for this processor.
 #if defined(__x86_64__)
@@ -105,15 +106,23 @@ INLINE void polyphase(
     const float *samples, long position, long up, long down, const float *weights, long taps, float *output,
     long count) {
     long first = position / up, phase = position % up, samplesPerStep = down / up, phasesPerStep = down % up;
-    for (long i = 0; i < count; i++) {
-        const vector *x = (const vector *)(samples + first), *y = (const vector *)(weights + phase * taps);
-        vector sum = {0};
-        for (long k = 0; k < taps / SIGNAL_LANES; k++) sum += x[k] * y[k];
-        sum += __builtin_shufflevector(sum, sum, 4, 5, 6, 7, 0, 1, 2, 3);
-        output[i] = (sum[0] + sum[2]) + (sum[1] + sum[3]);
-        first += samplesPerStep;
-        phase += phasesPerStep;
-        if (phase >= up) phase -= up, first++;
+    // Four sums at a time need not wait for each other.
+    for (long i = 0; i < count; i += 4) {
+        const vector *x[4], *y[4];
+        UNROLLED for (int j = 0; j < 4; j++) {
+            x[j] = (const vector *)(samples + (i + j < count ? first : 0));
+            y[j] = (const vector *)(weights + phase * taps);
+            first += samplesPerStep;
+            phase += phasesPerStep;
+            if (phase >= up) phase -= up, first++;
+        }
+        vector sums[4] = {0};
+        for (long k = 0; k < taps / SIGNAL_LANES; k++)
+            UNROLLED for (int j = 0; j < 4; j++) sums[j] += x[j][k] * y[j][k];
+        UNROLLED for (int j = 0; j < 4; j++) {
+            vector sum = sums[j] + __builtin_shufflevector(sums[j], sums[j], 4, 5, 6, 7, 0, 1, 2, 3);
+            if (i + j < count) output[i + j] = (sum[0] + sum[2]) + (sum[1] + sum[3]);
+        }
     }
 }
 
@@ -121,6 +130,24 @@ EXPORT(void, polyphase,
     (const float *samples, long position, long up, long down, const float *weights, long taps, float *output,
      long count),
     (samples, position, up, down, weights, taps, output, count))
+
+INLINE double biquad(const double *restrict responses, const double *input, double *restrict output, long count) {
+    typedef double quad __attribute__((vector_size(32), aligned(8), may_alias));
+    const quad *response = (const quad *)responses;
+    quad results = {0, 0, output[-2], output[-1]}, squares = {0};
+    for (long i = 0; i < count; i += 4) {
+        quad forward = response[0] * input[i - 2];
+        UNROLLED for (int j = 1; j < 6; j++) forward += response[j] * input[i - 2 + j];
+        *(quad *)(output + i) = results = forward + response[6] * results[2] + response[7] * results[3];
+        if (i + 4 <= count) squares += results * results;
+    }
+    double sum = (squares[0] + squares[1]) + (squares[2] + squares[3]);
+    for (long i = count - count % 4; i < count; i++) sum += output[i] * output[i];
+    return sum;
+}
+
+EXPORT(double, biquad, (const double *responses, const double *input, double *output, long count),
+    (responses, input, output, count))
 
 INLINE signal_totals total(const float *samples, long count) {
     typedef double doubles __attribute__((vector_size(8 * SIGNAL_LANES)));

@@ -22,6 +22,13 @@ void signal_polyphase(
     const float *samples, long position, long up, long down, const float *weights, long taps, float *output,
     long count);
 
+/// Filters `count` samples with a second-order IIR filter, four at a time.
+///
+/// The two previous values precede `input` and `output`, and both have room for three more. `responses` has the four
+/// results that a 1 causes in each of eight places: the two previous inputs, the four inputs, the two previous outputs.
+/// Returns the sum of the squared results.
+double signal_biquad(const double *responses, const double *input, double *output, long count);
+
 typedef struct {
     double sum;
     double squares;
