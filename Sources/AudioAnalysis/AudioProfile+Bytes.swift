@@ -2,7 +2,7 @@ extension AudioProfile {
     /// Raise this with every change to what is measured or how it is encoded, so that kept profiles are replaced.
     package static let revision = 1
 
-    private static let headerLength = 16 * 8
+    static let headerLength = 16 * 8
 
     /// Sixteen little-endian numbers of 64 bits, then the fingerprint. A missing level is NaN.
     package var bytes: [UInt8] {
@@ -16,16 +16,22 @@ extension AudioProfile {
 
     /// Returns nil if the bytes are not a whole profile.
     package init?(bytes: UnsafeRawBufferPointer) {
+        guard bytes.count >= Self.headerLength, bytes.loadUnaligned(as: Int.self) == bytes.count - Self.headerLength
+        else { return nil }
+        self.init(header: bytes) {
+            Fingerprint(.init(bytes: Array(UnsafeRawBufferPointer(rebasing: bytes.suffix($0)))))
+        }
+    }
+
+    /// - Parameter fingerprint: Returns the fingerprint that follows the header, given its length in bytes.
+    init(header: UnsafeRawBufferPointer, fingerprint: (_ length: Int) -> Fingerprint) {
         func field<Value: BitwiseCopyable>(_ index: Int) -> Value {
-            bytes.loadUnaligned(fromByteOffset: 8 * index, as: Value.self)
+            header.loadUnaligned(fromByteOffset: 8 * index, as: Value.self)
         }
         func level(_ index: Int) -> Double? { (field(index) as Double).isNaN ? nil : field(index) as Double }
-        guard bytes.count >= Self.headerLength, field(0) as Int == bytes.count - Self.headerLength else { return nil }
         self.init(
             rate: field(1), channels: field(2), frames: field(3), loudness: level(4), peak: field(5), rms: field(6),
             clipping: field(7), dcOffset: field(8), silence: field(9), range: level(10), bandwidth: level(11),
-            digest: field(12),
-            fingerprint: Fingerprint(.init(bytes: Array(UnsafeRawBufferPointer(rebasing: bytes[Self.headerLength...]))))
-        )
+            digest: field(12), fingerprint: fingerprint(field(0)))
     }
 }

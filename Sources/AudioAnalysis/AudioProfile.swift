@@ -25,7 +25,7 @@ package struct AudioProfile: Sendable {
     package let bandwidth: Double?
     /// The SHA-256 of the samples, channel count and sample rate. Lossless re-encoding does not change it.
     package let digest: Digest
-    package var fingerprint: Fingerprint
+    package let fingerprint: Fingerprint
 
     package var seconds: Double { Double(frames) / Double(rate) }
 

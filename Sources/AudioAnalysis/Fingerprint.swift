@@ -10,7 +10,7 @@ package struct Fingerprint: Sendable {
         case file(SpillFile, offset: Int, length: Int)
     }
 
-    private var storage: Storage
+    private let storage: Storage
     package let activeFrameCount: Int
 
     init(_ frames: FingerprintFrames) {
@@ -18,7 +18,12 @@ package struct Fingerprint: Sendable {
         activeFrameCount = frames.activeCount
     }
 
-    /// - Complexity: O(*n*) after `move(to:)`.
+    init(in file: SpillFile, offset: Int, length: Int, activeFrameCount: Int) {
+        storage = .file(file, offset: offset, length: length)
+        self.activeFrameCount = activeFrameCount
+    }
+
+    /// - Complexity: O(*n*) if the fingerprint is in a file.
     var frames: FingerprintFrames {
         switch storage {
         case .memory(let frames): frames
@@ -26,10 +31,23 @@ package struct Fingerprint: Sendable {
         }
     }
 
-    /// Frees the memory of the frames.
-    package mutating func move(to file: SpillFile) {
-        let bytes = frames.bytes
-        storage = .file(file, offset: file.append(bytes), length: bytes.count)
+    var frameCount: Int {
+        switch storage {
+        case .memory(let frames): frames.bytes.count / 5
+        case .file(_, _, let length): length / 5
+        }
+    }
+
+    /// Reads only some of the frames.
+    func frames(in range: Range<Int>) -> FingerprintFrames {
+        func read(_ count: Int, at start: Int) -> [UInt8] {
+            switch storage {
+            case .memory(let frames): Array(frames.bytes[start..<start + count])
+            case .file(let file, let offset, _): file.read(count, at: offset + start)
+            }
+        }
+        let words = read(4 * range.count, at: 4 * range.lowerBound)
+        return FingerprintFrames(bytes: words + read(range.count, at: 4 * frameCount + range.lowerBound))
     }
 }
 
@@ -46,13 +64,17 @@ struct FingerprintFrames: Sendable {
 
     private var count: Int { bytes.count / 5 }
 
-    var activeCount: Int { bytes[(4 * count)...].count { $0 != 0 } }
+    var activeCount: Int { bytes.withUnsafeBytes { $0[(4 * count)...].reduce(0) { $0 &+ ($1 == 0 ? 0 : 1) } } }
 
-    func forEachActive(_ body: (_ frame: Int, _ word: UInt32) -> Void) {
+    func forEachActive(_ body: (_ frame: Int, _ word: UInt32, FrameContext) -> Void) {
         let count = count
         bytes.withUnsafeBytes { bytes in
+            // The first and the last word continue beyond the ends.
+            func word(_ frame: Int) -> UInt32 {
+                bytes.loadUnaligned(fromByteOffset: 4 &* min(max(frame, 0), count - 1), as: UInt32.self)
+            }
             for frame in 0..<count where bytes[4 * count + frame] != 0 {
-                body(frame, bytes.loadUnaligned(fromByteOffset: 4 * frame, as: UInt32.self))
+                body(frame, word(frame), FrameContext { word(frame &+ $0) })
             }
         }
     }

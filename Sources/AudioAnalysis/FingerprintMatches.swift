@@ -2,7 +2,7 @@ internal import CoreAlgorithms
 
 /// Finds pairs of recordings that sound the same.
 ///
-/// A fingerprint word shared by two recordings suggests an alignment, which is then checked on all frames. A pair
+/// Similar frames of two recordings (`Candidates`) suggest an alignment, which is then checked on all frames. A pair
 /// matches if the overlap covers enough of the shorter recording and the bit error rate is low. The rate must also be
 /// much lower than at other alignments, because tones of the same pitch agree anywhere. As a result, purely periodic
 /// audio matches only by its exact samples.
@@ -33,8 +33,9 @@ package struct FingerprintMatches {
     private static let baselineOffsets = 16...256
     /// The number of alignments tried per pair. For true copies, most shared words suggest the right one.
     private static let maxAlignments = 64
-    /// Each occurrence of a word is paired with at most this many of the following ones.
-    private static let maxNeighbours = 24
+    /// The frames on each side of a candidate that are compared first (2 s), and the error rate that ends it there.
+    private static let probeRadius = 128
+    private static let maxProbeErrorRate = 0.44
     /// Pairs are divided by their first recording. A fixed number keeps the result independent of the threads.
     private static let partCount = 32
     /// A part forgets its failed alignments at this number. It may then try more of them, but never fewer.
@@ -42,15 +43,16 @@ package struct FingerprintMatches {
 
     package private(set) var pairs: [Pair] = []
 
-    /// - Complexity: O(*n*) in the total number of frames, plus O(*m*) in the frames of each candidate pair. A
-    ///   frame proposes at most 24 pairs.
+    /// - Complexity: O(*n*) in the total number of frames, plus O(*m*) in the frames of each candidate pair.
     package init(_ fingerprints: [Fingerprint], threads: Int) {
         var parts = (0..<min(Self.partCount, fingerprints.count)).map { Part(number: $0) }
-        WordIndex(fingerprints, minFrames: Self.minFrames).forEachBatchOfSharedWords { occurrences in
+        let index = WordIndex(fingerprints, minFrames: Self.minFrames)
+        index.forEachBatchOfSharedWords { occurrences in
+            let candidates = Candidates(among: occurrences, totalFrames: index.count)
             parts.withUnsafeMutableBufferPointer { buffer in
                 // Only one thread works on each part.
                 nonisolated(unsafe) let parts = buffer
-                _ = parallelMap(parts.count, threads: threads) { parts[$0].search(occurrences, fingerprints) }
+                _ = parallelMap(parts.count, threads: threads) { parts[$0].search(candidates, fingerprints) }
             }
         }
         pairs = parts.flatMap(\.found.values).sorted { ($0.a, $0.b) < ($1.a, $1.b) }
@@ -63,42 +65,48 @@ package struct FingerprintMatches {
         var tried: Set<Alignment> = []
         var triedCounts: [UInt64: Int] = [:]
 
-        mutating func search(_ occurrences: [WordIndex.Occurrence], _ fingerprints: [Fingerprint]) {
-            for (index, a) in occurrences.enumerated() where Int(a.recording) % partCount == number {
-                let first = fingerprints[Int(a.recording)]
-                lazy var frames = first.frames
-                for b in occurrences[(index + 1)...].prefix(maxNeighbours) {
-                    guard b.word == a.word else { break }
-                    let (key, shift) = (CodePair.pack(a.recording, b.recording), Int(b.frame - a.frame))
-                    guard a.recording != b.recording, admit(Alignment(pair: key, shift: shift)) else { continue }
-                    let second = fingerprints[Int(b.recording)]
-                    let shorter = min(first.activeFrameCount, second.activeFrameCount)
-                    if let errors = verify(frames, second.frames, shift: shift, shorter: shorter) {
-                        found[key] = Pair(a: a.recording, b: b.recording, errors: errors)
-                    }
-                }
+        mutating func search(_ candidates: Candidates, _ fingerprints: [Fingerprint]) {
+            candidates.forEach(inPart: number, of: partCount) { a, b in
+                let (key, shift) = (CodePair.pack(a.recording, b.recording), Int(b.frame - a.frame))
+                let (first, second) = (fingerprints[Int(a.recording)], fingerprints[Int(b.recording)])
+                let alignment = Alignment(pair: key, shift: shift)
+                guard isOpen(alignment),
+                    !differ(first, second, around: Int(a.frame), shift: shift)
+                else { return }
+                remember(alignment)
+                guard let errors = verify(first, second, shift: shift) else { return }
+                found[key] = Pair(a: a.recording, b: b.recording, errors: errors)
             }
         }
 
-        /// Returns whether an alignment is worth trying, and if so, counts it as tried.
-        private mutating func admit(_ alignment: Alignment) -> Bool {
+        private func isOpen(_ alignment: Alignment) -> Bool {
+            found[alignment.pair] == nil && triedCounts[alignment.pair, default: 0] < maxAlignments
+                && !tried.contains(alignment)
+        }
+
+        private mutating func remember(_ alignment: Alignment) {
             if tried.count >= maxRemembered {
                 tried.removeAll(keepingCapacity: true)
                 triedCounts.removeAll(keepingCapacity: true)
             }
-            guard found[alignment.pair] == nil, triedCounts[alignment.pair, default: 0] < maxAlignments,
-                tried.insert(alignment).inserted
-            else { return false }
+            tried.insert(alignment)
             triedCounts[alignment.pair, default: 0] += 1
-            return true
         }
+    }
+
+    /// Rejects most wrong alignments in a time that is independent of the recordings' length.
+    private static func differ(_ first: Fingerprint, _ second: Fingerprint, around frame: Int, shift: Int) -> Bool {
+        let start = max(frame - probeRadius, 0, -shift)
+        let end = min(frame + probeRadius, first.frameCount, second.frameCount - shift)
+        let probe = first.frames(in: start..<end).compare(second.frames(in: start + shift..<end + shift), shift: 0)
+        return probe.errors > maxProbeErrorRate
     }
 
     /// Checks an alignment and its neighbours, because adjacent frames often have the same word.
     ///
-    /// - Parameter shorter: The active frames of the recording that has fewer.
     /// - Returns: The bit error rate, if the recordings match.
-    private static func verify(_ x: FingerprintFrames, _ y: FingerprintFrames, shift: Int, shorter: Int) -> Double? {
+    private static func verify(_ first: Fingerprint, _ second: Fingerprint, shift: Int) -> Double? {
+        let (x, y, shorter) = (first.frames, second.frames, min(first.activeFrameCount, second.activeFrameCount))
         let needed = max(minFrames, Int(minCoverage * Double(shorter)))
         let around = (shift - 2...shift + 2).map { x.compare(y, shift: $0) }
         guard let best = around.indices.min(by: { around[$0].errors < around[$1].errors }),

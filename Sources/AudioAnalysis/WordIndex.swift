@@ -2,15 +2,17 @@ internal import CoreAlgorithms
 
 /// An inverted index from fingerprint words to active frames, built by an external sort.
 ///
-/// The frames are written in runs, each ordered by bucket: the leading bits of the word. A few buckets at a time are
+/// The frames are written in runs, each ordered by bucket: the leading bits of the key. A few buckets at a time are
 /// then collected from all runs and sorted.
 struct WordIndex {
     struct Occurrence: BitwiseCopyable {
-        let word: UInt32
+        /// The word, scrambled one to one, so that the words of speech fill all buckets evenly.
+        let key: UInt32
         let recording: Int32
         let frame: Int32
+        let context: FrameContext
 
-        fileprivate var bucket: Int { Int(word >> (32 - WordIndex.bucketBits)) }
+        fileprivate var bucket: Int { Int(key >> (32 - WordIndex.bucketBits)) }
     }
 
     private struct Run {
@@ -23,21 +25,25 @@ struct WordIndex {
         }
     }
 
-    private static let bucketBits = 12
+    private static let bucketBits = 10
     private static let bucketCount = 1 << bucketBits
     /// About this many occurrences are sorted at once.
-    private static let batchLength = 500_000
+    private static let batchLength = 200_000
 
     private let file = SpillFile()
     private var runs: [Run] = []
+    /// The number of occurrences.
+    private(set) var count = 0
 
     init(_ fingerprints: [Fingerprint], minFrames: Int) {
         var pending: [Occurrence] = []
+        pending.reserveCapacity(min(Self.batchLength, fingerprints.reduce(0) { $0 + $1.activeFrameCount }))
         for (recording, fingerprint) in fingerprints.enumerated() where fingerprint.activeFrameCount >= minFrames {
-            fingerprint.frames.forEachActive { frame, word in
-                pending.append(Occurrence(word: word, recording: Int32(recording), frame: Int32(frame)))
-            }
-            if pending.count >= Self.batchLength {
+            fingerprint.frames.forEachActive { frame, word, context in
+                pending.append(
+                    Occurrence(
+                        key: word &* 0x9E37_79B1, recording: Int32(recording), frame: Int32(frame), context: context))
+                guard pending.count == Self.batchLength else { return }
                 appendRun(pending)
                 pending.removeAll(keepingCapacity: true)
             }
@@ -45,23 +51,23 @@ struct WordIndex {
         appendRun(pending)
     }
 
-    /// Calls `body` with the occurrences of the words that several recordings have, ordered by word, recording and
+    /// Calls `body` with the occurrences of the words that several recordings have, ordered by key, recording and
     /// frame. All occurrences of a word are in one batch.
     func forEachBatchOfSharedWords(_ body: ([Occurrence]) -> Void) {
-        var first = 0
+        var (first, length) = (0, 0)
+        var batch: [Occurrence] = []
         for end in 1...Self.bucketCount {
-            let count = runs.reduce(0) { $0 + $1.indices(of: first..<end).count }
-            guard count >= Self.batchLength || end == Self.bucketCount else { continue }
-            var batch: [Occurrence] = []
-            batch.reserveCapacity(count)
+            length += runs.reduce(0) { $0 + $1.indices(of: end - 1..<end).count }
+            guard length >= Self.batchLength || end == Self.bucketCount else { continue }
+            batch.removeAll(keepingCapacity: true)
+            batch.reserveCapacity(length)
             for run in runs {
                 let indices = run.indices(of: first..<end)
                 let offset = run.offset + indices.lowerBound * MemoryLayout<Occurrence>.stride
                 batch += file.read(indices.count, at: offset) as [Occurrence]
             }
-            RadixSort.sort(&batch) { UInt64($0.word) }
             body(Self.shared(among: batch))
-            first = end
+            (first, length) = (end, 0)
         }
     }
 
@@ -76,12 +82,19 @@ struct WordIndex {
             next[occurrence.bucket] += 1
         }
         runs.append(Run(offset: file.append(ordered), starts: starts))
+        count += occurrences.count
     }
 
-    private static func shared(among sorted: [Occurrence]) -> [Occurrence] {
+    private static func shared(among batch: [Occurrence]) -> [Occurrence] {
+        var order = batch.indices.map { (key: batch[$0].key, index: Int32($0)) }
+        RadixSort.sort(&order) { UInt64($0.key) }
+        func occurrence(_ rank: Int) -> Occurrence { batch[Int(order[rank].index)] }
         var (shared, start) = ([Occurrence](), 0)
-        for last in sorted.indices where last + 1 == sorted.count || sorted[last + 1].word != sorted[last].word {
-            if sorted[start].recording != sorted[last].recording { shared += sorted[start...last] }
+        shared.reserveCapacity(batch.count)
+        for last in order.indices where last + 1 == order.count || order[last + 1].key != order[last].key {
+            if start < last, occurrence(start).recording != occurrence(last).recording {
+                for rank in start...last { shared.append(occurrence(rank)) }
+            }
             start = last + 1
         }
         return shared

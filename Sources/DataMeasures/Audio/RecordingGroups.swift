@@ -23,18 +23,8 @@ struct RecordingGroups: Sendable {
 
     init(_ recordings: SplitRecordings, threads: Int) {
         undecoded = recordings.failures.count
-        var groupsByDigest: [AudioProfile.Digest: Int32] = [:]
-        var fingerprints: [Fingerprint] = []
-        exact = recordings.profiles.map { profiles in
-            profiles.map { profile in
-                guard let profile else { return -1 }
-                if let known = groupsByDigest[profile.digest] { return known }
-                let number = Int32(groupsByDigest.count)
-                groupsByDigest[profile.digest] = number
-                fingerprints.append(profile.fingerprint)
-                return number
-            }
-        }
+        let fingerprints: [Fingerprint]
+        (exact, fingerprints) = Self.exactGroups(recordings.profiles)
         tooShort = fingerprints.count { $0.activeFrameCount < FingerprintMatches.minFrames }
         pairs = FingerprintMatches(fingerprints, threads: threads).pairs
         var sets = UnionFind(count: fingerprints.count)
@@ -45,4 +35,23 @@ struct RecordingGroups: Sendable {
     }
 
     func groups(_ variant: Variant) -> [[Int32]] { variant == .pcm ? exact : similar }
+
+    /// Returns the group of each row, and the fingerprint of each group.
+    private static func exactGroups(_ splits: [SpilledProfiles]) -> ([[Int32]], [Fingerprint]) {
+        let rowCount = splits.reduce(0) { $0 + $1.count }
+        var groupsByDigest = [AudioProfile.Digest: Int32](minimumCapacity: rowCount)
+        var fingerprints: [Fingerprint] = []
+        fingerprints.reserveCapacity(rowCount)
+        let groups = splits.map { profiles in
+            profiles.map { profile -> Int32 in
+                guard let profile else { return -1 }
+                if let known = groupsByDigest[profile.digest] { return known }
+                let number = Int32(groupsByDigest.count)
+                groupsByDigest[profile.digest] = number
+                fingerprints.append(profile.fingerprint)
+                return number
+            }
+        }
+        return (groups, fingerprints)
+    }
 }

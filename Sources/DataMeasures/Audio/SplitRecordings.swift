@@ -21,11 +21,11 @@ struct SplitRecordings: Sendable {
 
     private typealias Outcome = Result<AudioProfile?, DatasetError>
 
-    /// Only the fingerprints of this many files are in memory.
+    /// Only the profiles of this many files are in memory.
     private static let filesPerBatch = 512
 
     /// Indexed by split and row. An entry is nil if the recording is missing or cannot be decoded.
-    let profiles: [[AudioProfile?]]
+    let profiles: [SpilledProfiles]
     /// Sorted by split and row.
     let failures: [Failure]
 
@@ -34,16 +34,15 @@ struct SplitRecordings: Sendable {
     init(_ data: MeasuredData, reader: any AudioReading) {
         let (splits, column) = (data.splits, data.roles.audio?.column)
         let files = Self.files(splits, column)
-        var profiles = splits.map { [AudioProfile?](repeating: nil, count: $0.rowCount) }
+        let spill = SpillFile()
+        var profiles = splits.map { SpilledProfiles(count: $0.rowCount, in: spill) }
         var failures: [Failure] = []
-        let fingerprints = SpillFile()
         for start in stride(from: 0, to: files.count, by: Self.filesPerBatch) {
             let batch = Array(files[start...].prefix(Self.filesPerBatch))
             let results = Self.recallOrMeasure(batch, data, reader)
             for (segment, result) in zip(batch.joined(), results.joined()) {
                 switch result {
-                case .success(var profile):
-                    profile?.fingerprint.move(to: fingerprints)
+                case .success(let profile):
                     profiles[segment.split][segment.row] = profile
                 case .failure(let error):
                     failures.append(Failure(split: segment.split, row: segment.row, reason: error.description))

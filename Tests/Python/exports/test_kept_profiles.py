@@ -7,9 +7,11 @@ import struct
 import subprocess
 import uuid
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 import numpy
 import pytest
+import soundfile
 
 from support.erasure import Deployment, deployment
 from support.gate import Project
@@ -43,6 +45,17 @@ class Speech:
     def kept(self) -> list[tuple]:
         return self.service.sql("SELECT chunk, stamp, profile FROM chunk_profile ORDER BY chunk")
 
+    def keep_fingerprints(self, *fingerprints: numpy.ndarray) -> None:
+        self.gate()
+        for (chunk, _, profile), words in zip(self.kept(), fingerprints, strict=True):
+            frames = words.tobytes() + b"\1" * len(words)
+            encoded = base64.b64encode(struct.pack("<q", len(frames)) + base64.b64decode(profile)[8:128] + frames)
+            self.service.sql(f"UPDATE chunk_profile SET profile = '{encoded.decode()}' WHERE chunk = {chunk}")
+
+    def files(self) -> list[Path]:
+        keys = self.service.sql("SELECT media_key FROM chunk JOIN chunk_profile ON chunk = id")
+        return [self.service.data / "media" / key for (key,) in keys]
+
 
 def test_concurrent_and_later_exports_find_the_same(service):
     speech, checks = Speech(service, leaks=True), "leakage.audio,stats.audio"
@@ -71,8 +84,7 @@ def test_a_profile_is_used_unless_it_is_outdated_or_incomplete(service):
 def test_a_changed_file_is_measured_again(service):
     speech = Speech(service, leaks=False)
     assert speech.gate()["verdict"] == "pass"
-    keys = service.sql("SELECT media_key FROM chunk JOIN chunk_profile ON chunk = id")
-    first, second = (service.data / "media" / key for (key,) in keys)
+    first, second = speech.files()
     second.write_bytes(first.read_bytes())
     assert speech.gate()["verdict"] == "fail"
 
@@ -80,17 +92,41 @@ def test_a_changed_file_is_measured_again(service):
 @ON_SQLITE
 def test_one_equal_word_reveals_a_copy_among_fingerprints_on_disk(service, tmp_path):
     speech = Speech(service, leaks=False)
-    speech.gate()
     original = numpy.random.default_rng(0).integers(2**31, size=900_000, dtype="uint32") * 2
     copy = original[7:] + 1
     copy[-1] = original[-1]
-    for (chunk, _, profile), words in zip(speech.kept(), [original, copy], strict=True):
-        frames = words.tobytes() + b"\1" * len(words)
-        longer = base64.b64encode(struct.pack("<q", len(frames)) + base64.b64decode(profile)[8:128] + frames).decode()
-        service.sql(f"UPDATE chunk_profile SET profile = '{longer}' WHERE chunk = {chunk}")
+    speech.keep_fingerprints(original, copy)
     for folder in (tmp_path, tmp_path / "missing"):
         assert speech.gate(TMPDIR=str(folder))["verdict"] == "fail"
     assert list(tmp_path.iterdir()) == []
+
+
+@ON_SQLITE
+def test_words_that_are_equal_by_chance_do_not_hide_a_noisy_copy(service):
+    speech, generator = Speech(service, leaks=False), numpy.random.default_rng(0)
+    original, *noise = generator.integers(2**32, size=(3, 900_000), dtype="uint32")
+    copy = original ^ (noise[0] & noise[1] | 1)
+    copy[::500] = generator.choice(original, size=1800)
+    copy[123_456] = original[123_456]
+    speech.keep_fingerprints(original, copy)
+    assert speech.gate()["verdict"] == "fail"
+
+
+@ON_SQLITE
+@pytest.mark.parametrize(("bits", "rate", "options"), [
+    (16, 16_000, "-compression_level 0 -frame_size 192"), (16, 11_025, "-compression_level 8"),
+    (24, 48_000, "-compression_level 5"), (24, 12_000, "-compression_level 12"),
+])
+def test_flac_has_the_samples_of_its_wav(service, bits, rate, options):
+    speech = Speech(service, leaks=False)
+    speech.gate()
+    wav, flac = speech.files()
+    voice, noise = soundfile.read(wav)[0], numpy.random.default_rng(0).uniform(-1, 1, 10_000)
+    constant, coarse, clicks = numpy.full(10_000, -0.25), numpy.round(voice * 64) / 64, noise * (noise > 0.998)
+    samples = numpy.concatenate([0.9 * voice, noise, constant, coarse, clicks])
+    soundfile.write(wav, samples, rate, f"PCM_{bits}", format="WAV")
+    subprocess.run(["ffmpeg", "-v", "error", "-y", "-i", wav, *options.split(), flac], check=True)
+    assert "1 of them with identical samples" in speech.gate()["failures"][0]["summary"]
 
 
 @pytest.mark.parametrize("end", ["retention", "purge"])

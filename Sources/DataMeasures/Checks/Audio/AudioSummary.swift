@@ -31,7 +31,7 @@ struct AudioSummary {
 
     init(_ data: MeasuredData, split: Int, _ recordings: SplitRecordings) {
         self.split = data.splits[split].name
-        let rows = recordings.profiles[split]
+        let rows = Array(recordings.profiles[split])
         profiles = rows.compactMap { $0 }
         seconds = profiles.reduce(0) { $0 + $1.seconds }
         rates = profiles.reduce(into: [:]) { $0[$1.rate, default: 0] += 1 }
