@@ -26,6 +26,7 @@ final class PostgresConnection: Connection, @unchecked Sendable {
     private var prepared: [String: String] = [:]
     /// Whether a pooler assigns each transaction a different server session, which breaks prepared statements.
     private var isBehindTransactionPooler = false
+    private var bulkLoads = BulkLoads()
 
     init(url: String) {
         self.url = url
@@ -99,6 +100,11 @@ final class PostgresConnection: Connection, @unchecked Sendable {
         }
     }
 
+    /// Call it between transactions. A failure leaves the work to autovacuum.
+    func analyseLoadedTables() {
+        for table in bulkLoads.takeDue() { PQclear(PQexec(handle, "ANALYZE (SKIP_LOCKED) \(table)")) }
+    }
+
     func rollBack() {
         guard let handle, PQtransactionStatus(handle) != PQTRANS_IDLE else { return }
         PQclear(PQexec(handle, "ROLLBACK"))
@@ -152,6 +158,7 @@ final class PostgresConnection: Connection, @unchecked Sendable {
             defer { PQclear(result) }
             guard PQresultStatus(result) == PGRES_COMMAND_OK else { throw failure(result, sql) }
         }
+        bulkLoads.add(rows.count, to: table)
     }
 
     private func send(_ text: inout CopyText, _ sql: String) throws(StoreError) {

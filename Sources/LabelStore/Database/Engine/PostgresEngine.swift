@@ -108,6 +108,7 @@ final class PostgresEngine: Engine {
                 try connection.begin(begin)
                 let value = try body(connection)
                 try connection.command("COMMIT")
+                connection.analyseLoadedTables()
                 return value
             }
         }

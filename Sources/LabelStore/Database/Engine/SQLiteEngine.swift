@@ -42,9 +42,7 @@ final class SQLiteEngine: Engine {
         }
         do {
             pool = try Self.openPool(at: path, configuration: configuration, allowsReadOnly: allowsReadOnly)
-            // Sync every commit. This must follow the pool's creation because GRDB sets NORMAL, which only syncs at
-            // checkpoints.
-            try pool.writeWithoutTransaction { try $0.execute(sql: "PRAGMA synchronous = FULL") }
+            try pool.writeWithoutTransaction(SQLiteLog.configure)
             pool.writeWithoutTransaction(Self.pollForLocks)
         } catch {
             throw StoreError(sqlite: error)
@@ -186,6 +184,7 @@ final class SQLiteEngine: Engine {
         await withCheckedContinuation { continuation in
             DispatchQueue.global().async { [pool, lookups] in
                 lookups.close()
+                SQLiteLog.shrink(beforeClosing: pool)
                 try? pool.close()
                 continuation.resume()
             }

@@ -1,0 +1,44 @@
+"""Large writes leave neither database in a state that slows down what follows."""
+
+import contextlib
+import sqlite3
+
+import pytest
+
+from support.erasure import deployment
+
+MIB = 1 << 20
+
+
+def swell_log(site):
+    log = site.data / "quorum.sqlite-wal"
+    with contextlib.closing(sqlite3.connect(site.data / "quorum.sqlite", isolation_level=None)) as database:
+        database.execute("PRAGMA wal_autocheckpoint = 0")
+        database.execute(f"CREATE TABLE ballast AS SELECT ZEROBLOB({40 * MIB}) AS bytes")
+    assert log.stat().st_size > 40 * MIB
+    return log
+
+
+@pytest.mark.parametrize("stops", [True, False])
+def test_a_swollen_write_ahead_log_shrinks(tmp_path, stops):
+    with deployment(tmp_path, "sqlite") as site:
+        log = swell_log(site)
+        if stops:
+            site.running.close()
+        else:
+            for number in range(5):
+                site.project(f"Project {number}")
+
+        assert not log.exists() or log.stat().st_size <= 32 * MIB
+        assert site.sql(f"SELECT 1 FROM ballast WHERE LENGTH(bytes) = {40 * MIB}")
+
+
+def test_a_large_import_refreshes_the_statistics_of_postgresql(tmp_path):
+    with deployment(tmp_path, "postgres") as site:
+        site.sql("ALTER TABLE task SET (autovacuum_enabled = false)")
+        root, known = site.project("Large"), "SELECT 1 FROM pg_stats WHERE tablename = 'task'"
+        site.load(root, [{"text": "a few"}])
+        assert not site.sql(known)
+
+        site.load(root, [{"text": f"one of many: {number}"} for number in range(2000)], "many.jsonl")
+        assert site.sql(known)
