@@ -34,7 +34,7 @@ extension AccountStore {
     /// - Throws: `.notFound` if the object does not exist, the user is not a member of its project, or the token is
     ///   restricted to another project. The three cases are deliberately indistinguishable. The objects of a deleted
     ///   project do not exist.
-    /// - Complexity: Three index lookups in one transaction.
+    /// - Complexity: Two statements in one transaction.
     package func authorization(
         of credential: Credential, to object: ProtectedObject?, at: Timestamp
     ) async throws(StoreError) -> Authorization? {
@@ -46,18 +46,16 @@ extension AccountStore {
             let (lookup, id) = object.projectLookup
             let row = try db.one(
                 """
-                SELECT o.project, m.role FROM (\(lookup)) o
+                SELECT o.project, m.role, p.archived_at FROM (\(lookup)) o
+                JOIN project p ON p.id = o.project AND p.deleted_at IS NULL
                 LEFT JOIN membership m ON m.account = $2 AND m.project = o.project
                 """, id, user.id, or: object.notFoundError)
-            let (project, memberRole) = try row.decode(ProjectID.self, ProjectRole?.self)
+            let (project, memberRole, archivedAt) = try row.decode(ProjectID.self, ProjectRole?.self, Timestamp?.self)
             let isTokenAllowed = tokenProject == nil || tokenProject == project
             let effectiveRole: ProjectRole? = user.role == .admin ? .owner : memberRole
             guard isTokenAllowed, let role = effectiveRole else {
                 throw object.notFoundError
             }
-            let archivedAt: Timestamp? = try db.fetchOne(
-                "SELECT archived_at FROM project WHERE id = $1 AND deleted_at IS NULL", project,
-                or: object.notFoundError)
             return Authorization(
                 user: user, scopes: scopes, tokenProject: tokenProject, membership: (project, role),
                 archivedAt: archivedAt)
