@@ -40,6 +40,17 @@ extension ReviewStore {
         }
     }
 
+    /// A number that changes with every answer, imported task and audited action.
+    package func activityMark() async throws(StoreError) -> Int64 {
+        try await read { (db) throws(StoreError) in
+            try db.fetchOne(
+                """
+                SELECT sequence + COALESCE((SELECT MAX(id) FROM task), 0) + COALESCE((SELECT MAX(id) FROM annotation), 0)
+                FROM audit_head
+                """)
+        }
+    }
+
     /// Also resets the segments that were made for another choice of texts.
     private func addTextSegments(of project: ProjectID) async throws(StoreError) {
         let plan = try await read { (db) throws(StoreError) -> ([Int64], stamp: Int64, hasLabels: Bool)? in
