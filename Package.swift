@@ -147,8 +147,7 @@ let package = Package(
 
         // Model inputs from recordings: resampling, Whisper's log-mel spectrogram, wav2vec2's waveform.
         .target(name: "CSoxr", dependencies: ["CDynamicLoad"]),
-        .target(name: "CMonoFLAC"),
-        .target(name: "AudioFeatures", dependencies: ["CMonoFLAC", "CSndfile", "CSoxr"], swiftSettings: computeHeavy),
+        .target(name: "AudioFeatures", dependencies: ["CSndfile", "CSoxr"], swiftSettings: computeHeavy),
 
         // Infers splits, column roles and value types.
         .target(
@@ -428,7 +427,7 @@ let package = Package(
             dependencies: [
                 "QuorumCore", "AudioChunker", "AudioImport", "AudioMeasures", "BoundedMemory", "Consensus",
                 "PictureAnalysis", "PictureDecoder",
-                "AudioAnalysis", "AudioFeatures", "CoreAlgorithms",
+                "AudioAnalysis", "CoreAlgorithms",
                 "CSystemCalls", "DataGenerator", "DataMeasures", "DatasetReader", "DurableFiles", "Exporter",
                 "Importer", "LabelServer", "LabelServices", "LabelStore", "LabelWorker", "LoopbackAudio", "MapReduce",
                 "MediaStorage", "ModelClient", "OTLPTracing", "OutboundHTTP", "Publishing", "TableIO", "Documents",

@@ -1,33 +1,8 @@
-import CMonoFLAC
 import CSndfile
 
 extension Waveform {
-    /// Memory is reserved for at most this many samples a byte, because a damaged header can declare any length.
-    private static let maxSamplesPerByte = 16
-
-    /// Decodes a mono FLAC or WAV file. 16-bit and 24-bit samples are exact.
+    /// Decodes a mono FLAC or WAV file with libsndfile. 16-bit and 24-bit samples are exact.
     package init(decoding bytes: [UInt8]) throws(WaveformError) {
-        if let decoded = bytes.withUnsafeBytes({ Waveform(commonFLAC: $0) }) {
-            self = decoded
-        } else {
-            try self.init(withLibsndfile: bytes)
-        }
-    }
-
-    /// Decodes a FLAC file quickly if it is intact and encoded as chunks are. Returns nil for any other file.
-    package init?(commonFLAC bytes: UnsafeRawBufferPointer, maxSamples: Int = .max) {
-        var stream = flac_stream()
-        guard flac_describe(bytes.baseAddress, bytes.count, &stream),
-            stream.samples <= min(maxSamples, Self.maxSamplesPerByte * bytes.count)
-        else { return nil }
-        let samples = [Float](unsafeUninitializedCapacity: stream.samples) { samples, count in
-            count = flac_decode(bytes.baseAddress, bytes.count, stream, samples.baseAddress) ? stream.samples : 0
-        }
-        if samples.isEmpty { return nil }
-        self.init(samples: samples, sampleRate: stream.rate)
-    }
-
-    private init(withLibsndfile bytes: [UInt8]) throws(WaveformError) {
         let source = MemoryFile(bytes)
         defer { withExtendedLifetime(source) {} }
         var info = SF_INFO()
@@ -35,7 +10,8 @@ extension Waveform {
         defer { sf_close(file) }
 
         var samples: [Float] = []
-        samples.reserveCapacity(min(Int(info.frames), Self.maxSamplesPerByte * bytes.count))
+        // A damaged header can declare any length.
+        samples.reserveCapacity(min(Int(info.frames), 16 * bytes.count))
         var block = [Float](repeating: 0, count: 4096)
         let blockLength = sf_count_t(block.count)
         while true {
