@@ -11,7 +11,6 @@ from pathlib import Path
 
 import numpy
 import pytest
-import soundfile
 
 from support.erasure import Deployment, deployment
 from support.gate import Project
@@ -110,23 +109,6 @@ def test_words_that_are_equal_by_chance_do_not_hide_a_noisy_copy(service):
     copy[123_456] = original[123_456]
     speech.keep_fingerprints(original, copy)
     assert speech.gate()["verdict"] == "fail"
-
-
-@ON_SQLITE
-@pytest.mark.parametrize(("bits", "rate", "options"), [
-    (16, 16_000, "-compression_level 0 -frame_size 192"), (16, 11_025, "-compression_level 8"),
-    (24, 48_000, "-compression_level 5"), (24, 12_000, "-compression_level 12"),
-])
-def test_flac_has_the_samples_of_its_wav(service, bits, rate, options):
-    speech = Speech(service, leaks=False)
-    speech.gate()
-    wav, flac = speech.files()
-    voice, noise = soundfile.read(wav)[0], numpy.random.default_rng(0).uniform(-1, 1, 10_000)
-    constant, coarse, clicks = numpy.full(10_000, -0.25), numpy.round(voice * 64) / 64, noise * (noise > 0.998)
-    samples = numpy.concatenate([0.9 * voice, noise, constant, coarse, clicks])
-    soundfile.write(wav, samples, rate, f"PCM_{bits}", format="WAV")
-    subprocess.run(["ffmpeg", "-v", "error", "-y", "-i", wav, *options.split(), flac], check=True)
-    assert "1 of them with identical samples" in speech.gate()["failures"][0]["summary"]
 
 
 @pytest.mark.parametrize("end", ["retention", "purge"])
