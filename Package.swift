@@ -147,7 +147,8 @@ let package = Package(
 
         // Model inputs from recordings: resampling, Whisper's log-mel spectrogram, wav2vec2's waveform.
         .target(name: "CSoxr", dependencies: ["CDynamicLoad"]),
-        .target(name: "AudioFeatures", dependencies: ["CSndfile", "CSoxr"], swiftSettings: computeHeavy),
+        .systemLibrary(name: "CFLAC", pkgConfig: "flac"),
+        .target(name: "AudioFeatures", dependencies: ["CFLAC", "CSndfile", "CSoxr"], swiftSettings: computeHeavy),
 
         // Infers splits, column roles and value types.
         .target(
@@ -427,7 +428,7 @@ let package = Package(
             dependencies: [
                 "QuorumCore", "AudioChunker", "AudioImport", "AudioMeasures", "BoundedMemory", "Consensus",
                 "PictureAnalysis", "PictureDecoder",
-                "AudioAnalysis", "CoreAlgorithms",
+                "AudioAnalysis", "AudioFeatures", "CoreAlgorithms",
                 "CSystemCalls", "DataGenerator", "DataMeasures", "DatasetReader", "DurableFiles", "Exporter",
                 "Importer", "LabelServer", "LabelServices", "LabelStore", "LabelWorker", "LoopbackAudio", "MapReduce",
                 "MediaStorage", "ModelClient", "OTLPTracing", "OutboundHTTP", "Publishing", "TableIO", "Documents",

@@ -1,8 +1,19 @@
 import CSndfile
 
 extension Waveform {
-    /// Decodes a mono FLAC or WAV file with libsndfile. 16-bit and 24-bit samples are exact.
+    /// Decodes a mono FLAC or WAV file. 16-bit and 24-bit samples are exact.
     package init(decoding bytes: [UInt8]) throws(WaveformError) {
+        if let decoded = bytes.withUnsafeBytes({ Waveform(monoFLAC: $0) }) {
+            self = decoded
+        } else {
+            try self.init(withLibsndfile: bytes)
+        }
+    }
+
+    /// The samples to reserve memory for. A damaged header can declare any number.
+    static func capacity(forDeclared count: Int, bytes: Int) -> Int { min(count, 16 * bytes) }
+
+    private init(withLibsndfile bytes: [UInt8]) throws(WaveformError) {
         let source = MemoryFile(bytes)
         defer { withExtendedLifetime(source) {} }
         var info = SF_INFO()
@@ -10,8 +21,7 @@ extension Waveform {
         defer { sf_close(file) }
 
         var samples: [Float] = []
-        // A damaged header can declare any length.
-        samples.reserveCapacity(min(Int(info.frames), 16 * bytes.count))
+        samples.reserveCapacity(Self.capacity(forDeclared: Int(info.frames), bytes: bytes.count))
         var block = [Float](repeating: 0, count: 4096)
         let blockLength = sf_count_t(block.count)
         while true {

@@ -65,7 +65,7 @@ final class StoredRecordings: AudioReading {
         do {
             try checkComplete()
             let content: Recording = media.isRemote ? try download(key) : recording
-            try AudioFileReader().read(content, body)
+            try ChunkReader().read(content, body)
         } catch {
             state.withLock { state in
                 if error is MeasureError || (error as? MediaError)?.code == .missing {
