@@ -3,7 +3,8 @@
 Twice: from the same CSV to a file of labels, where Quorum's time is the whole process and crowd-kit's begins after its
 imports; and the method alone, on votes in memory whose tasks, workers and labels are numbers for both.
 crowd-kit's MACE and GLAD would take hours, so they do a part of their work (one of ten restarts of two rounds instead
-of fifty, one round of one step), and the ratio is a lower bound.
+of fifty, one round of one step), and the ratio is a lower bound. Even that takes many minutes, so they run only with
+METHODS=mace,glad.
 """
 
 import json
@@ -74,7 +75,7 @@ def write_votes(path: Path) -> None:
 
 def main() -> None:
     quorum = require_binary()
-    wanted = os.environ.get("METHODS", ",".join(METHODS)).split(",")
+    wanted = os.environ.get("METHODS", ",".join(name for name, (_, part) in METHODS.items() if not part)).split(",")
     rows = []
     with tempfile.TemporaryDirectory() as folder:
         votes, out, result = (Path(folder) / name for name in ("votes.csv", "out.csv", "result.json"))

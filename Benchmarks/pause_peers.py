@@ -4,7 +4,7 @@ import json
 import re
 import subprocess
 import sys
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
     import numpy as np
@@ -41,7 +41,8 @@ def pydub(path: str) -> list[list[float]]:
 def auditok(path: str) -> list[list[float]]:
     import auditok as library
 
-    return [[r.start, r.end] for r in library.split(path, max_dur=None, max_silence=PAUSE, drop_trailing_silence=True)]
+    regions: Any = library.split(path, max_dur=None, max_silence=PAUSE, max_trailing_silence=0)
+    return [[region.start, region.end] for region in regions]
 
 
 def webrtcvad(path: str) -> list[list[float]]:
