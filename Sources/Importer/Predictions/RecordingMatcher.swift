@@ -28,20 +28,17 @@ struct RecordingMatcher {
         var part: Omissions.Part { isDraft ? .prediction : .answer }
     }
 
-    /// A stretch with more seconds of sound than this has speech in it.
-    private static let maxSoundInPause = 0.4
-
-    private let context: ImportContext
-    private let store: LabelStore
-    private let file: UploadedFile
+    let context: ImportContext
+    let store: LabelStore
+    let file: UploadedFile
     /// Later times are clearly after the end of the recording.
-    private let latestTime: Double
-    private var work: RecordingWork
-    private(set) var tasks: RecordingTasks
-    private(set) var account = ImportAccount()
-    private(set) var tally = RecordingTally()
+    let latestTime: Double
+    var work: RecordingWork
+    var tasks: RecordingTasks
+    var account = ImportAccount()
+    var tally = RecordingTally()
 
-    private var project: Project { context.project }
+    var project: Project { context.project }
 
     init(_ file: UploadedFile, _ store: LabelStore, _ context: ImportContext) async throws {
         (self.file, self.store, self.context) = (file, store, context)
@@ -115,53 +112,6 @@ struct RecordingMatcher {
         return items.sorted { $0.key < $1.key }.map(\.value)
     }
 
-    private mutating func segmentItems(for contributions: [Contribution]) async throws -> [ImportedItem] {
-        let namesSpeakers = contributions.contains { $0.timeline?.value.namesSpeakers(in: project.form) == true }
-        if namesSpeakers { try await joinTasks(for: contributions) }
-        try await adjustCuts(for: contributions)
-        if namesSpeakers, tasks.chunks.count > Set(tasks.chunks.map(\.channel)).count { tally.partedSpeakers += 1 }
-        var items: [Int: ImportedItem] = [:]
-        let fields = ItemFields(path: file.name, project: project, settings: context.settings)
-        for contribution in contributions {
-            guard let form = project.form, let (firstRow, timeline) = contribution.timeline else { continue }
-            guard !tasks.chunks.isEmpty else {
-                leaveOut(contribution, firstRow, "its file has no tasks; wait until it is cut")
-                continue
-            }
-            let divided = DividedTimeline(
-                timeline, row: firstRow, of: form, among: tasks, latestTime: latestTime, isDraft: contribution.isDraft)
-            tally += divided.tally
-            for (row, reason) in divided.losses { account.leftOut.add(.record, row: row, reason) }
-            // A file that fails wherever it has segments must not answer the other tasks with "nothing".
-            var isUsable = timeline.utterances.isEmpty
-            let shares = divided.shares.enumerated()
-            for (index, share) in shares.filter({ $1.row != nil }) + shares.filter({ $1.row == nil }) {
-                let (row, chunk) = (share.row ?? firstRow, tasks.chunks[index])
-                if let (row, reason) = share.problem {
-                    leaveOut(contribution, row, reason)
-                    continue
-                }
-                guard isUsable || share.row != nil else { continue }
-                var item = items[index] ?? ImportedItem(row: row, reference: .task(chunk.task), content: nil)
-                do throws(ImportError) {
-                    let answer = try fields.answer(share.answer.json, row, "answer")
-                    guard add((answer, [], timeline.score), at: row, of: contribution, to: &item, chunk) else {
-                        continue
-                    }
-                } catch {
-                    leaveOut(contribution, row, error.message)
-                    continue
-                }
-                isUsable = true
-                // The store cannot check times against a task that is only planned.
-                if chunk.audio == nil { account.keepsMore = true } else { items[index] = item }
-                if share.isEstimated { tally.estimated += 1 }
-                if share.row == nil, !contribution.isDraft { tally.emptyAnswers += 1 }
-            }
-        }
-        return items.sorted { $0.key < $1.key }.map(\.value)
-    }
-
     private mutating func contribution(_ answer: RecordingAnswer) -> Contribution? {
         var contribution = Contribution(role: answer.role, utterances: [], mayBePartial: false)
         contribution.mayBePartial = !contribution.isDraft
@@ -192,7 +142,7 @@ struct RecordingMatcher {
         return contribution
     }
 
-    private func deal(_ contribution: Contribution) -> (shares: [RecordingTasks.Share], strayRows: [Int]) {
+    func deal(_ contribution: Contribution) -> (shares: [RecordingTasks.Share], strayRows: [Int]) {
         tasks.deal(contribution.utterances, mayEstimate: contribution.isDraft && !contribution.isWhole)
     }
 
@@ -220,7 +170,7 @@ struct RecordingMatcher {
     }
 
     /// - Returns: Whether anything was added.
-    private mutating func add(
+    mutating func add(
         _ given: (text: String, words: [WordConfidence], score: Double?), at row: Int, of contribution: Contribution,
         to item: inout ImportedItem, _ chunk: RecordingTasks.Chunk
     ) -> Bool {
@@ -274,144 +224,7 @@ struct RecordingMatcher {
         return true
     }
 
-    private mutating func leaveOut(_ contribution: Contribution, _ row: Int, _ reason: String) {
+    mutating func leaveOut(_ contribution: Contribution, _ row: Int, _ reason: String) {
         account.leftOut.add(contribution.part, row: row, reason)
-    }
-
-    /// The gaps with speech in them, for each chunk that has both words and such gaps.
-    private func untranscribed(
-        in shares: [RecordingTasks.Share], of contribution: Contribution
-    ) async throws -> [Int: [Range<Double>]] {
-        guard contribution.mayBePartial, !contribution.isWhole else { return [:] }
-        // A model's row without a label says that it heard nothing, whereas a person has left that region for later.
-        var covering = shares.map { _ in [Utterance]() }
-        for utterance in contribution.utterances where contribution.isDraft || !utterance.text.isEmpty {
-            for index in tasks.indices(touching: utterance.time, channel: utterance.channel) {
-                covering[index].append(utterance)
-            }
-        }
-        let margin = RecordingTasks.tolerance
-        let doubts: [(index: Int, audio: AudioSpan, gaps: [Range<Double>])] = shares.indices.compactMap { index in
-            guard !shares[index].parts.isEmpty, let audio = tasks.chunks[index].audio else { return nil }
-            let gaps = tasks.gaps(in: index, between: covering[index]).compactMap { gap in
-                let start = gap.lowerBound + (gap.lowerBound > audio.start ? margin : 0)
-                let end = gap.upperBound - (gap.upperBound < audio.end ? margin : 0)
-                return end - start > Self.maxSoundInPause ? start..<end : nil
-            }
-            return gaps.isEmpty ? nil : (index, audio, gaps)
-        }
-        guard !doubts.isEmpty else { return [:] }
-        let sounds = try await context.recordings?.sounds(in: doubts.map(\.audio))
-        var found: [Int: [Range<Double>]] = [:]
-        for (position, doubt) in doubts.enumerated() {
-            let loud = doubt.gaps.filter { gap in
-                (sounds?[position] ?? [gap]).reduce(0) { $0 + $1.clamped(to: gap).length } > Self.maxSoundInPause
-            }
-            if !loud.isEmpty { found[doubt.index] = loud }
-        }
-        return found
-    }
-}
-
-extension RecordingMatcher {
-    /// - Returns: Whether the recording is now cut as asked.
-    private mutating func apply(_ cut: TranscriptCut, of utterances: [Utterance]) async throws -> Bool {
-        guard cut == .segments || utterances.contains(where: { $0.speaker != nil || $0.channel != nil }) else {
-            account.leftOut.add(.record, row: utterances[0].row, "it names no speakers to cut at; cut at segments")
-            return false
-        }
-        let duration = work.source.duration ?? .infinity
-        let segments = RecordingCuts.segments(cut, of: utterances, maxLength: project.chunking.maximum)
-            .filter { $0.start < duration - RecordingTasks.precision }
-        for utterance in utterances
-        where utterance.time.lowerBound >= duration && (utterance.text.isEmpty || segments.isEmpty) {
-            account.leftOut.add(.record, row: utterance.row, "it begins after the end of its recording")
-        }
-        guard !segments.isEmpty else { return false }
-        let isCutThere =
-            segments.count == tasks.chunks.count
-            && segments.allSatisfy { segment in
-                let time = segment.start..<min(segment.end ?? duration, duration)
-                return tasks.indices(touching: time, channel: segment.channel).contains {
-                    tasks.chunks[$0].time.distance(to: time) <= RecordingTasks.precision
-                }
-            }
-        guard try await isCutThere ? true : store.sources.mayRecut(file.source) else {
-            let reason = "its recording has answers, so it cannot be cut again"
-            account.leftOut.add(.record, row: utterances[0].row, reason)
-            return false
-        }
-        account.keepsMore = true
-        if isCutThere {
-            account.stored.itemsPresent += segments.count
-        } else {
-            try await recut(at: segments, splitsChannels: segments.contains { $0.channel != nil } ? true : nil)
-            tally.cut.add(tasks: tasks.chunks.count)
-            account.stored.items += tasks.chunks.count
-        }
-        return true
-    }
-
-    /// Speakers are local to a task, so the default cuts give way to a file that knows them throughout.
-    private mutating func joinTasks(for contributions: [Contribution]) async throws {
-        guard tasks.chunks.count > 1, work.source.cutting == .pauses,
-            project.chunking.maximum == ChunkingSettings.default.maximum,
-            tasks.time.length <= RecordingCuts.maxWholeLength, contributions.allSatisfy(\.exclusions.isEmpty),
-            mayChangeCuts(for: contributions), try await store.sources.mayRecut(file.source)
-        else { return }
-        try await recut(
-            at: [Cutting.Segment(start: tasks.time.lowerBound, end: tasks.time.upperBound)], splitsChannels: false)
-        tally.joined += 1
-        account.uncountedTasks[file.source, default: 0] += tasks.chunks.count
-    }
-
-    /// A clip stays a clip, and drafts are not worth the loss of other drafts.
-    private func mayChangeCuts(for contributions: [Contribution]) -> Bool {
-        guard context.recordings != nil, tasks.areConsecutive, work.answers.isEmpty,
-            tasks.chunks.count > 1 || work.source.cutting == .pauses
-        else { return false }
-        return work.drafts.isEmpty || !contributions.allSatisfy(\.isDraft)
-    }
-
-    private mutating func adjustCuts(for contributions: [Contribution]) async throws {
-        let areDrafts = contributions.allSatisfy(\.isDraft)
-        guard mayChangeCuts(for: contributions) else { return }
-        var gaps = contributions.flatMap(\.exclusions)
-        for contribution in contributions where !contribution.isDraft {
-            gaps += try await untranscribed(in: deal(contribution).shares, of: contribution).values.joined()
-        }
-        let maxLength = project.chunking.maximum
-        let leading = contributions.filter { areDrafts || !$0.isDraft }.flatMap(\.utterances)
-        guard
-            let segments = RecordingCuts.adjusted(
-                tasks, around: leading.filter { !$0.hasWordTimes && !$0.text.isEmpty }.map(\.time), untranscribed: gaps,
-                maxLength: maxLength, limit: max(2 * maxLength, areDrafts ? 0 : 60),
-                tolerance: project.asksForSegments ? 0.0005 : RecordingTasks.tolerance),
-            try await store.sources.mayRecut(file.source)
-        else { return }
-        try await recut(at: segments, splitsChannels: false)
-        tally.adjusted.add(tasks: tasks.chunks.count)
-        account.uncountedTasks[file.source, default: 0] += tasks.chunks.count
-    }
-
-    private mutating func recut(at segments: [Cutting.Segment], splitsChannels: Bool?) async throws {
-        tally.removedModels.formUnion(work.drafts.values.flatMap(\.keys))
-        work.drafts = [:]
-        account.uncountedTasks[file.source, default: 0] -= tasks.chunks.count
-        guard case .add(let actor, _) = context.pass, let recordings = context.recordings else {
-            // Any task of the recording serves to validate the rows.
-            tasks = RecordingTasks(
-                (tasks.chunks.first?.task).map { task in
-                    segments.map {
-                        RecordingTasks.Chunk(
-                            task: task, time: $0.start..<max($0.start, $0.end ?? 0), channel: $0.channel,
-                            speaker: $0.details.speaker)
-                    }
-                } ?? [])
-            return
-        }
-        _ = try await recordings.recut(
-            file.source, at: segments, splitsChannels: splitsChannels, in: project, by: actor)
-        tasks = RecordingTasks(try await store.sources.tasks(of: file))
     }
 }
