@@ -172,7 +172,8 @@ def main() -> None:
             rows += measure(size, options, folder / str(size), load, floor)
         report(f"Labeling over HTTP, answers durable; durable appends {floor:,.0f}/s", HEADER, rows)
         if options.label_studio:
-            peer = studio.measure(load, folder, options.clients, options.seconds)
+            clients = [count for count in options.clients if count <= studio.MAX_CLIENTS]
+            peer = studio.measure(load, folder, clients, options.seconds) if clients else {}
             report("Label Studio, 10,000 tasks", studio.HEADER, studio.compared(peer, rows))
         if options.dispatches:
             count_surplus(options, folder / "surplus", load)

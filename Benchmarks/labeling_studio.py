@@ -16,6 +16,8 @@ VERSION = "1.23.2"
 PORT = 18474
 TOKEN = "0123456789abcdef0123456789abcdef01234567"
 TASKS = 10_000
+# With 256 clients, it had not answered them all after eight minutes.
+MAX_CLIENTS = 32
 HEADER = ["clients", "cycles/s", "p50 ms", "p99 ms", "surplus answers", "failed requests", "Quorum's rate over it"]
 CONFIG = (
     '<View><Text name="text" value="$text"/><Choices name="sentiment" toName="text" choice="single">'
