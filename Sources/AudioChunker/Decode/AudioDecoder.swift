@@ -22,6 +22,7 @@ final class AudioDecoder {
 
     private let file: MediaFile
     private let converter: SampleConverter
+    private var losses: ConversionLosses
     private var codec: UnsafeMutablePointer<AVCodecContext>?
     private var packet: UnsafeMutablePointer<AVPacket>?
     private var frame: UnsafeMutablePointer<AVFrame>?
@@ -32,6 +33,7 @@ final class AudioDecoder {
         _ file: MediaFile, rate: Int?, channels: ChannelChoice = .mix, depth: BitDepth? = .sixteen
     ) throws(ChunkingError) {
         self.file = file
+        losses = ConversionLosses(codec: file.codecName, channels: channels)
         converter = SampleConverter(
             path: file.path, rate: rate.map { Int32(clamping: $0) }, channels: channels, depth: depth)
         codec = avcodec_alloc_context3(file.decoder)
@@ -109,6 +111,7 @@ final class AudioDecoder {
                 stream.damage.add(seconds: currentSeconds, "part of a frame was damaged; the decoder concealed it")
             }
             try placeOnTimeline(frame)
+            losses.inspect(frame)
             try converter.convert(frame, rawBits: file.validBits ?? codec.pointee.bits_per_raw_sample) {
                 (samples) throws(ChunkingError) in
                 try self.append(samples, to: sink)
@@ -175,13 +178,14 @@ final class AudioDecoder {
 
     private var currentSeconds: Double { stream.timeline.seconds(atEndBefore: nextSample) }
 
-    /// Throws if nothing was decoded, and adds warnings about inverted polarity and a truncated file.
+    /// Throws if nothing was decoded, and adds warnings about lost sound, inverted polarity and a truncated file.
     private func validate() throws(ChunkingError) {
         guard stream.samples > 0 else {
             throw ChunkingError(
                 .undecodable, path: file.path, "no sound could be decoded from its \(file.codecName) stream",
                 remedy: "check that it plays elsewhere and export it again")
         }
+        stream.warnings += losses.warnings
         if converter.mixesDifference {
             stream.warnings.append(
                 "its two channels have opposite polarity and cancel out when mixed, so their difference was "
