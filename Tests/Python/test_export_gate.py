@@ -113,3 +113,9 @@ def test_recordings_are_compared_by_their_sound(site, tmp_path):
     damaged.write_bytes(b"fLaC" + bytes(100))
     done = project.frozen.export("parquet", tmp_path / "damaged")
     assert done.returncode == 2 and str(damaged) in done.stderr
+
+
+def test_a_pass_mentions_recordings_that_are_too_short_to_compare(site, tmp_path):
+    project = Project(site.lead, site.data, "transcription").add_speech(leaks=False, digits=1).freeze()
+    done = project.frozen.export("parquet", tmp_path / "out")
+    assert done.returncode == 0 and "checked for exact copies only" in done.stderr

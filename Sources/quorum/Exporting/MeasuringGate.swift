@@ -96,7 +96,9 @@ struct MeasuringGate: ExportGate {
         if result.verdict != .notChecked { lines[0] += String(format: " (%.2f s)", seconds) }
         // A refusal lists its findings itself.
         if !result.stopsExport {
-            lines += result.checks.filter { $0.verdict != .pass }.map { "  \($0.id): \($0.summary)" }
+            // Even if the recordings pass, their summary says how many were too short to compare by sound.
+            let shown = result.checks.filter { $0.verdict != .pass || $0.id == "leakage.audio" }
+            lines += shown.map { "  \($0.id): \($0.summary)" }
         }
         FileHandle.standardError.write(Data(lines.map { TerminalText.plain($0) + "\n" }.joined().utf8))
     }

@@ -50,10 +50,10 @@ class Project:
         self._import("annotations", [{"annotator": annotator, "label": label} for label in labels])
         return self
 
-    def add_speech(self, *, leaks: bool) -> "Project":
+    def add_speech(self, *, leaks: bool, digits: int = 4) -> "Project":
         """Adds one recording each of ada and ben, with the same answer. With `leaks`, only their noise differs."""
         for index, group in enumerate(("ada", "ben")):
-            words = [f"digits/{digit if leaks else digit + 4 * index}" for digit in range(4)]
+            words = [f"digits/{digit if leaks else digit + 4 * index}" for digit in range(digits)]
             self._send(f"sources?filename={group}.wav&group={group}", recording(words, index))
         wait_for(lambda: all(each["state"] == "ready" for each in self.call("GET", "sources")["sources"]), "chunks")
         while served := self.call("POST", "assignments"):
