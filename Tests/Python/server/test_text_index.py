@@ -6,11 +6,13 @@ from support.erasure import deployment
 from support.server import wait_for
 
 FORM = {"fields": [{"name": "text"}, {"name": "replies", "list": True}], "questions": [{"name": "why", "kind": "text"}]}
-TEXTS = {0: "Die Größe der Äpfel", 62: "ΟΔΥΣΣΕΎΣ и Зебра", 63: "100% sure_thing", 130: "東京の天気", 299: "a Zebrafish"}
+TEXTS = {0: "Die Größe der Äpfel", 62: "ΟΔΥΣΣΕΎΣ и Зебра", 63: "100% sure_thing", 130: "東京の天気", 299: "a Zebrafish",
+         10: "couldn't go", 200: "COULDN\u2019T stay"}
 SEARCHES = {
     "GRÖßE äpfel": ["i0"], "υσσεύς": ["i62"], "зЕБР": ["i62"], '"00% sure_t"': ["i63"], "sure%thing": [],
     "天気": ["i130"], "天": ["i130"], "EBRAF": ["i299", "late"], "re0201": ["i201"], "polite": ["i70"],
     "i250": ["i250"], "#i251": ["i251"], "absent": [], "polite re0070": ["i70"], "polite re0071": [],
+    "couldn't": ["i10", "i200"], "couldn\u2019t": ["i10", "i200"], "„der Äpfel“": ["i0"], "“Äpfel der”": [],
 }
 
 

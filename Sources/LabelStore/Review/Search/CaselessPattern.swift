@@ -3,6 +3,9 @@
 /// SQLite's `LIKE` ignores case only in ASCII, and PostgreSQL's `ILIKE` depends on the database's locale. So the
 /// patterns spell out the cases of each letter.
 struct CaselessPattern {
+    /// These match each other, because keyboards and editors replace one with the other unasked.
+    static let apostrophes: [Unicode.Scalar] = ["'", "’"]
+
     /// The operator between a text and a pattern.
     let comparison: String
     /// What follows the pattern.
@@ -18,7 +21,7 @@ struct CaselessPattern {
             patterns = [
                 letters.map { Self.pattern(for: $0) { #"\^$.|?*+()[]{}"#.contains($0) ? "\\\($0)" : "\($0)" } }.joined()
             ]
-        } else if letters.allSatisfy({ $0.count == 1 || $0[0].isASCII }) {
+        } else if letters.allSatisfy({ $0.count == 1 || $0.allSatisfy(\.isASCII) }) {
             (comparison, suffix) = ("LIKE", #" ESCAPE '\'"#)
             patterns = [
                 "%" + letters.map { #"%_\"#.unicodeScalars.contains($0[0]) ? "\\\($0[0])" : "\($0[0])" }.joined() + "%"
@@ -34,8 +37,9 @@ struct CaselessPattern {
         }
     }
 
-    /// The scalar, followed by its other cases that are one scalar long.
+    /// The scalar, followed by its other cases that are one scalar long; or all apostrophes.
     static func cases(of scalar: Unicode.Scalar) -> [Unicode.Scalar] {
+        if apostrophes.contains(scalar) { return apostrophes }
         let upper = scalar.properties.uppercaseMapping
         // Greek has a second lower-case sigma for the end of a word.
         let mappings = [scalar.properties.lowercaseMapping, upper, upper.lowercased(), upper == "Σ" ? "ς" : ""]

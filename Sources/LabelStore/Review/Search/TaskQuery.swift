@@ -159,7 +159,7 @@ struct TaskQuery {
 
     /// The words and quoted phrases of a search. The longest come first, because they rule out the most tasks.
     static func terms(of text: String) -> [String] {
-        let parts = text.split(separator: "\"", omittingEmptySubsequences: false).enumerated()
+        let parts = text.split(omittingEmptySubsequences: false) { "\"“”„".contains($0) }.enumerated()
         let terms = parts.flatMap {
             $0.offset % 2 == 1 ? [$0.element] : $0.element.split(whereSeparator: \.isWhitespace)
         }

@@ -36,6 +36,7 @@ enum Grams {
 
     /// The same scalar for all cases of a letter.
     private static func fold(_ scalar: Unicode.Scalar) -> Unicode.Scalar {
+        if CaselessPattern.apostrophes.contains(scalar) { return CaselessPattern.apostrophes[0] }
         guard scalar.properties.changesWhenCaseMapped else { return scalar }
         func only(_ text: String) -> Unicode.Scalar? {
             text.unicodeScalars.count == 1 ? text.unicodeScalars.first : nil

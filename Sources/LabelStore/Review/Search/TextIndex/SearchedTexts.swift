@@ -3,7 +3,7 @@ internal import QuorumCore
 /// Reads a project's texts for the index, with the same SQL expressions as a search.
 struct SearchedTexts {
     /// Raise it when `Grams` or `GramFilter` change, so that the index is built again.
-    private static let format: UInt64 = 1
+    private static let format: UInt64 = 2
 
     private let query: TaskQuery
     private let columns: String
