@@ -9,7 +9,7 @@ from typing import Any
 
 import torch
 from torch.utils.data import DataLoader
-from transformers import HfArgumentParser, Trainer, TrainingArguments
+from transformers import HfArgumentParser, Trainer, TrainingArguments, set_seed
 
 Row = dict[str, Any]
 Batch = dict[str, Any]
@@ -22,6 +22,8 @@ def parse_arguments(default_model: str, config: type = TrainingArguments) -> tup
     parser.add_argument("--model", default=default_model, help="a model on the Hugging Face Hub, or a folder")
     parser.set_defaults(dataloader_num_workers=2, remove_unused_columns=False, use_cpu=not torch.cuda.is_available())
     options, inputs = parser.parse_args_into_dataclasses()
+    # The trainer does this only after the model has drawn the weights of its new layers.
+    set_seed(options.seed)
     return inputs.export, inputs.model, options
 
 
