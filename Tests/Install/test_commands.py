@@ -30,12 +30,15 @@ COMMANDS = {
     "lineage --project Digits --source digits.wav --data service": "webdataset",
     "measure shards --fail-on none --all": "duplicates",
     "search reviews.parquet --for 'watched this film 17 times'": "film 17 times",
+    "evaluate guesses.csv --test truth.csv": "accuracy 50.0 %",
+    "align script.txt talk.mp3 --transcript talk.ctm --out aligned.jsonl && cat aligned.jsonl": "Press one.",
     "generate --like reviews.parquet --rows train=50,test=10 --out made && ls made": "train",
     "mapreduce start made --plan plan && ls plan": "plan",
     "audit export --data service": "project",
     "backup --out backup --data service": "backup",
     "restore --from backup --data restored": "restored",
     "media verify --data restored": "files",
+    "inventory": "idempotency_key.answer",
     "person --speaker Ann --data service": "digits.wav",
     "erase --speaker Ann --project Digits --yes --data service": "rased",
 }
@@ -48,6 +51,10 @@ def test_every_command(system, tmp_path):
     encode_speech(system.data / "talk.mp3")
     reviews()[["text"]].drop_duplicates().to_parquet(system.data / "reviews.parquet")
     (system.data / "votes.csv").write_text("task,annotator,label\n1,a,cat\n1,b,cat\n1,c,dog\n")
+    (system.data / "truth.csv").write_text("id,text,label\n1,a good one,good\n2,a bad one,bad\n")
+    (system.data / "guesses.csv").write_text("id,prediction\n1,good\n2,good\n")
+    (system.data / "script.txt").write_text("Press one. Then speak.")
+    (system.data / "talk.ctm").write_text("talk 1 0 1 press\ntalk 1 1 1 one\ntalk 1 2 1 then\ntalk 1 3 1 speak\n")
     project = {"name": "Mood", "kind": "classification", "labels": ["good", "bad"], "policy": "1/1"}
     (system.data / "mood.json").write_text(json.dumps(project))
     with system.server("quorum serve --data service --port 0") as server:

@@ -1,7 +1,6 @@
 """From `pip install` to a first result on a bare system. The times are reported, not asserted."""
 
 import json
-import re
 import time
 
 import pytest
@@ -38,16 +37,9 @@ def test_labeling_a_recording_from_the_printed_link(system, page, tmp_path, reco
         page.get_by_label("Password").fill(PASSWORD)
         page.get_by_role("button", name="Create the account").click()
 
-        page.get_by_role("button", name="New project").click()
-        page.get_by_label("Name", exact=True).fill("Talks")
-        page.get_by_role("button", name="Create project").click()
-        with page.expect_file_chooser() as chooser:
-            page.get_by_text("choose files").click()
-        chooser.value.set_files(tmp_path / "talk.mp3")
-        expect(page.get_by_role("row", name=re.compile("talk.mp3"))).to_contain_text("Ready")
-
-        page.goto(server.url)
-        page.get_by_role("link", name="Label").click()
+        page.wait_for_url("**/new")
+        page.locator("input[type=file]").first.set_input_files(tmp_path / "talk.mp3")
+        page.get_by_role("button", name="Start labeling").click()
         expect(page.locator("#waveform")).to_have_attribute("data-drawn", "true")
         wait_for(lambda: page.locator("#audio").evaluate("audio => audio.currentTime > 0"), "the recording to play")
         record_property(f"{system.suite}: pip install to labeling page", f"{time.monotonic() - start:.1f} s")

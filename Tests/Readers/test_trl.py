@@ -7,6 +7,7 @@ import pytest
 
 from support.frozen_forms import Frozen
 from support.gallery import LabeledJob
+from support.site import running_site
 from support.text_projects import GUIDELINES, exported
 
 # Trains a tiny model for one step, and saves the decoded tokens of every example that the trainer prepared.
@@ -78,11 +79,13 @@ def test_a_job_of_the_gallery_trains(site, new_page, python_in, tmp_path, job, f
     assert any(row[column].endswith(text) for row in json.loads((tmp_path / f"{format}.json").read_text()))
 
 
-def test_dpo_trains_on_a_ranking(site, python_in, tmp_path):
+def test_dpo_trains_on_a_ranking(python_in, tmp_path):
     rows = [{"prompt": prompt, "replies": ["x", "y", "z"]} for prompt in ("One?", "Two?")]
     fields = [{"name": "prompt"}, {"name": "replies", "list": True}]
-    team = Frozen(site, [{"name": "order", "kind": "ranking"}], rows, lambda *_: {"order": [2, [0, 1]]}, fields)
-    team.export("preference", tmp_path / "pairs", "--fail-on", "none")
+    # The gallery's annotators would join a project on the shared site.
+    with running_site(tmp_path / "data") as site:
+        team = Frozen(site, [{"name": "order", "kind": "ranking"}], rows, lambda *_: {"order": [2, [0, 1]]}, fields)
+        team.export("preference", tmp_path / "pairs", "--fail-on", "none")
     subprocess.run(["env", "HF_HUB_OFFLINE=1", python_in("training"), "-c", TRAIN, "pairs"], cwd=tmp_path, check=True)
     pairs = [row["chosen_ids"] + row["rejected_ids"] for row in json.loads((tmp_path / "pairs.json").read_text())]
     assert pairs == ["z<end>x<end>", "z<end>y<end>"] * 2

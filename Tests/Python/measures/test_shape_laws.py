@@ -100,8 +100,10 @@ def test_in_parts_as_on_one_machine(tmp_path, kind):
     for name, rows in (("train-0", train[:40]), ("train-1", train[40:]), ("test", test)):
         save(rows, tmp_path / "data" / f"{name}.jsonl")
     checks = "stats.labels,splits,leakage.exact_overlap,leakage.parts,leakage.reference,integrity.examples"
+    slower = ("duplicates.exact,duplicates.near,leakage.near_overlap,leakage.ngram,leakage.group,leakage.index,"
+              "leakage.order,leakage.target")
     arguments = [tmp_path / "data", "--reference", save(train[10:13], tmp_path / "benchmark.jsonl"),
-                 "--checks", quick_or_whole(checks, checks + ",duplicates,leakage")]
+                 "--checks", quick_or_whole(checks, f"{checks},{slower}")]
     report = Job(tmp_path / "job").start(*arguments, "--buckets", 2).finish().report()
     assert_same_report(report, measure(*arguments))
     assert by_id(report)["leakage.reference"]["verdict"] == "fail"
