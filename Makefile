@@ -67,6 +67,7 @@ bench-audio: ## Pauses found in an hour of speech, compared with ffmpeg, pydub, 
 
 bench-export: ## Features, tar and Parquet, compared with transformers, webdataset and datasets; memory (EXPORT_GB=20)
 	@scripts/setup.sh
+	@.venv/bin/pip install --quiet --disable-pip-version-check --requirement Benchmarks/requirements.txt
 	@scripts/build.sh release
 	@.venv/bin/python Benchmarks/export.py --memory-gb $(or $(EXPORT_GB),20)
 

@@ -1,13 +1,17 @@
 """The export benchmark's features, beside `transformers` on one thread: the kernels alone, and from FLAC to tar."""
 
+import io
 import shutil
 import subprocess
+from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 from typing import Any
 
 import datasets
 import numpy
+import soundfile
+import soxr
 import torch
 import transformers
 import webdataset
@@ -55,12 +59,21 @@ def measure_kernels(work: Path) -> None:
            ["features, peer's backend", "Quorum", "transformers", "ratio", "max difference"], rows)
 
 
-def export_with_peers(clips: list[Path], kind: str, dtype: str, target: Path) -> None:
-    extractor, audio = extractor_of(kind), datasets.Audio(sampling_rate=RATE)
+def decode_with_datasets(content: bytes) -> Any:
+    return datasets.Audio(sampling_rate=RATE).decode_example({"bytes": content, "path": None})["array"]
+
+
+def decode_with_soundfile(content: bytes) -> Any:
+    samples, rate = soundfile.read(io.BytesIO(content), dtype="float32")
+    return samples if rate == RATE else soxr.resample(samples, rate, RATE)
+
+
+def export_with_peers(clips: list[Path], kind: str, dtype: str, target: Path, decode: Callable[[bytes], Any]) -> None:
+    extractor = extractor_of(kind)
     with webdataset.TarWriter(str(target)) as writer:
         for clip in clips:
             content = clip.read_bytes()
-            samples = audio.decode_example({"bytes": content, "path": None})["array"]
+            samples = decode(content)
             writer.write({"__key__": clip.stem, "flac": content, "npy": extract(extractor, samples).astype(dtype)})
 
 
@@ -75,11 +88,13 @@ def measure_end_to_end(work: Path, out: Path, clips: int, rounds: int) -> None:
         for kind, dtype in features:
             run = best(project.export("webdataset", out, "--features", kind, "--dtype", dtype), rounds,
                        before=lambda: shutil.rmtree(out, ignore_errors=True), by="cpu")
+            peers = partial(export_with_peers, pool.paths, kind, dtype, out / "peer.tar")
             # The extra round absorbs the peers' lazy imports.
-            seconds = cpu_seconds(partial(export_with_peers, pool.paths, kind, dtype, out / "peer.tar"), rounds + 1)
+            seconds = min(cpu_seconds(partial(peers, decode), rounds + 1)
+                          for decode in (decode_with_datasets, decode_with_soundfile))
             ours, theirs = clips * CLIP_SECONDS / run.cpu, len(pool.paths) * CLIP_SECONDS / seconds
             rows.append([f"{kind}, {dtype}, from {rate:,} Hz", f"{ours:,.0f}", f"{theirs:,.0f}", ours / theirs,
                          f"{clips * CLIP_SECONDS / run.wall:,.0f}", round(run.peak_mb)])
     report(f"Features of {clips:,} FLAC clips of 30 s into a tar, times real time per core "
-           "(peers: datasets, transformers and webdataset)",
+           "(peers: the faster of datasets and soundfile with soxr, then transformers and webdataset)",
            ["features", "Quorum", "peers", "ratio (target 2)", "Quorum on all cores", "peak MB"], rows)

@@ -1,5 +1,5 @@
 """Exact duplicates and overlap between splits beside polars, on a corpus with planted copies; and rows of numbers of
-which a copy in single precision is in another split, beside pandas and scikit-learn.
+which a copy in single precision is in another split, beside pandas and scikit-learn. Then the cost of a memory limit.
 
     measures.py [--documents 120000] [--rows 1000000]
 """
@@ -10,7 +10,7 @@ import tempfile
 import textwrap
 from pathlib import Path
 
-from common import ROOT, best, report, require_binary
+from common import ROOT, Command, best, report, require_binary, timed
 from planted import generate
 
 POLARS = textwrap.dedent(
@@ -87,6 +87,19 @@ def copies(quorum: Path, documents: int) -> None:
     )
 
 
+def limited_memory(quorum: Path, documents: int) -> None:
+    lines = []
+    for count in (documents, 10 * documents):
+        with tempfile.TemporaryDirectory() as folder:
+            (train, _), (test, _), _ = generate("texts", Path(folder), count, "jsonl").values()
+            command: Command = [quorum, "measure", "--train", train, "--test", test, "--fail-on", "none"]
+            free, limited = timed(command), timed([*command, "--memory", "1GB"])
+        lines.append([f"{count:,}", free.wall, free.cpu, free.peak_mb, limited.wall, limited.cpu, limited.peak_mb,
+                      limited.cpu / free.cpu])
+    report("Every check, without a limit and with --memory 1GB",
+           ["documents", "wall s", "CPU s", "peak MB", "limited: wall s", "CPU s", "peak MB", "ratio of CPU"], lines)
+
+
 def main() -> None:
     arguments = argparse.ArgumentParser()
     arguments.add_argument("--documents", type=int, default=120_000)
@@ -95,6 +108,7 @@ def main() -> None:
     quorum = require_binary()
     copies(quorum, chosen.documents)
     nearby(quorum, chosen.rows)
+    limited_memory(quorum, chosen.documents)
 
 
 if __name__ == "__main__":
