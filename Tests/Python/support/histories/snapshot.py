@@ -14,7 +14,8 @@ TASK_PARTS = {
     "assignments": f"SELECT x.task, x.id, x.annotator, x.state FROM assignment x {OF_TASKS} ORDER BY x.id",
     "decisions": f"""
         SELECT x.task, x.id, x.expert, x.action, x.label, x.votes, x.is_correction, x.group_act, x.undone_at,
-            x.extra_agree, (SELECT label FROM replaced_label WHERE correction = x.id) AS replaced
+            x.extra_agree, (SELECT label FROM replaced_label WHERE correction = x.id) AS replaced,
+            (SELECT method FROM replaced_label WHERE correction = x.id) AS replaced_method
         FROM adjudication x {OF_TASKS} ORDER BY x.id""",
     "gold_answers": f"SELECT x.task, x.answer FROM gold x {OF_TASKS} ORDER BY x.id",
     "accepted": f"""

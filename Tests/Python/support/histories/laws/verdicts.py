@@ -140,7 +140,10 @@ def _check_decided_before(earlier: Row, task: Row, event: Event, model: Model) -
         assert task.state == earlier.state, (earlier, task)
         return
     undone = [row for row in _corrections(earlier) if row.id not in {row.id for row in _corrections(task)}]
-    if undone and task.label and not task.gold:
+    if undone and task.label and undone[0].replaced_method == "prediction" and not task.accepted:
+        # Its acceptance has been undone meanwhile, so the answers decide.
+        _check_newly_decided(task, event, model)
+    elif undone and task.label and not task.gold:
         assert model.meaning(task.label) == model.meaning(model.replaced_labels[undone[0].id]), (earlier, task)
     elif (task.state, task.label) != (earlier.state, earlier.label):
         assert _inputs(earlier) != _inputs(task), f"changed without a reason: {earlier} became {task}"
