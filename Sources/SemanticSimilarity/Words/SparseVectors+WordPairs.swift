@@ -1,14 +1,9 @@
-internal import CoreAlgorithms
 package import TextSimilarity
 
 extension SparseVectors {
     /// TF-IDF of the words and pairs of adjacent words that occur in two texts or more.
     package init(wordsAndPairsOf texts: PackedTexts, threads: Int) {
-        var terms = TextTerms.all(in: texts, threads: threads)
-        for text in terms.indices {
-            let words = terms[text].hashes
-            terms[text].hashes += zip(words, words.dropFirst()).map(ByteHash.hash(word:seed:))
-        }
+        let terms = TextTerms.all(in: texts, withPairs: true, threads: threads)
         self = SparseVectors(weighing: terms, at: Array(0..<Int32(terms.count)), threads: threads).sharedDimensions()
     }
 

@@ -6,32 +6,37 @@ internal import TextSimilarity
 struct TextTerms: Sendable {
     /// Only the start of a longer text is weighed, as by an embedding model.
     private static let maxCount = 512
+    fileprivate static let blockLength = 1 << 14
 
-    var hashes: [UInt64]
+    /// Many texts share one array, because a memory limit moves only large arrays to disk.
+    let hashes: ArraySlice<UInt64>
     /// Equal for texts with the same words.
     let content: UInt64
     /// Two letters of a script without spaces count as one.
     let wordCount: Int
 
-    static func all(in texts: PackedTexts, threads: Int) -> [TextTerms] {
-        let blocks = (0..<texts.count).blocks(threads: threads, maxSize: 1 << 12)
+    /// - Parameter withPairs: Whether the terms are followed by their adjacent pairs.
+    static func all(in texts: PackedTexts, withPairs: Bool = false, threads: Int) -> [TextTerms] {
+        let blocks = (0..<texts.count).blocks(threads: threads, maxSize: blockLength)
         return parallelMap(blocks.count, threads: threads) { index in
-            var hasher = WordHasher()
-            return texts.withCells { cells in
+            var (hasher, hashes) = (WordHasher(), [UInt64]())
+            let rows: [(Range<Int>, UInt64, Int)] = texts.withCells { cells in
                 blocks[index].map { row in
                     hasher.read(cells[row])
-                    return TextTerms(hasher)
+                    let (start, words) = (hashes.count, hasher.words.prefix(maxCount))
+                    let isUnspaced = 2 * hasher.letterWords > hasher.words.count
+                    let terms = isUnspaced ? pairs(of: words) : words
+                    hashes += terms
+                    if withPairs { hashes += pairs(of: terms) }
+                    return (start..<hashes.count, hasher.contentHash, hasher.words.count - hasher.letterWords / 2)
                 }
             }
+            return rows.map { TextTerms(hashes: hashes[$0], content: $1, wordCount: $2) }
         }.flatMap { $0 }
     }
 
-    private init(_ hasher: WordHasher) {
-        let words = hasher.words.prefix(Self.maxCount)
-        let isUnspaced = 2 * hasher.letterWords > hasher.words.count
-        hashes = isUnspaced ? zip(words, words.dropFirst()).map(ByteHash.hash(word:seed:)) : words.map { $0 }
-        content = hasher.contentHash
-        wordCount = hasher.words.count - hasher.letterWords / 2
+    private static func pairs(of hashes: ArraySlice<UInt64>) -> ArraySlice<UInt64> {
+        zip(hashes, hashes.dropFirst()).map(ByteHash.hash(word:seed:))[...]
     }
 }
 
@@ -41,9 +46,10 @@ extension SparseVectors {
     /// - Parameter rows: The texts to weigh. The others get empty vectors.
     init(weighing texts: [TextTerms], at rows: [Int32], threads: Int) {
         var (numbers, frequencies, lastRows) = (TermNumbers(), [Int32](), [Int32]())
-        var numbered = [[Int32]](repeating: [], count: texts.count)
+        var (numbered, ranges) = ([Int32](), [Range<Int>](repeating: 0..<0, count: texts.count))
         for row in rows {
-            numbered[Int(row)] = texts[Int(row)].hashes.map { hash in
+            let start = numbered.count
+            for hash in texts[Int(row)].hashes {
                 let term = numbers.number(of: hash)
                 if term == frequencies.count {
                     frequencies.append(0)
@@ -51,18 +57,26 @@ extension SparseVectors {
                 }
                 if lastRows[Int(term)] != row { frequencies[Int(term)] += 1 }
                 lastRows[Int(term)] = row
-                return term
+                numbered.append(term)
             }
+            ranges[Int(row)] = start..<numbered.count
         }
         let rarities = frequencies.map { 1 + logf(Float(1 + rows.count) / Float(1 + $0)) }
-        let vectors = parallelMap(texts.count, threads: threads) { [numbered, frequencies] row in
-            var keys = numbered[row].map { Int(frequencies[Int($0)]) << 32 | Int($0) }
-            keys.sort()
-            return Self.entries(of: keys.lazy.map { Int32(truncatingIfNeeded: $0) }, rarities: rarities)
+        let blocks = texts.indices.blocks(threads: threads, maxSize: TextTerms.blockLength)
+        let parts = parallelMap(blocks.count, threads: threads) { [numbered, ranges, frequencies] index in
+            var (entries, lengths) = ([Entry](), [Int]())
+            for range in ranges[blocks[index]] {
+                var keys = numbered[range].map { Int(frequencies[Int($0)]) << 32 | Int($0) }
+                keys.sort()
+                let own = Self.entries(of: keys.lazy.map { Int32(truncatingIfNeeded: $0) }, rarities: rarities)
+                entries += own
+                lengths.append(own.count)
+            }
+            return (entries: entries, lengths: lengths)
         }
         self.init(
-            dimension: frequencies.count, entries: vectors.flatMap { $0 },
-            offsets: vectors.reduce(into: [0]) { $0.append($0[$0.count - 1] + $1.count) })
+            dimension: frequencies.count, entries: parts.flatMap(\.entries),
+            offsets: parts.flatMap(\.lengths).reduce(into: [0]) { $0.append($0[$0.count - 1] + $1) })
     }
 
     /// - Parameter terms: With equal ones next to each other.
