@@ -10,16 +10,22 @@ extension RandomHistory {
         if model.paused.contains(person) {
             try await store.labeling.resume(
                 annotator: person, in: project, manageableRoles: governed, by: world.admin.id, at: now)
-            model.paused.remove(person)
-            model.update()
-            return "\(person) goes on"
+        } else {
+            guard model.paused.count < 2 else { return "enough are paused" }
+            try await store.labeling.pause(person, in: project, manageableRoles: governed, by: world.admin.id, at: now)
         }
-        guard model.paused.count < 2 else { return "enough are paused" }
-        try await store.labeling.pause(person, in: project, manageableRoles: governed, by: world.admin.id, at: now)
-        model.paused.insert(person)
-        for index in model.tasks.indices { model.tasks[index].holders[person] = nil }
+        togglePause(of: person)
+        backup?.pauseChanges.append(person)
+        return model.paused.contains(person) ? "\(person) is paused" : "\(person) goes on"
+    }
+
+    /// Changes only the model.
+    mutating func togglePause(of person: UserID) {
+        if model.paused.remove(person) == nil {
+            model.paused.insert(person)
+            for index in model.tasks.indices { model.tasks[index].holders[person] = nil }
+        }
         model.update()
-        return "\(person) is paused"
     }
 
     mutating func changeSettings() async throws -> String {

@@ -10,6 +10,8 @@ extension RandomHistory {
         let assignments: [Assignment]
         let groupActions: [GroupActionID]
         let versionCount: Int
+        /// Who has been paused or resumed since, in order.
+        var pauseChanges: [UserID] = []
     }
 
     private var backupPath: String { folder + "/backup" }
@@ -25,7 +27,7 @@ extension RandomHistory {
         return "a backup is taken"
     }
 
-    /// Everything since the backup is lost, except erasures.
+    /// Everything since the backup is lost, except erasures, pauses and their ends.
     mutating func restore() async throws -> String {
         guard let backup else { return try await backUp() }
         let revocations = try await store.erasure.revocationEntries()
@@ -41,6 +43,7 @@ extension RandomHistory {
             return task
         }
         model.update()
+        for person in backup.pauseChanges { togglePause(of: person) }
         versions = Array(versions.prefix(backup.versionCount))
         return "the backup is restored"
     }
