@@ -13,6 +13,8 @@ extension RandomHistory {
         let label = Self.labels.randomElement(using: &random)!
         let verdict: AdjudicationInput.Verdict =
             switch Int.random(in: 0..<5, using: &random) {
+            // The model has no replaced labels. test_random_histories.py discards settled tasks and sends them back.
+            case _ where model.state(task) == .settled: .write(label)
             case 0, 1: .write(label)
             case 2: .discard
             case 3: .moreVotes(nil)
