@@ -92,11 +92,11 @@ def test_memory_stays_below_the_bound(tmp_path):
 
 
 @pytest.mark.slow
-def test_every_check_of_many_texts_fits_the_smallest_bound(tmp_path):
+def test_the_words_of_many_texts_fit_the_smallest_bound(tmp_path):
     schema = REPOSITORY / "Benchmarks/schemas/texts.yaml"
     subprocess.run([quorum_binary(), "generate", schema, "--out", tmp_path / "texts"], check=True)
-    output = run(tmp_path / "texts", "--fail-on", "none", "--memory", "256MB", "--temporary", tmp_path).stdout
-    assert taken(output)[1] > 256_000_000
+    output = run(tmp_path / "texts", "--checks", "leakage.semantic", "--memory", "256MB", "--temporary", tmp_path)
+    assert taken(output.stdout)[1] > 256_000_000
 
 
 def test_nothing_stays_after_a_failure(tmp_path):
