@@ -100,8 +100,9 @@ def test_in_parts_as_on_one_machine(tmp_path, kind):
     for name, rows in (("train-0", train[:40]), ("train-1", train[40:]), ("test", test)):
         save(rows, tmp_path / "data" / f"{name}.jsonl")
     checks = "stats.labels,splits,leakage.exact_overlap,leakage.parts,leakage.reference,integrity.examples"
+    # The rest of both families, except for the checks that run only on one machine.
     slower = ("duplicates.exact,duplicates.near,leakage.near_overlap,leakage.ngram,leakage.group,leakage.index,"
-              "leakage.order,leakage.target")
+              "leakage.order,leakage.target,leakage.oversampling,leakage.preprocessing,leakage.time,leakage.windows")
     arguments = [tmp_path / "data", "--reference", save(train[10:13], tmp_path / "benchmark.jsonl"),
                  "--checks", quick_or_whole(checks, f"{checks},{slower}")]
     report = Job(tmp_path / "job").start(*arguments, "--buckets", 2).finish().report()
