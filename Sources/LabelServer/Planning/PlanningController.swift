@@ -22,7 +22,8 @@ struct PlanningController: Controller {
             response: .json(TimelineJSON.self)
         ) { request, context in
             let calendar = try LocalDays(timeZone: request[timeZone])
-            return TimelineJSON(try await store.statistics.timeline(of: context.project), in: calendar, now: .now)
+            let timeline = try await store.statistics.timeline(of: context.project, at: .now)
+            return TimelineJSON(timeline, in: calendar, now: .now)
         }
 
         Endpoint(

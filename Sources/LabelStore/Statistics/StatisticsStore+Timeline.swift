@@ -34,7 +34,7 @@ extension StatisticsStore {
     }
 
     /// - Complexity: O(*p*) for *p* periods, plus counting the tasks in an index.
-    package func timeline(of project: ProjectID) async throws(StoreError) -> ProjectTimeline {
+    package func timeline(of project: ProjectID, at: Timestamp) async throws(StoreError) -> ProjectTimeline {
         try await read { (db) throws(StoreError) in
             _ = try db.project(project)
             let periods = try db.all(
@@ -50,19 +50,28 @@ extension StatisticsStore {
                     SELECT 1 FROM answer_tally y WHERE y.project = $1 AND y.annotator = m.account AND y.answers > 0))
                 """
             let workers: Int = try db.fetchOne("SELECT COUNT(*) FROM membership m WHERE \(isWorker)", project)
-            let started = "turn IS NOT NULL AND state = 'open' AND leases < wanted ORDER BY allocation, turn"
-            let fresh = "turn IS NULL AND state = 'open' ORDER BY allocation, barred, position, id"
+            let started = "project = $1 AND turn IS NOT NULL AND leases < wanted ORDER BY allocation, turn"
+            let fresh = "project = $1 AND turn IS NULL ORDER BY allocation, barred, position, id"
+            // An expired lease keeps its slot until somebody asks for a task, which nobody may do in a stuck project.
+            let abandoned = """
+                turn IS NOT NULL AND leases >= wanted
+                AND id IN (SELECT task FROM assignment WHERE project = $1 AND state = 'live' AND expires_at <= $3)
+                """
+            let isHeld = """
+                EXISTS (SELECT 1 FROM assignment h WHERE h.task = t.id AND h.state = 'live' AND (h.expires_at > $3
+                    OR EXISTS (SELECT 1 FROM membership m WHERE m.account = h.annotator AND \(isWorker))))
+                """
             var stuckTasks = 0
             // A project that nobody works on yet is not stuck.
-            for waiting in workers > 0 ? [started, fresh] : [started] {
+            for waiting in workers > 0 ? [started, abandoned, fresh] : [started, abandoned] {
                 stuckTasks += try db.one(
                     """
                     SELECT COUNT(*) FROM (
-                        SELECT id, chunk, barred, allocation, leases, second_look FROM task
-                        WHERE project = $1 AND \(waiting) LIMIT $2
-                    ) t WHERE t.leases = 0 AND NOT \(Eligibility.isWithheld) AND NOT EXISTS (
+                        SELECT id, chunk, barred, allocation, second_look FROM task
+                        WHERE state = 'open' AND \(waiting) LIMIT $2
+                    ) t WHERE NOT \(isHeld) AND NOT \(Eligibility.isWithheld) AND NOT EXISTS (
                         SELECT 1 FROM membership m WHERE \(isWorker) AND \(Eligibility.memberMayTake))
-                    """, project, ProjectTimeline.maxExaminedTasks - stuckTasks
+                    """, project, ProjectTimeline.maxExaminedTasks - stuckTasks, at
                 ).decode(Int.self)
             }
             return ProjectTimeline(

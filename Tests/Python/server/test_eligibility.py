@@ -116,6 +116,20 @@ def test_new_tasks_that_nobody_may_answer_are_stuck(crew):
     assert project.call("lead", "GET", "/timeline")["stuck_tasks"] == 2
 
 
+@pytest.mark.parametrize("policy", ["1/1", "2/3"])
+@pytest.mark.parametrize("has_left", [False, True])
+def test_an_expired_lease_hides_no_stuck_task(crew, policy, has_left):
+    project = crew.texts(1, policy)
+    for name in ("ann", "bob"):
+        project.skip(name, project.take(name))
+    project.take("cy")
+    assert project.call("lead", "GET", "/timeline")["stuck_tasks"] == 0
+    if has_left:
+        project.call("lead", "DELETE", f"/members/{crew.ids['cy']}")
+    crew.clock.advance(timedelta(hours=1))
+    assert project.call("lead", "GET", "/timeline")["stuck_tasks"] == int(has_left)
+
+
 def test_a_paused_reviewer_gets_no_spot_checks(crew):
     project = crew.texts(1, "1/1")
     project.answer("ann", "cat")
