@@ -6,6 +6,7 @@ import json
 import os
 import shutil
 import sys
+from urllib.parse import urlsplit
 
 import pytest
 
@@ -15,6 +16,7 @@ from support.exports import FORMATS, LABELS, label_project, manifest_of, speech_
 from support.postgres import postgres_database
 from support.program import REPOSITORY
 from support.run_size import IS_WHOLE
+from support.server import stopped_ports
 from support.site import running_site
 from support.speech_projects import freeze_speech_projects
 from support.text_projects import freeze_text_projects
@@ -28,6 +30,8 @@ DELAY_REQUESTS = """{
   const pause = () => new Promise((resume) => later(resume, 20 + 300 * Math.random()));
   window.fetch = (url, options) => (options?.keepalive ? send(url, options) : pause().then(() => send(url, options)));
 }"""
+# What Chromium reports if a page is still loading something when its test stops the server.
+SERVER_GONE = ["net::ERR_CONNECTION_", "net::ERR_EMPTY_RESPONSE", "net::ERR_SOCKET_NOT_CONNECTED", "Failed to fetch"]
 # These run first, so that no worker sits idle while another finishes one of them.
 SLOW_FILES = {
     "test_adversity.py", "test_chaos.py", "test_desk_page.py", "test_every_page.py", "test_model_runs.py",
@@ -155,6 +159,9 @@ def new_page(chromium):
         return page
 
     yield open_page
+    for page in pages:
+        if urlsplit(page.url).port in stopped_ports:
+            page.expected += SERVER_GONE
     complaints = [
         complaint
         for page in pages

@@ -24,6 +24,8 @@ UNCLAIM = "DELETE FROM media_location; DELETE FROM media_mark"
 os.environ["QUORUM_TEST_CHEAP_PASSWORDS"] = "1"
 # The environment of a server that hashes as a release build does.
 FULL_PASSWORD_COST = {"QUORUM_TEST_CHEAP_PASSWORDS": ""}
+# The ports of the servers that a test has stopped, as opposed to those that run or have crashed.
+stopped_ports: set[int] = set()
 
 
 class Client:
@@ -75,6 +77,7 @@ class Server:
         reservation.bind(("127.0.0.1", 0))
         weakref.finalize(self, reservation.close)
         self.port = reservation.getsockname()[1]
+        stopped_ports.discard(self.port)
 
     def __enter__(self) -> Client:
         has_database = any(option.startswith(("--database", "--config")) for option in self.options)
@@ -91,6 +94,8 @@ class Server:
         return Client(base)
 
     def __exit__(self, *_):
+        if self.process.poll() is None:
+            stopped_ports.add(self.port)
         self.process.terminate()
         self.process.wait(timeout=30)
         self.log.close()
