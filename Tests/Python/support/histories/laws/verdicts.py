@@ -83,6 +83,10 @@ def _check_undecided(task: Row, event: Event, model: Model) -> None:
         return
     best = max(Counter(answers).values(), default=0)
     agree = settings.agree + task.extra_agree
+    if settings.match_rule == "overlap" and len(answers) - best >= agree:
+        # The other answers can vote a span in or out, so even a quorum of equal ones may not resemble the result.
+        assert task.state == "contested" or len(answers) < task.max_answers, (task, settings)
+        return
     assert best < agree, (task, settings)
     if best + task.max_answers - len(answers) >= agree:
         assert task.state == "open", (task, settings)
