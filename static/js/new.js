@@ -40,6 +40,7 @@ byId("gallery").append(...galleryItems((job) => whileReading(() => openJob(job))
 byId("own-form").addEventListener("click", () => whileReading(() => openJob("")));
 const emptyProject = new ProjectForm(api, (project) => location.assign(pageURL(project, "sources")));
 byId("empty-project").addEventListener("click", () => emptyProject.open());
+byId("main").classList.remove("waiting");
 
 /** @param {() => Promise<void>} work */
 async function whileReading(work) {

@@ -1,0 +1,14 @@
+"""A page shows no control that it cannot handle yet, because a click on it would be lost."""
+
+import pytest
+
+from support.browser import log_in
+
+
+@pytest.mark.parametrize("path", ["/", "/new", "/check", "/account", "/audit", "/annotate/1", "/webhooks/1"])
+def test_no_control_shows_before_the_session_is_known(site, new_page, path):
+    page = new_page(site.base)
+    page.route("**/api/v1/**", lambda _: None)
+    with page.expect_request("**/api/v1/session"):
+        log_in(page, "lead", path)
+    assert page.locator(":is(button, input, select, textarea):visible").count() == 0
