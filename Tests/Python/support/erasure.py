@@ -180,7 +180,8 @@ class Deployment:
         """Waits for a round of maintenance to remove the last traces."""
         self.restart()
         with contextlib.suppress(AssertionError):
-            wait_for(lambda: not self.places_with(marker), "maintenance", seconds=45)
+            # Files come first, because a long query would put the scrub off until the next round.
+            wait_for(lambda: not (self.files_with(marker) or self.columns_with(marker)), "maintenance", seconds=45)
         assert self.places_with(marker) == set()
         assert self.call("GET", "/audit/verification")["is_intact"]
 
