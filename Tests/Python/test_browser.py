@@ -187,10 +187,10 @@ def test_lead_takes_recordings_to_a_frozen_version(site, new_page):
     chooser.value.set_files([speech, empty, no_speech])
     expect(page.locator("#uploads")).to_contain_text("The file is empty")
     row = page.get_by_role("row", name=re.compile("upload.wav"))
-    expect(row).to_contain_text("Ready", timeout=60_000)
+    expect(row).to_contain_text("Ready")
     expect(row).to_contain_text("Allison")
     failed = page.get_by_role("row", name=re.compile("notes.mp3"))
-    expect(failed).to_contain_text("it contains text, not sound", timeout=60_000)
+    expect(failed).to_contain_text("it contains text, not sound")
     page.get_by_role("button", name="Remove notes.mp3").click()
     expect(failed).to_have_count(0)
 
@@ -217,10 +217,10 @@ def test_lead_takes_recordings_to_a_frozen_version(site, new_page):
     version = page.get_by_role("article", name="Version v1")
     expect(version).to_be_visible()
     version.get_by_role("button", name="Generate Parquet").click()
-    version.get_by_text("file by file").click(timeout=60_000)
+    version.get_by_text("file by file").click()
     expect(version.get_by_role("link", name="lineage.jsonl")).to_be_visible()
     page.get_by_role("button", name="Check v1").click()
-    expect(version.get_by_role("link", name="Open the report")).to_be_visible(timeout=60_000)
+    expect(version.get_by_role("link", name="Open the report")).to_be_visible()
     expect(page.get_by_role("heading", level=1)).not_to_contain_text("being checked")
 
 

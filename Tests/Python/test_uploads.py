@@ -116,7 +116,7 @@ def test_the_page_goes_on_after_a_lost_connection(site, new_page, long_file):
         page.get_by_role("button", name="Choose files").click()
     chooser.value.set_files(long_file)
     expect(page.locator("#uploads")).to_contain_text("Connection lost; trying again")
-    expect(page.locator("#uploads")).to_contain_text("1 file uploaded", timeout=60_000)
+    expect(page.locator("#uploads")).to_contain_text("1 file uploaded")
     assert sent == [0, 8 * MIB, 8 * MIB, 8 * MIB]
     assert source_named(site.lead, project, "long.wav")["sha256"] == digest_of(long_file)
     assert page.evaluate("localStorage.length") == 0
@@ -152,7 +152,7 @@ def test_a_file_chosen_anew_goes_on_where_it_was(site, new_page, long_file):
     page.reload()
     is_reloaded = True
     choose_file()
-    expect(page.locator("#uploads")).to_contain_text("1 file uploaded", timeout=60_000)
+    expect(page.locator("#uploads")).to_contain_text("1 file uploaded")
     assert questions == ["beforeunload"]
     assert offsets.count(0) == 1
     assert source_named(site.lead, project, "long.wav")["sha256"] == digest_of(long_file)

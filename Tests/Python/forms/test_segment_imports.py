@@ -148,7 +148,7 @@ def test_the_page_keeps_a_meeting_whole_beside_its_turns(site, new_page, tmp_pat
     page.locator("#cutting [name=as]").select_option("annotations")
     page.locator("#cutting [name=author]").fill("kim")
     page.locator("#files").set_input_files([tmp_path / "talk.rttm", tmp_path / "talk.wav"])
-    expect(page.locator("main")).to_contain_text('answers of "kim"', timeout=30_000)
+    expect(page.locator("main")).to_contain_text('answers of "kim"')
     assert len(form.tasks()) == 1 and form.answers() == [answer(SAID)]
 
 
@@ -174,7 +174,7 @@ def test_a_new_project_takes_turns_as_visible_drafts_of_one_task(site, new_page,
     expect(page.locator("[name=cut] option:enabled")).to_contain_text(["names the speakers", "One task per file"])
     expect(page.locator("[name=cut] option:enabled")).to_have_count(2)
     page.locator("#settings button.primary").click()
-    expect(page.locator("#outcome")).to_contain_text("kept 1 recording whole", timeout=30_000)
+    expect(page.locator("#outcome")).to_contain_text("kept 1 recording whole")
     page.locator("#outcome a.primary").click()
     expect(page.locator("main")).to_contain_text("Bo")
 

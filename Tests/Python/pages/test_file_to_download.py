@@ -58,7 +58,7 @@ class Newcomer:
     def download(self):
         self.press_main_button("Download")
         expect(self.page.get_by_role("heading", level=1)).to_contain_text("ready")
-        with self.page.expect_download(timeout=120_000) as download:
+        with self.page.expect_download() as download:
             self.press_main_button("Download")
         return download.value
 

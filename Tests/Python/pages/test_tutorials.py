@@ -55,7 +55,7 @@ def drop(page, files):
 
 
 def download(tutorial, page, name):
-    with page.expect_download(timeout=120_000) as started:
+    with page.expect_download() as started:
         tutorial.press(page, name)
     started.value.save_as(tutorial.folder / started.value.suggested_filename)
 

@@ -6,8 +6,8 @@ from urllib.parse import urlsplit
 from support.server import PASSWORD
 
 AXE = files("axe_playwright_python").joinpath("axe.min.js").read_text()
-# Milliseconds that a test waits for a page.
-PATIENCE = 30_000
+# Milliseconds that a test waits for a page. Pages need a few seconds, but a busy machine can stall for a minute.
+PATIENCE = 120_000
 WIDE = {"width": 1440, "height": 900}
 NARROW = {"width": 360, "height": 740}
 
