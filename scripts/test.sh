@@ -26,6 +26,10 @@ for area in "${areas[@]}"; do
 done
 
 lint_and_prepare() {
+    scripts/install-python.sh || return
+    # The largest modules compile one after another, which leaves a core idle for minutes. At the lowest priority, the
+    # lint fills those minutes instead of delaying the build.
+    renice --priority 19 --pid "$BASHPID" >/dev/null
     make --no-print-directory lint || return
     # This compiles the modules that the tests import, which each of pytest's workers would otherwise do.
     .venv/bin/python -m pytest --collect-only "${python_tests[@]}" >/dev/null || true
