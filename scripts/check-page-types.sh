@@ -15,7 +15,7 @@ mapfile -t typed < <(comm -23 <(echo "$all") <(echo "$untyped"))
 
 status=0
 output=$(tsc --noEmit --allowJs --checkJs --strict --pretty false --target es2022 --module es2022 \
-    --moduleResolution node --lib esnext,dom,dom.iterable "${typed[@]}" 2>&1) || status=$?
+    --moduleResolution node --skipLibCheck --lib esnext,dom,dom.iterable "${typed[@]}" 2>&1) || status=$?
 # tsc also reports the untyped scripts that these import. A message starts with its file, and continues indented.
 errors=$(awk -F '(' 'NR == FNR { untyped[$0]; next } /^[^ ]/ { is_shown = !($1 in untyped) } is_shown' \
     $list - <<<"$output")

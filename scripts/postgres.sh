@@ -41,7 +41,7 @@ run_postgres() {
     # Durability is not under test.
     as_postgres "$postgres_programs/pg_ctl" -D "$postgres_folder/data" -w -s -l "$postgres_folder/server.log" \
         -o "-c listen_addresses='' -c unix_socket_directories='$postgres_folder' -c fsync=off -c max_connections=500 \
-            ${postgres_options:-}" \
+            -c full_page_writes=off -c wal_level=minimal -c max_wal_senders=0 ${postgres_options:-}" \
         start >>"$postgres_folder.log" 2>&1
 }
 

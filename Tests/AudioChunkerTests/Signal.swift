@@ -31,7 +31,8 @@ struct Signal {
 
     /// Adds white noise of an amplitude.
     mutating func addNoise(_ amplitude: Float) {
-        for index in samples.indices { samples[index] += Float.random(in: -amplitude...amplitude, using: &random) }
+        // `Float.random` is very slow without optimisation.
+        for index in 0..<samples.count { samples[index] += amplitude * (Float(random.next() >> 40) / 0x1p23 - 1) }
     }
 
     /// Words of a little over a second with gaps of 0.4 s to 0.7 s.
@@ -64,7 +65,7 @@ struct Signal {
         append(UInt16(16))
         data.append(contentsOf: Array("data".utf8))
         append(bytes)
-        for sample in samples { append(Int16(max(-1, min(1, sample)) * 32767)) }
+        samples.map { Int16(max(-1, min(1, $0)) * 32767).littleEndian }.withUnsafeBytes { data.append(contentsOf: $0) }
         return data
     }
 }

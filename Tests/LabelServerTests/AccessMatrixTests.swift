@@ -34,6 +34,7 @@ import Testing
                 #expect(refused == (endpoint.access == .anybody ? .admitted : .login), "visitor \(endpoint.summary)")
                 for actor in world.actors {
                     for (objects, isOwn) in [(world.own, true), (world.foreign, false)] {
+                        guard Self.isTried(actor, isOwn: isOwn) else { continue }
                         let found = try await verdict(actor.caller, endpoint, objects)
                         let expected = expected(actor, endpoint, isOwn: isOwn)
                         #expect(
@@ -43,6 +44,12 @@ import Testing
                 }
             }
         })
+    }
+
+    /// `make test` tries every role with a session, and the tokens of three roles. `make test-all` tries all.
+    private static func isTried(_ actor: AccessWorld.Actor, isOwn: Bool) -> Bool {
+        if actor.scopes == nil || ProcessInfo.processInfo.environment["QUORUM_TEST_ALL"] == "1" { return true }
+        return [nil, .owner, .annotator].contains(actor.role) && (isOwn || actor.isProjectToken)
     }
 
     private func expected(_ actor: AccessWorld.Actor, _ endpoint: Endpoint, isOwn: Bool) -> Verdict {

@@ -13,7 +13,7 @@ enum WaveFile {
             }
             samples += [Int16](repeating: 0, count: Int(pause * Double(rate)))
         }
-        return header(samples: samples.count) + samples.flatMap { bytes(UInt16(bitPattern: $0)) }
+        return header(samples: samples.count) + samples.map(\.littleEndian).withUnsafeBytes { Array($0) }
     }
 
     private static func header(samples: Int) -> [UInt8] {

@@ -8,9 +8,10 @@ import re
 import pytest
 
 from support.measure import frame, measure, random_splits, run, write
+from support.run_size import quick_or_whole
 
 
-@pytest.fixture(params=["csv", "jsonl", "parquet"])
+@pytest.fixture(params=quick_or_whole(["parquet"], ["csv", "jsonl", "parquet"]))
 def splits(request, tmp_path):
     return random_splits(request.param, tmp_path)
 

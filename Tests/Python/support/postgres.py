@@ -35,7 +35,7 @@ def _template() -> str:
 
 def _create(template: str) -> str:
     name = "quorum_" + uuid.uuid4().hex
-    _run("postgres", f"CREATE DATABASE {name} TEMPLATE {template}")
+    _run("postgres", f"CREATE DATABASE {name} TEMPLATE {template} STRATEGY file_copy")
     return name
 
 
