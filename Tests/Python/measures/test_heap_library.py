@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from support.program import quorum_binary
+from support.python_package import WHEEL_SITE
 
 LIBRARY = "libQuorumHeap.so"
 DATA = "a,b\n1,2\n3,4\n"
@@ -53,7 +54,13 @@ def test_the_program_itself_replaces_nothing():
 
 
 def test_the_folder_may_contain_the_separators_of_ld_preload(limit, tmp_path):
-    result = measure(install(tmp_path / "my tools:v1", LIBRARY), tmp_path, *limit)
+    folder = tmp_path / "my tools:v1"
+    # The wheel keeps its libraries in a folder beside that of the program.
+    if WHEEL_SITE:
+        program = shutil.copytree(Path(quorum_binary()).parents[1], folder) / "bin/quorum"
+    else:
+        program = install(folder, LIBRARY)
+    result = measure(program, tmp_path, *limit)
     assert (result.returncode, result.stderr) == (0, "")
 
 

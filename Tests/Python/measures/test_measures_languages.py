@@ -9,6 +9,7 @@ import pytest
 from statsmodels.stats.proportion import proportion_confint
 
 from support.measure import close, measure, run, values, write
+from support.python_package import WHEEL_SITE
 
 ARTICLE = {
     "de": "Alle Menschen sind frei und gleich an Würde und Rechten geboren. Sie sind mit Vernunft und Gewissen begabt "
@@ -147,6 +148,7 @@ def test_people_read_of_them(tmp_path):
     assert "30.1 to 95.4 %" in (tmp_path / "r.html").read_text()
 
 
+@pytest.mark.skipif(bool(WHEEL_SITE), reason="The wheel always loads its own CLD2.")
 def test_without_the_library_the_rest_is_measured(tmp_path, monkeypatch):
     (tmp_path / "libcld2.so.0").touch()
     monkeypatch.setenv("LD_LIBRARY_PATH", str(tmp_path), prepend=":")
