@@ -1,28 +1,37 @@
 /// A parsed JSON value, for small documents such as stored answers and other tools' records.
 package enum JSONTree: Sendable, Equatable {
+    /// The rules by which a text is parsed.
+    package enum Dialect {
+        case document
+        /// Those of `JSONDecoder`, which reads the other bodies: the first of two equal keys wins, trailing commas are
+        /// allowed, and numbers are strict and finite. The limit of depth is `JSONNesting.maxDepth`.
+        case requestBody
+    }
+
     case null
     case bool(Bool)
     /// The number's source text, so that no precision is lost.
     case number(String)
     case string(String)
     case array([JSONTree])
-    /// If a key occurs more than once, the last value wins.
     case object([String: JSONTree])
 
     /// Returns nil if `text` is not JSON or is nested more than 16 levels deep.
     ///
-    /// Trailing commas, `NaN` and `Infinity` are rejected. Numbers may take any decimal form that `Double` parses, such
-    /// as `.5` or `+1`.
+    /// The last of two equal keys wins. Trailing commas, `NaN` and `Infinity` are rejected. Numbers may take any
+    /// decimal form that `Double` parses, such as `.5` or `+1`.
     package init?(_ text: String) {
         var text = text
-        let tree = text.withUTF8 { bytes in
-            var cursor = JSONCursor(bytes, allowsTrailingCommas: false)
-            cursor.skipWhitespace()
-            let tree = try? cursor.readTree(depth: 0)
-            cursor.skipWhitespace()
-            return cursor.isAtEnd ? tree : nil
-        }
-        guard let tree else { return nil }
+        guard let tree = text.withUTF8({ JSONTree($0, as: .document) }) else { return nil }
+        self = tree
+    }
+
+    package init?(_ bytes: UnsafeBufferPointer<UInt8>, as dialect: Dialect) {
+        var cursor = JSONCursor(bytes, allowsTrailingCommas: dialect == .requestBody)
+        cursor.skipWhitespace()
+        let tree = try? cursor.readTree(dialect, depth: 0)
+        cursor.skipWhitespace()
+        guard let tree, cursor.isAtEnd else { return nil }
         self = tree
     }
 
@@ -89,8 +98,10 @@ package enum JSONTree: Sendable, Equatable {
 extension JSONCursor {
     private static let maxTreeDepth = 16
 
-    fileprivate mutating func readTree(depth: Int) throws(JSONError) -> JSONTree {
-        guard depth <= Self.maxTreeDepth else { throw JSONError("values are nested too deeply") }
+    fileprivate mutating func readTree(_ dialect: JSONTree.Dialect, depth: Int) throws(JSONError) -> JSONTree {
+        guard depth <= (dialect == .document ? Self.maxTreeDepth : JSONNesting.maxDepth) else {
+            throw JSONError("values are nested too deeply")
+        }
         switch peek {
         case UInt8(ascii: "\""):
             var text: [UInt8] = []
@@ -98,21 +109,30 @@ extension JSONCursor {
             return .string(String(decoding: text, as: UTF8.self))
         case UInt8(ascii: "["):
             var elements: [JSONTree] = []
-            try forEachElement { (cursor) throws(JSONError) in elements.append(try cursor.readTree(depth: depth + 1)) }
+            try forEachElement { (cursor) throws(JSONError) in
+                elements.append(try cursor.readTree(dialect, depth: depth + 1))
+            }
             return .array(elements)
         case UInt8(ascii: "{"):
             var members: [String: JSONTree] = [:]
             try forEachMember { (cursor, key) throws(JSONError) in
-                members[String(decoding: key, as: UTF8.self)] = try cursor.readTree(depth: depth + 1)
+                let (name, value) = (
+                    String(decoding: key, as: UTF8.self), try cursor.readTree(dialect, depth: depth + 1)
+                )
+                if dialect == .document || members.index(forKey: name) == nil { members[name] = value }
             }
             return .object(members)
         case UInt8(ascii: "t"), UInt8(ascii: "f"), UInt8(ascii: "n"):
             return try readLiteral().map(JSONTree.bool) ?? .null
         default:
             let start = position
-            while "+-.0123456789Ee".utf8.contains(peek) { position += 1 }
+            if dialect == .requestBody {
+                _ = try skipNumber()
+            } else {
+                while "+-.0123456789Ee".utf8.contains(peek) { position += 1 }
+            }
             let number = String(decoding: slice(from: start), as: UTF8.self)
-            guard Double(number) != nil else { throw missing("a value") }
+            guard let value = Double(number), value.isFinite || dialect == .document else { throw missing("a value") }
             return .number(number)
         }
     }

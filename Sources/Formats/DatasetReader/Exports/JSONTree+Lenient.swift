@@ -1,4 +1,5 @@
 package import QuorumCore
+internal import TableIO
 
 /// Readings that survive the changes of type which an export goes through when other programs save it again.
 extension JSONTree {

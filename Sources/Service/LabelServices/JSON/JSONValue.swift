@@ -1,7 +1,7 @@
 package import Foundation
 package import QuorumCore
 
-/// An arbitrary JSON value, for merge patches and for metadata that is passed through.
+/// A `JSONTree` that can be encoded, for merge patches and for metadata that is passed through.
 package enum JSONValue: Codable, Equatable, Sendable {
     case null
     case bool(Bool)
@@ -15,15 +15,11 @@ package enum JSONValue: Codable, Equatable, Sendable {
     package init(parsing data: Data) throws {
         try APIDecoder.checkDepth(of: data)
         let byteOrderMark: [UInt8] = [0xEF, 0xBB, 0xBF]
-        let value = [UInt8](data.dropFirst(data.starts(with: byteOrderMark) ? 3 : 0)).withUnsafeBufferPointer { bytes in
-            var cursor = JSONCursor(bytes)
-            cursor.skipWhitespace()
-            let value = try? cursor.readValue()
-            cursor.skipWhitespace()
-            return cursor.isAtEnd ? value : nil
+        let bytes = [UInt8](data.dropFirst(data.starts(with: byteOrderMark) ? 3 : 0))
+        guard let tree = bytes.withUnsafeBufferPointer({ JSONTree($0, as: .requestBody) }) else {
+            throw DomainError.bodyIsNotJSON
         }
-        guard let value else { throw DomainError.bodyIsNotJSON }
-        self = value
+        self.init(tree)
     }
 
     package init(_ tree: JSONTree) {
@@ -32,8 +28,8 @@ package enum JSONValue: Codable, Equatable, Sendable {
             case .null: .null
             case .bool(let flag): .bool(flag)
             case .number(let text):
-                Int64(text).map(Self.integer) ?? Double(text).flatMap { $0.isFinite ? .number($0) : nil }
-                    ?? .string(text)
+                (Int64(text) ?? Double(text).flatMap(Int64.init(exactly:))).map(Self.integer)
+                    ?? Double(text).flatMap { $0.isFinite ? .number($0) : nil } ?? .string(text)
             case .string(let text): .string(text)
             case .array(let elements): .array(elements.map(Self.init))
             case .object(let members): .object(members.mapValues(Self.init))
@@ -59,35 +55,17 @@ package enum JSONValue: Codable, Equatable, Sendable {
     }
 
     /// Compact JSON with sorted keys. `JSONEncoder` gives the same, but its time grows with the depth of each value.
-    package var json: Data {
-        var bytes: [UInt8] = []
-        append(to: &bytes)
-        return Data(bytes)
-    }
+    package var json: Data { Data(tree.json.utf8) }
 
-    private func append(to bytes: inout [UInt8]) {
+    private var tree: JSONTree {
         switch self {
-        case .null: bytes.append(contentsOf: "null".utf8)
-        case .bool(let value): bytes.append(contentsOf: value.description.utf8)
-        case .integer(let value): bytes.append(contentsOf: value.description.utf8)
-        case .number(let value): bytes.append(contentsOf: value.description.utf8)
-        case .string(let value): bytes.appendJSONString(value)
-        case .array(let elements):
-            bytes.append(UInt8(ascii: "["))
-            for index in elements.indices {
-                if index > 0 { bytes.append(UInt8(ascii: ",")) }
-                elements[index].append(to: &bytes)
-            }
-            bytes.append(UInt8(ascii: "]"))
-        case .object(let members):
-            bytes.append(UInt8(ascii: "{"))
-            for (index, member) in members.sorted(by: { $0.key < $1.key }).enumerated() {
-                if index > 0 { bytes.append(UInt8(ascii: ",")) }
-                bytes.appendJSONString(member.key)
-                bytes.append(UInt8(ascii: ":"))
-                member.value.append(to: &bytes)
-            }
-            bytes.append(UInt8(ascii: "}"))
+        case .null: .null
+        case .bool(let flag): .bool(flag)
+        case .integer(let number): .number(number.description)
+        case .number(let number): .number(number.description)
+        case .string(let text): .string(text)
+        case .array(let elements): .array(elements.map(\.tree))
+        case .object(let members): .object(members.mapValues(\.tree))
         }
     }
 
@@ -115,37 +93,5 @@ package enum JSONValue: Codable, Equatable, Sendable {
             if let unknown = current.unknownMember(of: change, under: "\(path)\(name).") { return unknown }
         }
         return nil
-    }
-}
-
-extension JSONCursor {
-    fileprivate mutating func readValue() throws(JSONError) -> JSONValue {
-        switch peek {
-        case UInt8(ascii: "\""):
-            var text: [UInt8] = []
-            try readString(into: &text)
-            return .string(String(decoding: text, as: UTF8.self))
-        case UInt8(ascii: "["):
-            var elements: [JSONValue] = []
-            try forEachElement { (cursor) throws(JSONError) in elements.append(try cursor.readValue()) }
-            return .array(elements)
-        case UInt8(ascii: "{"):
-            var members: [String: JSONValue] = [:]
-            try forEachMember { (cursor, key) throws(JSONError) in
-                let (name, value) = (String(decoding: key, as: UTF8.self), try cursor.readValue())
-                // The first of two equal keys wins, as in `JSONDecoder`.
-                if members.index(forKey: name) == nil { members[name] = value }
-            }
-            return .object(members)
-        case UInt8(ascii: "t"), UInt8(ascii: "f"), UInt8(ascii: "n"):
-            return try readLiteral().map(JSONValue.bool) ?? .null
-        default:
-            let start = position
-            _ = try skipNumber()
-            let text = String(decoding: slice(from: start), as: UTF8.self)
-            if let integer = Int64(text) { return .integer(integer) }
-            guard let number = Double(text), number.isFinite else { throw JSONError("the number is out of range") }
-            return Int64(exactly: number).map(JSONValue.integer) ?? .number(number)
-        }
     }
 }
