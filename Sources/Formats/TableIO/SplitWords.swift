@@ -5,8 +5,10 @@ package enum SplitWords {
     /// In display order: training first, test last.
     package static let ordered = Split.allCases.flatMap(\.names)
 
-    /// The first word for a split in a name such as `train` or `oos_train`.
+    /// The first word for a split in a name such as `train`, `oos_train` or `ClimateTrain`.
     package static func first(in name: String) -> String? {
-        name.lowercased().split { !$0.isLetter }.lazy.map(String.init).first(where: ordered.contains)
+        let spaced = zip(" " + name, name).map { $0.isLowercase && $1.isUppercase ? " \($1)" : "\($1)" }.joined()
+        return [name, spaced].lazy.flatMap { $0.lowercased().split { !$0.isLetter } }.map(String.init)
+            .first(where: ordered.contains)
     }
 }

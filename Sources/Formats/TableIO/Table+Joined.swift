@@ -19,6 +19,7 @@ extension Table {
             }, notes: tables.flatMap(\.notes).reduce(into: []) { if !$0.contains($1) { $0.append($1) } })
         let separators = Set(tables.map(\.separator))
         table.separator = separators.count == 1 ? separators.first! : nil
+        table.classLabels = tables[0].classLabels
         return table
     }
 }

@@ -22,9 +22,16 @@ struct ChatMessage: Equatable {
     /// Returns nil unless the text is a JSON array of messages, which is how an imported conversation is stored.
     static func parse(_ text: String) -> [ChatMessage]? {
         var text = text
-        let chat = text.withUTF8 { ChatMessages(UnsafeRawBufferPointer($0)) }
-        guard let turns = chat?.turns, turns.allSatisfy(\.hasContent) else { return nil }
-        return turns.map { ChatMessage(role: $0.role, content: String(decoding: $0.text, as: UTF8.self)) }
+        let list = text.withUTF8 { bytes in
+            NestedCell.isJSON(UnsafeRawBufferPointer(bytes)) ? NestedCell(UnsafeRawBufferPointer(bytes)) : nil
+        }
+        guard let list, list.isList, let chat = ChatMessages(messages: list), chat.hasUserOrAssistant,
+            chat.turns.allSatisfy(\.hasContent)
+        else { return nil }
+        return chat.turns.map { turn in
+            let texts = turn.parts.flatMap { if case .text(let text) = $0 { text } else { [UInt8]() } }
+            return ChatMessage(role: turn.role, content: String(decoding: texts, as: UTF8.self))
+        }
     }
 }
 

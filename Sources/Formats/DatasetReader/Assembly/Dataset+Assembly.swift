@@ -9,6 +9,9 @@ extension Dataset {
         assembling splits: [Split], reference: Split?, roles: ColumnRoles, options: ReadingOptions, mayDivide: Bool,
         leftOut: [String] = [], notes: [String] = [], threads: Int
     ) throws(DatasetError) {
+        for split in splits.dropFirst() {
+            try Split.checkClasses((split.table, split.displayPath), like: (splits[0].table, splits[0].displayPath))
+        }
         var tables = splits + [reference].compactMap { $0 }
         for index in splits.indices { tables[index].audioRoot = options.audioRoot }
         for index in tables.indices { tables[index].opensPictureFiles = options.opensPictureFiles }

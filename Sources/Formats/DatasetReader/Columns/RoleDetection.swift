@@ -9,6 +9,8 @@ final class RoleDetection {
     private static let maxProtectedValues = 50
     /// With fewer groups, overlap between splits is expected and means nothing.
     private static let minGroups = 10
+    /// Two or three "speakers" are usually the parts in a dialogue.
+    private static let minPeople = 4
 
     private(set) var roles: ColumnRoles
     /// A column to suggest if no label was found.
@@ -73,19 +75,24 @@ final class RoleDetection {
 
     /// Assigns the first unassigned column that has one of the wanted names and passes `fits`.
     private func take(_ wanted: [String], _ fits: (String) throws -> Bool) throws -> ColumnRoles.Role? {
-        let candidates = wanted.flatMap { columnsByWords[$0] ?? [] }.filter(unassigned.contains)
+        let candidates = wanted.flatMap { columnsByKey[$0.filter { $0 != "_" }] ?? [] }.filter(unassigned.contains)
         guard let column = try candidates.firstTogether({ try fits($0) ? $0 : nil }) else { return nil }
         unassigned.removeAll { $0 == column }
         return ColumnRoles.Role(column, .byName)
     }
 
-    private lazy var columnsByWords = Dictionary(grouping: names, by: ColumnName.snakeCased)
+    private lazy var columnsByKey = Dictionary(grouping: names, by: RoleNames.key)
 
     // MARK: - Identifiers
 
     private func detectNamedIdentifier() throws {
         guard roles.id == nil, !roles.disabled.contains(.id) else { return }
-        roles.id = try take(RoleNames.identifiers) { try IdentifierColumns.isNearlyUnique($0, in: tables) }
+        // A first column such as `member_id` names the rows, even if a few of its values recur.
+        let first = names.prefix(1).map(ColumnName.snakeCased).filter { name in
+            name.hasSuffix("_id") && names.count > 2 && !RoleNames.groups.contains(name)
+                && !RoleNames.labels.contains(name) && !PartNames.refersToMedia(name)
+        }
+        roles.id = try take(RoleNames.identifiers + first) { try IdentifierColumns.isNearlyUnique($0, in: tables) }
     }
 
     /// Detects ID columns by their values. The first becomes `id` if that is still unset.
@@ -207,13 +214,16 @@ final class RoleDetection {
         }
         // A column that is only about the row may still say whose it is.
         unassigned += names.filter(roles.ignored.contains)
-        roles.groups = try RoleNames.groups.flatMap { [$0, $0 + "_id"] }
-            .mapTogether { try take([$0], hasGroups) }.compactMap { $0 }
+        roles.groups = try RoleNames.groups.mapTogether { name in
+            try take([name]) {
+                try hasGroups($0, min: RoleNames.people.contains(name) ? Self.minPeople : Self.minGroups)
+            }
+        }.compactMap { $0 }
     }
 
     /// Whether a column has enough distinct values, but fewer than rows.
-    private func hasGroups(_ name: String) throws -> Bool {
-        let (few, first) = (tables.fewValues(name, limit: Self.minGroups - 1), tables.firstValues(name))
+    private func hasGroups(_ name: String, min count: Int) throws -> Bool {
+        let (few, first) = (tables.fewValues(name, limit: count - 1), tables.firstValues(name))
         guard try few.get().count == nil else { return false }
         return try first.get().contains { $0.distinct < $0.rows } || tables.distinctCount(name) < tables.rowCount
     }

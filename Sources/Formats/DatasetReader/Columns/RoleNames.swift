@@ -1,4 +1,5 @@
-/// Common column names for each role, in snake case and in order of preference.
+/// Common column names for each role, in snake case and in order of preference. Measuring and importing share them,
+/// and each adds its own test of the values.
 package enum RoleNames {
     /// Generic names for the label.
     static let genericLabels = [
@@ -13,24 +14,42 @@ package enum RoleNames {
         "species", "rating", "stars", "intents", "emotions",
     ]
     /// Often features, so these are the last resort.
-    private static let categories = ["class", "category", "topic", "answer", "tag"]
+    private static let categories = ["class", "category", "topic", "answer", "tag", "intent_class", "cls"]
     package static let labels = genericLabels + outcomes + categories
-    package static let texts = [
-        "text", "sentence", "transcript", "transcription", "utterance", "content", "body", "document", "review",
-        "question", "prompt", "comment", "message", "abstract", "title", "tweet", "headline", "post", "article",
-        "review_text", "comment_text", "review_body", "raw_text", "normalized_text", "caption", "sentence1",
-        "question1", "premise", "query", "texto", "texte", "testo", "текст", "文本", "内容", "本文", "评论",
+    package static let texts =
+        [
+            "text", "sentence", "transcript", "transcription", "utterance", "content", "body", "document", "review",
+            "question", "prompt", "comment", "message", "abstract", "title", "tweet", "headline", "post", "article",
+            "review_text", "comment_text", "review_body", "raw_text", "normalized_text", "caption", "sentence1",
+            "question1", "premise", "query", "texto", "texte", "testo", "текст", "文本", "内容", "本文", "评论",
+        ] + transcripts
+    package static let transcripts = [
+        "text", "sentence", "transcript", "transcription", "raw_text", "raw_transcription", "wrd", "txt",
+        "normalized_text", "caption",
     ]
-    static let identifiers = [
+    package static let itemIDs = ["id", "uuid", "item_id", "example_id"]
+    package static let clipIDs = ["id", "utt_id", "utterance_id", "segment_id", "audio_id"]
+    /// These name an identifier only if the values are unique.
+    static let identifiers = rowNames + itemIDs + clipIDs
+    private static let rowNames = [
         "id", "uuid", "guid", "uid", "idx", "index", "example_id", "row_id", "key", "unnamed_0", "rownames",
         "row_names", "level_0", "index_level_0", "sample_id", "record_id", "passenger_id", "sr_no", "s_no", "sl_no",
         "serial_no", "row_number",
     ]
-    static let groups = [
-        "group", "speaker", "user", "author", "client", "patient", "subject", "participant", "customer", "document",
-        "doc", "session", "recording", "source", "conversation_id", "dialogue_id", "dialog_id", "thread_id",
-        "message_tree_id",
+    package static let speakers = ["speaker", "speaker_id", "client_id", "speaker_name", "spk", "spk_id", "spkid"]
+    /// People whose own traits a model can learn, however few of them there are.
+    static let people = speakers + identifying(["speaker", "spk", "patient", "participant"])
+    static let groups =
+        ["group", "group_id"] + people + identifying(["user", "author", "client", "subject", "customer"])
+        + ["document", "doc", "session", "recording", "source"].flatMap { [$0, $0 + "_id"] }
+        + ["conversation_id", "dialogue_id", "dialog_id", "thread_id", "message_tree_id"]
+    package static let annotators = [
+        "worker", "worker_id", "assignment_worker_id", "annotator", "annotator_id", "rater", "rater_id", "coder",
+        "coder_id", "user_id", "performer", "labeler", "labeller",
     ]
+    package static let languages = ["language", "lang", "locale", "source_lang"]
+    package static let starts = ["start", "start_time", "begin_time"]
+    package static let ends = ["end", "end_time"]
     /// Words that suggest a time or a duration.
     private static let times: Set<Substring> = [
         "year", "yr", "years", "quarter", "month", "week", "date", "day", "days", "hour", "minute", "second", "seconds",
@@ -41,15 +60,19 @@ package enum RoleNames {
         "sex", "gender", "race", "ethnicity", "religion", "nationality", "disability", "age_group", "accent", "accents",
         "dialect",
     ]
-    static let splits = [
-        "split", "subset", "partition", "set", "usage", "fold", "data_split", "dataset", "dataset_split", "split_name",
-        "phase", "part", "kfold", "cv_fold",
-    ]
+    package static let splits = ["split", "subset", "partition"]
+    /// These name the split only if the values do.
+    static let possibleSplits =
+        splits + [
+            "set", "usage", "fold", "data_split", "dataset", "dataset_split", "split_name",
+            "phase", "part", "kfold", "cv_fold",
+        ]
     /// Boolean columns that mark membership of a split.
     static let splitFlags = ["is_train", "is_training", "is_test", "is_validation", "is_valid", "is_val", "is_dev"]
     package static let audio = [
         "audio_filepath", "audio", "audio_path", "audio_file", "file_name", "filename", "path", "file", "wav",
-        "recording", "clip", "wav_path", "wav_file", "sound", "filepath", "file_path",
+        "recording", "clip", "wav_path", "wav_file", "sound", "filepath", "file_path", "slice_file_name", "fname",
+        "wav_filename", "audio_filename",
     ]
     /// What Quorum's exports say about the origin of an example and its label. All exports have the first ones.
     static let exportRecords = ["source", "group", "support", "votes", "agreement"]
@@ -59,6 +82,14 @@ package enum RoleNames {
     ]
     static let probabilityPrefixes = ["prob_", "proba_", "probability_", "p_"]
 
+    /// The form in which names are matched, so that `patientid` is `patient_id`.
+    static func key(of name: String) -> String { ColumnName.snakeCased(name).filter { $0 != "_" } }
+
+    /// The names of a column that says which person of a kind a row is about.
+    private static func identifying(_ kinds: [String]) -> [String] {
+        kinds.flatMap { kind in [kind] + ["id", "no", "nr", "nbr", "number", "name"].map { kind + "_" + $0 } }
+    }
+
     /// Whether `y` is a coordinate next to `x`, instead of the target.
     static func isCoordinate(_ name: String, among names: [String]) -> Bool {
         let words = names.map(ColumnName.snakeCased)
@@ -66,7 +97,7 @@ package enum RoleNames {
             && words.contains { $0 == "z" || $0 != "y" && labels.contains($0) }
     }
 
-    static func suggestsTime(_ name: String) -> Bool {
+    package static func suggestsTime(_ name: String) -> Bool {
         ColumnName.snakeCased(name).split(separator: "_").contains(where: times.contains)
     }
 }

@@ -15,7 +15,7 @@ enum SplitColumn {
         if let specified { return (specified, try tables.fewValues(specified.column, limit: maxSplits).get()) }
         let shared = tables.sharedColumns
         let byWords = Dictionary(grouping: shared, by: ColumnName.snakeCased)
-        let named = (RoleNames.splits + RoleNames.splitFlags).flatMap { byWords[$0] ?? [] }
+        let named = (RoleNames.possibleSplits + RoleNames.splitFlags).flatMap { byWords[$0] ?? [] }
         let texts = shared.filter { tables.types(of: $0).allSatisfy { $0 == .utf8 } }
         let candidates = named.map { ColumnRoles.Role($0, .byName) } + texts.map { ColumnRoles.Role($0, .byValues) }
         return try candidates.firstTogether { role -> (role: ColumnRoles.Role, values: FewValues)? in

@@ -51,7 +51,7 @@ package struct ToolExport {
         let layout = tool.layout(of: table, question: choices.question)
         var choices = choices
         if choices.annotator == nil, !tool.namesAnnotators {
-            choices.annotator = ColumnLookup.find("annotator", or: VoteColumns.workerNames, in: table)
+            choices.annotator = ColumnLookup.find("annotator", or: RoleNames.annotators, in: table)
         }
         let rows = (0..<table.rowCount).filter { !table.isEmpty(row: $0) }
         self.tool = tool

@@ -105,7 +105,10 @@ package struct DataLayout {
         let contents = try FolderContents(folder)
         var (files, notes) = (contents.data, [String]())
         let folds = Folds.names(in: files)
-        let splits = SplitName.ofEach(files)
+        var splits = SplitName.ofEach(files)
+        for file in files where contents.isCleaned && !file.contains("/") {
+            splits[file] = file.lastIndex(of: ".").map { String(file[..<$0]) }
+        }
         let areAlternatives = !folds.isEmpty && files.contains { Folds.name(in: $0) != nil && splits[$0] != nil }
         if let configuration, !(areAlternatives && folds.contains(configuration)) {
             throw DatasetError(
@@ -128,7 +131,10 @@ package struct DataLayout {
                 others.append(file)
             }
         }
-        if filesBySplit.isEmpty { (filesBySplit, others) = ([unnamed: contents.data], []) }
+        if filesBySplit.isEmpty {
+            (filesBySplit, others) = ([unnamed: contents.data], [])
+            notes += [note(joining: contents.data)].compactMap { $0 }
+        }
         for (name, files) in filesBySplit {
             guard let sets = ParallelFiles.sets(among: files) else { continue }
             filesBySplit[name] = nil
@@ -141,6 +147,17 @@ package struct DataLayout {
                 let files = filesBySplit[name]!.map { folder + "/" + $0 }
                 return Split(name: name, files: files, origin: files.count == 1 ? files[0] : folder)
             }, leftOut: (others + contents.leftOut).sorted().map { folder + "/" + $0 }, notes: notes)
+    }
+
+    /// Says that a few tables with different names became one split, in case they are splits by other names.
+    private static func note(joining files: [String]) -> String? {
+        let names = Set(files.map { $0.filter { !$0.isNumber } })
+        guard (2...5).contains(files.count), names.count == files.count,
+            files.allSatisfy({ DataFile.Format(path: $0) != nil })
+        else { return nil }
+        return
+            "no file is named for a split, so \(files.joined(separator: ", ")) were joined; if they are splits, name "
+            + "them with --train and --test"
     }
 
     /// Says which of several configurations or folds were not read.

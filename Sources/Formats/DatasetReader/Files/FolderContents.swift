@@ -1,3 +1,4 @@
+internal import Foundation
 internal import TableIO
 
 /// Decides which files in a folder are its data.
@@ -9,6 +10,9 @@ package struct FolderContents {
     package private(set) var data: [String] = []
     /// Other files that look like data.
     package private(set) var leftOut: [String] = []
+
+    /// Whether cleaning wrote the folder, in which case each file is one split.
+    private(set) var isCleaned = false
 
     /// Extensions of files that may be data even if they are not read.
     private static let dataExtensions: Set<String> = [
@@ -53,7 +57,8 @@ package struct FolderContents {
         let sources = manifests + tables
         data = (sources + (sources.isEmpty ? recordings : Self.unlisted(recordings, in: sources))).sorted()
         if data.isEmpty { data = Self.looseFiles(all, plain: plain) }
-        if recordings.isEmpty { leftOut = (leftOut + Set(allPlain).subtracting(data)).sorted() }
+        leftOut = Set(leftOut + (recordings.isEmpty ? allPlain : [])).subtracting(data).sorted()
+        isCleaned = all.contains("changes.csv") && Self.hasHeaderOfChangeLog(folder + "/changes.csv")
         guard !data.isEmpty else {
             throw DatasetError(
                 "empty", folder,
@@ -91,6 +96,11 @@ package struct FolderContents {
 
     /// Whether a file is the change log that `CleanPlan` writes.
     private static func isChangeLog(_ file: String) -> Bool { file.split(separator: "/").last == "changes.csv" }
+
+    private static func hasHeaderOfChangeLog(_ path: String) -> Bool {
+        (try? FileHandle(forReadingAtPath: path)?.read(upToCount: 64))?.starts(with: "split,row,change,to,".utf8)
+            == true
+    }
 
     private static func looksLikeData(_ file: String) -> Bool {
         let name = (file.split(separator: "/").last ?? "").lowercased()

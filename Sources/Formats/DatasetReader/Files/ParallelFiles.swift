@@ -8,6 +8,10 @@ enum ParallelFiles {
         "y": "label", "words": "tokens", "tokens": "tokens", "in": "tokens", "tags": "tags", "out": "tags",
         "src": "source", "source": "source", "tgt": "target", "trg": "target", "target": "target",
     ]
+    /// Any other extension of two letters is taken for a language, since there are too many to list.
+    private static let programExtensions: Set = [
+        "py", "sh", "md", "js", "ts", "rs", "rb", "go", "cc", "so", "db", "pb", "xz",
+    ]
 
     /// The column that a file may be, judging by the last word of its name that is not `txt` or a split.
     static func column(of path: String) -> String? {
@@ -16,7 +20,10 @@ enum ParallelFiles {
         guard let word = words.last(where: { !["txt", "gz"].contains($0) && !SplitWords.ordered.contains($0) }) else {
             return nil
         }
-        return columns[word] ?? (PartNames.languages.contains(word) ? word : nil)
+        let isCode =
+            word.count == 2 && !programExtensions.contains(word)
+            && ["", ".gz"].contains { path.hasSuffix(".\(word)\($0)") }
+        return columns[word] ?? (PartNames.languages.contains(word) || isCode ? word : nil)
     }
 
     static func areParallel(_ paths: [String]) -> Bool {

@@ -30,6 +30,9 @@ extension Dataset.Split {
             if let first = files.first, !file.mayOmitColumns, !mayDiffer {
                 try Self.check(file.header, like: first.header)
             }
+            if let first = files.first, !mayDiffer {
+                try Self.checkClasses((file.table, path), like: (first.table, first.path))
+            }
             rows += file.table.rowCount
             guard rows < Int(Int32.max) else {
                 throw DatasetError(
@@ -48,6 +51,18 @@ extension Dataset.Split {
             sha256: files.count == 1 ? summaries[0].sha256 : nil,
             table: Table.joined(Partitions.added(to: files.map(\.table), paths: paths)), files: summaries,
             recordings: recordings)
+    }
+
+    /// Requires two files to mean the same classes by their numbers.
+    static func checkClasses(_ file: (table: Table, path: String), like first: (table: Table, path: String))
+        throws(DatasetError)
+    {
+        guard let expected = first.table.classLabels, let found = file.table.classLabels?.conflict(with: expected)
+        else { return }
+        throw DatasetError(
+            "bad_label", file.path,
+            "\(found.number) in column '\(found.column)' means '\(found.own)' here, but '\(found.other)' in \(first.path), "
+                + "so a model would be scored against the wrong classes; give both files the same ClassLabel")
     }
 
     /// Requires two files of a split to have the same columns.

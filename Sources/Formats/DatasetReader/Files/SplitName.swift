@@ -52,8 +52,20 @@ package enum SplitName {
             byName[file] = of(String(file.dropFirst(folder.count)))
             looseCount += 1
         }
+        if splits.isEmpty, looseCount == 0 { return bySuffix(files) }
         let isScheme = byName.count == looseCount || byName.count * 2 > looseCount && Set(byName.values).count > 1
         return isScheme ? splits.merging(byName) { $1 } : splits
+    }
+
+    /// Files such as `datatraining.txt` and `datatest.txt`. One alone says nothing, since `latest` ends like a split.
+    private static func bySuffix(_ files: [String]) -> [String: String] {
+        let named = files.compactMap { file -> (file: String, start: Substring, split: String)? in
+            let stem = file.lowercased().prefix { $0 != "." }.reversed().drop { !$0.isLetter }.reversed()
+            let name = String(stem)
+            return SplitWords.ordered.first(where: name.hasSuffix).map { (file, name.dropLast($0.count), $0) }
+        }
+        let sets = Dictionary(grouping: named, by: \.start).values.filter { Set($0.map(\.split)).count > 1 }
+        return Dictionary(uniqueKeysWithValues: sets.joined().map { ($0.file, $0.split) })
     }
 
     /// The split named by a path's folders, ignoring the file name.

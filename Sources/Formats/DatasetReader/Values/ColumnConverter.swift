@@ -27,6 +27,8 @@ struct ColumnConverter: Sendable {
     ) rethrows -> Decision {
         let evidence = column.evidence
         switch column.type {
+        case .unchanged where evidence.sample.hasMixedBooleans:
+            return (.booleans, ["spells true and false in several ways, which were read alike"])
         case .unchanged: return (keptAsText(evidence), [])
         case .mostlyNumbers(let first, let count):
             let others = count == 1 ? "" : " and \(count - 1) more"

@@ -22,6 +22,9 @@ struct ColumnSample: Mergeable {
     private var numericTables: Set<Int> = []
     /// The first few distinct cells that are neither numbers nor dates.
     private var words: Set<String> = []
+    /// The cells that say true or false in any case, and their spellings.
+    private var booleans = 0
+    private var booleanSpellings: Set<String> = []
     private var spellings: Set<ISO8601Cell.Spelling> = []
     /// The byte lengths of ISO 8601 cells, plus 0 if there is a localised date.
     private var lengths: Set<Int> = []
@@ -48,6 +51,8 @@ struct ColumnSample: Mergeable {
         plainTexts += other.plainTexts
         localised += other.localised
         dates += other.dates
+        booleans += other.booleans
+        booleanSpellings.formUnion(other.booleanSpellings)
         tablesWithValues.formUnion(other.tablesWithValues)
         typedTables.formUnion(other.typedTables)
         numericTables.formUnion(other.numericTables)
@@ -63,6 +68,10 @@ struct ColumnSample: Mergeable {
 
     private mutating func add(_ cell: UnsafeRawBufferPointer) {
         texts += 1
+        if BooleanCells.value(of: cell) != nil {
+            booleans += 1
+            booleanSpellings.insert(String(decoding: cell, as: UTF8.self))
+        }
         if NumberParser.isNumber(cell) {
             plainTexts += 1
         } else if let text = ISO8601Cell(cell) {
@@ -88,6 +97,11 @@ struct ColumnSample: Mergeable {
         // Mostly numeric means 90%, or a majority if the rest could be missing-value markers.
         return numbers * 10 >= sampled * 9 || numbers * 2 > sampled && words.count <= Self.maxWords
             ? .mostlyNumbers : .other
+    }
+
+    /// Whether the cells are booleans, and one value is spelled in two ways, such as `TRUE` and `True`.
+    var hasMixedBooleans: Bool {
+        booleans == texts && Set(booleanSpellings.map { $0.lowercased() }).count < booleanSpellings.count
     }
 
     /// The common length of the cells, if they are all dates in the same format.

@@ -71,6 +71,7 @@ final class ColumnValues: @unchecked Sendable {
         defer { rewritten = nil }
         switch conversion {
         case .unchanged: return []
+        case .booleans: return tables.map { $0.column.flatMap(BooleanCells.normalised) }
         case .missing(let missing, let isMarked):
             return zip(tables, isMarked).map { cells, isMarked in isMarked ? cells.column.flatMap(missing.marked) : nil
             }

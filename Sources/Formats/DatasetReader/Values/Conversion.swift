@@ -13,4 +13,5 @@ enum Conversion: Codable, Sendable {
     /// The cells are numbers, after the rewriting if there is one. A table whose type is nil does not change.
     case numbers(Rewriting?, types: [StorageType?])
     case dates(DateConversion)
+    case booleans
 }

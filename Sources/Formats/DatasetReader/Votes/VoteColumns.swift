@@ -32,11 +32,14 @@ package struct VoteColumns: Equatable, Sendable {
     package init?(_ table: Table, _ specified: Names = Names(), areVotes: Bool = false) {
         guard let task = specified.task ?? Self.task(in: table),
             let worker = specified.worker
-                ?? Self.find(Self.workerNames + (areVotes ? Self.otherWorkerNames : []), in: table),
+                ?? Self.find(RoleNames.annotators + (areVotes ? Self.otherWorkerNames : []), in: table),
             let label = specified.label ?? Self.label(in: table)
                 ?? (areVotes ? AnswerColumn.find(in: table, task, worker) : nil),
             Set([task, worker, label]).count == 3
         else { return nil }
+        // Users rate items by their own taste, so such a log is data for a recommender.
+        let isLogOfRatings = [worker, label].map(ColumnName.snakeCased) == ["user_id", "rating"]
+        guard !isLogOfRatings || areVotes || specified.worker != nil else { return nil }
         self.init(task: task, worker: worker, label: label)
     }
 
@@ -58,10 +61,6 @@ package struct VoteColumns: Equatable, Sendable {
     private static let taskNames = [
         "task", "task_id", "assignment_task_id", "item", "item_id", "unit", "unit_id", "hit_id", "question_id",
         "example_id", "document_id", "task_hash", "id",
-    ]
-    package static let workerNames = [
-        "worker", "worker_id", "assignment_worker_id", "annotator", "annotator_id", "rater", "rater_id", "coder",
-        "coder_id", "user_id", "performer", "labeler", "labeller",
     ]
     /// Only used if the table is known to contain votes. Elsewhere they could be the authors of reviews, for example.
     private static let otherWorkerNames = ["judge", "reviewer", "user", "username", "person"]

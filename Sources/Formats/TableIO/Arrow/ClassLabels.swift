@@ -20,6 +20,19 @@ package struct ClassLabels: Sendable {
         names[column].flatMap { $0.indices.contains(number) ? $0[number] : nil }
     }
 
+    /// The first number that stands for different classes in the two files.
+    package func conflict(with other: ClassLabels) -> (column: String, number: Int, own: String, other: String)? {
+        for (column, own) in names.sorted(by: { $0.key < $1.key }) {
+            let others = other.names[column] ?? []
+            // Names that only differ in spelling leave the numbers as they are.
+            for (number, pair) in zip(own, others).enumerated()
+            where pair.0 != pair.1 && (others.contains(pair.0) || own.contains(pair.1)) {
+                return (column, number, pair.0, pair.1)
+            }
+        }
+        return nil
+    }
+
     /// Replaces label numbers with their names. `-1` means unlabeled and becomes null.
     package func applied(to column: Column) -> Column {
         guard let names = names[column.name] else { return column }

@@ -1,143 +1,128 @@
-internal import QuorumCore
-
-/// A chat stored in a cell as a JSON array of messages.
-///
-/// Reads the messages of OpenAI and Anthropic (`role`, `content`), ShareGPT (`from`, `value`) and Gemini (`role`,
-/// `parts`), with their pictures, tool calls and reasoning.
+/// A chat, as measuring, importing and exporting all read it. `ChatTurn+Reading.swift` knows the layouts of messages.
 package struct ChatMessages {
-    package enum Speaker: Sendable {
+    package let turns: [ChatTurn]
+
+    package init(_ turns: [ChatTurn]) { self.turns = turns }
+
+    /// Reads a list of messages or a single one, by any speakers. Returns nil unless each of them can be understood.
+    package init?(messages: NestedCell) {
+        var turns: [ChatTurn] = []
+        for message in messages.children {
+            guard let turn = try? ChatTurn(message) else { return nil }
+            turns.append(turn)
+        }
+        self.turns = turns
+    }
+
+    /// Whether a user or an assistant speaks. Other lists of objects can have members such as `from` and `text` too.
+    package var hasUserOrAssistant: Bool { turns.contains { $0.role == "user" || $0.role == "assistant" } }
+}
+
+/// One message of a chat.
+package struct ChatTurn {
+    package enum Speaker: String, Sendable {
         case system, user, assistant, tool, other
     }
 
-    package struct Turn {
-        /// Other names for `user` and `assistant`, such as `human`, are replaced with those.
-        package var role = ""
-        package var text: [UInt8] = []
-        package var reasoning: [UInt8] = []
-        /// The names and arguments of the tools that are called, without the identifiers of the calls.
-        package var toolCalls: [UInt8] = []
-        package var toolResults: [UInt8] = []
-        /// The address or the encoded bytes of each picture, recording or file.
-        package var attachments: [[UInt8]] = []
-        /// Whether the message has a member for its text, even if that is null.
-        package var hasContent = false
-
-        package init(role: String = "", text: [UInt8] = []) { (self.role, self.text) = (role, text) }
-
-        package var speaker: Speaker {
-            switch role {
-            // Anthropic and Gemini send the results of tools in a user's message.
-            case "user": toolResults.isEmpty || !text.isEmpty ? .user : .tool
-            case "assistant", "function_call", "tool_call": .assistant
-            case "system", "developer": .system
-            case "tool", "function", "observation", "ipython", "function_response", "tool_response": .tool
-            default: .other
-            }
-        }
-
-        package var callsTool: Bool { !toolCalls.isEmpty || role == "function_call" || role == "tool_call" }
+    package struct ToolCall {
+        package let id: String?
+        package let name: String
+        package let arguments: [UInt8]
     }
 
-    package private(set) var turns: [Turn] = []
+    package enum Part {
+        case text([UInt8])
+        case reasoning([UInt8])
+        case call(ToolCall)
+        /// What a tool returned.
+        case result([UInt8])
+        /// The address or the encoded bytes of a picture, a recording or a file.
+        case attachment(type: String, location: [UInt8])
+        case unknown(NestedCell)
+    }
 
     private static let userRoles: Set<String> = ["user", "human", "prompter", "customer"]
     private static let assistantRoles: Set<String> = ["assistant", "gpt", "model", "bot", "chatgpt", "bard", "agent"]
 
-    package init(_ turns: [Turn]) { self.turns = turns }
+    /// The role as it is written.
+    package let statedRole: String
+    /// In lower case. Other names for `user` and `assistant`, such as `human`, are replaced with those.
+    package let role: String
+    package internal(set) var parts: [Part] = []
+    package internal(set) var name: String?
+    /// The call that this message answers.
+    package internal(set) var callID: String?
+    /// Whether the message has a member for its text, even if that is null.
+    package internal(set) var hasContent = false
 
-    /// Returns nil if the cell is not a chat.
-    package init?(_ cell: UnsafeRawBufferPointer) {
-        guard cell.first == UInt8(ascii: "["), cell.last == UInt8(ascii: "]") else { return nil }
-        var cursor = JSONCursor(cell.assumingMemoryBound(to: UInt8.self))
-        do {
-            try cursor.forEachElement { (cursor) throws(JSONError) in turns.append(try Self.turn(&cursor)) }
-        } catch {
-            return nil
+    package init(role: String, text: [UInt8]? = nil) {
+        let lowered = role.lowercased()
+        statedRole = role
+        self.role =
+            Self.userRoles.contains(lowered) ? "user" : Self.assistantRoles.contains(lowered) ? "assistant" : lowered
+        if let text { (parts, hasContent) = ([.text(text)], true) }
+    }
+
+    package var speaker: Speaker {
+        switch role {
+        // Anthropic and Gemini send the results of tools in a user's message.
+        case "user": parts.contains { if case .result = $0 { true } else { false } } && text.isEmpty ? .tool : .user
+        case "assistant", "function_call", "tool_call": .assistant
+        case "system", "developer": .system
+        case "tool", "function", "observation", "ipython", "function_response", "tool_response": .tool
+        default: .other
         }
-        guard turns.contains(where: { $0.role == "user" || $0.role == "assistant" }) else { return nil }
     }
 
-    private static func turn(_ cursor: inout JSONCursor) throws(JSONError) -> Turn {
-        guard cursor.peek == UInt8(ascii: "{") else { throw JSONError("expected a chat message") }
-        var turn = Turn()
-        var type = ""
-        try cursor.forEachMember { (cursor, key) throws(JSONError) in
-            switch String(decoding: key, as: UTF8.self) {
-            case "role", "from", "speaker": turn.role = role(of: try cursor.name())
-            case "type": type = try cursor.name()
-            case "content", "value", "text":
-                turn.hasContent = true
-                try readContent(&cursor, into: &turn)
-            case "parts": try readContent(&cursor, into: &turn)
-            case "reasoning_content", "reasoning", "thinking":
-                try cursor.appendLeaves(to: &turn.reasoning, separator: .lineFeed)
-            case "tool_calls", "function_call", "arguments":
-                try cursor.appendLeaves(to: &turn.toolCalls, separator: .space)
-            case "output": try cursor.appendLeaves(to: &turn.toolResults, separator: .space)
-            default: try cursor.skipValue()
-            }
-        }
-        // OpenAI's Responses API lists calls and their results as items without a role.
-        if turn.role.isEmpty, type == "function_call" || type == "reasoning" { turn.role = "assistant" }
-        if turn.role.isEmpty, type == "function_call_output" { turn.role = "tool" }
-        guard !turn.role.isEmpty else { throw JSONError("expected a chat message") }
-        return turn
+    /// Whether the role itself says that the message is a call, as in ShareGPT.
+    var isCall: Bool { role == "function_call" || role == "tool_call" }
+
+    package var calls: [ToolCall] { parts.compactMap { if case .call(let call) = $0 { call } else { nil } } }
+
+    package var callsTool: Bool { isCall || !calls.isEmpty }
+
+    package var attachments: [[UInt8]] {
+        parts.compactMap { if case .attachment(_, let location) = $0 { location } else { nil } }
     }
 
-    private static func role(of speaker: String) -> String {
-        if userRoles.contains(speaker) { return "user" }
-        return assistantRoles.contains(speaker) ? "assistant" : speaker
-    }
-
-    private static func readContent(_ cursor: inout JSONCursor, into turn: inout Turn) throws(JSONError) {
-        switch cursor.peek {
-        case .quote: try cursor.readString(into: &turn.text)
-        case UInt8(ascii: "{"): try readPart(&cursor, into: &turn)
-        case UInt8(ascii: "["):
-            try cursor.forEachElement { (cursor) throws(JSONError) in
-                switch cursor.peek {
-                case UInt8(ascii: "{"): try readPart(&cursor, into: &turn)
-                default: try cursor.appendLeaves(to: &turn.text, separator: .lineFeed)
+    /// What is said, with a line for each part.
+    package var text: [UInt8] {
+        Self.lines(
+            parts.map { part in
+                switch part {
+                case .text(let text): text
+                case .unknown(let value): value.text(separator: " ")
+                default: []
                 }
-            }
-        case UInt8(ascii: "n"): try cursor.skipValue()
-        default: try cursor.appendLeaves(to: &turn.text, separator: .lineFeed)
-        }
+            })
     }
 
-    private static func readPart(_ cursor: inout JSONCursor, into turn: inout Turn) throws(JSONError) {
-        var (type, content, media): (String, [UInt8], [UInt8]) = ("", [], [])
-        try cursor.forEachMember { (cursor, key) throws(JSONError) in
-            switch String(decoding: key, as: UTF8.self) {
-            case "type": type = try cursor.name()
-            case "thought": if try cursor.name() == "true" { type = "thinking" }
-            case "text", "value", "content", "thinking", "refusal", "name", "input":
-                try cursor.appendLeaves(to: &content, separator: .space)
-            case "functionCall", "function_call": try cursor.appendLeaves(to: &turn.toolCalls, separator: .space)
-            case "functionResponse", "function_response":
-                try cursor.appendLeaves(to: &turn.toolResults, separator: .space)
-            case "image_url", "image", "inline_data", "inlineData", "file_data", "fileData", "source", "input_audio",
-                "audio", "audio_url", "video", "video_url", "file", "file_id", "url", "path":
-                try cursor.appendLeaves(to: &media, separator: .space)
-            default: try cursor.skipValue()
-            }
-        }
-        switch type {
-        case "thinking", "reasoning": turn.reasoning += content
-        case "tool_use", "tool_call": turn.toolCalls += content
-        case "tool_result": turn.toolResults += content
-        case "image", "image_url", "audio", "video": media += content
-        default: turn.text += content
-        }
-        if !media.isEmpty { turn.attachments.append(media) }
+    /// The reasoning, the text, and the names, arguments and results of calls.
+    package var allText: [UInt8] {
+        Self.lines(
+            parts.map { part in
+                switch part {
+                case .text(let text), .reasoning(let text): text
+                case .call(let call): Array(call.name.utf8) + [0x20] + Self.values(in: call.arguments)
+                case .result(let result): Self.values(in: result)
+                case .unknown(let value): value.text(separator: " ")
+                case .attachment: []
+                }
+            })
     }
-}
 
-extension JSONCursor {
-    /// The current value as text in lower case; empty for null.
-    fileprivate mutating func name() throws(JSONError) -> String {
-        var name: [UInt8] = []
-        try appendLeaves(to: &name, separator: .space)
-        return String(decoding: name, as: UTF8.self).lowercased()
+    /// Joins the texts that are not empty.
+    package static func lines(_ texts: [[UInt8]]) -> [UInt8] {
+        var joined: [UInt8] = []
+        for text in texts where !text.isEmpty {
+            if !joined.isEmpty { joined.append(UInt8(ascii: "\n")) }
+            joined += text
+        }
+        return joined
+    }
+
+    /// JSON without its keys and punctuation, which all calls of a tool share.
+    private static func values(in text: [UInt8]) -> [UInt8] {
+        text.withUnsafeBytes { NestedCell($0) }?.text(separator: " ") ?? text
     }
 }

@@ -9,20 +9,19 @@ struct ClipFields {
         /// In snake case, most likely first.
         var names: [String] {
             switch self {
-            case .audio: RoleNames.audio + ["slice_file_name", "fname", "wav_filename", "audio_filename"]
-            case .id: ["id", "utt_id", "utterance_id", "segment_id", "audio_id"]
-            case .transcript:
-                ["text", "sentence", "transcript", "transcription", "raw_text", "raw_transcription", "wrd", "txt"]
-                    + ["normalized_text", "caption"]
-            case .label: RoleNames.labels + ["intent_class", "genre", "cls"]
+            case .audio: RoleNames.audio
+            case .id: RoleNames.clipIDs
+            case .transcript: RoleNames.transcripts
+            // A genre is a feature of a text, but usually the label of a recording.
+            case .label: RoleNames.labels + ["genre"]
             case .hypothesis: ["pred_text"]
             case .annotator: ["annotator"]
-            case .speaker: ["speaker", "speaker_id", "client_id", "speaker_name", "spk", "spk_id", "spkid"]
+            case .speaker: RoleNames.speakers
             case .group: ["group"]
-            case .language: ["language", "lang", "locale", "source_lang"]
-            case .split: ["split", "subset", "partition"]
-            case .start: ["start", "start_time", "begin_time"]
-            case .end: ["end", "end_time"]
+            case .language: RoleNames.languages
+            case .split: RoleNames.splits
+            case .start: RoleNames.starts
+            case .end: RoleNames.ends
             }
         }
 

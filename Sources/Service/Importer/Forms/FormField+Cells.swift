@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import TableIO
 
 /// Why a cell cannot fill its field, and what to do.
 struct CellError: Error {
@@ -19,7 +20,7 @@ extension FormField {
             case .text, .markdown: values.append(.string(item.cell))
             case .audio, .image: values.append(try file(item.unpacked()))
             case .chat:
-                guard let turns = ChatTurn.turns(in: item.cell) else {
+                guard let turns = ChatTurn.stored(in: item.cell) else {
                     throw CellError("it is not a chat; give a list of messages, each with a role and a content")
                 }
                 values.append(.array(turns))

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import QuorumCore
+internal import TableIO
 
 extension JSONTree {
     /// Leaves room below the parser's limit for the objects in which a value is stored and served.

@@ -48,14 +48,14 @@ struct ItemColumns {
                 .flatMap { table[$0] } ?? table.nestedField(wanted)
             return column.map { table.classLabels?.applied(to: $0) ?? $0 }
         }
-        id = column(.id, or: ["uuid", "item_id", "example_id"])
+        id = column(.id, or: RoleNames.itemIDs)
         task = column(.task, or: ["task_id"])
         text = column(.text, or: RoleNames.texts)
         a = column(.a)
         b = column(.b)
         group = column(.group)
         label = column(.label, or: RoleNames.labels)
-        annotator = column(.annotator, or: VoteColumns.workerNames)
+        annotator = column(.annotator, or: RoleNames.annotators)
         perAnnotator = annotator == nil ? VoteColumns.perWorker(in: table, names.specified(.annotator)) ?? [] : []
         at = column(.at, or: ["created_at", "timestamp"])
         prediction = column(.prediction)

@@ -21,7 +21,8 @@ extension ChatMessages {
 
     /// Reads a list of messages, an object that holds one, a single message, or a text in a chat template.
     package init?(anyForm cell: UnsafeRawBufferPointer) {
-        guard let chat = ChatMessages(cell) ?? NestedCell(cell).flatMap(Self.nested) ?? Self.transcript(cell) else {
+        let listed = NestedCell(cell).flatMap { ChatMessages(listedIn: $0) }
+        guard let chat = listed?.hasUserOrAssistant == true ? listed : Self.transcript(cell) else {
             return nil
         }
         self = chat
@@ -36,13 +37,13 @@ extension ChatMessages {
         guard let list = NestedCell(cell), list.isList,
             list.json.dropFirst().first(where: { $0 > 0x20 }) == UInt8(ascii: "\"")
         else { return nil }
-        self.init(list.elements.enumerated().map { Turn(role: $0.isMultiple(of: 2) ? "user" : "assistant", text: $1) })
+        self.init(
+            list.elements.enumerated().map { ChatTurn(role: $0.isMultiple(of: 2) ? "user" : "assistant", text: $1) })
     }
 
-    private static func nested(_ cell: NestedCell) -> ChatMessages? {
-        let inner = cell.members.first { PartNames.chats.contains($0.key) }?.value ?? cell
-        let list = inner.isList ? inner.json : [UInt8(ascii: "[")] + inner.json + [UInt8(ascii: "]")]
-        return list.withUnsafeBytes { ChatMessages($0) }
+    /// Reads a list of messages, an object that holds one, or a single message, by any speakers.
+    package init?(listedIn cell: NestedCell) {
+        self.init(messages: cell.members.first { PartNames.chats.contains($0.key) && $0.value.isList }?.value ?? cell)
     }
 
     private static func transcript(_ cell: UnsafeRawBufferPointer) -> ChatMessages? {
@@ -53,23 +54,23 @@ extension ChatMessages {
             return nil
         }
         let marks = template.flatMap { marker, role in
-            cell.ranges(of: marker).map { (range: $0, role: role) }
+            cell.ranges(ofMarker: marker).map { (range: $0, role: role) }
         }.sorted { $0.range.lowerBound < $1.range.lowerBound }
-        var turns: [Turn] = []
+        var turns: [ChatTurn] = []
         for (index, mark) in marks.enumerated() where !mark.role.isEmpty {
             // One marker may end with another.
             guard index == 0 || marks[index - 1].range.upperBound <= mark.range.lowerBound else { continue }
             let next = marks[index...].first { $0.range.lowerBound >= mark.range.upperBound }
             let text = cell[mark.range.upperBound..<(next?.range.lowerBound ?? cell.count)].drop { $0 <= 0x20 }
-            turns.append(Turn(role: mark.role, text: Array(text.reversed().drop { $0 <= 0x20 }.reversed())))
+            turns.append(ChatTurn(role: mark.role, text: Array(text.reversed().drop { $0 <= 0x20 }.reversed())))
         }
         return turns.contains { $0.speaker == .user } ? ChatMessages(turns) : nil
     }
 
     /// The user's messages, one after another.
-    var prompts: [UInt8] { joined(turns.filter { $0.speaker == .user }.map(\.text)) }
+    var prompts: [UInt8] { ChatTurn.lines(turns.filter { $0.speaker == .user }.map(\.text)) }
 
-    var system: [UInt8] { joined(turns.filter { $0.speaker == .system }.map(\.text)) }
+    var system: [UInt8] { ChatTurn.lines(turns.filter { $0.speaker == .system }.map(\.text)) }
 
     private static let minOpeningBytes = 40
 
@@ -81,23 +82,12 @@ extension ChatMessages {
 
     /// Everything else: the assistant's reasoning, texts and calls, and what the tools return.
     var replies: [UInt8] {
-        joined(
-            turns.filter { $0.speaker != .user && $0.speaker != .system }
-                .flatMap { [$0.reasoning, $0.text, $0.toolCalls, $0.toolResults] })
-    }
-
-    private func joined(_ texts: [[UInt8]]) -> [UInt8] {
-        var joined: [UInt8] = []
-        for text in texts where !text.isEmpty {
-            if !joined.isEmpty { joined.append(UInt8(ascii: "\n")) }
-            joined += text
-        }
-        return joined
+        ChatTurn.lines(turns.filter { $0.speaker != .user && $0.speaker != .system }.map(\.allText))
     }
 }
 
 extension UnsafeRawBufferPointer {
-    fileprivate func ranges(of marker: String) -> [Range<Int>] {
+    package func ranges(ofMarker marker: String) -> [Range<Int>] {
         let (first, length) = (Int32(marker.utf8.first!), marker.utf8.count)
         var (found, start): ([Range<Int>], Int) = ([], 0)
         while start < count, let hit = memchr(baseAddress! + start, first, count - start) {

@@ -1,5 +1,5 @@
 /// Converts lists and dictionaries as Python and NumPy print them to JSON.
-struct PythonLiteral {
+package struct PythonLiteral {
     /// NumPy wraps values in calls such as `array([1 2], dtype=int8)` and `np.str_('a')`.
     private enum Bracket { case list, dictionary, call }
 
@@ -13,7 +13,7 @@ struct PythonLiteral {
     private var open: [Bracket] = []
 
     /// Returns nil if the text has anything but literals. The result may still be invalid JSON.
-    static func json(_ text: UnsafeRawBufferPointer) -> [UInt8]? {
+    package static func json(_ text: UnsafeRawBufferPointer) -> [UInt8]? {
         var literal = PythonLiteral(source: text)
         while literal.position < text.count { guard literal.readToken() else { return nil } }
         return literal.json

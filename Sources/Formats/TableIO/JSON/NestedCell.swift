@@ -1,5 +1,4 @@
 internal import QuorumCore
-internal import TableIO
 
 /// A list or an object in a cell: JSON, or what Python prints, as in a CSV file from pandas.
 package struct NestedCell {
@@ -32,6 +31,9 @@ package struct NestedCell {
 
     package var isList: Bool { json.first == UInt8(ascii: "[") }
 
+    package var isObject: Bool { json.first == UInt8(ascii: "{") }
+    var isNull: Bool { json.first == UInt8(ascii: "n") }
+
     /// The strings and numbers in it, however deeply they are nested.
     package func text(separator: Unicode.Scalar) -> [UInt8] {
         var text: [UInt8] = []
@@ -53,9 +55,43 @@ package struct NestedCell {
         return elements
     }
 
+    /// The elements of a list, or else the value itself.
+    package var children: [NestedCell] {
+        guard isList else { return [self] }
+        var children: [NestedCell] = []
+        read { (cursor) throws(JSONError) in
+            try cursor.forEachElement { (cursor) throws(JSONError) in
+                let start = cursor.position
+                try cursor.skipValue()
+                children.append(NestedCell(json: Array(cursor.slice(from: start))))
+            }
+        }
+        return children
+    }
+
+    /// The content of a string, and the JSON of anything else.
+    ///
+    /// - Throws: If the string has an escape that stands for no character.
+    func cell() throws(JSONError) -> [UInt8] {
+        guard json.first == .quote else { return json }
+        return try json.withUnsafeBufferPointer { (bytes) throws(JSONError) in
+            var (cursor, text) = (JSONCursor(bytes), [UInt8]())
+            try cursor.readString(into: &text)
+            return text
+        }
+    }
+
+    /// The list or object that a string holds, or else the value itself.
+    var unpacked: NestedCell {
+        guard json.first == .quote, let text = try? cell() else { return self }
+        return Array(text.drop { $0 <= 0x20 }.reversed().drop { $0 <= 0x20 }.reversed()).withUnsafeBytes {
+            NestedCell($0)
+        } ?? self
+    }
+
     /// The members of an object; none for a list.
-    var members: [(key: String, value: NestedCell)] {
-        guard json.first == UInt8(ascii: "{") else { return [] }
+    package var members: [(key: String, value: NestedCell)] {
+        guard isObject else { return [] }
         var members: [(key: String, value: NestedCell)] = []
         read { (cursor) throws(JSONError) in
             try cursor.forEachMember { (cursor, key) throws(JSONError) in
@@ -68,7 +104,7 @@ package struct NestedCell {
         return members
     }
 
-    func member(_ key: String) -> NestedCell? { members.first { $0.key == key }?.value }
+    package func member(_ key: String) -> NestedCell? { members.first { $0.key == key }?.value }
 
     private func read(_ body: (inout JSONCursor) throws(JSONError) -> Void) {
         json.withUnsafeBufferPointer { bytes in

@@ -1,0 +1,115 @@
+internal import QuorumCore
+
+/// Reads the messages of OpenAI and Anthropic (`role`, `content`), ShareGPT (`from`, `value`), Gemini (`role`, `parts`)
+/// and dialogue corpora (`speaker`, `utterance`), with their attachments, tool calls and reasoning.
+extension ChatTurn {
+    private static let roleKeys = ["role", "from", "speaker", "author"]
+    private static let contentKeys = ["content", "value", "text", "parts", "output", "utterance", "message", "refusal"]
+    private static let reasoningKeys = ["reasoning_content", "reasoning", "thinking"]
+    private static let callKeys = ["tool_calls", "function_call"]
+    private static let otherKeys = ["type", "name", "id", "tool_call_id", "call_id", "weight"]
+    private static let mediaTypes = ["image", "audio", "video", "file", "document"]
+    private static let mediaKeys = [
+        "image_url", "image", "inline_data", "inlineData", "file_data", "fileData", "source", "input_audio", "audio",
+        "audio_url", "video", "video_url", "file", "file_id", "url", "path",
+    ]
+
+    /// - Throws: If the message has no role, or has its text under a key that is not known. It is never read as empty.
+    init(_ value: NestedCell) throws {
+        let message = Members(value)
+        let type = try message.string(["type"])
+        // OpenAI's Responses API lists calls and their results as items without a role.
+        let implied = ["function_call": "assistant", "reasoning": "assistant", "function_call_output": "tool"][
+            type ?? ""]
+        let speaker = message[Self.roleKeys].flatMap { $0.isObject ? Members($0) : nil }
+        guard let role = try speaker?.string(["role", "name"]) ?? message.string(Self.roleKeys) ?? implied else {
+            throw JSONError("expected a chat message")
+        }
+        self.init(role: role)
+        guard type != "function_call" else {
+            try addCall(value)
+            return
+        }
+        hasContent = message.all.contains { Self.contentKeys.contains($0.key) }
+        (name, callID) = (try message.string(["name"]), try message.string(["tool_call_id", "call_id"]))
+        if let reasoning = message[Self.reasoningKeys + (type == "reasoning" ? ["summary"] : [])] {
+            let text = reasoning.isList ? reasoning.text(separator: "\n") : try reasoning.cell()
+            if !text.isEmpty { parts.append(.reasoning(text)) }
+        }
+        if let content = message[Self.contentKeys] {
+            if isCall, Members(content.unpacked)[["name"]] != nil {
+                try addCall(content.unpacked)
+            } else {
+                try add(content)
+            }
+        }
+        if let listed = message[Self.callKeys]?.unpacked, try listed.cell().contains(where: { $0 > 0x20 }) {
+            for call in listed.children { try addCall(call) }
+        }
+        let known = Self.roleKeys + Self.otherKeys + Self.callKeys + Self.reasoningKeys
+        guard !parts.isEmpty || implied != nil || hasContent || message.all.allSatisfy({ known.contains($0.key) })
+        else {
+            throw JSONError("expected the text of a chat message")
+        }
+    }
+
+    private mutating func add(_ value: NestedCell, isResult: Bool = false) throws {
+        guard !value.isList else {
+            for child in value.children where !child.isNull { try add(child, isResult: isResult) }
+            return
+        }
+        guard value.isObject else {
+            return parts.append(isResult ? .result(try value.cell()) : .text(try value.cell()))
+        }
+        let part = Members(value)
+        let type = try part.string(["type"]) ?? ""
+        let content = part[["text", "value", "content", "refusal"]]
+        let location = part[Self.mediaKeys]?.text(separator: " ")
+        if let call = part[["functionCall", "function_call"]] {
+            try addCall(call)
+        } else if type == "tool_use" || type == "tool_call" {
+            try addCall(value)
+        } else if let result = part[["functionResponse", "function_response"]] {
+            parts.append(.result(try (Members(result)[["response"]] ?? result).cell()))
+        } else if try type == "thinking" || type == "reasoning" || part.string(["thought"]) == "true" {
+            parts.append(.reasoning(try part[["thinking", "text"]]?.cell() ?? []))
+        } else if Self.mediaTypes.contains(where: { type.contains($0) }) || content == nil && location != nil {
+            parts.append(.attachment(type: type, location: location ?? content?.text(separator: " ") ?? []))
+            if location != nil, let content { try add(content) }
+        } else if let content {
+            callID = try part.string(["tool_use_id"]) ?? callID
+            try add(content, isResult: isResult || type == "tool_result")
+            if let location { parts.append(.attachment(type: "", location: location)) }
+        } else {
+            parts.append(.unknown(value))
+        }
+    }
+
+    private mutating func addCall(_ value: NestedCell) throws {
+        let call = Members(value)
+        let function = call[["function"]].map(Members.init) ?? call
+        let name = try function.string(["name"])
+        let arguments =
+            try function[["arguments", "args", "input"]]?.cell() ?? (name == nil ? value.cell() : Array("{}".utf8))
+        parts.append(.call(ToolCall(id: try call.string(["call_id", "id"]), name: name ?? "", arguments: arguments)))
+    }
+}
+
+/// The members of an object, or none for any other value.
+private struct Members {
+    let all: [(key: String, value: NestedCell)]
+
+    init(_ value: NestedCell) { all = value.members }
+
+    /// The first of these members that is not null.
+    subscript(keys: [String]) -> NestedCell? {
+        keys.lazy.compactMap { key in all.last { $0.key == key }?.value }.first { !$0.isNull }
+    }
+
+    /// The same as text, unless it is empty, a list or an object.
+    func string(_ keys: [String]) throws -> String? {
+        guard let value = self[keys], !value.isList, !value.isObject else { return nil }
+        let text = try value.cell()
+        return text.isEmpty ? nil : String(decoding: text, as: UTF8.self)
+    }
+}
