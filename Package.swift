@@ -110,7 +110,7 @@ let package = Package(
             "DataMeasures",
             uses: [
                 "AudioAnalysis", "CICU", "CLanguages", "Consensus", "CoreAlgorithms", "CSystemCalls", "DatasetReader",
-                "DurableFiles", "LabelModels", "MapReduce", "PictureAnalysis", "QuorumCore", "Scoring",
+                "DurableFiles", "LabelModels", "MapReduce", "PictureAnalysis", "QuorumCore", "RowAnalysis", "Scoring",
                 "SemanticSimilarity", "Statistics", "TableIO", "TextSimilarity", .crypto, .yams,
             ],
             embeds: ["Writers/HTML/report.css"]),
@@ -169,6 +169,13 @@ let package = Package(
         .module("Formats/LabelStudioXML", uses: ["CExpat"]),
 
         // Computations that know nothing of file formats or the service.
+        .module(
+            "Algorithms/RowAnalysis",
+            uses: [
+                "Consensus", "CoreAlgorithms", "LabelModels", "QuorumCore", "SemanticSimilarity", "Statistics",
+                "TextSimilarity",
+            ],
+            isComputeHeavy: true),
         .module("Algorithms/Diarisation", uses: ["Consensus", "QuorumCore"], isComputeHeavy: true),
         .module("Algorithms/TextAlignment", uses: ["Consensus", "QuorumCore"], isComputeHeavy: true),
         .module("Algorithms/Scoring", uses: ["Consensus", "QuorumCore", "Statistics"], isComputeHeavy: true),

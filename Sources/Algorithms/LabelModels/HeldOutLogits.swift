@@ -35,7 +35,7 @@ package struct HeldOutLogits: Sendable {
     private init(linearIn inputs: some LinearInputs, _ folds: Folds, threads: Int) {
         self.folds = folds
         logits = folds.logits(threads: threads) { training, heldOut in
-            let model = LinearClassifier(inputs, rows: training, of: folds)
+            let model = LinearClassifier(inputs, rows: training, labels: folds.labels, shares: folds.shares)
             return heldOut.flatMap { model.logits(of: inputs.entries(of: $0)) }
         }
     }

@@ -1,5 +1,5 @@
 /// Multinomial logistic regression by stochastic gradient descent. Only stopping early regularises it.
-struct LinearClassifier {
+package struct LinearClassifier {
     private typealias Lanes = SIMD8<Float>
 
     private static let epochs = 3
@@ -13,16 +13,17 @@ struct LinearClassifier {
     private var weights: [Lanes]
     private var biases: [Lanes]
 
+    /// - Parameter shares: The share of the rows in each class.
     /// - Complexity: O(entries · classes).
-    init(_ inputs: some LinearInputs, rows: [Int], of folds: Folds) {
-        classCount = folds.classes.count
+    package init(_ inputs: some LinearInputs, rows: [Int], labels: [Int], shares: [Double]) {
+        classCount = shares.count
         biases = Array(repeating: .zero, count: (classCount + Lanes.scalarCount - 1) / Lanes.scalarCount)
         weights = Array(repeating: .zero, count: inputs.dimension * biases.count)
         let steps = Self.epochs * rows.count
         var gradient = biases
         for step in 0..<steps {
             let row = rows[step % rows.count]
-            let (entries, label) = (inputs.entries(of: row), folds.labels[row])
+            let (entries, label) = (inputs.entries(of: row), labels[row])
             score(entries, into: &gradient)
             let probability = gradient.withUnsafeMutableBytes { bytes in
                 bytes.withMemoryRebound(to: Float.self) { scores in
@@ -32,7 +33,7 @@ struct LinearClassifier {
                 }
             }
             // The loss is -log(probability + share), so that the model gives up on wrong labels and does not learn them.
-            let trust = probability / (probability + Float(folds.shares[label]))
+            let trust = probability / (probability + Float(shares[label]))
             descend(gradient, at: entries, rate: trust * Self.learningRate * Float(steps - step) / Float(steps))
         }
     }
@@ -41,6 +42,12 @@ struct LinearClassifier {
         var scores = biases
         score(entries, into: &scores)
         return (0..<classCount).map { scores[$0 / Lanes.scalarCount][$0 % Lanes.scalarCount] }
+    }
+
+    package func probabilities(of entries: [LinearInput]) -> [Float] {
+        var values = logits(of: entries)
+        values.withUnsafeMutableBufferPointer { softmax($0) }
+        return values
     }
 
     private func score(_ entries: [LinearInput], into scores: inout [Lanes]) {

@@ -1,19 +1,21 @@
-internal import SemanticSimilarity
+package import SemanticSimilarity
 
-struct LinearInput {
+package struct LinearInput {
     let index: Int32
     let value: Float
+
+    package init(index: Int32, value: Float) { (self.index, self.value) = (index, value) }
 }
 
 /// A vector for each row, with a length of about 1.
-protocol LinearInputs: Sendable {
+package protocol LinearInputs: Sendable {
     var dimension: Int { get }
 
     func entries(of row: Int) -> [LinearInput]
 }
 
 extension SparseVectors: LinearInputs {
-    func entries(of row: Int) -> [LinearInput] {
+    package func entries(of row: Int) -> [LinearInput] {
         entries[range(of: Int32(row))].map { LinearInput(index: $0.index, value: $0.weight) }
     }
 }

@@ -14,6 +14,15 @@ package struct SparseVectors: Sendable {
 
     package func range(of vector: Int32) -> Range<Int> { offsets[Int(vector)]..<offsets[Int(vector) + 1] }
 
+    /// The most similar targets of each query, the most similar first. The search is approximate if it is large.
+    package func mostSimilar(
+        to queries: [Int], among targets: [Int], count: Int, threads: Int
+    ) -> [[(vector: Int, similarity: Float)]] {
+        let found = neighbours(
+            of: queries.map(Int32.init), among: targets.map(Int32.init), count: count, threads: threads)
+        return queries.indices.map { found[$0].filter { $0.vector >= 0 }.map { (Int($0.vector), $0.similarity) } }
+    }
+
     /// The inverted index of some vectors: for each dimension, the positions of those that have it.
     private func postings(of vectors: [Int32]) -> SparseVectors {
         var starts = [Int](repeating: 0, count: dimension + 1)

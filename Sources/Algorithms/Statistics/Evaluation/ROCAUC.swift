@@ -34,7 +34,11 @@ package struct ROCAUC: Codable, Sendable {
             negativesBelow += Double(negatives)
             start = end
         }
-        let area = orderedPairs / (n * m)
+        self.init(area: orderedPairs / (n * m), positives: n, negatives: m)
+    }
+
+    /// An area with the interval that so many independent observations of each class give it.
+    package init(area: Double, positives n: Double, negatives m: Double) {
         value = area
         let (q1, q2) = (area / (2 - area), 2 * area * area / (1 + area))
         let variance = (area * (1 - area) + (n - 1) * (q1 - area * area) + (m - 1) * (q2 - area * area)) / (n * m)
