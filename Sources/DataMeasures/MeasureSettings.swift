@@ -24,6 +24,8 @@ public struct MeasureSettings: Sendable {
     package var pictures: (any PictureReading)?
     /// Whether to run the checks that a large dataset otherwise skips to save time.
     public var isThorough = false
+    /// Whether to find out if cleaning would succeed, so that the report can offer it as a repair.
+    package var triesRepair = false
     /// The vectors to compare the rows by, instead of their words.
     package var embeddings: Embeddings?
     /// A recogniser's output to compare transcripts with. If nil, a column is looked for by its name.

@@ -7,17 +7,18 @@ public enum Measures {
     /// Every check, in report order.
     static let checks: [any Check] = [
         ColumnStatistics(), TextStatistics(), WordFrequencies(), Perplexity(), LabelStatistics(), AudioStatistics(),
-        PictureStatistics(), ExactDuplicates(),
-        NearDuplicates(), SemanticDuplicates(), AudioDuplicates(), PictureDuplicates(),
-        ExactOverlap(), NearOverlap(), SemanticOverlap(), AudioOverlap(), PictureOverlap(),
+        PictureStatistics(),
+        ExactDuplicates(), NearDuplicates(), SemanticDuplicates(), AudioDuplicates(), PictureDuplicates(),
+        RepeatedIdentifiers(),
+        ExactOverlap(), NearOverlap(), EditedCopies(), SemanticOverlap(), AudioOverlap(), PictureOverlap(),
         PartOverlap(), ReferenceOverlap(), NGramOverlap(), GroupLeakage(), TimeLeakage(), WindowOverlap(),
-        TargetLeakage(), PreprocessingLeakage(),
-        OrderLeakage(), IndexLeakage(), OversamplingLeakage(),
-        CorrelatedColumns(), NovelValues(), ColumnDrift(), LabelDrift(), VocabularyDrift(), MultivariateDrift(),
-        LabelRate(), TermAssociation(), MalformedExamples(), StuckSeries(), InconsistentValues(), Outliers(),
-        PersonalData(),
-        UnsafeContent(),
-        LabelAgreement(), AnnotatorReliability(), LabelConflicts(), LabelErrors(), TranscriptFit(),
+        TargetLeakage(), Shortcuts(), PreprocessingLeakage(), OrderLeakage(), IndexLeakage(), OversamplingLeakage(),
+        CorrelatedColumns(), SplitKinds(), NovelValues(),
+        ColumnDrift(), LabelDrift(), VocabularyDrift(), MultivariateDrift(), LabelRate(), TermAssociation(),
+        MalformedExamples(), StuckSeries(), InconsistentValues(), ImpossibleNumbers(), DamagedTexts(), Outliers(),
+        PersonalData(), UnsafeContent(),
+        LabelAgreement(), AnnotatorReliability(), LabelConflicts(), LabelAlignment(), BaselineModel(), LabelErrors(),
+        TranscriptFit(),
     ]
 
     /// The configurable thresholds of all checks.
@@ -94,9 +95,17 @@ public enum Measures {
             measurement.rows = nil
             return (check, .measured(measurement))
         }
+        var results = results(of: findings)
+        // Only a leak can cost a split so many rows that cleaning refuses, and only a trial tells.
+        let needsTrial =
+            results.contains(where: \.isRepairable)
+            && results.contains { $0.verdict > .pass && $0.id.hasPrefix("leakage.") }
+        if settings.triesRepair, needsTrial, !CleanPlan.isPossible(for: data) {
+            for index in results.indices { results[index].isRepairable = false }
+        }
         let elapsed = clock.now - start
         return Report(
-            of: data, results(of: findings),
+            of: data, results,
             seconds: Double(elapsed.components.seconds) + Double(elapsed.components.attoseconds) * 1e-18)
     }
 
@@ -115,5 +124,6 @@ extension Report {
             }, notes: ReportNotes.sentences(data, results),
             settings: data.settings.reported(for: data.outline, checks: results.map(\.id)), checks: results,
             seconds: seconds)
+        unlabeledSplits = data.unlabeledSplits
     }
 }

@@ -60,11 +60,15 @@ struct Measurement: Codable {
     var extent: [Int] = []
     /// The checks whose alarm this one only repeats, if theirs is as severe and explains most of this `extent`.
     var possibleCauses: [String] = []
+    /// The columns that the finding is about. A cause that lists its own must have all of them.
+    var columns: [String] = []
+    /// Whether the cleaned dataset would pass the check, provided that cleaning succeeds.
+    var isRepairable = false
     /// Lists all rows that the finding is about, on request. Nil if it is not about rows, or in a distributed job.
     var rows: (() -> [FlaggedRow])? = nil
 
     private enum CodingKeys: CodingKey {
-        case verdict, summary, advice, values, examples, figures, extent, possibleCauses
+        case verdict, summary, advice, values, examples, figures, extent, possibleCauses, columns, isRepairable
     }
 }
 
@@ -84,7 +88,8 @@ extension Check {
                 id: id, title: title, verdict: measurement.verdict, summary: measurement.summary,
                 advice: measurement.verdict > .pass ? measurement.advice : nil, values: measurement.values,
                 examples: measurement.examples,
-                figures: measurement.figures, previews: measurement.previews)
+                figures: measurement.figures, previews: measurement.previews,
+                isRepairable: measurement.isRepairable && measurement.verdict > .pass)
         }
     }
 }

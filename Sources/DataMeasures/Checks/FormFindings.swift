@@ -12,7 +12,8 @@ struct FormFindings {
     private static let countingChecks = voteChecks.union(["stats.labels", "drift.labels"])
     private static let labelChecks = countingChecks.union([
         "labels.conflicts", "labels.errors", "bias.label_rate", "leakage.target",
-        "leakage.order", "leakage.index", "leakage.oversampling",
+        "leakage.order", "leakage.index", "leakage.oversampling", "leakage.shortcuts", "labels.alignment",
+        "labels.baseline",
     ])
 
     /// By check.

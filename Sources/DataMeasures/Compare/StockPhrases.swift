@@ -1,33 +1,59 @@
 internal import DatasetReader
 internal import MapReduce
+internal import Statistics
 internal import TableIO
 internal import TextSimilarity
 
-/// Short phrases such as "thank you", which people write independently of one another.
+/// Phrases such as "thank you" or "a dog runs on the beach", which people write independently of one another.
 ///
-/// A text is one if it has at most four words, and is at most half as long as the dataset's texts are on average. So in
-/// a list of names or keywords, none is.
+/// A text is one if it has at most four words and half the mean length of the dataset's texts, or if its words are few
+/// and common (`WordRarity`). So in a list of names or keywords, none is.
 extension PartitionedData {
     private static let maxSpaces = 3
     private static let maxBytes = 32
+    /// A longer text is distinctive, whatever its words.
+    private static let maxCommonBytes = 100
 
-    /// For each of `splitPairs`, the rows that are stock phrases and occur in the other split.
+    /// For each of `splitPairs`, the rows that are stock phrases and occur in the other split. None count as such if they
+    /// do so clearly more often than the other split's own rows recur.
     ///
     /// - Parameter variant: How rows are compared; nil for the words of their input.
     func sharedStockPhrases(_ variant: RowEquality?) throws -> [Int] {
         guard let pieces = try stockPhrases(variant) else { return splitPairs.map { _ in 0 } }
-        return try SharedPieces(Self.name(variant), self, pieces: pieces).counts.map(\.rows)
+        let (shared, recurring) = try together(
+            { try SharedPieces(Self.name(variant), self, pieces: pieces).counts.map(\.rows) },
+            { try repeats(variant, pieces).map(\.rows) })
+        return zip(splitPairs, shared).map { pair, rows in
+            let (sizes, usual) = ([pair.from, pair.other].map { splits[$0].rowCount }, recurring[pair.other])
+            let excess = Double(rows) / Double(max(1, sizes[0])) - Double(usual) / Double(max(1, sizes[1]))
+            let test = ChiSquare.likelihoodRatio([[rows, sizes[0] - rows], [usual, sizes[1] - usual]])
+            return excess >= 0.01 && test.statistic >= 16 ? 0 : rows
+        }
     }
 
     /// For each split, the rows whose input is a stock phrase that an earlier row of the split has too.
     func repeatedStockPhrases() throws -> [Int] {
         guard let pieces = try stockPhrases(nil) else { return splits.map { _ in 0 } }
-        let name = Self.name(nil) + ".repeats"
+        return try repeats(nil, pieces).map(\.surplus)
+    }
+
+    private struct Repeats: Mergeable {
+        /// The rows whose phrase another row of their split has, and those of them that are not the first.
+        var rows: Int
+        var surplus: Int
+
+        mutating func merge(_ other: Repeats) { (rows, surplus) = (rows + other.rows, surplus + other.surplus) }
+    }
+
+    private func repeats(_ variant: RowEquality?, _ pieces: @escaping (MeasuredData) -> [RowPiece]) throws -> [Repeats]
+    {
+        let name = Self.name(variant) + ".repeats"
         return try parts.map(pieces).shuffled("\(name).pieces") { (piece: RowPiece) in piece.key.low }
             .reduce(name) { [splits = splits.indices] pieces in
                 splits.map { split in
-                    let keys = pieces.filter { $0.split == split && $0.words > 0 }.map(\.key)
-                    return keys.count - Set(keys).count
+                    let own = pieces.filter { $0.split == split && (variant != nil || $0.words > 0) }
+                    let counts = Dictionary(own.map { ($0.key, 1) }, uniquingKeysWith: +).values
+                    return Repeats(rows: counts.filter { $0 > 1 }.reduce(0, +), surplus: own.count - counts.count)
                 }
             }.get()
     }
@@ -40,24 +66,34 @@ extension PartitionedData {
         guard !columns.isEmpty, columns.allSatisfy(textColumns.contains), !roles.textIsAnswer,
             variant != nil || schema.hasInputText || !schema.hasParts
         else { return nil }
-        let maxBytes = min(Self.maxBytes, try meanBytes(of: columns) / 2)
-        return { part in
+        // A translation, or a list of tags, adds nothing to how distinctive its sentence is.
+        let telling = [.translation, .tokens].contains(schema.shape) ? Array(columns.prefix(1)) : columns
+        let (meanBytes, rarity) = try together(
+            { try self.meanBytes(of: columns) },
+            { try modelSample().result("word_rarity\(telling)") { WordRarity($0, columns: telling) }.get() })
+        let maxBytes = min(Self.maxBytes, meanBytes / 2)
+        func pieces(in part: MeasuredData) -> [RowPiece] {
             // Most datasets have no short texts, and need no keys.
             lazy var keys = variant.map(part.rowKeys)
             return part.splits.enumerated().flatMap { index, split -> [RowPiece] in
                 let texts = columns.map { split.table[$0]!.asText() }
-                let rows = (0..<split.rowCount).filter { row in
-                    texts.reduce(0) { $0 + $1.range(row).count } <= maxBytes
-                        && texts.reduce(0) { $0 + $1.bytes[$1.range(row)].count { $0 == 0x20 } } <= Self.maxSpaces
+                let short = (0..<split.rowCount).filter { row in
+                    texts.prefix(telling.count).reduce(0) { $0 + $1.range(row).count } <= Self.maxCommonBytes
                 }
-                let corpus = NGramCorpus(split.table[columns[0]]!.rows(rows), threads: 1)
-                return rows.enumerated().map { position, row in
-                    let words = corpus.contentHashes[position]
+                let corpora = telling.map { NGramCorpus(split.table[$0]!.rows(short), threads: part.settings.threads) }
+                return short.enumerated().compactMap { position, row in
+                    let isPhrase =
+                        texts.reduce(0) { $0 + $1.range(row).count } <= maxBytes
+                        && texts.reduce(0) { $0 + $1.bytes[$1.range(row)].count { $0 == 0x20 } } <= Self.maxSpaces
+                    guard isPhrase || rarity.isCommon(corpora.flatMap { $0.words(of: position) }) else { return nil }
+                    let words = corpora[0].contentHashes[position]
                     return RowPiece(
                         key: keys?[index][row] ?? RowKey(high: words, low: words), owner: UInt64(index),
-                        ordinal: split.ordinal(row), split: Int16(index), kind: 0, words: corpus.wordCounts[position])
+                        ordinal: split.ordinal(row), split: Int16(index), kind: 0,
+                        words: corpora[0].wordCounts[position])
                 }
             }
         }
+        return { [unowned self] part in oncePerPart(Self.name(variant)) { pieces(in: part) } }
     }
 }

@@ -1,14 +1,14 @@
 internal import DatasetReader
 
-extension PartitionedData {
-    private static let timeColumnNames: Set<String> = [
-        "time", "timestamp", "date", "datetime", "created_at", "created", "published", "published_at", "updated_at",
-    ]
+private let timeColumnNames: Set<String> = [
+    "time", "timestamp", "date", "datetime", "created_at", "created", "published", "published_at", "updated_at",
+]
 
+extension MeasurementContext {
     /// The column of times that the user named, or else those with a name that says so. All splits have them.
     var timeColumns: [String] {
-        splits[trainingSplit].columnNames.filter { name in
-            (roles.time.map { $0.column == name } ?? Self.timeColumnNames.contains(name.lowercased()))
+        outline.splits[trainingSplit].columnNames.filter { name in
+            (roles.time.map { $0.column == name } ?? timeColumnNames.contains(name.lowercased()))
                 && hasColumn(name)
         }
     }

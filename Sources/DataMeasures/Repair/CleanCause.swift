@@ -1,13 +1,13 @@
 /// Why cleaning drops or moves a row.
 enum CleanCause {
-    case duplicate, together, related, contaminated, unlabeled
+    case duplicate, together, related, contaminated, unlabeled, labeled, outOfPeriod
 
     /// The closest of the public reasons.
     var reason: CleanPlan.Change.Reason {
         switch self {
         case .duplicate: .duplicate
         case .together: .together
-        case .related, .contaminated, .unlabeled: .related
+        case .related, .contaminated, .unlabeled, .labeled, .outOfPeriod: .related
         }
     }
 
@@ -16,6 +16,8 @@ enum CleanCause {
         case .duplicate, .together, .related: reason.rawValue
         case .contaminated: "it holds an item of the reference"
         case .unlabeled: "it belongs together with training rows but has no label"
+        case .labeled: "it belongs together with rows of a split without labels"
+        case .outOfPeriod: "its time, or that of the rows that it belongs together with, is in another split's period"
         }
     }
 }

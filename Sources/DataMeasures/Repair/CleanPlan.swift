@@ -12,9 +12,12 @@ internal import SemanticSimilarity
 ///   to the split that has most of them, or to training on a tie. For transcripts the input is the recording, so equal
 ///   text does not make rows related.
 /// - A row without a label is dropped instead of moving into training. So is one that holds an item of the reference.
+///   A labeled row is dropped instead of moving into a split without labels.
 /// - Splits listed in `keeping` are unchanged. Their duplicates and related rows are dropped from the other splits.
-/// - A single split is divided 80/10/10 into training, validation and test, stratified by label and keeping related
-///   rows together.
+/// - With a column of times, no row moves. Training loses the rows that are later than the start of another split, and
+///   a single split is divided by time.
+/// - Otherwise, a single split is divided 80/10/10 into training, validation and test, stratified by label and
+///   keeping related rows together.
 ///
 /// The plan does not depend on row order, except that the first of several duplicates is the one kept.
 public struct CleanPlan: Sendable {
@@ -74,6 +77,12 @@ public struct CleanPlan: Sendable {
             // Nothing else can be thrown, because a local job has no summary to wait for.
             throw error as! DatasetError
         }
+    }
+
+    /// Whether cleaning the existing splits would succeed, if those without labels are kept.
+    static func isPossible(for data: PartitionedData) -> Bool {
+        let options = CleanOptions(keptSplits: data.unlabeledSplits, divides: false)
+        return (try? CleanPlan(data.parts.whole!, CleanRules(data, options: options), nil)) != nil
     }
 
     /// Plans again until the cleaned splits have no rewordings in each other.

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import RowAnalysis
 internal import TableIO
 internal import TextSimilarity
 
@@ -17,8 +18,11 @@ struct CleanRules {
     /// Whether the input is a single split that is divided.
     let divides: Bool
     let strata: Strata
+    /// Nil unless the order of time must be kept.
+    let periods: Periods?
     /// Whether each split stays unchanged.
     let isPreserved: [Bool]
+    let isUnlabeled: [Bool]
     /// The names of the output splits.
     let outputs: [String]
     let training: Int
@@ -37,6 +41,7 @@ struct CleanRules {
         let compared = try Self.comparedColumns(data)
         let preserved = try Self.indices(of: options.keptSplits, in: splits.map(\.name))
         isPreserved = splits.indices.map(preserved.contains)
+        isUnlabeled = splits.map { data.unlabeledSplits.contains($0.name) }
         let divides = splits.count == 1 && options.divides
         outputs = divides ? Stratification.splits.map(\.name) : splits.map(\.name)
         let columns = splits.map { Set($0.columnNames) }
@@ -44,6 +49,7 @@ struct CleanRules {
         (training, maxLoss) = (data.trainingSplit, options.maxLoss)
         let input = data.variants.contains(.prompts) ? .prompts : data.inputVariants.last
         let whole = data.variants.contains(.normalised) ? .normalised : data.variants.first
+        try data.startEarly { try Periods(data, divides: divides) }
         let ((isChance, benchmark), (strata, comparesTexts)) = try together(
             {
                 try together(
@@ -56,7 +62,11 @@ struct CleanRules {
                     { try !data.roles.textIsAnswer && data.reasonForNoProse() == nil })
             })
         comparedColumns = isChance[0] ? nil : compared
-        relations = RowRelation.all(data, inputEquality: isChance[1] ? nil : input)
+        periods = try Periods(data, divides: divides)
+        // A split by time is meant to share the groups that were only detected.
+        let hasDetectedGroups = data.roles.groups.contains { $0.choice != .given }
+        let isByTime = try periods != nil || hasDetectedGroups && data.splitDesigns().contains(where: \.kind.isByTime)
+        relations = RowRelation.all(data, inputEquality: isChance[1] ? nil : input).filter { $0.dropsRows || !isByTime }
         (self.divides, self.benchmark, self.strata, self.comparesTexts) = (divides, benchmark, strata, comparesTexts)
     }
 
@@ -145,5 +155,12 @@ extension PartitionedData {
         return try (splits.indices.map { (from: $0, other: $0) } + splitPairs).mapTogether {
             try !ChanceMatches(self, from: [$0.from], in: [$0.other], variant).exceedsChance
         }.allSatisfy(\.self)
+    }
+}
+
+extension MeasurementContext {
+    /// The names of the splits that lack the labels which training has.
+    var unlabeledSplits: [String] {
+        hasLabels(trainingSplit) ? outline.splits.indices.filter { !hasLabels($0) }.map { outline.splits[$0].name } : []
     }
 }

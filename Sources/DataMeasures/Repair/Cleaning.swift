@@ -23,7 +23,7 @@ struct Cleaning {
         let relatives = try findPreservedRelatives(traits)
         let components = try connectGroups(traits, without: relatives)
         let splits =
-            rules.divides
+            rules.divides && rules.periods == nil
             ? try assignStratified(groups, components, sizes: stratumSizes.get()) : assignByMajority(groups, components)
         return decideRows(rows, groups: groups, relatives: relatives, splits: splits)
     }

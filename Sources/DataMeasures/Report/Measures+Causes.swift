@@ -8,13 +8,21 @@ extension Measures {
         for case (let check, .measured(let measurement)) in findings where measurement.verdict > .pass {
             alarms[check.id] = measurement
         }
-        func cause(of id: String) -> String? {
-            guard let alarm = alarms[id] else { return nil }
-            let found = alarm.possibleCauses.first { other in
+        func causes(of id: String) -> [String] {
+            guard let alarm = alarms[id] else { return [] }
+            return alarm.possibleCauses.filter { other in
                 guard let cause = alarms[other], cause.verdict >= alarm.verdict else { return false }
+                guard cause.columns.isEmpty || alarm.columns.allSatisfy(cause.columns.contains) else { return false }
                 // Rows of the cause in one pair of splits explain nothing in another.
                 let extents = zip(cause.extent, alarm.extent)
                 return explains(extents.reduce(0) { $0 + min($1.0, $1.1) }, of: extents.reduce(0) { $0 + $1.1 })
+            }
+        }
+        let order = findings.map(\.check.id)
+        func cause(of id: String) -> String? {
+            // Of two alarms that explain each other, the earlier one is the cause.
+            let found = causes(of: id).first { other in
+                !causes(of: other).contains(id) || order.firstIndex(of: other)! < order.firstIndex(of: id)!
             }
             return found.map { cause(of: $0) ?? $0 }
         }

@@ -31,6 +31,9 @@ public struct Report: Equatable, Sendable {
     /// The command that writes the dataset without its duplicates and leaks, if there is one.
     package var repairCommand: String?
 
+    /// The splits that a repair must not change, because predictions for them are handed in row by row.
+    package var unlabeledSplits: [String] = []
+
     /// The worst verdict of the checks that ran, or `skipped` if none did.
     ///
     /// A pass becomes `warn` if there are several splits and their rows could not be compared.
@@ -52,16 +55,7 @@ public struct Report: Equatable, Sendable {
     func repeats(of alarm: CheckResult) -> [CheckResult] { checks.filter { $0.cause == alarm.id } }
 
     /// The command that repairs what a check found, if cleaning does.
-    func repair(of alarm: CheckResult) -> String? {
-        // Cleaning keeps the rows of a prompt together, and only a shared prompt fails that check.
-        let isRepaired =
-            Self.repairedByCleaning.contains(alarm.id) || alarm.id == "leakage.parts" && alarm.verdict == .fail
-        return isRepaired ? repairCommand : nil
-    }
-
-    private static let repairedByCleaning: Set = [
-        "duplicates.exact", "leakage.exact_overlap", "leakage.near_overlap", "leakage.group", "leakage.reference",
-    ]
+    func repair(of alarm: CheckResult) -> String? { alarm.isRepairable ? repairCommand : nil }
 
     /// What the examples are, such as "chats".
     var shape: String? { settings["examples"]?["description"]?.stringValue }
@@ -103,4 +97,6 @@ public struct CheckResult: Equatable, Sendable {
     public internal(set) var cause: String?
     /// The pictures of the first examples.
     var previews: [PairPreview] = []
+    /// Whether the cleaned dataset would pass this check.
+    var isRepairable = false
 }

@@ -15,7 +15,7 @@ enum ReportNotes {
             check.verdict == .skipped && (isCompared || !comparesRows || check.summary != data.reasonForNoComparison)
         }
         return data.outline.notes + leftOut(data.outline) + (comparesRows ? ComparisonNotes.sentences(data) : [])
-            + label(data) + reference(data)
+            + label(data) + kindOfSplit(checks) + reference(data)
             + MissingInputNotes(skipped, suggestsOptions: data.outline.source == nil).sentences
     }
 
@@ -31,6 +31,10 @@ enum ReportNotes {
             "the data has no texts, so the reference is only compared for drift; to find its rows in the data, pass it "
                 + "as the test split"
         ]
+    }
+
+    private static func kindOfSplit(_ checks: [CheckResult]) -> [String] {
+        checks.filter { $0.id == SplitKinds.id && $0.values["random"] == false }.map(\.summary)
     }
 
     private static func label(_ data: PartitionedData) -> [String] {

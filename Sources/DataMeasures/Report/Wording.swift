@@ -14,6 +14,12 @@ enum Wording {
     /// `1 row`, `2 rows`
     static func count(_ value: Int, _ noun: String) -> String { "\(count(value)) \(noun)\(value == 1 ? "" : "s")" }
 
+    /// `'a', 'b' and 'c'`, or the first few names and the number of the others.
+    static func list(_ names: [String], limit: Int = 5) -> String {
+        let shown = names.prefix(limit).map { "'\($0)'" } + (names.count > limit ? ["\(names.count - limit) more"] : [])
+        return shown.count < 2 ? shown.joined() : shown.dropLast().joined(separator: ", ") + " and " + shown.last!
+    }
+
     /// Returns a summary suffix that states the sample size, or an empty string if all the data was used.
     static func sampleSuffix(_ taken: Int, of all: Int, _ noun: String) -> String {
         taken < all ? " (a sample of \(count(taken)) of \(count(all, noun)))" : ""

@@ -12,12 +12,13 @@ extension DataOptions {
         let single: [(String, String?)] = [
             ("config", splits.configuration), ("split", columns.split), ("label", columns.label),
             ("text", columns.text), ("vectors", vectorColumn),
-            ("id", columns.id), ("audio", columns.audio), ("audio-root", audioRoot), ("encoding", files.encoding),
+            ("id", columns.id), ("time", columns.time), ("audio", columns.audio), ("audio-root", audioRoot),
+            ("encoding", files.encoding),
             ("sheet", files.sheet), ("separator", files.separator.map { String(Unicode.Scalar($0)) }),
         ]
         let repeated = [
             ("input", columns.input), ("target", columns.target), ("ignore", columns.ignore), ("group", columns.group),
-            ("reference", columns.reference),
+            ("reference", columns.reference), ("keep", report.unlabeledSplits),
         ]
         let options = single.map { ($0, [$1].compactMap { $0 }) } + repeated
         let flags = [

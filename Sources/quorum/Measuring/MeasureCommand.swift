@@ -116,6 +116,7 @@ struct MeasureCommand: AsyncParsableCommand {
                 settings.embeddings = try await embedding.embeddings(
                     of: input, threads: settings.threads, status: first)
                 settings.heard = try await recognition.texts(of: input, status: first)
+                settings.triesRepair = !shouldClean
                 var report = try Measures.run(input, settings: settings, writingRowsTo: rowFolder) {
                     check, done, count in
                     let steps = count + (shouldClean ? 1 : 0)

@@ -50,7 +50,8 @@ def test_rows_drawn_alike_pass_every_check(tmp_path):
                      "--group", "speaker",
                      "--protected", "sex")
     ran = {name: verdict for name, verdict in verdicts(report).items() if verdict != "skipped"}
-    assert set(ran.values()) == {"pass"}, {name: verdict for name, verdict in ran.items() if verdict != "pass"}
+    # The label knows nothing of the other columns either, which is worth a warning.
+    assert {name: verdict for name, verdict in ran.items() if verdict != "pass"} == {"labels.baseline": "warn"}
     assert len(ran) >= 25
 
 

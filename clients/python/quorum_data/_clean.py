@@ -95,6 +95,7 @@ def clean(
     id: Column | None = None,
     split: Column | None = None,
     group: Columns | None = None,
+    time: Column | None = None,
     audio: Column | None = None,
     exact_labels: bool = False,
     thresholds: Mapping[str, Mapping[str, float]] | StrPath | None = None,
@@ -121,6 +122,8 @@ def clean(
         join_similar: Also keep rewordings and similar pictures in one split. `embed` or `vectors` finds more
             rewordings.
         reference: Benchmarks. Training rows that hold one of their items are dropped.
+        time: The column of times. Training loses the rows that are later than the start of another split, and a table
+            without splits is divided by time.
         out_format: `input` writes the files in `out` in the input's format, instead of CSV or Parquet.
         out: A new folder to write the splits to. It is required unless all splits are frames of one library.
 
@@ -156,7 +159,7 @@ def clean(
 
     with Command("measure", temporary) as command:
         roles = dict(input=input, target=target, ignore=ignore, label=label, text=text, id=id, split=split)
-        inputs.add_to(command, **roles, group=group, audio=audio)
+        inputs.add_to(command, **roles, group=group, time=time, audio=audio)
         add_references(command, reference)
         add_embeddings(command, list(inputs.sources), embed, embed_endpoint, vectors)
         if isinstance(thresholds, Mapping):

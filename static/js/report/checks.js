@@ -46,10 +46,10 @@ const NEEDS = [
   ["protected", /label_rate$/, ({ settings }) => settings.columns.protected.length > 0],
   ["votes", /agreement$|workers$/, () => false],
   ["splits", /overlap$|ngram$|leakage\.(audio|group|time)$|oversampling$|^drift|^splits/, (r) => r.inputs.length > 1],
-  ["splits", /leakage\.(semantic|pictures)$/, ({ inputs }) => inputs.length > 1],
-  ["texts", /semantic$|transcripts$/, ({ settings }) => settings.columns.text],
+  ["splits", /leakage\.(semantic|pictures|neighbours)$/, ({ inputs }) => inputs.length > 1],
+  ["texts", /semantic$|transcripts$|texts$/, ({ settings }) => settings.columns.text],
   ["groups", /group$/, ({ settings }) => settings.columns.groups.length > 0],
-  ["labels", /labels$|target$|order$|oversampling$|conflicts$/, hasLabels],
+  ["labels", /labels$|target$|order$|oversampling$|conflicts$|shortcuts$|alignment$|baseline$/, hasLabels],
   ["texts", /text$|zipf$|perplexity$|near|ngram$|vocabulary$|npmi$|unsafe$/, ({ settings }) => settings.columns.text],
 ];
 

@@ -170,6 +170,8 @@ enum PersonalDataKind: String, CaseIterable, Codable, Sendable {
     private static func email(_ text: UnsafeRawBufferPointer, _ at: Int) -> Range<Int>? {
         var start = at
         while start > 0, isWordByte(text[start - 1]) || "._%+-".utf8.contains(text[start - 1]) { start -= 1 }
+        // In JSON, the letter after a backslash stands for a line break or a tab.
+        if start > 0, start < at, text[start - 1] == UInt8(ascii: "\\"), "nrt".utf8.contains(text[start]) { start += 1 }
         while start < at, text[start] == UInt8(ascii: ".") { start += 1 }
         var end = at + 1
         var lastDot = -1

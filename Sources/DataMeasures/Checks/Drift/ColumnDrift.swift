@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import RowAnalysis
 internal import Statistics
 
 /// `drift.columns`: finds columns whose distribution differs between splits, or from the reference.
@@ -12,6 +13,9 @@ internal import Statistics
 ///
 /// Both the PSI and the p-value must cross their thresholds, because the PSI is noisy in small splits and any
 /// difference is significant in large ones. P-values are adjusted over all columns and pairs (Benjamini–Hochberg).
+///
+/// A split by group or by time is judged by its `SplitDesign`. A column that is empty or on another scale fails in any
+/// split, and one that a split lacks warns.
 struct ColumnDrift: Check {
     let id = "drift.columns"
     let title = "Feature drift"
@@ -30,6 +34,7 @@ struct ColumnDrift: Check {
 
     private struct Comparison {
         let pair: DriftPair
+        let design: SplitDesign?
         var drift: FeatureDrift
     }
 
@@ -41,36 +46,79 @@ struct ColumnDrift: Check {
                 (pair: pair, column: DriftingColumn($0.name, kind: $0.kind, in: pair))
             }
         }.flatMap { $0 }
-        var comparisons = zip(columns, try data.drifts(id, of: columns.map(\.column))).compactMap { column, drift in
-            drift.map { Comparison(pair: column.pair, drift: $0) }
+        let (designs, drifts) = try together(data.splitDesigns) { try data.drifts(id, of: columns.map(\.column)) }
+        var comparisons = zip(columns, drifts).compactMap { column, drift in
+            drift.map {
+                Comparison(pair: column.pair, design: designs[column.pair], drift: $0.judged(by: designs[column.pair]))
+            }
         }
-        guard !comparisons.isEmpty else { return .skipped("the splits share no numeric or categorical column") }
+        let broken = designs.flatMap { breaks($0, data) } + absentColumns(data)
+        guard !comparisons.isEmpty || !broken.isEmpty else {
+            return .skipped("the splits share no numeric or categorical column")
+        }
         let adjusted = BenjaminiHochberg.adjusted(comparisons.map(\.drift.p))
         for (index, p) in adjusted.enumerated() { comparisons[index].drift.adjustedP = p }
         comparisons.sort { ($1.drift.stabilityIndex, $0.drift.name) < ($0.drift.stabilityIndex, $1.drift.name) }
         let drifted = comparisons.filter {
             $0.drift.stabilityIndex >= data[Self.warnPSI] && $0.drift.adjustedP < data[Self.significance]
         }
-        let isLarge = drifted.contains { $0.drift.stabilityIndex >= data[Self.failPSI] }
-        return .measured(
-            Measurement(
-                verdict: isLarge ? .fail : drifted.isEmpty ? .pass : .warn, summary: summary(drifted, comparisons),
-                advice: "Check these columns for a change of source, period or unit. Split randomly, or collect "
-                    + "training data that matches production. If the shift is intended, break scores down by it.",
-                values: ["columns": table.values(comparisons)],
-                examples: examples(drifted, data),
-                figures: [table.figure("Drift by column", comparisons)]
-                    + drifted.prefix(Self.maxCharts).map { $0.drift.chart($0.pair) }))
+        let shifted = drifted.filter { $0.design?.breaks[$0.drift.name] == nil }
+        var measurement = Measurement(
+            broken + (shifted.isEmpty ? [] : [symptom(shifted, data)]), otherwise: summaryWithoutDrift(comparisons),
+            exampleLimit: 0)
+        measurement.columns = broken.flatMap(\.columns) + drifted.map(\.drift.name)
+        measurement.values = ["columns": table.values(comparisons), "findings": measurement.values["findings"]!]
+        measurement.examples = examples(drifted, data)
+        measurement.figures +=
+            [table.figure("Drift by column", comparisons)]
+            + drifted.prefix(Self.maxCharts).map { $0.drift.chart($0.pair) }
+        return .measured(measurement)
     }
 
-    private func summary(_ drifted: [Comparison], _ comparisons: [Comparison]) -> String {
-        guard let worst = drifted.first else {
-            return "no drift in \(Wording.count(Set(comparisons.map(\.drift.name)).count, "column"))"
+    private func summaryWithoutDrift(_ comparisons: [Comparison]) -> String {
+        let design = comparisons.lazy.compactMap(\.design).first { $0.kind != .random }
+        return "no drift in \(Wording.count(Set(comparisons.map(\.drift.name)).count, "column"))"
+            + (design.map { ", beyond what a split \($0.description) explains" } ?? "")
+    }
+
+    /// - Parameter shifted: The largest shift first.
+    private func symptom(_ shifted: [Comparison], _ data: PartitionedData) -> Symptom {
+        var names: [String] = []
+        for name in shifted.map(\.drift.name) where !names.contains(name) { names.append(name) }
+        let worst = shifted[0]
+        let verdicts = shifted.map { $0.design.limiting($0.drift.stabilityIndex >= data[Self.failPSI] ? .fail : .warn) }
+        return Symptom(
+            kind: "drift", verdict: verdicts.max()!,
+            summary:
+                "\(Wording.count(names.count, "column")) drifted; the largest shift is in '\(worst.drift.name)' from "
+                + "\(worst.pair.base) to \(worst.pair.other) (PSI \(Wording.decimal(worst.drift.stabilityIndex)))"
+                + (names.count > 1 ? ", followed by " + Wording.list(Array(names.dropFirst())) : ""),
+            advice: "Check \(Wording.list(names, limit: 3)) for a change of source, period or unit. "
+                + worst.design.adviceOnShift,
+            columns: names)
+    }
+
+    private func breaks(_ design: SplitDesign, _ data: PartitionedData) -> [Symptom] {
+        design.breaks.filter { $0.key != data.labelColumn }.sorted { $0.key < $1.key }
+            .map { $1.symptom(of: $0, in: design.split, data) }
+    }
+
+    /// The inputs that a labeled split lacks. An unlabeled one may also withhold other targets.
+    private func absentColumns(_ data: PartitionedData) -> [Symptom] {
+        guard !data.schema.hasParts, data.roles.input.isEmpty else { return [] }
+        let training = data.splits[data.trainingSplit]
+        return data.splits.indices.filter(data.hasLabels).compactMap { split in
+            let absent = training.columnNames.filter { name in
+                data.outline.type(of: name, in: split) == nil && data.isFeature(name) && !data.hasRole(name)
+                    && !data.roles.isProbability(name)
+            }
+            guard !absent.isEmpty else { return nil }
+            return Symptom(
+                kind: "absent",
+                summary: "\(data.splits[split].name) lacks \(Wording.list(absent)), which \(training.name) has",
+                advice: "A model cannot score rows that lack its inputs. Add the columns, or do not train on them.",
+                columns: absent)
         }
-        return
-            "\(Wording.count(Set(drifted.map(\.drift.name)).count, "column")) drifted; the largest shift is in "
-            + "'\(worst.drift.name)' from \(worst.pair.base) to \(worst.pair.other) "
-            + "(PSI \(Wording.decimal(worst.drift.stabilityIndex)))"
     }
 
     /// Returns the bin whose share changed the most in each drifted column.

@@ -29,7 +29,7 @@ struct FeatureDrift: Sendable {
     let bins: BinShift
     private let test: Test
     /// For a numeric column with missing values, this is twice the smaller p-value of its two tests (Bonferroni).
-    let p: Double
+    private(set) var p: Double
     /// The p-value adjusted for multiple testing, set after all tests have run.
     var adjustedP: Double
 
@@ -60,6 +60,13 @@ struct FeatureDrift: Sendable {
         adjustedP = p
         test = .categorical(
             CategoricalTest(statistic: result.statistic, degreesOfFreedom: result.freedom, cramersV: result.cramersV))
+    }
+
+    /// The same drift, with a p-value that allows for the kind of split.
+    func judged(by design: SplitDesign?) -> FeatureDrift {
+        var judged = self
+        judged.p = max(p, design?.pValues[name] ?? 0)
+        return judged
     }
 
     static var table: FindingTable<FeatureDrift> {

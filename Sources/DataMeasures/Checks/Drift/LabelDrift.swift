@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import RowAnalysis
 internal import Statistics
 
 /// `drift.labels`: finds label distributions that differ between splits, or from the reference.
@@ -34,8 +35,12 @@ struct LabelDrift: Check {
                 (pair: pair, column: DriftingColumn(label, kind: $0, in: pair))
             }
         }.compactMap { $0 }
-        let drifts = try data.drifts(id, of: columns.map(\.column), maxListed: Self.maxListed)
-        var found = zip(columns, drifts).compactMap { column, drift in drift.map { (pair: column.pair, drift: $0) } }
+        let (designs, drifts) = try together(data.splitDesigns) {
+            try data.drifts(id, of: columns.map(\.column), maxListed: Self.maxListed)
+        }
+        var found = zip(columns, drifts).compactMap { column, drift in
+            drift.map { (pair: column.pair, drift: $0.judged(by: designs[column.pair])) }
+        }
         guard !found.isEmpty else { return .skipped("the splits have no comparable labels") }
         let adjusted = BenjaminiHochberg.adjusted(found.map(\.drift.p))
         for (index, p) in adjusted.enumerated() { found[index].drift.adjustedP = p }
@@ -43,14 +48,27 @@ struct LabelDrift: Check {
             $0.drift.stabilityIndex >= data[Self.warnPSI] && $0.drift.adjustedP < data[Self.significance]
         }
         let worst = (drifted.isEmpty ? found : drifted).max { $0.drift.stabilityIndex < $1.drift.stabilityIndex }!
-        let isLarge = drifted.contains { $0.drift.stabilityIndex >= data[Self.failPSI] }
+        let verdict = drifted.map {
+            designs[$0.pair].limiting($0.drift.stabilityIndex >= data[Self.failPSI] ? .fail : .warn)
+        }.max()
+        let design = designs[worst.pair].flatMap { $0.kind == .random ? nil : $0 }
+        // Partly labeled splits are common, so only another scale counts.
+        let scaled = designs.lazy.compactMap { design in
+            design.breaks[label].flatMap { $0 == .empty ? nil : $0.symptom(of: label, in: design.split, data) }
+        }.first
+        let sound = design.map { "no more label drift than a split \($0.description) explains," } ?? "no label drift"
+        let advice =
+            design == nil
+            ? "Use a stratified split, or reweight and calibrate the model for the expected distribution."
+            : design.adviceOnShift
         let detail =
             "from \(worst.pair.base) to \(worst.pair.other) (PSI \(Wording.decimal(worst.drift.stabilityIndex)))"
         return .measured(
             Measurement(
-                verdict: isLarge ? .fail : drifted.isEmpty ? .pass : .warn,
-                summary: drifted.isEmpty ? "no label drift \(detail)" : "the label distribution shifts \(detail)",
-                advice: "Use a stratified split, or reweight and calibrate the model for the expected distribution.",
+                verdict: scaled?.verdict ?? verdict ?? .pass,
+                summary: scaled?.summary
+                    ?? (drifted.isEmpty ? "\(sound) \(detail)" : "the label distribution shifts \(detail)"),
+                advice: scaled?.advice ?? advice,
                 values: ["column": .text(label), "pairs": table.values(found)],
                 figures: found.map { $0.drift.chart($0.pair) }))
     }

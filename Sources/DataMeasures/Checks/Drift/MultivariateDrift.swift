@@ -1,6 +1,7 @@
 internal import CoreAlgorithms
 internal import DatasetReader
 internal import MapReduce
+internal import RowAnalysis
 internal import Statistics
 internal import TableIO
 
@@ -9,6 +10,9 @@ internal import TableIO
 /// This finds shifts that no single column shows (Rabanser, Günnemann, Lipton 2019). Gradient-boosted trees use all
 /// columns and are scored by ROC AUC in 5-fold cross-validation, where 0.5 means indistinguishable. Texts contribute
 /// their length, word count and mean word length. At most 4,000 rows per side are sampled, by hash.
+///
+/// In a split by group, a group's rows share a fold, and the interval counts groups. In a split by time any trend gives
+/// a row away, so the result is only reported.
 struct MultivariateDrift: Check {
     let id = "drift.multivariate"
     let title = "Distribution shift"
@@ -45,24 +49,38 @@ struct MultivariateDrift: Check {
     func measure(_ data: PartitionedData) throws -> Finding {
         let pairs = data.driftPairs
         guard !pairs.isEmpty else { return .skipped(data.reasonForNoDrift) }
-        let comparisons = try pairs.mapTogether { try comparison($0, data) }.compactMap { $0 }
-        guard let worst = comparisons.max(by: { $0.auc.low < $1.auc.low }) else {
+        try data.startEarly { try pairs.mapTogether { try sample(of: $0, data) } }
+        let designs = try data.splitDesigns()
+        let comparisons = try pairs.mapTogether { try comparison($0, designs[$0]?.kind, data) }.compactMap { $0 }
+        let judged = comparisons.filter { designs[$0.pair]?.kind.isByTime != true }
+        guard let worst = (judged.isEmpty ? comparisons : judged).max(by: { $0.auc.low < $1.auc.low }) else {
             return .skipped("a split has fewer than \(Self.minRows) rows, or there are no usable feature columns")
         }
-        let verdict: Verdict =
+        let size: Verdict =
             worst.auc.low >= data[Self.failAUC] ? .fail : worst.auc.low >= data[Self.warnAUC] ? .warn : .pass
         return .measured(
             Measurement(
-                verdict: verdict,
-                summary: summary(worst, verdict) + Wording.sampleSuffix(worst.rows, of: worst.totalRows, "row"),
-                advice:
-                    "Examine the listed columns, whose joint distribution differs. Split randomly, or treat scores on "
-                    + "this split as out-of-distribution results.",
+                verdict: judged.isEmpty ? .pass : size,
+                summary: summary(worst, size)
+                    + (judged.isEmpty && size > .pass ? ", as is usual in a split by time" : "")
+                    + Wording.sampleSuffix(worst.rows, of: worst.totalRows, "row"),
+                advice: "Compare \(Wording.list(worst.top.prefix(3).map(\.name))) between the splits. "
+                    + designs[worst.pair].adviceOnShift,
                 values: ["pairs": table.values(comparisons), "folds": .integer(Self.folds)],
                 figures: comparisons.map(chart), possibleCauses: ["drift.columns", "drift.vocabulary"]))
     }
 
-    private func comparison(_ pair: DriftPair, _ data: PartitionedData) throws -> Comparison? {
+    private func comparison(_ pair: DriftPair, _ kind: SplitKind?, _ data: PartitionedData) throws -> Comparison? {
+        guard let (kinds, sample) = try sample(of: pair, data) else { return nil }
+        let group: String? = if case .byGroup(let column) = kind { column } else { nil }
+        return try sample.result("\(id).\(pair.tables[0])+\(pair.tables[1])") {
+            comparison(pair, $0, $0.features(kinds.filter { $0.name != group }, in: pair.tables), group: group)
+        }.get()
+    }
+
+    private func sample(
+        of pair: DriftPair, _ data: PartitionedData
+    ) throws -> ([(name: String, kind: FeatureKind)], Gathered<RowSample>)? {
         let tables = pair.tables
         guard tables.allSatisfy({ data.outline.tables[$0].rowCount >= Self.minRows }) else { return nil }
         let name = "\(id).\(tables[0])+\(tables[1])"
@@ -74,17 +92,18 @@ struct MultivariateDrift: Check {
                 return Population.Candidates(hashes: hashes![side])
             }
         }
-        let (kinds, sample) = try together {
+        return try together {
             try data.featureKinds(in: tables, label: false)
         } _: {
             try data.sample(
                 name, from: data.haveSameColumns(tables) ? tables.map { .rows(of: $0) } : populations,
                 limit: Self.maxRows)
         }
-        return try sample.result(name) { comparison(pair, $0, $0.features(kinds, in: tables)) }.get()
     }
 
-    private func comparison(_ pair: DriftPair, _ sample: RowSample, _ features: [Feature]) -> Comparison? {
+    private func comparison(_ pair: DriftPair, _ sample: RowSample, _ features: [Feature], group: String?)
+        -> Comparison?
+    {
         let data = sample.data
         let tables = zip(pair.tables, sample.rows).map { data.input[table: $0].taking($1, name: "").table }
         let hashes = CanonicalOrder.hashes(tables)
@@ -98,18 +117,28 @@ struct MultivariateDrift: Check {
         let binned = BinnedFeatures(columns.map(\.cells))
         let isOther = rows.map { $0.side == 1 }
         // Assign folds round-robin in hash order, so that duplicate rows are spread across folds.
-        let folds = rows.indices.map { $0 % Self.folds }
+        let groups = group.map { name in ValueCodes(tables.map { $0[name]! }).ordered().codes }
+        let folds = groups.map { Self.folds(of: rows, groups: $0) } ?? rows.indices.map { $0 % Self.folds }
         let models = parallelMap(Self.folds, threads: data.settings.threads) { fold in
             BoostedTrees(binned, rows: rows.indices.filter { folds[$0] != fold }, isPositive: isOther)
         }
         let scores = rows.indices.map { models[folds[$0]].score(binned, $0) }
-        guard let auc = ROCAUC(scores, isPositive: isOther) else { return nil }
+        guard var auc = ROCAUC(scores, isPositive: isOther) else { return nil }
+        if let counts = groups?.map({ Double(Set($0).count) }) {
+            auc = ROCAUC(area: auc.value, positives: counts[1], negatives: counts[0])
+        }
         let gains = columns.indices.map { column in models.reduce(0) { $0 + $1.gains[column] } }
         let total = max(1e-300, gains.reduce(0, +))
         let top = gains.indices.filter { gains[$0] > 0 }.sorted { (gains[$1], $0) < (gains[$0], $1) }
         return Comparison(
             pair: pair, auc: auc, rows: rows.count, totalRows: sample.available.reduce(0, +),
             top: top.prefix(Self.maxListed).map { .init(name: columns[$0].name, share: gains[$0] / total) })
+    }
+
+    /// Deals the groups of each side out to the folds in turn.
+    private static func folds(of rows: [(side: Int, row: Int)], groups: [[Int32]]) -> [Int] {
+        let numbers = groups.map { Dictionary(uniqueKeysWithValues: zip(Set($0).sorted(), 0...)) }
+        return rows.map { numbers[$0.side][groups[$0.side][$0.row]]! % folds }
     }
 
     private static func textCells(

@@ -52,9 +52,19 @@ struct NovelValues: Check {
         let (novelties, labelTest) = try together(
             { try data.splits[train].columnNames.mapTogether { try self.novelties($0, data) }.flatMap { $0 } },
             { try testLabelDistribution(data) })
-        let found = novelties.filter { $0.distinct > 0 && ($0.isLabel || $0.p < data[Self.significance]) }
+        let designs = try data.splitDesigns()
+        // The tests count rows, so a split by group or time must not explain the column's difference.
+        func isSignificant(_ p: Double, _ column: String, in split: Int) -> Bool {
+            max(p, designs[split: split]?.pValues[column] ?? 0) < data[Self.significance]
+        }
+        let found = novelties.filter { $0.distinct > 0 && ($0.isLabel || isSignificant($0.p, $0.column, in: $0.split)) }
         let isShifted =
-            labelTest.map { $0.p < data[Self.significance] && ($0.cramersV ?? 0) >= data[Self.warnCramersV] } ?? false
+            labelTest.map { test in
+                (test.cramersV ?? 0) >= data[Self.warnCramersV]
+                    && data.splits.indices.contains {
+                        $0 != train && data.hasLabels($0) && isSignificant(test.p, data.labelColumn!, in: $0)
+                    }
+            } ?? false
         let newLabels = found.filter(\.isLabel)
         let verdict: Verdict =
             newLabels.contains { $0.p < data[Self.significance] } ? .fail : found.isEmpty && !isShifted ? .pass : .warn
@@ -75,7 +85,9 @@ struct NovelValues: Check {
                 ],
                 examples: examples(found, data),
                 figures: found.isEmpty ? [] : [table.figure("Values not seen in training", found)],
-                possibleCauses: found.isEmpty ? ["drift.labels"] : [],
+                possibleCauses: found.isEmpty
+                    ? ["drift.labels"] : newLabels.isEmpty && !isShifted ? ["drift.columns"] : [],
+                columns: found.map(\.column),
                 rows: try data.flaggedRows { whole in novelties.flatMap { flaggedRows($0, whole) } }))
     }
 

@@ -4,6 +4,7 @@ internal import DatasetReader
 internal import Glibc
 internal import MapReduce
 internal import QuorumCore
+internal import RowAnalysis
 internal import Statistics
 internal import TableIO
 
@@ -68,6 +69,7 @@ struct VocabularyDrift: Check {
         guard let name = data.roles.text?.column, data.hasColumn(name) else { return .skipped(data.reasonForNoTexts) }
         let pairs = data.driftPairs.filter { data.outline.type(of: name, in: $0.tables[0]) != nil }
         guard !pairs.isEmpty else { return .skipped(data.reasonForNoDrift) }
+        try data.startEarly(data.splitDesigns)
         var comparisons = try pairs.enumerated().mapTogether { index, pair in
             try data.textSample([pair.baseSplit, pair.otherSplit], maxTexts: Self.maxTexts).result("\(id).\(index)") {
                 comparison($0.sample, pair: index, threads: data.settings.threads)
@@ -80,9 +82,11 @@ struct VocabularyDrift: Check {
         guard let worst = (significant.isEmpty ? comparisons : significant).max(by: { $0.excess < $1.excess }) else {
             return .skipped("one of the compared splits has no words")
         }
+        // Other people and other periods have other words, and the test counts texts instead of groups.
+        let isRandom = try data.splitDesigns()[pairs[worst.pair]]?.kind ?? .random == .random
         let verdict: Verdict =
             significant.isEmpty || worst.excess < data[Self.warnExcess]
-            ? .pass : worst.excess >= data[Self.failExcess] ? .fail : .warn
+            ? .pass : worst.excess >= data[Self.failExcess] && isRandom ? .fail : .warn
         return .measured(
             Measurement(
                 verdict: verdict,

@@ -67,6 +67,8 @@ struct ExactDuplicates: Check {
                 extent: data.splits.indices.map { split in copies.filter { $0.split == split }.map(\.surplus).max() ?? 0
                 },
                 possibleCauses: worst.surplus == 0 ? ["labels.conflicts"] : [],
+                // Cleaning keeps copies with different labels, and rows that differ in a column that is not compared.
+                isRepairable: conflicting == 0 && data.roles.text?.choice != .given && !data.roles.textIsAnswer,
                 rows: try data.flaggedRows(flaggedRows)))
     }
 

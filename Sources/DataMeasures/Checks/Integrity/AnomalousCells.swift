@@ -18,6 +18,15 @@ enum Anomaly: String, CaseIterable, Codable, Sendable {
         case .length: "of an unusual length"
         }
     }
+
+    /// The start of a sentence that ends with a column.
+    var advice: String {
+        switch self {
+        case .mixedTypes, .punctuation: "Correct the odd cells, or mark them as missing, in"
+        case .damaged: "Read the source again in its true encoding, or remove the invisible characters, for"
+        case .length: "Read the shortest and longest cells of"
+        }
+    }
 }
 
 /// Decides which values of a column are anomalies.

@@ -83,6 +83,13 @@ struct ColumnAnomalies: Sendable {
         return phrases
     }
 
+    /// What to do about each problem, as the start of a sentence that ends with the column.
+    var advice: [String] {
+        Anomaly.allCases.filter { cells.rows[$0] != nil }.map(\.advice)
+            + (nullSpellings.isEmpty && variants.count == 0 ? [] : ["Use one spelling for each value in"])
+            + (isConstant ? ["Drop the constant column"] : [])
+    }
+
     static var table: FindingTable<Self> {
         let counts = FindingTable<[Anomaly: Int]>(
             columns: Anomaly.allCases.map { kind in .count(kind.rawValue) { $0[kind] ?? 0 } })

@@ -13,6 +13,10 @@ enum ExampleFault: String, CaseIterable, Codable, Sendable {
     case tagCount = "tag_count"
     case tagSequence = "tag_sequence"
     case standsStill = "stands_still"
+    case templateTokens = "template_tokens"
+    case answerOffset = "answer_offset"
+    case noSuchChoice = "no_such_choice"
+    case repeatedChoice = "repeated_choice"
 
     /// What follows a number of rows.
     var phrase: String {
@@ -26,6 +30,10 @@ enum ExampleFault: String, CaseIterable, Codable, Sendable {
         case .tagCount: "with another number of tags than of tokens"
         case .tagSequence: "with an inside tag that continues nothing"
         case .standsStill: "in which the series stands still"
+        case .templateTokens: "with a chat template's control tokens inside a message"
+        case .answerOffset: "whose context does not have the answer at its offset"
+        case .noSuchChoice: "whose answer points past the last choice"
+        case .repeatedChoice: "with the same choice twice"
         }
     }
 }
@@ -37,7 +45,13 @@ struct FaultyRows {
     /// scheme, in which most spans begin with an inside tag.
     private(set) var tagBalance = 0
 
-    init(_ table: Table, schema: ExampleSchema) {
+    /// The tokens that templates put around messages. A trainer adds them, so a message that has them ends early.
+    private static let controlTokens = [
+        "<|im_start|>", "<|im_end|>", "<|eot_id|>", "<|start_header_id|>", "<|endoftext|>", "<start_of_turn>",
+        "<end_of_turn>", "[/INST]",
+    ]
+
+    init(_ table: Table, schema: ExampleSchema, label: String?) {
         if let windows = schema.windows {
             let values = SeriesWindows.values(of: windows.columns.map { table[$0]! })
             add(.standsStill, table) { row in values[row].count > 1 && values[row].allSatisfy { $0 == values[row][0] } }
@@ -47,10 +61,12 @@ struct FaultyRows {
         let targets = required.map { table[$0.column]!.asText() }
         // A preference needs both answers. Otherwise any one target will do.
         let maxMissing = schema.shape == .preference ? 0 : max(0, targets.count - 1)
-        add(.noTarget, table) { row in
-            targets.count { $0.bytes[$0.range(row)].allSatisfy { $0 <= 0x20 } } > maxMissing
-        }
         if let chat = schema.input.first(where: { $0.reading == .prompts }) { findChatFaults(table[chat.source]!) }
+        let unreadable = Set(rows[.noChat] ?? [])
+        add(.noTarget, table) { row in
+            !unreadable.contains(row)
+                && targets.count { $0.bytes[$0.range(row)].allSatisfy { $0 <= 0x20 } } > maxMissing
+        }
         if schema.shape == .preference {
             let answers = targets.map { TextNormaliser.normalised($0, threads: 1) }
             add(.equalAnswers, table) { row in
@@ -66,6 +82,11 @@ struct FaultyRows {
             add(.positiveIsNegative, table) { row in
                 negatives.contains { $0[row].contains { !$0.isEmpty && positives[row].contains($0) } }
             }
+        }
+        if schema.shape == .multipleChoice { findChoiceFaults(table, schema, answers: label.flatMap { table[$0] }) }
+        let contexts = schema.input.filter { $0.reading == .cell }.compactMap { table[$0.source] }
+        if let answers = schema.part(.response).flatMap({ table[$0.source] }), !contexts.isEmpty {
+            rows[.answerOffset] = AnswerOffsets.wrongRows(answers, contexts: contexts)
         }
         if let tokens = schema.part(.tokens) {
             let counts = Self.elements(of: table[tokens.source]!, areWords: true).map(\.count)
@@ -85,12 +106,37 @@ struct FaultyRows {
                     continue
                 }
                 if !Self.areInOrder(chat.turns) { rows[.roleOrder, default: []].append(row) }
+                if chat.turns.contains(where: { Self.hasControlToken($0.text) }) {
+                    rows[.templateTokens, default: []].append(row)
+                }
             }
         }
     }
 
+    /// One in backticks is being talked about.
+    private static func hasControlToken(_ text: [UInt8]) -> Bool {
+        text.withUnsafeBytes { bytes in
+            controlTokens.contains { !bytes.ranges(ofMarker: $0).isEmpty } && bytes.ranges(ofMarker: "`").isEmpty
+        }
+    }
+
+    private mutating func findChoiceFaults(_ table: Table, _ schema: ExampleSchema, answers: Column?) {
+        let columns = schema.input.filter { $0.role == .choices }.compactMap { table[$0.source] }.map {
+            Self.elements(of: $0)
+        }
+        let choices = (0..<table.rowCount).map { row in columns.flatMap { $0[row] }.filter { !$0.isEmpty } }
+        add(.repeatedChoice, table) { Set(choices[$0]).count < choices[$0].count }
+        guard let answers, let numbers = answers.asNumbers(), let most = choices.map(\.count).max(), most > 1 else {
+            return
+        }
+        // Answers count from 1 if none is 0.
+        let first = numbers.contains(0) ? 0.0 : 1
+        guard numbers.allSatisfy({ $0.isNaN || $0 <= Double(most) + 1 }) else { return }
+        add(.noSuchChoice, table) { choices[$0].count > 1 && numbers[$0] - first >= Double(choices[$0].count) }
+    }
+
     /// System messages come first, the user and the assistant take turns, and a tool answers a call.
-    private static func areInOrder(_ turns: [ChatMessages.Turn]) -> Bool {
+    private static func areInOrder(_ turns: [ChatTurn]) -> Bool {
         turns.contains { $0.speaker == .user }
             && zip(turns, turns.dropFirst()).allSatisfy { previous, turn in
                 switch turn.speaker {

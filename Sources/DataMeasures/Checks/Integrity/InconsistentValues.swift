@@ -45,9 +45,7 @@ struct InconsistentValues: Check {
             Measurement(
                 verdict: notable.isEmpty ? .pass : .warn,
                 summary: summary(notable.isEmpty ? found : notable, names.count),
-                advice:
-                    "Use one spelling for each value and for missing values, fix encoding errors at the source, and "
-                    + "drop constant columns.",
+                advice: advice(notable),
                 values: ["columns": table.values(found)],
                 examples: examples(ordered, limit: data.settings.exampleLimit),
                 figures: found.isEmpty ? [] : [table.figure("Columns with inconsistent values", found)],
@@ -71,6 +69,20 @@ struct InconsistentValues: Check {
             // Only distributed jobs throw.
             return try! ColumnAnomalies(name, values, isFreeText: texts.contains(name))
         }
+    }
+
+    private func advice(_ found: [ColumnAnomalies]) -> String {
+        var columns: [(advice: String, names: [String])] = []
+        for column in found {
+            for advice in column.advice {
+                if let index = columns.firstIndex(where: { $0.advice == advice }) {
+                    columns[index].names.append(column.name)
+                } else {
+                    columns.append((advice, [column.name]))
+                }
+            }
+        }
+        return columns.prefix(3).map { "\($0.advice) \(Wording.list($0.names, limit: 3))." }.joined(separator: " ")
     }
 
     private func summary(_ found: [ColumnAnomalies], _ count: Int) -> String {

@@ -33,12 +33,16 @@ struct MalformedExamples: Check {
     private typealias Entry = (split: Int, fault: ExampleFault, count: Count)
 
     func measure(_ data: PartitionedData) throws -> Finding {
-        guard !data.schema.target.isEmpty || data.schema.windows != nil || data.schema.shape == .unpairedPreference
+        guard
+            !data.schema.target.isEmpty || data.schema.windows != nil
+                || [.unpairedPreference, .multipleChoice].contains(data.schema.shape)
         else {
             return .missingInput(.parts)
         }
         let limit = data.settings.exampleLimit
-        let faulty = data.parts.map { part in part.splits.map { FaultyRows($0.table, schema: part.schema) } }
+        let faulty = data.parts.map { part in
+            part.splits.map { FaultyRows($0.table, schema: part.schema, label: part.labelColumn) }
+        }
         let balance = faulty.reduce("\(id).tags") { $0.reduce(0) { $0 + $1.tagBalance } }
         let own = data.parts.zip(faulty).reduce("\(id).rows") { part, splits in
             splits.enumerated().map { split, faulty in

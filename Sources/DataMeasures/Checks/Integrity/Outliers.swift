@@ -108,6 +108,7 @@ struct Outliers: Check {
                         ? []
                         : [.histogram(title: "Isolation scores", low: $0.min, high: $0.max, counts: $0.histogram)]
                 } ?? [],
+                possibleCauses: ["integrity.numbers"], columns: found.map(\.column),
                 rows: { found.map { $0.flagged(in: data.trainingSplit) } }))
     }
 

@@ -7,9 +7,11 @@ internal import TableIO
 ///
 /// A split is a series if its times are nearly all distinct. A stretch counts if the column changes at most other
 /// steps, so that chance cannot explain it. Zero, and a value that the series returns to, are a rest and not a fault.
+///
+/// If the times are evenly spaced, it also finds long gaps, and times that occur twice.
 struct StuckSeries: Check {
     let id = "integrity.series"
-    let title = "Series that stand still"
+    let title = "Time series"
 
     private static let (maxRows, maxColumns) = (100_000, 30)
     private static let minSteps = 10
@@ -59,11 +61,30 @@ struct StuckSeries: Check {
         let starts = shown.map { RowAddress(table: $0.split, ordinal: $0.ordinals[0]) }
         let described = try data.describe("\(id).examples", starts)
         let table = table(data)
+        let irregular = splits.filter { !series[$0].isEmpty }.compactMap { split in
+            IrregularTimes(series[split][1]).map { (split: split, times: $0) }
+        }
+        let phrases = irregular.map { "'\(time)' in \(data.splits[$0.split].name) \($0.times.phrase)" }
+        let advice = [
+            found.isEmpty
+                ? nil : "Find out whether a sensor was stuck or a gap was filled. If so, mark these values as missing.",
+            irregular.isEmpty
+                ? nil
+                : "Lags and windows assume one row for each step of '\(time)', so fill or mark the gaps, and merge repeated times.",
+        ]
+        let irregularities: [ReportValue] = irregular.map {
+            [
+                "split": .text(data.splits[$0].name), "longest_gap": .integer($1.longestGap),
+                "repeated": .integer($1.repeated),
+            ]
+        }
         return .measured(
             Measurement(
-                verdict: found.isEmpty ? .pass : .warn, summary: summary(found, data),
-                advice: "Find out whether a sensor was stuck or a gap was filled. If so, mark these values as missing.",
-                values: ["time": .text(time), "stretches": table.values(found)],
+                verdict: found.isEmpty && irregular.isEmpty ? .pass : .warn,
+                summary: ((found.isEmpty && !irregular.isEmpty ? [] : [summary(found, data)]) + phrases).joined(
+                    separator: "; "),
+                advice: advice.compactMap { $0 }.joined(separator: " "),
+                values: ["time": .text(time), "stretches": table.values(found), "irregular": .list(irregularities)],
                 examples: zip(shown, starts).map { stretch, start in
                     ReportValue(
                         described[start]!.example,
@@ -136,5 +157,37 @@ struct StuckSeries: Check {
             .number("value", heading: "Value") { $0.value },
             .count("rows", heading: "Rows") { $0.ordinals.count },
         ]
+    }
+}
+
+/// The faults of times that are otherwise evenly spaced.
+private struct IrregularTimes {
+    private static let minTimes = 100
+    private static let minGap = 10.0
+
+    /// The number of missing steps in the longest gap, or 0 unless it stands out from nights and weekends.
+    let longestGap: Int
+    /// The number of rows with the time of an earlier row.
+    let repeated: Int
+
+    /// - Parameter times: In ascending order.
+    init?(_ times: [Double]) {
+        let all = zip(times, times.dropFirst()).map { $1 - $0 }
+        let steps = all.filter { $0 > 0 }.sorted()
+        guard steps.count >= Self.minTimes else { return nil }
+        let usual = steps[steps.count / 2]
+        // Months differ in length.
+        guard 4 * steps.count(where: { abs($0 - usual) <= 0.11 * usual }) >= 3 * steps.count else { return nil }
+        let standsOut = steps[steps.count - 1] >= max(Self.minGap * usual, 3 * steps[steps.count - 4])
+        longestGap = standsOut ? Int(min(1e15, (steps[steps.count - 1] / usual).rounded())) - 1 : 0
+        repeated = all.count - steps.count
+        if longestGap == 0, repeated == 0 { return nil }
+    }
+
+    var phrase: String {
+        [
+            longestGap > 0 ? "lacks \(Wording.count(longestGap, "step")) in a row" : nil,
+            repeated > 0 ? "repeats a time in \(Wording.count(repeated, "row"))" : nil,
+        ].compactMap { $0 }.joined(separator: " and ")
     }
 }

@@ -7,8 +7,9 @@ internal import TableIO
 struct ClassTarget: TargetModel {
     let labelKind = "category"
     private let classes: LabelClasses
+    private let group: String?
 
-    init(_ classes: LabelClasses) { self.classes = classes }
+    init(_ classes: LabelClasses, group: String?) { (self.classes, self.group) = (classes, group) }
 
     func labeledRows(in part: MeasuredData, split: Int) -> [Bool] {
         part.labelCodes!.codes[split].map { $0 >= 0 }
@@ -31,7 +32,7 @@ struct ClassTarget: TargetModel {
         }.flatMap { $0 }.sorted(by: TargetFeature.comesBefore)
         guard let best = ranked.first else { return .noColumn }
         let leak = ranked.first(where: \.isLeak)
-        let suspect = ranked.first { $0.isSuspect(power: data[TargetLeakage.warnPower]) }
+        let suspect = ranked.first { $0.isSuspect(power: data[TargetLeakage.warnPower], among: ranked) }
         let strong = ranked.filter { $0.kind == .value && ($0.power ?? 0) >= data[TargetLeakage.warnPowerDrop] }
         return .ranked(
             TargetRanking(
@@ -56,7 +57,7 @@ struct ClassTarget: TargetModel {
         let (rows, codes) = (sampled.sorted(), classes.codes(in: data, split: split))
         let validation = ClassificationCrossValidation(
             labels: rows.map { Int(codes[$0]) }, classes: classes.count,
-            folds: TargetLeakage.folds(data.rowHashes(split), rows), foldCount: TargetLeakage.folds)
+            folds: TargetLeakage.folds(of: rows, in: split, data, group: group), foldCount: TargetLeakage.folds)
         return TargetFeatureExtractor(rows, validation, texts: texts)
     }
 

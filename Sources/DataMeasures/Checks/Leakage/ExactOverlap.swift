@@ -101,6 +101,9 @@ struct ExactOverlap: Check {
                     table.figure("Rows shared between splits", overlaps),
                     matrix(overlaps.map(\.overlap), data),
                 ], extent: extent,
+                // Cleaning neither compares within a tolerance nor separates equal transcripts.
+                isRepairable: !data.roles.textIsAnswer
+                    && inexact.allSatisfy { $0.severity <= .chance || $0.numeric?.inexact == 0 },
                 rows: try data.flaggedRows { flaggedRows(overlaps.map(\.overlap), nearRows, $0) }))
     }
 

@@ -1,10 +1,13 @@
 internal import DatasetReader
 internal import MapReduce
+internal import RowAnalysis
 
 /// `leakage.group`: finds speakers, users, documents or sources that appear in more than one split.
 ///
 /// A model can score well by recognising the group instead of solving the task, so splits should keep groups together.
-/// Overlap fails the check if the user specified the column, and only warns if the column was detected.
+/// Overlap fails the check if the user specified the column, and only warns if the column was detected: by its
+/// name, because a split mostly follows it, or because its rows are `RelatedRows`. A split by time is expected to share
+/// the groups that were only detected.
 struct GroupLeakage: Check {
     let id = "leakage.group"
     let title = "Group leakage"
@@ -22,7 +25,10 @@ struct GroupLeakage: Check {
 
     func measure(_ data: PartitionedData) throws -> Finding {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
-        let columns = data.roles.groups.filter { data.hasColumn($0.column) }
+        let named = data.roles.groups.filter { data.hasColumn($0.column) }
+        try data.startEarly { named.map { data.sharedValues($0.column) } }
+        let designs = try data.splitDesigns()
+        let columns = named.isEmpty ? try unnamedGroups(designs, data) : named
         guard !columns.isEmpty else {
             return .missingInput(.groups)
         }
@@ -31,18 +37,38 @@ struct GroupLeakage: Check {
                 Overlap(column: column, from: pair.from, other: pair.other, shared: shared)
             }
         }.flatMap { $0 }
-        let found = overlaps.filter { $0.groups > 0 }
+        let found = overlaps.filter { overlap in
+            let isByTime = [overlap.from, overlap.other].contains { designs[split: $0]?.kind.isByTime == true }
+            return overlap.groups > 0 && (overlap.column.choice == .given || !isByTime)
+        }
+        let isExpected = found.isEmpty && overlaps.contains { $0.groups > 0 }
         let verdict: Verdict =
             found.isEmpty ? .pass : found.contains { $0.column.choice == .given } ? .fail : .warn
         let table = table(data)
         return .measured(
             Measurement(
-                verdict: verdict, summary: summary(found, columns, data),
-                advice: "Split by \(columns.map(\.column).joined(separator: ", ")), so that all rows of a group are in "
-                    + "the same split.",
+                verdict: verdict,
+                summary: isExpected ? "groups recur, as they do in a split by time" : summary(found, columns, data),
+                advice: advice(found),
                 values: ["columns": table.values(overlaps)], examples: examples(found, data),
                 figures: [table.figure("Groups shared between splits", overlaps)],
-                rows: try data.flaggedRows { $0.leakedRows(sharing: columns.map(\.column)) }))
+                isRepairable: !named.isEmpty,
+                rows: isExpected ? nil : try data.flaggedRows { $0.leakedRows(sharing: columns.map(\.column)) }))
+    }
+
+    private func unnamedGroups(_ designs: [SplitDesign], _ data: PartitionedData) throws -> [ColumnRoles.Role] {
+        let followed = designs.compactMap { if case .byGroup(let column) = $0.kind { column } else { nil } }
+        return Set(followed + (try data.relatedRows()?.groups ?? [])).sorted().map { ColumnRoles.Role($0, .byValues) }
+    }
+
+    private func advice(_ found: [Overlap]) -> String {
+        let columns = Wording.list(Set(found.map(\.column.column)).sorted())
+        guard found.allSatisfy({ $0.column.choice == .byValues }) else {
+            return "Split by \(columns), so that all rows of a group are in the same split."
+        }
+        return
+            "Rows with the same \(columns) seem to belong together. If the model will meet new values of it, split by "
+            + "it, and name it with --group."
     }
 
     private func summary(_ found: [Overlap], _ columns: [ColumnRoles.Role], _ data: PartitionedData) -> String {

@@ -112,7 +112,8 @@ struct NGramOverlap: Check {
         let withReference = found.count { $0.other.table == data.splits.count }
         if withReference > 0 { return withReference == found.count ? ["leakage.reference"] : [] }
         let areCopies = found.allSatisfy { Measures.explains($0.hits.coveredRows, of: $0.hits.tellingRows) }
-        return (areCopies ? ["leakage.exact_overlap", "leakage.near_overlap"] : []) + ["leakage.parts"]
+        let copies = areCopies ? ["leakage.exact_overlap", "leakage.near_overlap"] : []
+        return copies + ["leakage.parts", "leakage.neighbours"]
     }
 
     private func flaggedRows(_ overlap: Overlap, _ data: MeasuredData) -> [FlaggedRow] {

@@ -58,7 +58,8 @@ struct NearOverlap: Check {
                 ],
                 examples: isClean ? [] : try worst.examples.reported("\(id).examples", similar, data),
                 figures: [table.figure("Near duplicates shared between splits", overlaps)],
-                extent: extent, possibleCauses: isOversized ? [] : ["leakage.exact_overlap"],
+                extent: extent, possibleCauses: isOversized ? [] : ["leakage.exact_overlap", "leakage.neighbours"],
+                isRepairable: !isOversized && !data.roles.textIsAnswer,
                 rows: try data.flaggedRows { flaggedRows($0, $0.similarRows!) }))
     }
 

@@ -14,6 +14,7 @@ internal import TableIO
 struct NumericTarget: TargetModel {
     let labelKind = "number"
     let label: String
+    let group: String?
 
     /// The strata are the deciles of the sampled training labels.
     private static let strataCount = 10
@@ -69,7 +70,7 @@ struct NumericTarget: TargetModel {
     private func validation(_ data: MeasuredData, _ split: Int, _ rows: [Int]) -> RegressionCrossValidation {
         RegressionCrossValidation(
             labels: data.splits[split].table[label]!.asNumbers(rows)!,
-            folds: TargetLeakage.folds(data.rowHashes(split), rows), foldCount: TargetLeakage.folds)
+            folds: TargetLeakage.folds(of: rows, in: split, data, group: group), foldCount: TargetLeakage.folds)
     }
 
     private func summary(_ worst: RegressionFeature, isSuspect: Bool) -> String {

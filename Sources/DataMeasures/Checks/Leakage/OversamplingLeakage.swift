@@ -11,6 +11,8 @@ internal import Statistics
 /// Oversampling repeats most rows of a class about equally often, whereas natural repeats such as greetings are very
 /// uneven, so only evenly repeated classes are flagged. Text-only data can repeat evenly on its own and gets at most a
 /// warning.
+///
+/// Rows that were interpolated instead of copied are found by `InterpolatedRows`.
 struct OversamplingLeakage: Check {
     let id = "leakage.oversampling"
     let title = "Oversampling before splitting"
@@ -59,7 +61,9 @@ struct OversamplingLeakage: Check {
         guard (2...Self.maxClasses).contains(kind.count) else {
             return .skipped("there are \(Wording.count(kind.count)) labels; 2 to \(Self.maxClasses) are needed")
         }
-        let classes = try LabelClasses(data)
+        let (classes, interpolated) = try together(
+            { try LabelClasses(data) },
+            { try data.modelSample().result("\(id).interpolated", InterpolatedRows.init).get() })
         // Equal rows can have many labels only if the label is not compared.
         let groups =
             data.comparedColumns(variant).contains(label)
@@ -77,13 +81,19 @@ struct OversamplingLeakage: Check {
         let table = table(classes, data)
         return .measured(
             Measurement(
-                verdict: found.isEmpty ? .pass : data.inputIsText ? .warn : .fail,
-                summary: summary(found.first, classes, data),
+                verdict: interpolated != nil ? .fail : found.isEmpty ? .pass : data.inputIsText ? .warn : .fail,
+                summary: interpolated?.summary ?? summary(found.first, classes, data),
                 advice: "Split first and oversample only the training split, or use class weights instead.",
-                values: ["classes": table.values(overlaps)],
-                examples: found.prefix(data.settings.exampleLimit).map(table.value),
+                values: ["classes": table.values(overlaps), "interpolated": interpolated?.values ?? .null],
+                examples: interpolated?.examples ?? found.prefix(data.settings.exampleLimit).map(table.value),
                 figures: found.isEmpty ? [] : [table.figure("Cross-split duplicates by class", overlaps.prefix(50))],
-                rows: try data.flaggedRows { whole in found.flatMap { flaggedRows($0, classes, variant, whole) } }))
+                rows: try data.flaggedRows { whole in
+                    let reason = FlaggedRow.Reason("interpolated")
+                    return found.flatMap { flaggedRows($0, classes, variant, whole) }
+                        + (interpolated?.rows ?? []).map {
+                            FlaggedRow(split: $0.table, row: $0.ordinal, reason: reason)
+                        }
+                }))
     }
 
     private func flaggedRows(

@@ -68,6 +68,8 @@ struct PartOverlap: Check {
                 },
                 figures: [table.figure("Examples with a part in another split", overlaps)],
                 extent: shared.counts.map(\.rows),
+                // Cleaning keeps the rows of a prompt together, and only a shared prompt fails the check.
+                isRepairable: verdict(worst) == .fail,
                 rows: try shared.flaggedRows(data, kind: "part") { parts[Int($0)].source }))
     }
 

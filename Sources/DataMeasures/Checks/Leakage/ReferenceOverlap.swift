@@ -80,6 +80,8 @@ struct ReferenceOverlap: Check {
                     ReportValue(members, adding: ["share": .number(hit.share)])
                 },
                 figures: [table.figure("Rows with items of the reference", counts.indices)],
+                // Cleaning drops the whole items from training, and leaves the other splits as they are.
+                isRepairable: counts[data.trainingSplit].rows > 0,
                 rows: try matches.whole.map { all in { flaggedRows(all) } }))
     }
 

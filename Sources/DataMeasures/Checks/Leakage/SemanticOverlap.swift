@@ -35,7 +35,7 @@ struct SemanticOverlap: InMemoryCheck {
         let table = table(data)
         return .measured(
             Measurement(
-                verdict: found.contains { share($0, data) >= data[Self.warnShare] } ? .warn : .pass,
+                verdict: found.contains { isNotable($0, data) } ? .warn : .pass,
                 summary: (found.isEmpty
                     ? "no rewordings were found" : found.map { summary($0, data) }.joined(separator: "; "))
                     + data.rewordings.method,
@@ -45,7 +45,10 @@ struct SemanticOverlap: InMemoryCheck {
                 examples: examples.prefix(data.settings.exampleLimit).map {
                     data.rewordings.example($1, of: $0.split, in: $0.other)
                 },
-                figures: [table.figure("Rewordings between splits", overlaps)], rows: { flaggedRows(found, data) }))
+                figures: [table.figure("Rewordings between splits", overlaps)],
+                extent: data.splitPairs.map { pair in found.first { ($0.split, $0.other) == pair }?.rows.count ?? 0 },
+                possibleCauses: found.allSatisfy { $0.other < data.splits.count } ? ["leakage.neighbours"] : [],
+                rows: { flaggedRows(found, data) }))
     }
 
     /// Leaves out the rows that `leakage.reference` reports.
@@ -59,6 +62,12 @@ struct SemanticOverlap: InMemoryCheck {
             let verbatim = Set(matches?.filter(\.isWhole).map(\.row) ?? [])
             return RewordedRows(pairs.filter { !verbatim.contains($0.rows[0]) }, of: split, in: reference)
         }
+    }
+
+    /// One or two pairs turn up by chance in any small split, but not in a benchmark.
+    private func isNotable(_ overlap: RewordedRows, _ data: MeasuredData) -> Bool {
+        let isHandful = overlap.pairs.count < 3 && overlap.other < data.splits.count
+        return share(overlap, data) >= data[Self.warnShare] * (isHandful ? 10 : 1)
     }
 
     /// The larger of the two tables' shares.

@@ -55,13 +55,19 @@ struct TargetFeature: Sendable {
     /// Whether the feature is almost always right and removes at least half of the baseline's errors.
     var isLeak: Bool { accuracyLowerBound >= Self.minLeakAccuracy && 1 - quality.accuracy <= (1 - baseline) / 2 }
 
-    /// Whether the feature predicts the label well enough for a warning. Numeric features are judged by accuracy alone.
+    /// Whether the feature predicts the label well enough for a warning.
     ///
-    /// - Parameter power: The predictive power score at which a column becomes suspicious.
-    func isSuspect(power: Double) -> Bool {
+    /// - Parameters:
+    ///   - power: The predictive power score at which a column becomes suspicious.
+    ///   - others: The features of all columns. A measurement with two others of half its power is one of several
+    ///     signs of an easy class, and is judged by its accuracy alone.
+    func isSuspect(power: Double, among others: [TargetFeature]) -> Bool {
         let minAccuracy = isMeasurement ? Self.minSuspectMeasurementAccuracy : Self.minLeakAccuracy
         if isLeak || quality.accuracy >= minAccuracy && baseline < 0.9 { return true }
-        return !isMeasurement && (!quality.nearlyPerfectClasses.isEmpty || (self.power ?? 0) >= power)
+        let own = self.power ?? 0
+        guard isMeasurement else { return !quality.nearlyPerfectClasses.isEmpty || own >= power }
+        let rivals = others.filter { $0.name != name && $0.isMeasurement && $0.power ?? 0 >= own / 2 }
+        return own >= power && Set(rivals.map(\.name)).count < 2
     }
 
     var description: String { kind.description(of: name, token: token) }

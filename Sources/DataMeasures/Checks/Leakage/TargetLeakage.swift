@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import TableIO
 
 /// `leakage.target`: finds single columns whose values or missingness predict the label.
 ///
@@ -11,8 +12,8 @@ internal import MapReduce
 ///
 /// - The check fails if the lower 95 % Wilson bound of the accuracy reaches 0.95 and the feature removes at least half
 ///   of the majority-class baseline's errors.
-/// - It warns if a non-numeric feature determines a class or has high predictive power (`TargetFeature.isSuspect`), or
-///   if a column predicts much worse in another split (`PredictivePowerDrop`).
+/// - It warns if a non-numeric feature determines a class, if any has high predictive power
+///   (`TargetFeature.isSuspect`), or if a column predicts much worse in another split (`PredictivePowerDrop`).
 ///
 /// At most 100,000 labeled rows are sampled, by hash, and the accuracy interval reflects the sampling error. Candidate
 /// words are chosen from at most 256 MiB of text and evaluated on all sampled rows.
@@ -52,8 +53,9 @@ struct TargetLeakage: Check {
                     : "there \(kind.count == 1 ? "is" : "are") \(Wording.count(kind.count, "label")); 2 to "
                         + "\(Self.maxClasses) are needed, or numbers")
         }
+        let (group, classes) = try together(data.splittingGroup) { kind.isContinuous ? nil : try LabelClasses(data) }
         let model: any TargetModel =
-            kind.isContinuous ? NumericTarget(label: label) : ClassTarget(try LabelClasses(data))
+            classes.map { ClassTarget($0, group: group) } ?? NumericTarget(label: label, group: group)
         let labeled =
             kind.isContinuous
             ? try data.parts.reduce("\(id).labeled") { model.labeledRows(in: $0, split: train).count { $0 } }.get()
@@ -107,7 +109,14 @@ struct TargetLeakage: Check {
             ], figures: [ranking.figure])
     }
 
-    static func folds(_ hashes: [UInt64], _ rows: [Int]) -> [Int] {
+    /// - Parameter group: The column by which the data is split. A column that only tells the groups apart predicts
+    ///   nothing about new ones, so each group is in one fold.
+    static func folds(of rows: [Int], in split: Int, _ data: MeasuredData, group: String?) -> [Int] {
+        if let group {
+            let codes = ValueCodes([data.splits[split].table[group]!.rows(rows)]).ordered().codes[0]
+            return codes.map { Int($0 + 1) % folds }
+        }
+        let hashes = data.rowHashes(split)
         // Spread duplicate rows across folds round-robin. If all copies shared a fold, the model that scores them would
         // never have seen their values.
         var occurrences: [UInt64: UInt64] = [:]

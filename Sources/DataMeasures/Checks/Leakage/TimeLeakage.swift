@@ -1,17 +1,16 @@
 internal import DatasetReader
 internal import MapReduce
+internal import RowAnalysis
 internal import TableIO
 
 /// `leakage.time`: finds training rows that are later than the earliest row of another split.
 ///
 /// A forecasting model must not train on the future. Times are ISO 8601 (`TimeParser`) or numbers. Random splits mix
-/// times by design, so the check fails only if the user specified the time column, and warns otherwise.
+/// times by design, so the check fails only if the user specified the time column, and warns otherwise. A column with
+/// a less telling name than `date` counts only if a split mostly follows it, or if neighbours in its time are alike.
 struct TimeLeakage: Check {
     let id = "leakage.time"
     let title = "Temporal leakage"
-
-    /// A Unix time in 1973. In a column detected by name, smaller numbers are durations, such as days until an event.
-    private static let minTimestamp = 1e8
 
     private struct Overlap {
         let column: String
@@ -25,27 +24,53 @@ struct TimeLeakage: Check {
 
     func measure(_ data: PartitionedData) throws -> Finding {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
-        let train = data.trainingSplit
         let specified = data.roles.time?.column
-        let overlaps = try data.timeColumns.mapTogether {
-            try self.overlaps($0, data, isSpecified: specified != nil)
-        }.flatMap { $0 }
+        func compare(_ columns: [String]) throws -> [Overlap] {
+            try columns.mapTogether { try self.overlaps($0, data, isSpecified: specified != nil) }.flatMap { $0 }
+        }
+        let (named, found) = try together(
+            { try compare(data.timeColumns) }, { specified == nil ? try compare(otherTimeColumns(data)) : [] })
+        let (overlaps, designs) = (named + found, try data.splitDesigns())
         guard !overlaps.isEmpty else { return .missingInput(.times) }
-        let worst = overlaps.max { $0.rows < $1.rows }!
-        let rows = data.splits[train].rowCount
+        // Other columns of times, such as the day of a signup, say nothing against a split that follows one of them.
+        let relevant = overlaps.filter { overlap in
+            guard specified == nil, case .byTime(let column, let group) = designs[split: overlap.other]?.kind else {
+                return true
+            }
+            return overlap.column == column && group == nil
+        }
+        let worst = relevant.max { $0.rows < $1.rows }
+        let advice =
+            worst.flatMap { designs[split: $0.other] }?.kind.isByTime == true
+            ? "Drop the later rows from training, or move them to the other split."
+            : "If the model will predict the future, split by '\(worst?.column ?? "")': train on earlier rows, test on later ones."
         let table = table(data)
         return .measured(
             Measurement(
-                verdict: worst.rows == 0 ? .pass : specified != nil ? .fail : .warn,
-                summary: worst.rows == 0
-                    ? "training ends before the other splits begin"
-                    : "\(Wording.count(worst.rows)) of \(Wording.count(rows)) \(data.splits[train].name) rows are "
-                        + "after the start of \(data.splits[worst.other].name) ('\(worst.column)' \(worst.first))",
-                advice:
-                    "If the model will predict the future, split by time: train on earlier rows, test on later ones.",
+                verdict: worst?.rows ?? 0 == 0 ? .pass : specified != nil ? .fail : .warn,
+                summary: worst.map { summary($0, data) } ?? "each group's training rows precede its other rows",
+                advice: advice,
                 values: ["columns": table.values(overlaps)],
                 figures: [table.figure("Training rows later than the start of another split", overlaps)],
-                rows: try data.flaggedRows { whole in overlaps.flatMap { flaggedRows($0, whole) } }))
+                extent: data.splitPairs.map { pair in
+                    relevant.filter { pair == (data.trainingSplit, $0.other) }.map(\.rows).max() ?? 0
+                }, possibleCauses: ["leakage.exact_overlap", "leakage.neighbours"], isRepairable: specified != nil,
+                rows: try data.flaggedRows { whole in relevant.flatMap { flaggedRows($0, whole) } }))
+    }
+
+    private func otherTimeColumns(_ data: PartitionedData) throws -> [String] {
+        let followed = try data.splitDesigns().compactMap {
+            if case .byTime(let column, _) = $0.kind { column } else { nil }
+        }
+        return Set(followed + (try data.relatedRows()?.times ?? [])).subtracting(data.timeColumns).sorted()
+    }
+
+    private func summary(_ worst: Overlap, _ data: PartitionedData) -> String {
+        guard worst.rows > 0 else { return "training ends before the other splits begin" }
+        let train = data.splits[data.trainingSplit]
+        return
+            "\(Wording.count(worst.rows)) of \(Wording.count(train.rowCount)) \(train.name) rows are after the start "
+            + "of \(data.splits[worst.other].name) ('\(worst.column)' \(worst.first))"
     }
 
     private func flaggedRows(_ overlap: Overlap, _ data: MeasuredData) -> [FlaggedRow] {
@@ -67,7 +92,7 @@ struct TimeLeakage: Check {
         }.get()
         let starts = summaries.indices.compactMap { other -> (other: Int, start: SplitStart)? in
             guard other != train, let start = summaries[other].start, start.format == summaries[train].format,
-                isSpecified || start.format == .dateTimes || start.time >= Self.minTimestamp
+                isSpecified || start.format == .dateTimes || TimeCells.isMoment(start.time, in: name)
             else { return nil }
             return (other, start)
         }

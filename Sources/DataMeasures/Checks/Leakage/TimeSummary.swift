@@ -17,6 +17,23 @@ struct TimeCells {
         dateTimes = if case .dateTimes(let seconds) = ColumnTimes(dateTimes: column) { seconds } else { nil }
     }
 
+    /// Whether a number in a column that was only detected is a moment: a Unix time from 1973 on, a day such as
+    /// 20250131, or a year. Other numbers are durations, such as days until an event.
+    static func isMoment(_ number: Double, in column: String) -> Bool {
+        let isYear = ColumnName.snakeCased(column).split(separator: "_").contains { $0 == "year" || $0 == "yr" }
+        return number >= 1e8 || (15_000_101...21_001_231).contains(number) || isYear && (1500...2100).contains(number)
+    }
+
+    /// The times of a column in several splits, one after another. Nil unless all have times of one format.
+    static func times(in columns: [Column], named name: String, isSpecified: Bool) -> [Double]? {
+        let cells = columns.map(TimeCells.init)
+        guard let format = TimeFormat.allCases.first(where: { format in cells.allSatisfy { $0[format] != nil } })
+        else { return nil }
+        let times = cells.flatMap { $0[format]! }
+        guard let first = times.lazy.filter({ !$0.isNaN }).min() else { return nil }
+        return isSpecified || format == .dateTimes || isMoment(first, in: name) ? times : nil
+    }
+
     /// The times, with NaN for missing cells, or nil if a cell does not fit the format.
     subscript(format: TimeFormat) -> [Double]? { format == .numbers ? numbers : dateTimes }
 }

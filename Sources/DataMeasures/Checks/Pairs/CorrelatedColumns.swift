@@ -78,15 +78,22 @@ struct CorrelatedColumns: Check {
         }.sorted { ($1.strength, $0.a, $0.b) < ($0.strength, $1.a, $1.b) }
         let correlated = pairs.filter { $0.strength >= data[Self.warnStrength] }
         let inflation = Self.inflation(columns)
-        let isClean = identical.isEmpty && recoded.isEmpty && correlated.isEmpty
+        // Features often follow from one another, as a total does from its parts. That harms no model.
+        let related = recoded + correlated.map { (columns[$0.a].name, columns[$0.b].name) }
+        let targets = Set(data.schema.targetColumns + [data.labelColumn].compactMap { $0 })
+        let notable = (identical + related).filter { targets.contains($0.0) || targets.contains($0.1) }
+        let isClean = identical.isEmpty && notable.isEmpty
         let table = Association.table
         return .measured(
             Measurement(
                 verdict: isClean ? .pass : .warn,
-                summary: summary(identical + recoded, correlated, pairs)
+                summary: notable.first.map { "'\($0)' and '\($1)' say nearly the same, and one is the target" }
+                    ?? summary(identical + recoded, correlated, pairs)
                     + Wording.sampleSuffix(rows.count, of: available, "row")
                     + Wording.truncationSuffix(columns.count, of: comparable.count, "column"),
-                advice: "Keep one column of each redundant pair, and check whether one is derived from the other.",
+                advice: notable.isEmpty
+                    ? "Keep one column of each identical pair, and check whether a join or a copy put it there."
+                    : "Check whether the other column is derived from the target. If so, do not train on it.",
                 values: [
                     "split": .text(split.name), "rows": .integer(rows.count),
                     "of_rows": .integer(available), "columns": .integer(columns.count),
@@ -100,7 +107,7 @@ struct CorrelatedColumns: Check {
                 figures: [
                     table.figure("Most correlated columns", pairs.prefix(30).compactMap(\.strongest)),
                     heatMap(columns, pairs),
-                ]))
+                ], possibleCauses: notable.isEmpty ? [] : ["leakage.target", "leakage.shortcuts"]))
     }
 
     /// The variance inflation factors of the numeric columns, or `nil` for perfect collinearity or too few rows.

@@ -21,7 +21,7 @@ struct ColumnStatistics: Check {
         let bySplit = try data.profiles()
 
         var notes: [String] = []
-        var isNotable = false
+        var notable: [String] = []
         for (split, profiles) in zip(splits, bySplit) where split.rowCount > 1 {
             let empty = profiles.filter { $0.kind == .empty }
             let sparse = profiles.filter {
@@ -30,7 +30,7 @@ struct ColumnStatistics: Check {
             for (columns, problem) in [
                 (empty, "no values"), (sparse, "mostly missing values"),
             ] where !columns.isEmpty {
-                isNotable = isNotable || columns.contains { isNeeded($0.name, data) }
+                notable += columns.map(\.name).filter { isNeeded($0, data) }
                 let names = columns.prefix(5).map { "'\($0.name)'" }.joined(separator: ", ")
                 notes.append(
                     "in \(split.name), \(names)\(columns.count > 5 ? " and \(columns.count - 5) more" : "") "
@@ -39,7 +39,7 @@ struct ColumnStatistics: Check {
         }
         return .measured(
             Measurement(
-                verdict: isNotable ? .warn : .pass,
+                verdict: notable.isEmpty ? .pass : .warn,
                 summary: notes.isEmpty ? overview(data) : notes.joined(separator: "; "),
                 advice: "Drop empty columns. Find out why values are missing before imputing them.",
                 values: [
@@ -52,6 +52,7 @@ struct ColumnStatistics: Check {
                         })
                 ],
                 figures: zip(splits, bySplit).flatMap { figures($0.name, $1) },
+                possibleCauses: ["drift.columns"], columns: notable,
                 rows: try data.flaggedRows { whole in splits.indices.flatMap { flaggedRows($0, whole) } }))
     }
 
@@ -59,6 +60,7 @@ struct ColumnStatistics: Check {
     private func isNeeded(_ column: String, _ data: PartitionedData) -> Bool {
         // An embedded file needs no path.
         if column.hasSuffix(".path"), data.hasColumn(String(column.dropLast(4)) + "bytes") { return false }
+        guard !data.outline.bookkeeping.contains(column), !data.schema.metadata.contains(column) else { return false }
         return !data.schema.hasParts || column == data.labelColumn || column == data.schema.input[0].source
     }
 

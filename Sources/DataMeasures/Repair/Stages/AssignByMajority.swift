@@ -5,11 +5,11 @@ extension Cleaning {
     func assignByMajority(
         _ groups: Partitioned<KeyTable<Group>>, _ components: Partitioned<KeyTable<RowKey>>
     ) -> Partitioned<KeyTable<Int>> {
-        let majorities = tallyComponents(groups, components, by: \.kept.table)
+        let majorities = tallyComponents(groups, components, by: \.home)
             .map { $0.mapValues { _, component in majority(of: component) } }
             .lookUp("clean.splits", keys: components.map(\.values))
         return groups.zip(components, majorities).map { groups, components, majorities in
-            groups.mapValues { key, group in components[key].map { majorities[$0]! } ?? group.kept.table }
+            groups.mapValues { key, group in components[key].map { majorities[$0]! } ?? group.home }
         }
     }
 

@@ -41,6 +41,10 @@ extension Cleaning {
             }
             if row.isContaminated, rules.divides || to == rules.training { return Outcome(cause: .contaminated) }
             if row.isUnlabeled, to == rules.training, from != to { return Outcome(cause: .unlabeled) }
+            if !rules.divides, rules.isUnlabeled[to], !rules.isUnlabeled[from] { return Outcome(cause: .labeled) }
+            // With times, a row is dropped instead of moved, and so is a training row from after training's period.
+            let isInPeriod = rules.divides ? to == row.period : to == from && (to != rules.training || row.period == 0)
+            if rules.periods != nil, !isInPeriod { return Outcome(cause: .outOfPeriod) }
             return Outcome(to: to, cause: rules.divides || from == to ? nil : .together)
         }
     }

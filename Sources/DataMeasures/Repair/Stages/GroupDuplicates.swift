@@ -8,6 +8,8 @@ extension Cleaning {
         var kept: RowAddress
         /// The stratum of the kept row.
         var stratum: Int
+        /// The output split that the kept row is in, or that its time belongs to.
+        var home: Int
         /// The sum of the rows' hashes, which orders groups independently of row order. Only dividing needs it.
         var tieBreaker: UInt64
     }
@@ -22,10 +24,11 @@ extension Cleaning {
         let strata = rules.strata.codes(part.data)
         var groups = KeyTable<Group>(capacity: part.rowCount)
         for (index, split) in part.data.splits.enumerated() {
+            let periods = rules.divides ? rules.periods?.periods(in: split) : nil
             for row in 0..<split.rowCount {
                 let group = Group(
                     kept: RowAddress(table: index, ordinal: split.ordinal(row)), stratum: Int(strata?[row] ?? 0),
-                    tieBreaker: ByteHash.hash(word: hashes?[row] ?? 0, seed: 0))
+                    home: periods?[row] ?? index, tieBreaker: ByteHash.hash(word: hashes?[row] ?? 0, seed: 0))
                 groups.add(group, for: part.key(index, row)!) { merge(&$0, $1) }
             }
         }
@@ -33,7 +36,9 @@ extension Cleaning {
     }
 
     private func merge(_ group: inout Group, _ other: Group) {
-        if rules.prefers(other.kept, to: group.kept) { (group.kept, group.stratum) = (other.kept, other.stratum) }
+        if rules.prefers(other.kept, to: group.kept) {
+            (group.kept, group.stratum, group.home) = (other.kept, other.stratum, other.home)
+        }
         group.tieBreaker &+= other.tieBreaker
     }
 }

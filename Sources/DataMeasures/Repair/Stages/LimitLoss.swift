@@ -20,7 +20,10 @@ extension Cleaning {
 
     private func refusal(of index: Int, _ count: SplitCount) -> DatasetError {
         let split = data.splits[index]
-        let canKeep = !rules.isPreserved.contains(true) && data.splits.count > 1 && index != rules.training
+        // Keeping a split drops no rows for a group that was only detected, so the groups would go on leaking.
+        let canKeep =
+            !rules.isPreserved.contains(true) && rules.relations.allSatisfy(\.dropsRows) && data.splits.count > 1
+            && index != rules.training
         return DatasetError(
             "nothing_left", split.path ?? split.name,
             "cleaning would leave \(count.left == 0 ? "none" : "only " + Wording.count(count.left)) of the "

@@ -12,6 +12,8 @@ extension Cleaning {
         /// Whether the row holds or rewords an item of the reference.
         let isContaminated: Bool
         let isUnlabeled: Bool
+        /// 0 for the period of training.
+        let period: Int8
     }
 
     /// Lists the rows of each part in order, in one bucket. They wait there, so that the data is not read again.
@@ -29,12 +31,14 @@ extension Cleaning {
         var rows: [Row] = []
         rows.reserveCapacity(part.rowCount)
         for (index, split) in part.data.splits.enumerated() {
+            let periods = rules.periods?.periods(in: split)
             for row in 0..<split.rowCount {
                 rows.append(
                     Row(
                         group: part.key(index, row)!, address: RowAddress(table: index, ordinal: split.ordinal(row)),
                         part: Int32(number), inputRow: Int32(split.inputRow(row)),
-                        isContaminated: isContaminated[index][row], isUnlabeled: isUnlabeled[index][row]))
+                        isContaminated: isContaminated[index][row], isUnlabeled: isUnlabeled[index][row],
+                        period: Int8(periods?[row] ?? 0)))
             }
         }
         return rows

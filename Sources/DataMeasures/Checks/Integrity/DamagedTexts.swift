@@ -1,0 +1,113 @@
+internal import DatasetReader
+internal import MapReduce
+internal import RowAnalysis
+internal import TableIO
+
+/// `integrity.texts`: finds texts that were cut off at one length, and one answer that is given to many unrelated
+/// inputs, as an error message is.
+struct DamagedTexts: Check {
+    let id = "integrity.texts"
+    let title = "Cut-off and repeated texts"
+
+    static let warnCutShare = Threshold(
+        "integrity.texts.cut_warn", 0.01,
+        "share of a column's distinct texts that must end at one length for the check to warn", within: 0...1)
+    static let warnRepeatShare = Threshold(
+        "integrity.texts.repeated_warn", 0.005,
+        "share of the rows that must have one answer to unrelated inputs for the check to warn", within: 0...1)
+    var thresholds: [Threshold] { [Self.warnCutShare, Self.warnRepeatShare] }
+
+    /// Shorter answers, such as "I don't know", recur by nature.
+    private static let minAnswerBytes = 20
+    private static let minAnswerRows = 5
+    private static let maxComparedInputs = 100
+
+    func measure(_ data: PartitionedData) throws -> Finding {
+        guard !columns(data).isEmpty else { return .skipped(data.reasonForNoTexts) }
+        return try data.modelSample().result(id, measure).get()
+    }
+
+    /// The columns with texts that people or models wrote, and what reports call them.
+    private func columns(_ data: some MeasurementContext) -> [(column: String, name: String, isAnswer: Bool)] {
+        guard data.schema.hasParts else { return data.textColumns.map { ($0, $0, false) } }
+        return data.schema.parts.filter { ![.picture, .tokens, .tags, .choices, .opening].contains($0.role) }
+            .map {
+                ($0.column, $0.source, data.schema.target.contains($0) && ![.positive, .negative].contains($0.role))
+            }
+    }
+
+    private func measure(_ sample: ModelSample) -> Finding {
+        let symptoms = columns(sample.data).flatMap { column, name, isAnswer in
+            let texts = sample.texts(column)
+            return [cut(texts, column, name, sample), isAnswer ? repeated(texts, column, name, sample) : nil].compactMap
+            { $0 }
+        }
+        var measurement = Measurement(
+            symptoms, otherwise: "no length and no answer is suspiciously common",
+            exampleLimit: sample.data.settings.exampleLimit)
+        measurement.summary += Wording.sampleSuffix(
+            sample.ranges.last!.upperBound, of: sample.available.reduce(0, +), "row")
+        return .measured(measurement)
+    }
+
+    private func cut(_ texts: [[UInt8]], _ column: String, _ name: String, _ sample: ModelSample) -> Symptom? {
+        guard let cut = CutLength(Array(Set(texts)), minShare: sample.data[Self.warnCutShare]) else { return nil }
+        return symptom(
+            "cut", texts, column, name, sample, where: { cut.unit.length(of: $0) == cut.length },
+            summary: {
+                "\($0) of the texts in '\(name)' end after exactly \(Wording.count(cut.length)) \(cut.unit.rawValue)"
+            },
+            advice: "Look for a limit on length in the export, the database or the model that wrote '\(name)', and get "
+                + "the whole texts.",
+            values: ["length": .integer(cut.length), "unit": .text(cut.unit.rawValue)])
+    }
+
+    private func repeated(_ texts: [[UInt8]], _ column: String, _ name: String, _ sample: ModelSample) -> Symptom? {
+        let rowsByAnswer = Dictionary(grouping: texts.indices.filter { !texts[$0].isEmpty }) { texts[$0] }
+        let minRows = max(Self.minAnswerRows, Int(sample.data[Self.warnRepeatShare] * Double(texts.count)))
+        let common = rowsByAnswer.filter { $0.key.count >= Self.minAnswerBytes && $0.value.count >= minRows }
+            .sorted { ($1.value.count, $0.value[0]) < ($0.value.count, $1.value[0]) }
+        // Where most answers recur, they are classes.
+        let others = texts.count { !$0.isEmpty } - (common.first?.value.count ?? 0)
+        guard !common.isEmpty, 2 * rowsByAnswer.count > others, let words = sample.words else { return nil }
+        let inputs = sample.texts(sample.data.roles.text!.column)
+        let usual = words.cohesion(of: Array(sample.training.prefix(Self.maxComparedInputs)))
+        let found = common.prefix(3).first { _, rows in
+            var seen: Set<[UInt8]> = []
+            let distinct = rows.filter { seen.insert(inputs[$0]).inserted }
+            return distinct.count >= Self.minAnswerRows
+                && words.cohesion(of: Array(distinct.prefix(Self.maxComparedInputs))) < 2 * usual
+        }
+        guard let answer = found?.key else { return nil }
+        let excerpt = Excerpt.of(String(decoding: answer, as: UTF8.self))
+        return symptom(
+            "repeated", texts, column, name, sample, where: { $0.elementsEqual(answer) },
+            summary: { "\($0) of the rows have the same '\(name)' for unrelated inputs: \"\(excerpt)\"" },
+            advice: "If it is an error message or a placeholder, generate these answers again or drop the rows.",
+            values: ["text": .text(excerpt)])
+    }
+
+    private func symptom(
+        _ kind: String, _ texts: [[UInt8]], _ column: String, _ name: String, _ sample: ModelSample,
+        where isFaulty: @escaping (ArraySlice<UInt8>) -> Bool, summary: (_ share: String) -> String, advice: String,
+        values: KeyValuePairs<String, ReportValue>
+    ) -> Symptom {
+        let found = texts.indices.filter { isFaulty(texts[$0][...]) }
+        let reason = FlaggedRow.Reason(kind, column: name)
+        return Symptom(
+            kind: kind, summary: summary(Wording.percent(found.count, of: texts.count)), advice: advice,
+            columns: [name],
+            values: .init(values) + .init(["rows": .integer(found.count), "of_rows": .integer(texts.count)]),
+            examples: found.prefix(sample.data.settings.exampleLimit).map {
+                ReportValue(sample.example($0), adding: ["column": .text(name)])
+            },
+            // On one machine, the sample's data has all rows.
+            rows: { [splits = sample.data.splits] in
+                splits.indices.flatMap { split -> [FlaggedRow] in
+                    guard let cells = splits[split].table[column]?.asText() else { return [] }
+                    return (0..<cells.count).filter { isFaulty(Array(cells.bytes[cells.range($0)])[...]) }
+                        .map { FlaggedRow(split: split, row: $0, reason: reason) }
+                }
+            })
+    }
+}

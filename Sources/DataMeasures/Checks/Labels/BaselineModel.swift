@@ -1,0 +1,99 @@
+internal import DatasetReader
+internal import MapReduce
+internal import RowAnalysis
+
+/// `labels.baseline`: trains a simple model, and reports if it learns nothing, or if another split names its classes
+/// differently than training does.
+struct BaselineModel: Check {
+    let id = "labels.baseline"
+    let title = "Baseline model"
+
+    static let failZ = Threshold(
+        "labels.baseline.swapped_z_fail", 4,
+        "z-score of a split's better fit after renaming its classes at which the check fails")
+    var thresholds: [Threshold] { [Self.failZ] }
+
+    /// A model has learned nothing if its predictions correlate with the labels by less than this, at the upper end of
+    /// the 95 % interval.
+    private static let minCorrelation = 0.15
+    /// With fewer rows, a simple model often learns nothing from sound labels.
+    private static let minRowsToJudge = 400
+    /// A model with a lower correlation may mistake a change of topic for swapped classes, so it only warns.
+    private static let minCorrelationToFail = 0.25
+    private static let minSplitRows = 30
+
+    func measure(_ data: PartitionedData) throws -> Finding {
+        guard data.labelColumn != nil else { return .missingInput(.label) }
+        if let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
+        return try data.modelSample().result(id, measure).get()
+    }
+
+    private func measure(_ sample: ModelSample) -> Finding {
+        guard let rows = sample.baselineRows, let label = sample.label else {
+            return .skipped(
+                "it takes texts or feature columns, and 100 rows with one number or one of up to 200 classes")
+        }
+        let baseline = sample.baseline()
+        let heldOut = baseline.crossValidate(rows, threads: sample.threads)
+        let fit = heldOut.fit
+        var symptoms = [learnsNothing(fit, sample, rows)].compactMap { $0 }
+        for split in sample.otherSplits where label.numbers == nil && fit.z >= 2 {
+            let own = sample.labeledRows(of: split)
+            guard own.count >= Self.minSplitRows,
+                let swapped = SwappedClasses(baseline.predict(own, from: rows), training: heldOut),
+                swapped.z >= sample.data[Self.failZ]
+            else { continue }
+            symptoms.append(
+                symptom(swapped, in: split, sample, isCertain: fit.correlation >= Self.minCorrelationToFail))
+        }
+        var measurement = Measurement(
+            symptoms,
+            otherwise: "the predictions of a linear model correlate with '\(label.name)' at "
+                + Wording.decimal(fit.correlation, 2),
+            exampleLimit: sample.data.settings.exampleLimit)
+        measurement.summary += Wording.sampleSuffix(rows.count, of: sample.available[sample.data.trainingSplit], "row")
+        measurement.values = [
+            "rows": .integer(rows.count), "correlation": .number(fit.correlation), "z": .number(fit.z),
+            "findings": measurement.values["findings"]!,
+        ]
+        if symptoms.allSatisfy({ $0.verdict == .warn }) { measurement.possibleCauses = ["labels.alignment"] }
+        return .measured(measurement)
+    }
+
+    private func learnsNothing(_ fit: (correlation: Double, z: Double), _ sample: ModelSample, _ rows: [Int])
+        -> Symptom?
+    {
+        // Words say nothing of how two texts relate, and neither they nor columns show what a picture does.
+        let seesAllInputs = [.table, .text, .windows].contains(sample.data.schema.shape)
+        let upperBound = max(0, fit.correlation) + 2 / Double(rows.count).squareRoot()
+        guard seesAllInputs, rows.count >= Self.minRowsToJudge, fit.z < 2, upperBound < Self.minCorrelation,
+            !Baseline.treesLearn(sample.label!, from: sample.features, rows: rows)
+        else { return nil }
+        let (label, split) = (sample.label!.name, sample.data.splits[sample.data.trainingSplit].name)
+        return Symptom(
+            kind: "chance", summary: "a model of the inputs predicts '\(label)' in \(split) no better than chance",
+            advice: "Read some rows to see whether '\(label)' belongs to them. Labels lose their rows when one of two "
+                + "files is sorted, shuffled or filtered. If they are right, the inputs may lack what decides them.",
+            columns: [label])
+    }
+
+    private func symptom(_ swapped: SwappedClasses, in split: Int, _ sample: ModelSample, isCertain: Bool) -> Symptom {
+        let (data, names, label) = (sample.data, sample.classNames.map(Excerpt.of), sample.label!.name)
+        let (own, training) = (data.splits[split].name, data.splits[data.trainingSplit].name)
+        let pairs = swapped.resembled.prefix(4).map { "'\(names[$0.given])' like '\(names[$0.actual])'" }
+        let more = swapped.resembled.count > pairs.count ? ", and \(swapped.resembled.count - pairs.count) more" : ""
+        return Symptom(
+            kind: "swapped", verdict: isCertain ? .fail : .warn,
+            summary: "classes of '\(label)' seem swapped: rows of \(own) look like another class in \(training) "
+                + "(\(pairs.joined(separator: ", "))\(more))",
+            advice: "Compare how \(own) and \(training) name or number their classes, and give both the same mapping.",
+            columns: [label],
+            values: .init([
+                "split": .text(own), "z": .number(swapped.z),
+                "classes": .list(
+                    swapped.resembled.map { ["given": .text(names[$0.given]), "like": .text(names[$0.actual])] }),
+            ]),
+            examples: swapped.rows.prefix(data.settings.exampleLimit).map { .object(sample.example($0)) },
+            rows: { sample.flagged(swapped.rows, FlaggedRow.Reason("swapped", column: label), areSurplus: false) })
+    }
+}

@@ -1,0 +1,171 @@
+internal import DatasetReader
+internal import MapReduce
+internal import RowAnalysis
+internal import TableIO
+
+/// `labels.alignment`: finds stretches of rows whose targets belong to other inputs, as after a line that one of two
+/// files lost. `ShiftScan` has the method.
+struct LabelAlignment: Check {
+    let id = "labels.alignment"
+    let title = "Targets shifted against their inputs"
+
+    static let failZ = Threshold(
+        "labels.alignment.z_fail", 5,
+        "z-score of a stretch's better fit at an offset at which the check fails; it allows for 10,000 stretches")
+    var thresholds: [Threshold] { [Self.failZ] }
+
+    private static let minRows = 64
+    /// So many untagged sentences in a row are more than one document without entities.
+    private static let minUntaggedRows = 100
+
+    func measure(_ data: PartitionedData) throws -> Finding {
+        guard let target = data.labelColumn ?? data.schema.targetColumn else { return .missingInput(.label) }
+        if let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
+        guard data.schema.windows == nil else { return .skipped("the windows of a series hold one another's targets") }
+        guard data.rowCount >= Self.minRows else { return .skipped("there are fewer than \(Self.minRows) rows") }
+        return try data.consecutiveRows().result(id) { measure($0, target: target) }.get()
+    }
+
+    private func measure(_ sample: ModelSample, target: String) -> Finding {
+        guard let space = sample.space else { return .skipped("there are no texts or feature columns to compare") }
+        let symptoms =
+            sample.data.schema.shape == .tokens && sample.label == nil
+            ? untaggedStretches(sample, target) : shifts(sample, space, target)
+        var measurement = Measurement(
+            symptoms, otherwise: "no stretch of rows fits the targets of a nearby row better than its own",
+            exampleLimit: sample.data.settings.exampleLimit)
+        measurement.summary += Wording.sampleSuffix(
+            sample.ranges.last!.upperBound, of: sample.available.reduce(0, +), "row")
+        return .measured(measurement)
+    }
+
+    private func shifts(_ sample: ModelSample, _ space: RowSpace, _ target: String) -> [Symptom] {
+        let data = sample.data
+        var (space, earlier) = (space, Set<Int>())
+        let targets: ShiftScan.Targets
+        if let label = sample.label {
+            targets = .labels(label)
+            earlier = Self.offsetsOfLags(label, in: sample.features)
+        } else {
+            guard let input = data.roles.text?.column, input != target, sample.words != nil else { return [] }
+            let (words, texts) = (sample.words(of: [input, target]), [input, target].map { sample.texts($0) })
+            (space, targets) = (.words(words), .texts(words, lengths: texts.flatMap { $0.map(\.count) }))
+            earlier = Self.offsetsOfQuotations(of: texts[1], in: texts[0])
+        }
+        // Splits lie far apart, so that no row has a neighbour in another one.
+        let positions = (0..<sample.ranges.last!.upperBound).map(sample.place).map {
+            $0.split << 40 + data.splits[$0.split].ordinal($0.row)
+        }
+        let scan = ShiftScan(inputs: space, targets: targets, positions: positions, threads: sample.threads)
+        return sample.ranges.flatMap { rows in
+            let excluded = earlier.union(Self.offsetsIntoPast(rows, sample.times.first))
+            let offsets = ShiftScan.offsets.filter { !excluded.contains($0.signum()) }
+            return scan.stretches(in: rows, offsets: offsets, minZ: data[Self.failZ]).map {
+                symptom($0, target, sample)
+            }
+        }
+    }
+
+    private func symptom(_ stretch: ShiftScan.Stretch, _ target: String, _ sample: ModelSample) -> Symptom {
+        let distance = Wording.count(abs(stretch.offset), "row")
+        let (direction, back) = stretch.offset > 0 ? ("down", "up") : ("up", "down")
+        var symptom = Self.symptom(
+            "shifted", stretch.rows, target, sample,
+            saying: "the '\(target)' that fits a row is \(distance) further \(direction)",
+            advice: "Look for a lost or extra line, or a join by position, where these rows begin. Then move "
+                + "'\(target)' \(distance) \(back).")
+        symptom.verdict = .fail
+        symptom.values += .init(["offset": .integer(stretch.offset), "z": .number(stretch.z)])
+        return symptom
+    }
+
+    private static func symptom(
+        _ kind: String, _ rows: ClosedRange<Int>, _ target: String, _ sample: ModelSample, saying fault: String,
+        advice: String
+    ) -> Symptom {
+        let (first, last) = (sample.place(rows.lowerBound), sample.place(rows.upperBound))
+        let split = sample.data.splits[first.split]
+        let reason = FlaggedRow.Reason(kind, column: target)
+        return Symptom(
+            kind: kind, summary: "from about \(split.place(of: first.row)) to \(split.place(of: last.row)), \(fault)",
+            advice: advice, columns: [target],
+            values: .init([
+                "split": .text(split.name), "first_row": split.reportedLocation(of: first.row),
+                "last_row": split.reportedLocation(of: last.row),
+                "rows": .integer(split.ordinal(last.row) - split.ordinal(first.row) + 1),
+            ]),
+            examples: rows.dropFirst(rows.count / 2).prefix(sample.data.settings.exampleLimit)
+                .map { .object(sample.example($0)) },
+            rows: { (first.row...last.row).map { FlaggedRow(split: first.split, row: $0, reason: reason) } })
+    }
+
+    // MARK: - Inputs that rightly know another row's target
+
+    /// The sign of the offsets that lead to earlier rows, if the rows are in the order of time.
+    private static func offsetsIntoPast(_ rows: Range<Int>, _ time: SampleColumn?) -> Set<Int> {
+        guard let codes = time?.codes else { return [] }
+        let steps = rows.dropFirst().map { (codes[$0] - codes[$0 - 1]).signum() }
+        return Set([-1, 1].filter { sign in 10 * steps.count { $0 == sign } < steps.count && steps.contains(-sign) })
+    }
+
+    /// The signs of the offsets at which a column repeats the label, as "yesterday's sales" does.
+    private static func offsetsOfLags(_ label: SampleColumn, in features: [SampleColumn]) -> Set<Int> {
+        guard let values = label.numbers else { return [] }
+        let signs = features.compactMap(\.numbers).map { numbers in
+            signsOfOffsets(rows: values.count, minShare: 0.9) {
+                numbers[$0] == values[$1]
+            } where: {
+                values[$0] != values[$1]
+            }
+        }
+        return Set(signs.joined())
+    }
+
+    /// The signs of the offsets at which inputs end with a target, as the turns of a dialogue do.
+    private static func offsetsOfQuotations(of targets: [[UInt8]], in inputs: [[UInt8]]) -> Set<Int> {
+        signsOfOffsets(rows: inputs.count, minShare: 0.2) { row, other in
+            inputs[row].suffix(targets[other].count + 2).starts(with: targets[other])
+                || inputs[row].suffix(targets[other].count).elementsEqual(targets[other])
+        } where: { row, other in
+            targets[other].count >= 10 && targets[row] != targets[other]
+        }
+    }
+
+    private static func signsOfOffsets(
+        rows: Int, minShare: Double, _ matches: (Int, Int) -> Bool, where isTelling: (Int, Int) -> Bool
+    ) -> Set<Int> {
+        let found = [-1, 1].filter { offset in
+            let tried = (1..<min(rows - 1, 500)).filter { isTelling($0, $0 + offset) }
+            return tried.count >= 10
+                && Double(tried.count { matches($0, $0 + offset) }) >= minShare * Double(tried.count)
+        }
+        return Set(found)
+    }
+
+    // MARK: - Tags
+
+    /// The longest run of sentences in each split whose tags are all the commonest one, if chance cannot explain it.
+    private func untaggedStretches(_ sample: ModelSample, _ target: String) -> [Symptom] {
+        let tags = sample.texts(target).map { Set($0.split { $0 <= 0x20 }) }
+        let counts = Dictionary(tags.joined().map { ($0, 1) }, uniquingKeysWith: +)
+        guard let outside = counts.max(by: { ($0.value, $0.key.count) < ($1.value, $1.key.count) })?.key else {
+            return []
+        }
+        let isUntagged = tags.map { $0 == [outside] }
+        return sample.ranges.compactMap { rows in
+            let runs = rows.split { !isUntagged[$0] }
+            guard let longest = runs.max(by: { $0.count < $1.count }), longest.count >= Self.minUntaggedRows else {
+                return nil
+            }
+            // Elsewhere, a tagged sentence must come so often that the run lacks at least 30.
+            let others = tags.count { !$0.isEmpty } - longest.count
+            let tagged = tags.indices.count { !tags[$0].isEmpty && !isUntagged[$0] }
+            guard others > 0, longest.count * tagged >= 30 * others else { return nil }
+            return Self.symptom(
+                "untagged", longest.first!...longest.last!, target, sample,
+                saying: "every tag is '\(Excerpt.of(String(decoding: outside, as: UTF8.self)))', although "
+                    + "\(Wording.percent(tagged, of: others)) of the other rows have other tags",
+                advice: "Find out whether these rows were ever annotated. If not, annotate or drop them.")
+        }
+    }
+}

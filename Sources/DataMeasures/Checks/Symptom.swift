@@ -1,0 +1,51 @@
+/// One of several different faults that a check looks for, with its own advice.
+struct Symptom: Codable {
+    /// Names the fault in the JSON report and in lists of rows.
+    let kind: String
+    var verdict = Verdict.warn
+    let summary: String
+    let advice: String
+    var columns: [String] = []
+    var values: [ReportValue.Member] = []
+    var examples: [ReportValue] = []
+    /// Lists the rows, on one machine.
+    var rows: (() -> [FlaggedRow])? = nil
+
+    private enum CodingKeys: CodingKey {
+        case kind, verdict, summary, advice, columns, values, examples
+    }
+}
+
+extension Measurement {
+    private static let maxNamedSymptoms = 3
+
+    /// - Parameter sound: The summary if nothing was found.
+    init(_ symptoms: [Symptom], otherwise sound: String, exampleLimit: Int) {
+        let ordered = symptoms.filter { $0.verdict == .fail } + symptoms.filter { $0.verdict != .fail }
+        let named = ordered.prefix(Self.maxNamedSymptoms)
+        let more = ordered.count > named.count ? ["\(Wording.count(ordered.count - named.count)) more"] : []
+        var advice: [String] = []
+        for symptom in named where !advice.contains(symptom.advice) { advice.append(symptom.advice) }
+        let findings = ordered.map { symptom in
+            ReportValue(
+                [.init(name: "kind", value: .text(symptom.kind))] + symptom.values,
+                adding: [
+                    "columns": .list(symptom.columns.map { .text($0) }), "verdict": .text(symptom.verdict.rawValue),
+                ])
+        }
+        let examples = ordered.flatMap { $0.examples.prefix(max(1, exampleLimit / ordered.count)) }
+        let lists = ordered.compactMap(\.rows)
+        self.init(
+            verdict: ordered.first?.verdict ?? .pass,
+            summary: ordered.isEmpty ? sound : (named.map(\.summary) + more).joined(separator: "; "),
+            advice: advice.joined(separator: " "), values: ["findings": .list(findings)],
+            examples: Array(examples.prefix(exampleLimit)),
+            figures: more.isEmpty
+                ? [] : [.table(title: "All findings", columns: ["Finding"], rows: ordered.map { [$0.summary] })],
+            rows: lists.isEmpty ? nil : { lists.flatMap { $0() } })
+    }
+}
+
+extension [ReportValue.Member] {
+    init(_ pairs: KeyValuePairs<String, ReportValue>) { self = pairs.map { .init(name: $0.key, value: $0.value) } }
+}

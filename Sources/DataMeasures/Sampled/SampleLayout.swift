@@ -1,0 +1,78 @@
+internal import DatasetReader
+internal import MapReduce
+
+/// What the columns of a dataset are to a model. It is decided over all rows, so that every sample agrees.
+struct SampleLayout {
+    let features: [(name: String, kind: FeatureKind)]
+    let groups: [String]
+    /// The text columns that are inputs, but neither categories nor the main text.
+    let otherTexts: [String]
+    let possibleTimes: [String]
+    let inputText: String?
+    let inputIsProse: Bool
+    let labelIsContinuous: Bool
+    /// The columns that a sample needs.
+    let columns: Set<String>
+
+    init(_ data: PartitionedData) throws {
+        let (features, (isProse, isContinuous)) = try together(
+            { try data.featureKinds(in: Array(data.splits.indices), label: false) },
+            { try together(data.textIsProse, data.labelIsContinuous) })
+        let shared = data.splits[data.trainingSplit].columnNames.filter(data.hasColumn)
+        let identifiers = data.roles.otherIDs.map(\.column)
+        let otherTexts = shared.filter { name in
+            data.outline.type(of: name, in: data.trainingSplit) == .utf8 && data.isFeature(name) && !data.hasRole(name)
+                && !identifiers.contains(name) && !data.roles.containsLabel(name)
+                && !features.contains { $0.name == name }
+        }
+        (self.features, self.otherTexts) = (features, otherTexts)
+        (inputIsProse, labelIsContinuous) = (isProse, isContinuous)
+        groups = data.roles.groups.map(\.column).filter(data.hasColumn)
+        possibleTimes =
+            data.timeColumns
+            + shared.filter { data.roles.time == nil && RoleNames.suggestsTime($0) && !data.timeColumns.contains($0) }
+            .filter { !data.outline.bookkeeping.contains($0) && $0 != data.labelColumn }
+        let hasInputText = !data.roles.textIsAnswer && (data.schema.hasInputText || !data.schema.hasParts)
+        inputText = hasInputText ? data.roles.text.map(\.column).flatMap { data.hasColumn($0) ? $0 : nil } : nil
+        let parts = data.schema.parts.filter { $0.role != .picture }.map(\.column)
+        columns = Set(
+            features.map(\.name) + groups + otherTexts + possibleTimes + data.exampleColumns + data.textColumns + parts)
+    }
+}
+
+extension PartitionedData {
+    private static let maxTrainingRows = 10_000
+    private static let maxOtherRows = 2000
+
+    /// A random sample of every split, in canonical order. All checks share it.
+    func modelSample() throws -> Gathered<ModelSample> {
+        let populations = splits.indices.map { split in
+            var population = Population.rows(of: split)
+            if split != trainingSplit { population.limit = Self.maxOtherRows }
+            return population
+        }
+        try startEarly { try sample("model_sample", from: populations, limit: Self.maxTrainingRows) }
+        let layout = try SampleLayout(self)
+        let drawn = try sample("model_sample", from: populations, limit: Self.maxTrainingRows, columns: layout.columns)
+        return oncePerPart("model_sample") { drawn.map { ModelSample($0.data, rows: $0.rows, layout: layout) } }
+    }
+
+    /// Rows of every split in the order of their files: all of a small one, and evenly spaced blocks of a large one.
+    func consecutiveRows() throws -> Gathered<ModelSample> {
+        let blockLength = 250
+        let populations = splits.indices.map { split in
+            let limit = split == trainingSplit ? 6000 : Self.maxOtherRows
+            let period = max(blockLength, (splits[split].rowCount * blockLength + limit - 1) / limit)
+            return Population(name: "blocks.\(split)", table: split) { part in
+                let own = part.splits[split]
+                let rows = (0..<own.rowCount).filter { own.ordinal($0) % period < blockLength }
+                return Population.Candidates(rows: rows, hashes: rows.map { UInt64(own.ordinal($0)) })
+            }
+        }
+        try startEarly { try sample("blocks", from: populations, limit: Self.maxTrainingRows) }
+        let layout = try SampleLayout(self)
+        return try sample("blocks", from: populations, limit: Self.maxTrainingRows, columns: layout.columns).map {
+            ModelSample($0.data, rows: $0.rows.map { $0.sorted() }, layout: layout)
+        }
+    }
+}
