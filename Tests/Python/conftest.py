@@ -46,6 +46,7 @@ def pytest_configure(config):
     config.option.loadscopereorder = False
     # xdist imports the class of each warning that a worker reports.
     sys.path.append(str(REPOSITORY / "clients/python"))
+    sys.path.append(str(REPOSITORY / "Benchmarks"))
     # The workers inherit these. They already use every core, so spinning BLAS and OpenMP threads only slow them down.
     os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
     os.environ.setdefault("OMP_WAIT_POLICY", "PASSIVE")

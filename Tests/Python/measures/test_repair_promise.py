@@ -1,0 +1,73 @@
+"""A repair is printed only where it works, and its result passes the check that asked for it."""
+
+import csv
+import re
+import shlex
+import subprocess
+from dataclasses import replace
+from random import Random
+
+import pytest
+
+from planted_faults.injectors import copied_rows, edited, future_rows, groups_in_both_splits, shuffled_series
+from support.measure import measure, run
+from support.program import quorum_binary
+from support.shapes import by_id
+from support.sound_datasets import classes, groups, pairs, series, texts
+
+TIME = ["--time", "sold_on_day"]
+
+
+def repair(output):
+    found = re.search(r"Repair: quorum(.*)", output)
+    return found and shlex.split(found[1])
+
+
+def read(path):
+    with open(path, newline="") as file:
+        return list(csv.DictReader(file))
+
+
+@pytest.mark.parametrize("generate, inject, check, options", [
+    (classes, copied_rows, "leakage.exact_overlap", []),
+    (pairs, copied_rows, "leakage.exact_overlap", []),
+    (series, future_rows, "leakage.time", TIME),
+    (groups, copied_rows, "leakage.group", ["--group", "nr"]),
+])
+def test_a_printed_repair_passes_its_check(generate, inject, check, options, tmp_path):
+    _, *roles = arguments = inject(generate(Random(1)), Random(2)).write(tmp_path / "data")
+    command = repair(run(*arguments, *options, "--checks", check, expect=(1,)).stdout)
+    subprocess.run([quorum_binary(), *command, "--checks", "none"], cwd=tmp_path, capture_output=True, check=True)
+    assert by_id(measure(tmp_path / "clean", *roles, *options, "--checks", check))[check]["verdict"] == "pass"
+
+
+@pytest.mark.parametrize("generate, inject, check, options", [
+    (groups, groups_in_both_splits, "leakage.group", ["--group", "nr"]),
+    (series, shuffled_series, "leakage.time", TIME),
+])
+def test_no_repair_is_printed_if_cleaning_would_refuse(generate, inject, check, options, tmp_path):
+    arguments = [*inject(generate(Random(1)), Random(2)).write(tmp_path / "data"), *options, "--checks", check]
+    assert repair(run(*arguments, expect=(1,)).stdout) is None
+    assert "Split the data anew" in run(*arguments, "--write-clean", tmp_path / "clean", expect=(2,)).stderr
+
+
+def test_one_file_is_divided_by_its_time(tmp_path):
+    data = series(Random(1))
+    data.split_at_random(data.rows, Random(2)).write(tmp_path)
+    run(tmp_path / "train.csv", *TIME, "--checks", "none", "--write-clean", tmp_path / "clean")
+    splits = [read(tmp_path / f"clean/{split}.csv") for split in ("train", "validation", "test")]
+    days = [sorted(row["sold_on_day"] for row in rows) for rows in splits]
+    assert [len(own) for own in days] == [576, 72, 72]
+    assert days[0][-1] < days[1][0] and days[1][-1] < days[2][0]
+
+
+def test_labeled_rows_never_move_into_a_split_without_labels(tmp_path):
+    data = texts(Random(1))
+    long = " ".join(row["text"] for row in data.train[-3:])
+    test = [{"text": text} for text in [long + " Thanks.", long + " Regards.", *(row["text"] for row in data.test)]]
+    train = edited(data.train[:1], "text", lambda _: long) + data.train[1:-3]
+    arguments = replace(data, train=train, test=test).write(tmp_path / "data")[:1]
+    run(*arguments, "--checks", "none", "--write-clean", tmp_path / "clean")
+    assert read(tmp_path / "clean/test.csv") == test
+    assert len(read(tmp_path / "clean/train.csv")) == len(train) - 1
+    assert "--keep test" in run(*arguments, "--checks", "leakage.near_overlap").stdout
