@@ -4,6 +4,11 @@ package import PictureAnalysis
 
 /// Decodes the first frame of a picture. No demuxer sees the bytes, so they cannot refer to other files.
 package struct FFmpegPictureReader: PictureReading {
+    /// TIFF's tag 259 with the one short value 7, in either byte order.
+    private static let jpegCompressionTags: [[UInt8]] = [
+        [3, 1, 3, 0, 1, 0, 0, 0, 7, 0], [1, 3, 0, 3, 0, 0, 0, 1, 0, 7],
+    ]
+
     package init() {}
 
     package var obstacle: String? {
@@ -36,7 +41,13 @@ package struct FFmpegPictureReader: PictureReading {
         if status >= 0 { status = avcodec_send_packet(decoder, input) }
         if status >= 0 { status = avcodec_receive_frame(decoder, output) }
         switch status {
-        case 0...: return try Picture(output)
+        case 0...:
+            let picture = try Picture(output)
+            // FFmpeg returns a black frame for a TIFF with JPEG compression, and no error.
+            if format == .tiff, picture.isBlank, Self.jpegCompressionTags.contains(where: { bytes.contains($0) }) {
+                throw .unsupported
+            }
+            return picture
         case LIBAV_ERROR_INVALID_ARGUMENT, LIBAV_ERROR_NO_MEMORY: throw .tooLarge
         case LIBAV_ERROR_NOT_IMPLEMENTED: throw .unsupported
         default:

@@ -35,6 +35,4 @@ package struct Picture: Sendable {
         for value in grey.values { counts[min(63, max(0, Int(value) / 4))] += 1 }
         return zip(counts, counts.dropFirst()).contains { 3 * ($0 + $1) > grey.values.count }
     }
-
-    var mirrored: Picture { Picture(colours: colours.map(\.mirrored), originalSize: originalSize) }
 }

@@ -1,6 +1,6 @@
 internal import CoreAlgorithms
 
-/// Groups the pictures that are resized, recompressed, mirrored or slightly cropped copies of each other.
+/// Groups the pictures that are resized, recompressed, mirrored, turned or slightly cropped copies of each other.
 ///
 /// Hashes propose pairs, and pixels confirm them. The control for chance is a picture's *rival*, its twelfth nearest
 /// neighbour: it shows how alike different pictures of this kind are.

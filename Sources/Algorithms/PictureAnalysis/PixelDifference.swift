@@ -11,7 +11,7 @@ struct PixelDifference {
     private static let negligible: Float = 0.0004
 
     init(_ picture: Picture, _ copy: Picture, view: PictureHash.View) {
-        let copy = view.isMirrored ? copy.mirrored : copy
+        let copy = copy.undoing(view.orientation)
         let shortest = [picture, copy].map { min($0.grey.size.width, $0.grey.size.height) }.min()!
         let side = max(8, min(48, shortest / 2))
         let target = copy.grey.resampled((side, side)).standardised

@@ -57,12 +57,6 @@ extension Plane {
         }
     }
 
-    var mirrored: Plane {
-        var plane = self
-        for row in 0..<size.height { plane.values[row * size.width..<(row + 1) * size.width].reverse() }
-        return plane
-    }
-
     /// The values with a mean of 0 and a deviation of 1, which brightness and contrast do not change.
     var standardised: [Float] {
         let mean = values.reduce(0, +) / Float(values.count)

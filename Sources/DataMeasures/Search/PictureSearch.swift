@@ -1,7 +1,7 @@
 internal import DatasetReader
 internal import PictureAnalysis
 
-/// Finds pictures that match a query despite resizing, recompression, mirroring or slight cropping.
+/// Finds pictures that match a query despite resizing, recompression, mirroring, turning or slight cropping.
 enum PictureSearch {
     static let method = "share of equal bits in the perceptual hashes of the pictures"
 

@@ -10,7 +10,7 @@ from pathlib import Path
 import numpy
 import pandas
 import pytest
-from PIL import Image, ImageDraw, ImageOps
+from PIL import ExifTags, Image, ImageDraw, ImageOps
 from sklearn.datasets import load_digits
 
 from support.mapreduce import Job, write_parts
@@ -84,6 +84,18 @@ def test_altered_copies_are_shown_beside_their_originals_and_exact_ones_are_left
             assert numpy.abs(numpy.asarray(preview, float) - numpy.asarray(expected)).mean() < 4, path
 
 
+def test_a_photograph_that_exif_turns_is_found_upright_and_as_it_was_stored(tmp_path):
+    photographs, copies = {}, {}
+    for orientation in range(2, 9):
+        exif = Image.Exif()
+        exif[ExifTags.Base.Orientation] = orientation
+        photograph = photographs[f"{orientation}.jpg"] = encoded(scene(50 + orientation), "JPEG", exif=exif)
+        copies[f"{orientation} upright.png"] = encoded(ImageOps.exif_transpose(Image.open(io.BytesIO(photograph))))
+        copies[f"{orientation} stored.png"] = encoded(scene(50 + orientation))
+    _, _, across = checks(files(tmp_path, train=SCENES | photographs, test=copies))
+    assert names(across) == {name: f"{name[0]}.jpg" for name in copies}
+
+
 def test_many_versions_of_one_picture_do_not_hide_each_other(tmp_path):
     versions = [scene(1).resize((width, 100)) for width in range(100, 118)]
     _, within, across = checks(embedded(tmp_path, train=versions[1:], test=versions[:1]))
@@ -132,6 +144,8 @@ def test_broken_pictures_are_told_from_those_that_are_not_decoded(tmp_path):
     cases = {
         "cut.jpg": (encoded(scene(1), "JPEG")[:2000], "unreadable"), "cut.png": (SCENES["1.png"][:2000], "unreadable"),
         "page.jpg": (b"<html>Not found</html>", "unreadable"), "empty.png": (b"", "unreadable"),
+        "jpeg.tiff": (encoded(scene(1), "TIFF", compression="jpeg"), "unsupported"),
+        "black.tiff": (encoded(Image.new("RGB", (40, 30)), "TIFF"), "blank"),
         "red.jpg": (encoded(Image.new("RGB", (333, 217), "red"), "JPEG"), "blank"),
         "dot.png": (encoded(Image.new("RGBA", (1, 1))), "blank"),
         "huge.png": (encoded(Image.new("1", (8100, 8100))), "too_large"),

@@ -1,6 +1,6 @@
 internal import DatasetReader
 
-/// `leakage.pictures`: finds pictures that another split has resized, recompressed, mirrored or slightly cropped.
+/// `leakage.pictures`: finds pictures that another split has resized, recompressed, mirrored, turned or slightly cropped.
 struct PictureOverlap: InMemoryCheck {
     private typealias Overlap = (from: Dataset.Split, other: Dataset.Split, pairs: [SimilarPictures.Pair])
 
