@@ -34,7 +34,8 @@ import Testing
         try Data("half".utf8).write(to: URL(fileURLWithPath: folder + "/tmp/upload-half"))
         let second = try ServeProcess(data: folder)
         #expect(try second.port() > 0)
-        #expect(try FileManager.default.contentsOfDirectory(atPath: folder + "/tmp").isEmpty)
+        // The running server keeps files of its own there for a moment.
+        #expect(!FileManager.default.fileExists(atPath: folder + "/tmp/upload-half"))
         #expect(second.end(signal: SIGTERM).code == 0)
     }
 
