@@ -113,6 +113,15 @@ def test_a_common_phrase_passes_and_a_longer_passage_warns(tmp_path):
         assert verdict("leakage.ngram", *split_options(tmp_path, train + added[0], test + added[1])) == expected
 
 
+def test_a_stock_sentence_in_long_texts_passes_and_a_copied_passage_warns(tmp_path):
+    generator = random.Random(9)
+    train, test = ([{"text": sentence(generator, 100)} for _ in range(40)] for _ in range(2))
+    for words, rest, expected in ((18, 100, "pass"), (30, 100, "warn"), (18, 0, "warn")):
+        shared = sentence(generator, words)
+        added = [[{"text": f"{shared} {sentence(generator, count)}"}] for count in (100, rest)]
+        assert verdict("leakage.ngram", *split_options(tmp_path, train + added[0], test + added[1])) == expected
+
+
 def test_swapped_premises_only_warn_and_copied_ones_fail(tmp_path):
     rows = examples("inference", 60, 1)
     swapped = [row | {"premise": row["hypothesis"], "hypothesis": row["premise"]} for row in rows]

@@ -53,7 +53,9 @@ struct NGramHits: Mergeable {
             rows += count
             // Two letters of a script without spaces say about as much as a word.
             let passage = NGramOverlap.lengths.upperBound * (hit.isUnspaced ? 2 : 1)
-            let isPassage = hit.longest >= passage || hit.covered >= 2 * passage
+            // A sentence in a text that otherwise differs is a stock phrase of the domain.
+            let isMuchOfText = hit.covered * 3 > hit.words && (hit.longest >= passage || hit.covered >= 2 * passage)
+            let isPassage = isMuchOfText || hit.longest >= 2 * passage
             let isPhrase = !isPassage && hit.longest * 10 >= hit.words * 9
             if isPassage { passageRows += count }
             if isPhrase { phraseRows += count }

@@ -8,8 +8,8 @@ internal import TextSimilarity
 /// It follows the GPT-3 contamination study (Brown et al. 2020, appendix C): n is the 5th percentile of the text
 /// lengths, clamped to 8...13, and a text with any shared n-gram is contaminated. It also reports shared spans of at
 /// least 50 words (Lee et al. 2022). One machine verifies these word by word; a distributed job relies on
-/// their hashes. Texts that share only a phrase of fewer than 13 words are counted but pass, unless the phrase is from
-/// the reference, or many texts consist of such a phrase.
+/// their hashes. Texts that share only a phrase (`NGramHits`) are counted but pass, unless the phrase is from the
+/// reference, or many texts consist of such a phrase.
 ///
 /// Boilerplate such as a system prompt is ignored. That is any passage in more than 10 distinct texts of one side, or
 /// in most texts of a small dataset (`Boilerplate`).
