@@ -12,7 +12,10 @@ struct Rewordings {
     /// Without vectors, more rows are compared only on request.
     private static let maxDefaultRows = 200_000
     /// A part that more rows have is an instruction, which makes no two of them stand out.
-    private static let maxRowsOfSharedPart = 20
+    static let maxRowsOfSharedPart = 20
+
+    /// The number of rows whose vector was computed without the part that tells them from another row.
+    let rowsCutOff: Int
 
     private unowned let data: MeasuredData
     private let texts: [Column]?
@@ -41,7 +44,9 @@ struct Rewordings {
         numbers = RowNumbers(data.input)
         let given = numbers.ranges.map { Array($0) }
         tables = splits.map { $0 + given[data.splits.count...] } ?? given
-        texts = data.input.textsToEmbed
+        let texts = data.input.textsToEmbed
+        self.texts = texts
+        rowsCutOff = data.settings.embeddings.map { SharedOpenings(texts ?? []).rowsCutOff(in: $0.vectors) } ?? 0
         search = RewordingSearch(
             texts: texts?.map(PackedTexts.init), vectors: data.settings.embeddings?.vectors,
             tables: tables, threads: data.settings.threads)
@@ -100,6 +105,8 @@ struct Rewordings {
         let missing = tables.joined().count(where: embeddings.vectors.isMissing)
         return ", by the vectors of \(embeddings.source)"
             + (missing == 0 ? "" : "; \(Wording.count(missing, "row")) without a vector could not be compared")
+            + (rowsCutOff == 0
+                ? "" : "; the model cut off \(Wording.count(rowsCutOff, "text")) before they differ from another")
     }
 
     func example(_ pair: Pair, of split: Int, in other: Int) -> ReportValue {

@@ -66,7 +66,7 @@ struct EmbeddingOptions: ParsableArguments {
     func vectors(of texts: [Column], by name: String, threads: Int, status: StatusLine) async throws -> DenseVectors {
         let model = try model(name, threads: threads, status: status)
         let embedder = await TextEmbedder(model, cacheFolder: Self.cacheFolder) { status.print("warning: \($0)") }
-        return try await embedder.vectors(of: texts) { done, count in
+        return try await embedder.vectors(of: SharedOpenings(texts).withoutInstructions) { done, count in
             status.show("Embedding with \(name): \(done) of \(count) texts", fraction: Double(done) / Double(count))
         }
     }

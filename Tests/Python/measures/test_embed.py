@@ -4,6 +4,7 @@ import subprocess
 import sys
 import venv
 from concurrent.futures import ThreadPoolExecutor
+from types import SimpleNamespace
 
 import pandas
 import pytest
@@ -71,6 +72,31 @@ def sent(server):
     texts = [text for request in server.requests[1:] for text in request.json["input"]]
     server.requests.clear()
     return sorted(texts)
+
+
+def reading_only_the_start(request):
+    texts = [text[:300] for text in request.json["input"]]
+    return embeddings_response(SimpleNamespace(json={"input": texts}))
+
+
+def test_long_instructions_hide_no_rewordings(data):
+    ROWS.assign(text="Answer in one word. " * 20 + "Question: " + ROWS.text).to_csv(data, index=False)
+    with ModelServer(reading_only_the_start) as server:
+        (check,) = measure(data, *CHECK, "--embed", "tiny", "--embed-endpoint", server.url)["checks"]
+    assert sent(server) == sorted(ROWS.text)
+    assert (check["verdict"], len(check["examples"])) == ("warn", len(PLANTED))
+
+
+def test_texts_that_are_cut_off_before_they_differ_do_not_pass(data):
+    passages = [f"{text} " * 4 for text in ROWS.text[[2, 5]]]
+    questions = [passage + text for passage in passages for text in ROWS.text[4:7]]
+    ROWS.drop([3, 30, 57]).to_csv(data, index=False)
+    with ModelServer(reading_only_the_start) as server:
+        options = [data, *CHECK, "--embed", "tiny", "--embed-endpoint", server.url]
+        assert measure(*options)["checks"][0]["verdict"] == "pass"
+        add_rows(data, *questions)
+        (check,) = measure(*options)["checks"]
+    assert check["verdict"] == "warn" and "cut off 6 texts" in check["summary"] and "longer texts" in check["advice"]
 
 
 def test_each_text_is_sent_once_and_never_stored(served, server, data, cache, monkeypatch):

@@ -33,14 +33,20 @@ struct SemanticOverlap: InMemoryCheck {
         let found = overlaps.filter { !$0.pairs.isEmpty }.sorted { share($0, data) > share($1, data) }
         let examples = found.flatMap { overlap in overlap.pairs.map { (overlap, $0) } }
         let table = table(data)
+        let isReworded = found.contains { isNotable($0, data) }
+        let rows = data.input.tables.reduce(0) { $0 + $1.rowCount }
+        let isIncomplete = Double(data.rewordings.rowsCutOff) > data[Self.warnShare] * Double(rows)
         return .measured(
             Measurement(
-                verdict: found.contains { isNotable($0, data) } ? .warn : .pass,
+                verdict: isReworded || isIncomplete ? .warn : .pass,
                 summary: (found.isEmpty
                     ? "no rewordings were found" : found.map { summary($0, data) }.joined(separator: "; "))
                     + data.rewordings.method,
-                advice: "Read the pairs. If they say the same, a model that has learned one knows the other: drop one "
-                    + "of each pair, or keep both in one split.",
+                advice: isIncomplete && !isReworded
+                    ? "Rewordings of the texts that were cut off cannot be found. Use a model that reads longer texts, "
+                        + "or name the part that differs with --text."
+                    : "Read the pairs. If they say the same, a model that has learned one knows the other: drop one "
+                        + "of each pair, or keep both in one split.",
                 values: ["pairs": table.values(overlaps), "vectors": ReportValue(data.settings.embeddings?.source)],
                 examples: examples.prefix(data.settings.exampleLimit).map {
                     data.rewordings.example($1, of: $0.split, in: $0.other)
