@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from support.chat_layouts import CHAT_LAYOUTS
 from support.form_imports import EmptyForm, fields_of, lines
 from support.forms import choice
 
@@ -13,20 +14,7 @@ NAMES = {"name": "names", "kind": "span", "labels": ["person"], "on": "reply"}
 
 
 def test_every_layout_of_a_chat_gives_the_same_turns(site):
-    layouts = [
-        CHAT,
-        json.dumps(CHAT),
-        repr(CHAT),
-        {"messages": CHAT},
-        ["Hi", "Hello"],
-        "\n\nHuman: Hi\n\nAssistant: Hello",
-        [{"from": "human", "value": "Hi"}, {"from": "gpt", "value": "Hello"}],
-        [
-            {"role": "user", "content": [{"type": "text", "text": "Hi"}]},
-            {"role": "model", "parts": [{"text": "Hello"}]},
-        ],
-        [{"author": turn["role"], "text": turn["content"]} for turn in CHAT],
-    ]
+    layouts = [layout("Hi", "Hello") for layout in CHAT_LAYOUTS.values()]
     form = EmptyForm(site, chat="chat")
     form.load(lines(*({"id": number, "chat": chat} for number, chat in enumerate(layouts))))
     assert form.fields() == [{"chat": CHAT}] * len(layouts)

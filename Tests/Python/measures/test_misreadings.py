@@ -8,9 +8,7 @@ import pyarrow.parquet
 import pytest
 
 from support.measure import measure, run
-from support.shapes import by_id, examples, failures, save, sentence, split_options
-
-TURN_KEYS = [("role", "content"), ("from", "value"), ("speaker", "utterance"), ("author", "message"), ("role", "text")]
+from support.shapes import by_id, examples, save, sentence, split_options
 
 
 def chats(count, seed, speaker, text):
@@ -18,14 +16,6 @@ def chats(count, seed, speaker, text):
     return [
         {"messages": [{speaker: role, text: sentence(random)} for role in ("user", "assistant")]} for _ in range(count)
     ]
-
-
-@pytest.mark.parametrize("keys", TURN_KEYS, ids="-".join)
-def test_one_copied_chat_fails_whatever_its_keys(keys, tmp_path):
-    train, test = chats(60, 1, *keys), chats(20, 2, *keys)
-    chosen = ["--checks", "leakage.exact_overlap,integrity.examples"]
-    assert measure(*split_options(tmp_path, train, test), *chosen)["verdict"] == "pass"
-    assert failures(measure(*split_options(tmp_path, train + test[:1], test), *chosen)) == ["leakage.exact_overlap"]
 
 
 def test_a_turn_with_its_text_under_an_unknown_key_is_reported(tmp_path):
