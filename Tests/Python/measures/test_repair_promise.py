@@ -9,7 +9,14 @@ from random import Random
 
 import pytest
 
-from planted_faults.injectors import copied_rows, edited, future_rows, groups_in_both_splits, shuffled_series
+from planted_faults.injectors import (
+    copied_rows,
+    edited,
+    edited_everywhere,
+    future_rows,
+    groups_in_both_splits,
+    shuffled_series,
+)
 from support.measure import measure, run
 from support.program import quorum_binary
 from support.shapes import by_id
@@ -49,6 +56,17 @@ def test_no_repair_is_printed_if_cleaning_would_refuse(generate, inject, check, 
     arguments = [*inject(generate(Random(1)), Random(2)).write(tmp_path / "data"), *options, "--checks", check]
     assert repair(run(*arguments, expect=(1,)).stdout) is None
     assert "Split the data anew" in run(*arguments, "--write-clean", tmp_path / "clean", expect=(2,)).stderr
+    files = [part for split in ("train", "test") for part in ("--train", tmp_path / f"data/{split}.csv")]
+    run(*files, *arguments[1:], "--write-clean", tmp_path / "clean", expect=(0,))
+    assert by_id(measure(tmp_path / "clean", *arguments[1:]))[check]["verdict"] == "pass"
+
+
+def test_groups_that_span_all_periods_are_refused_instead_of_emptying_a_split(tmp_path):
+    random = Random(1)
+    edited_everywhere(series(random), "shop", lambda _: random.randrange(20)).write(tmp_path)
+    options = [*TIME, "--group", "shop", "--checks", "none", "--write-clean", tmp_path / "clean"]
+    assert "Divide either by time" in run(tmp_path / "train.csv", *options, expect=(2,)).stderr
+    assert not (tmp_path / "clean").exists()
 
 
 def test_one_file_is_divided_by_its_time(tmp_path):

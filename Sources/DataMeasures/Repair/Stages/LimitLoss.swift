@@ -4,18 +4,33 @@ internal import MapReduce
 extension Cleaning {
     /// - Throws: If a split would lose too many of its distinct rows.
     func limitLoss(_ outcomes: Partitioned<Outcomes>) throws {
+        let dividesByTime = rules.divides && rules.periods != nil
         let counts = try outcomes.reduce("clean.rows_left") { outcomes in
-            var counts = data.splits.map { _ in SplitCount() }
+            var counts = (0..<(dividesByTime ? rules.outputs.count : data.splits.count)).map { _ in SplitCount() }
             outcomes.forEachRow { row, outcome in
-                let from = row.address.table
-                if outcome.kept?.table != from { counts[from].distinct += 1 }
+                let from = dividesByTime ? Int(row.period) : row.address.table
+                if outcome.kept?.table != row.address.table { counts[from].distinct += 1 }
                 if let to = outcome.to { counts[rules.divides ? from : to].left += 1 }
             }
             return counts
         }.get()
         for (split, count) in counts.enumerated() where count.loses(moreThan: rules.maxLoss) {
-            throw refusal(of: split, count)
+            throw dividesByTime ? refusal(ofPeriod: split, count) : refusal(of: split, count)
         }
+        if dividesByTime, let empty = counts.firstIndex(where: { $0.distinct == 0 }) {
+            throw DatasetError(
+                "nothing_left", "--time",
+                "there are too few different times to give split '\(rules.outputs[empty])' a period. Nothing was "
+                    + "written. Leave out --time, or clean without dividing (--no-split)")
+        }
+    }
+
+    private func refusal(ofPeriod period: Int, _ count: SplitCount) -> DatasetError {
+        DatasetError(
+            "nothing_left", data.splits[0].path ?? data.splits[0].name,
+            "cleaning would leave \(count.description) in the period of split '\(rules.outputs[period])', because the "
+                + "others belong together with rows of another period. Nothing was written. Divide either by time "
+                + "(--time) or by group (--group)" + (count.left == 0 ? "" : ", or accept the loss (--max-loss 1)"))
     }
 
     private func refusal(of index: Int, _ count: SplitCount) -> DatasetError {
@@ -26,10 +41,11 @@ extension Cleaning {
             && index != rules.training
         return DatasetError(
             "nothing_left", split.path ?? split.name,
-            "cleaning would leave \(count.left == 0 ? "none" : "only " + Wording.count(count.left)) of the "
-                + "\(Wording.count(count.distinct, "distinct row")) in split '\(split.name)', because the others are "
-                + "copies of, or belong together with, rows of another split or the reference. Nothing was written. "
-                + "Split the data anew, check what the input and the groups are (--input, --group)"
+            "cleaning would leave \(count.description) in split '\(split.name)', because the others are copies of, or "
+                + "belong together with, rows of another split or the reference"
+                + (rules.periods == nil ? "" : ", or are later than another split's start") + ". Nothing was written. "
+                + "Split the data anew (give every file with --train), check what the input and the groups are "
+                + "(--input, --group)"
                 + (canKeep ? ", take the rows from the other splits (--keep \(split.name))" : "")
                 + (count.left == 0 ? "" : ", or accept the loss (--max-loss 1)"))
     }
@@ -40,6 +56,10 @@ private struct SplitCount: Mergeable {
     var distinct = 0
     /// The rows after cleaning.
     var left = 0
+
+    var description: String {
+        "\(left == 0 ? "none" : "only " + Wording.count(left)) of the \(Wording.count(distinct, "distinct row"))"
+    }
 
     mutating func merge(_ other: SplitCount) {
         distinct += other.distinct
