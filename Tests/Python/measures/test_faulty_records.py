@@ -30,13 +30,18 @@ def chat(random, is_faulty):
     return {"messages": [{"role": "user", "content": sentence(random)}, {"role": "assistant", "content": reply}]}
 
 
+def translation(random, is_faulty):
+    source = sentence(random, 8 if is_faulty else random.choice([2, 8]))
+    return {"translation": {"en": source, "de": source if is_faulty or source.count(" ") < 2 else sentence(random)}}
+
+
 def check(rows, folder, name, *options):
     return measure(save(rows, folder / "a.jsonl"), "--checks", name, *options)["checks"][0]
 
 
 @pytest.mark.parametrize("make, kind", [
     (question, "answer_offset"), (choice_past_the_end, "no_such_choice"), (choice_twice, "repeated_choice"),
-    (chat, "template_tokens"),
+    (chat, "template_tokens"), (translation, "untranslated"),
 ])
 def test_exactly_the_faulty_examples_are_counted(make, kind, tmp_path):
     random = Random(1)

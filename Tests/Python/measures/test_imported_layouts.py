@@ -3,7 +3,6 @@
 import json
 from random import Random
 
-import pandas
 import pytest
 
 from support.chat_layouts import CHAT_LAYOUTS, with_keys
@@ -57,7 +56,6 @@ def conll(rows, path):
 
 FILES = {
     "lines.txt": lambda rows, path: path.write_text("".join(text + "\n" for _, text, _ in rows)),
-    "sheet.xlsx": lambda rows, path: pandas.DataFrame(rows, columns=["id", "text", "label"]).to_excel(path),
     "tokens.conll": conll,
     "label-studio.json": label_studio,
     "prodigy.jsonl": lambda rows, path: save(

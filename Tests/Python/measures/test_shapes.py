@@ -125,7 +125,7 @@ def test_malformed_chats(tmp_path):
     assert faults(save(rows + examples("tools", 5, 1), tmp_path / "sound.jsonl")) == {}
     rows += [{"messages": turns("Is anyone there?")}, {"messages": turns("Hello?", " ")},
              {"messages": turns("One", system=None) + turns("Two", "Three", system=None)}, {"messages": "no chat"}]
-    assert faults(save(rows, tmp_path / "a.jsonl")) == {"no_target": 3, "role_order": 1, "no_chat": 1}
+    assert faults(save(rows, tmp_path / "a.jsonl")) == {"no_target": 2, "role_order": 1, "no_chat": 1}
 
 
 def test_malformed_preferences_and_triplets(tmp_path):

@@ -17,6 +17,7 @@ enum ExampleFault: String, CaseIterable, Codable, Sendable {
     case answerOffset = "answer_offset"
     case noSuchChoice = "no_such_choice"
     case repeatedChoice = "repeated_choice"
+    case untranslated
 
     /// What follows a number of rows.
     var phrase: String {
@@ -34,6 +35,7 @@ enum ExampleFault: String, CaseIterable, Codable, Sendable {
         case .answerOffset: "whose context does not have the answer at its offset"
         case .noSuchChoice: "whose answer points past the last choice"
         case .repeatedChoice: "with the same choice twice"
+        case .untranslated: "whose translation is a copy of the source"
         }
     }
 }
@@ -72,6 +74,13 @@ struct FaultyRows {
             add(.equalAnswers, table) { row in
                 !answers[0].range(row).isEmpty
                     && answers[0].bytes[answers[0].range(row)] == answers[1].bytes[answers[1].range(row)]
+            }
+        }
+        if schema.shape == .translation, let source = schema.inputColumn.flatMap({ table[$0] })?.asText() {
+            add(.untranslated, table) { row in
+                // Names and titles are often the same in both languages.
+                let text = source.bytes[source.range(row)]
+                return targets.contains { $0.bytes[$0.range(row)] == text } && text.count { $0 == 0x20 } >= 5
             }
         }
         if let positive = schema.part(.positive).flatMap({ table[$0.source] }) {

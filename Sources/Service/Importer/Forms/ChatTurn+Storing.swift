@@ -10,7 +10,7 @@ extension ChatTurn {
         let (chat, nested) = text.withUTF8 { bytes in
             let cell = UnsafeRawBufferPointer(bytes)
             let nested = NestedCell(cell)
-            return (ChatMessages(inChatColumn: cell) ?? nested.flatMap { ChatMessages(listedIn: $0) }, nested)
+            return (nested.flatMap { ChatMessages(listedIn: $0) } ?? ChatMessages(inChatColumn: cell), nested)
         }
         guard let turns = chat?.turns else {
             let isDamaged = nested != nil || text.filter { !$0.isWhitespace }.hasPrefix("[{")

@@ -28,10 +28,23 @@ extension ChatMessages {
         self = chat
     }
 
-    /// Reads a cell of a column of chats. There, a list of plain texts has the turns of the user and the assistant.
+    /// Reads a cell of a column of chats. There, a list of plain texts has the turns of the user and the assistant,
+    /// and the first of some named speakers is the user.
     package init?(inChatColumn cell: UnsafeRawBufferPointer) {
         if let chat = ChatMessages(anyForm: cell) {
             self = chat
+            return
+        }
+        if let named = NestedCell(cell).flatMap({ ChatMessages(listedIn: $0) })?.turns, !named.isEmpty,
+            named.allSatisfy({ $0.speaker == .other && $0.hasContent })
+        {
+            var turns: [ChatTurn] = []
+            for turn in named {
+                let role = turn.role == named[0].role ? "user" : "assistant"
+                let earlier = turns.last?.role == role ? turns.removeLast().text : []
+                turns.append(ChatTurn(role: role, text: ChatTurn.lines([earlier, turn.text])))
+            }
+            self.init(turns)
             return
         }
         guard let list = NestedCell(cell), list.isList,
