@@ -18,10 +18,10 @@ final class ModelSample {
     /// The number of rows that each split has in all.
     let available: [Int]
     private let rows: [[Int]]
-    private let layout: SampleLayout
+    private let layout: ModelColumns
 
     /// - Parameter rows: The rows of each split of `data`.
-    init(_ data: MeasuredData, rows: [[Int]], layout: SampleLayout) {
+    init(_ data: MeasuredData, rows: [[Int]], layout: ModelColumns) {
         (self.data, self.rows, self.layout) = (data, rows, layout)
         available = data.outline.splits.map(\.rowCount)
         ranges = rows.reduce(into: []) { ranges, rows in
@@ -61,11 +61,13 @@ final class ModelSample {
 
     /// The columns that hold times, with the one that was named or has the likeliest name first.
     private(set) lazy var times: [SampleColumn] = layout.possibleTimes.compactMap { name in
-        let cells = cells(name)
+        let cells = rows.indices.map { data.splits[$0].table.times(name).rows(rows[$0]) }
         guard let numbers = TimeCells.times(in: cells, named: name, isSpecified: name == data.roles.time?.column)
         else { return nil }
         return SampleColumn(name, numbers: numbers)
     }
+
+    var calendarParts: [String] { layout.calendarParts }
 
     /// Numbers if the label is continuous, and otherwise categories.
     private(set) lazy var label: SampleColumn? = data.labelColumn.map { name in

@@ -1,5 +1,6 @@
 """A split is judged by its kind. Each excuse has a test that the real fault is still caught."""
 
+import string
 from dataclasses import replace
 from random import Random
 
@@ -9,7 +10,7 @@ from planted_faults.injectors import edited, edited_everywhere
 from support.measure import measure
 from support.program import quorum_binary
 from support.shapes import by_id
-from support.sound_datasets import classes, groups, series
+from support.sound_datasets import WORDS, classes, groups, series
 
 
 def checks(data, folder, chosen, *options):
@@ -57,6 +58,42 @@ def test_a_random_split_warns_unasked_and_fails_if_the_column_is_named(generate,
     unasked = checks(leaking, tmp_path, check)[check]
     assert unasked["verdict"] == "warn" and f"'{option[1]}'" in unasked["summary"]
     assert checks(leaking, tmp_path, check, *option)[check]["verdict"] == "fail"
+
+
+def test_a_time_in_several_columns_is_one_time(tmp_path):
+    def spread(rows):
+        units = ("year", "month", "day")
+        return [dict(zip(units, map(int, row.pop("sold_on_day").split("-")), strict=True)) | row for row in rows]
+
+    data = series(Random(1))
+    data = replace(data, train=spread(data.train), test=spread(data.test))
+    assert data.measure(quorum_binary(), tmp_path, "--checks", "drift,leakage.time") == {}
+    changed = replace(data, test=edited(data.test, "fee", lambda row: 10 * float(row["fee"])))
+    assert checks(changed, tmp_path, "drift.columns")["drift.columns"]["verdict"] == "fail"
+    found = checks(data.split_at_random(data.rows, Random(2)), tmp_path, "leakage.time")["leakage.time"]
+    assert found["verdict"] == "warn" and "'year + month + day'" in found["summary"]
+
+
+def test_names_without_digits_are_groups_too(tmp_path):
+    data = edited_everywhere(groups(Random(1)), "nr", lambda row: WORDS[int(row["nr"])])
+    assert checks(data, tmp_path, "leakage.group")["leakage.group"]["verdict"] == "pass"
+    found = checks(data.split_at_random(data.rows, Random(2)), tmp_path, "leakage.group")["leakage.group"]
+    assert found["verdict"] == "warn" and "'nr'" in found["summary"]
+
+
+def test_a_column_that_restates_one_of_many_classes_is_a_leak(tmp_path):
+    random = Random(1)
+    data = edited_everywhere(classes(random), "outcome", lambda _: random.choice(string.ascii_lowercase))
+    leaking = edited_everywhere(data, "score", lambda row: f"{random.gauss(ord(row['outcome']), 0.1):.3f}")
+    assert checks(data, tmp_path, "leakage.target")["leakage.target"]["verdict"] == "pass"
+    assert checks(leaking, tmp_path, "leakage.target")["leakage.target"]["verdict"] == "fail"
+
+
+def test_a_category_with_a_long_name_is_no_shared_passage(tmp_path):
+    random = Random(1)
+    names = [" ".join(random.sample(WORDS, 9)) for _ in range(4)]
+    data = edited_everywhere(classes(random), "history", lambda _: random.choice(names))
+    assert data.measure(quorum_binary(), tmp_path, "--checks", "leakage.ngram") == {}
 
 
 def test_a_split_by_time_may_share_only_groups_that_were_not_named(tmp_path):

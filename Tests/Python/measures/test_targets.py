@@ -9,7 +9,7 @@ from planted_faults.injectors import edited_everywhere, shifted
 from support.mapreduce import Job, assert_same_report
 from support.measure import measure
 from support.program import quorum_binary
-from support.sound_datasets import classes, groups, numbers, pairs, series, texts
+from support.sound_datasets import classes, groups, numbers, pairs, preferences, series, texts
 
 
 def alarm(data, folder, check):
@@ -22,6 +22,29 @@ def test_a_shift_is_named_with_its_rows_and_offset(generate, offset, tmp_path):
     [found] = alarm(shifted(data, 150, offset), tmp_path, "labels.alignment")["values"]["findings"]
     assert (found["split"], found["offset"], found["columns"]) == ("train", offset, [data.target])
     assert abs(found["first_row"] - 150) < 25 and len(data.train) - found["last_row"] < 25
+
+
+def with_shuffled_targets(data, split):
+    rows = getattr(data, split)
+    sources = Random(2).sample(rows, len(rows))
+    return replace(
+        data, **{split: [row | {data.target: source[data.target]} for row, source in zip(rows, sources, strict=True)]})
+
+
+@pytest.mark.parametrize("split", ["train", "test"])
+@pytest.mark.parametrize("generate, check", [
+    (numbers, "labels.baseline"), (texts, "labels.baseline"), (pairs, "labels.alignment"),
+    (preferences, "labels.alignment"),
+])
+def test_a_split_with_shuffled_targets_fails(generate, check, split, tmp_path):
+    [found] = alarm(with_shuffled_targets(generate(Random(1)), split), tmp_path, check)["values"]["findings"]
+    assert (found["kind"], found["split"], found["verdict"]) == ("unrelated", split, "fail")
+
+
+def test_texts_that_are_shuffled_in_every_split_warn(tmp_path):
+    data = pairs(Random(1))
+    data = with_shuffled_targets(replace(data, train=data.rows + pairs(Random(2)).rows), "train")
+    assert alarm(with_shuffled_targets(data, "test"), tmp_path, "labels.alignment")["verdict"] == "warn"
 
 
 def test_yesterdays_target_as_a_feature_is_no_shift(tmp_path):

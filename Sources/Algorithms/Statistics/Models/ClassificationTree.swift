@@ -1,6 +1,7 @@
 /// A classification tree (CART, Gini impurity) on a single numeric feature.
 struct ClassificationTree {
-    static let maxDepth = 5
+    /// A split often parts only one class from the rest, so more classes get more levels.
+    private static let depths = 5...40
 
     private struct Node {
         /// Values up to and including the threshold go left. NaN in a leaf.
@@ -34,7 +35,8 @@ struct ClassificationTree {
         for row in rows { counts[row.label] += 1 }
         let node = nodes.count
         nodes.append(Node(counts: counts))
-        guard level < Self.maxDepth, let split = bestSplit(rows, counts) else { return node }
+        let maxDepth = min(max(classes, Self.depths.lowerBound), Self.depths.upperBound)
+        guard level < maxDepth, let split = bestSplit(rows, counts) else { return node }
         nodes[node].threshold = Midpoint.between(rows[split - 1].value, rows[split].value)
         let left = grow(rows[..<split], level: level + 1)
         let right = grow(rows[split...], level: level + 1)

@@ -59,7 +59,8 @@ struct LabelDrift: Check {
         let sound = design.map { "no more label drift than a split \($0.description) explains," } ?? "no label drift"
         let advice =
             design == nil
-            ? "Use a stratified split, or reweight and calibrate the model for the expected distribution."
+            ? "Check that '\(label)' has the same unit and meaning in both splits. If so, use a stratified split, or "
+                + "reweight and calibrate the model for the expected distribution."
             : design.adviceOnShift
         let detail =
             "from \(worst.pair.base) to \(worst.pair.other) (PSI \(Wording.decimal(worst.drift.stabilityIndex)))"

@@ -2,7 +2,7 @@ internal import DatasetReader
 internal import MapReduce
 internal import RowAnalysis
 
-/// `labels.baseline`: trains a simple model, and reports if it learns nothing, or if another split names its classes
+/// `labels.baseline`: trains a simple model, and reports a split in which it learns nothing, or that names its classes
 /// differently than training does.
 struct BaselineModel: Check {
     let id = "labels.baseline"
@@ -36,16 +36,25 @@ struct BaselineModel: Check {
         let baseline = sample.baseline()
         let heldOut = baseline.crossValidate(rows, threads: sample.threads)
         let fit = heldOut.fit
-        var symptoms = [learnsNothing(fit, sample, rows)].compactMap { $0 }
-        for split in sample.otherSplits where label.numbers == nil && fit.z >= 2 {
+        var symptoms = sample.otherSplits.compactMap { split -> Symptom? in
             let own = sample.labeledRows(of: split)
-            guard own.count >= Self.minSplitRows,
-                let swapped = SwappedClasses(baseline.predict(own, from: rows), training: heldOut),
+            guard own.count >= Self.minSplitRows, Set(own.map { label.codes[$0] }).count > 1 else { return nil }
+            let training = sample.data.trainingSplit
+            if fit.z < 3, heldOut.lackTheFit(of: baseline.crossValidate(own, threads: sample.threads)) {
+                return unrelated(in: training, unlike: split, sample)
+            }
+            guard fit.z >= 2 else { return nil }
+            let predicted = baseline.predict(own, from: rows)
+            if label.numbers == nil, let swapped = SwappedClasses(predicted, training: heldOut),
                 swapped.z >= sample.data[Self.failZ]
-            else { continue }
-            symptoms.append(
-                symptom(swapped, in: split, sample, isCertain: fit.correlation >= Self.minCorrelationToFail))
+            {
+                return symptom(swapped, in: split, sample, isCertain: fit.correlation >= Self.minCorrelationToFail)
+            }
+            // A model may well fail on other people or at other times.
+            return predicted.lackTheFit(of: heldOut) && SplitDesign(sample, split: split).isPlainlyRandom
+                ? unrelated(in: split, unlike: training, sample) : nil
         }
+        if fit.z < 3 { symptoms = [symptoms.first ?? learnsNothing(fit, sample, rows)].compactMap { $0 } }
         var measurement = Measurement(
             symptoms,
             otherwise: "the predictions of a linear model correlate with '\(label.name)' at "
@@ -56,7 +65,9 @@ struct BaselineModel: Check {
             "rows": .integer(rows.count), "correlation": .number(fit.correlation), "z": .number(fit.z),
             "findings": measurement.values["findings"]!,
         ]
-        if symptoms.allSatisfy({ $0.verdict == .warn }) { measurement.possibleCauses = ["labels.alignment"] }
+        if symptoms.allSatisfy({ $0.verdict == .warn || $0.kind == "unrelated" }) {
+            measurement.possibleCauses = ["labels.alignment"]
+        }
         return .measured(measurement)
     }
 
@@ -66,7 +77,7 @@ struct BaselineModel: Check {
         // Words say nothing of how two texts relate, and neither they nor columns show what a picture does.
         let seesAllInputs = [.table, .text, .windows].contains(sample.data.schema.shape)
         let upperBound = max(0, fit.correlation) + 2 / Double(rows.count).squareRoot()
-        guard seesAllInputs, rows.count >= Self.minRowsToJudge, fit.z < 2, upperBound < Self.minCorrelation,
+        guard seesAllInputs, rows.count >= Self.minRowsToJudge, fit.z < 3, upperBound < Self.minCorrelation,
             !Baseline.treesLearn(sample.label!, from: sample.features, rows: rows)
         else { return nil }
         let (label, split) = (sample.label!.name, sample.data.splits[sample.data.trainingSplit].name)
@@ -75,6 +86,16 @@ struct BaselineModel: Check {
             advice: "Read some rows to see whether '\(label)' belongs to them. Labels lose their rows when one of two "
                 + "files is sorted, shuffled or filtered. If they are right, the inputs may lack what decides them.",
             columns: [label])
+    }
+
+    private func unrelated(in split: Int, unlike sound: Int, _ sample: ModelSample) -> Symptom {
+        let (label, own, other) = (sample.label!.name, sample.data.splits[split].name, sample.data.splits[sound].name)
+        return Symptom(
+            kind: "unrelated", verdict: .fail,
+            summary: "a model of the inputs predicts '\(label)' well in \(other), but in \(own) no better than chance",
+            advice: "Read some rows of \(own) to see whether '\(label)' belongs to them. Labels lose their rows when "
+                + "one of two files is sorted, shuffled or filtered.",
+            columns: [label], values: .init(["split": .text(own)]))
     }
 
     private func symptom(_ swapped: SwappedClasses, in split: Int, _ sample: ModelSample, isCertain: Bool) -> Symptom {

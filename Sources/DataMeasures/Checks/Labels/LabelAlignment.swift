@@ -28,9 +28,9 @@ struct LabelAlignment: Check {
 
     private func measure(_ sample: ModelSample, target: String) -> Finding {
         guard let space = sample.space else { return .skipped("there are no texts or feature columns to compare") }
-        let symptoms =
-            sample.data.schema.shape == .tokens && sample.label == nil
-            ? untaggedStretches(sample, target) : shifts(sample, space, target)
+        let hasTags = sample.data.schema.shape == .tokens && sample.label == nil
+        var symptoms = hasTags ? untaggedStretches(sample, target) : shifts(sample, space, target)
+        if symptoms.isEmpty, !hasTags, sample.label == nil { symptoms = UnrelatedTargets.symptoms(in: sample) }
         var measurement = Measurement(
             symptoms, otherwise: "no stretch of rows fits the targets of a nearby row better than its own",
             exampleLimit: sample.data.settings.exampleLimit)

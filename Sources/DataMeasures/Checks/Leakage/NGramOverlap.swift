@@ -59,6 +59,7 @@ struct NGramOverlap: Check {
         }
         let tables = data.outline.tables.indices.filter { data.outline.type(of: column, in: $0) != nil }
         guard tables.count > 1 else { return .missingInput(.splitsOrReference) }
+        if tables.count <= data.splits.count, let reason = try data.reasonForNoProse() { return .skipped(reason) }
         let corpora = data.parts.map { part in
             tables.map { NGramCorpus(part.input[table: $0].table[column]!, threads: part.settings.threads) }
         }

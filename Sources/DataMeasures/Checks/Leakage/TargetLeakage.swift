@@ -100,7 +100,7 @@ struct TargetLeakage: Check {
             summary: ranking.summary + (largeDrop?.summarySuffix ?? "")
                 + Wording.sampleSuffix(rows, of: labeled, "row"),
             advice: "Check when this column is filled in. Do not train on information that is unavailable at "
-                + "prediction time.",
+                + "prediction time. If it names a person or a source with several rows, split by it (--group).",
             values: [
                 "label_kind": .text(model.labelKind), "features": ranking.features,
                 "changes": PredictivePowerDrop.table.values(drops.prefix(Self.maxListed)),

@@ -76,7 +76,7 @@ struct TimeLeakage: Check {
     private func flaggedRows(_ overlap: Overlap, _ data: MeasuredData) -> [FlaggedRow] {
         let reason = FlaggedRow.Reason("later", column: overlap.column, otherSplit: data.splits[overlap.other].name)
         let train = data.trainingSplit
-        let times = TimeCells(data.splits[train].table[overlap.column]!)[overlap.start.format]!
+        let times = TimeCells(data.splits[train].table.times(overlap.column))[overlap.start.format]!
         return times.indices.filter { times[$0] > overlap.start.time }
             .map { FlaggedRow(split: train, row: $0, reason: reason) }
     }
@@ -84,10 +84,10 @@ struct TimeLeakage: Check {
     /// Counts the training rows after the start of each other split that has comparable times.
     private func overlaps(_ name: String, _ data: PartitionedData, isSpecified: Bool) throws -> [Overlap] {
         let train = data.trainingSplit
-        let training = data.parts.map { TimeCells($0.splits[train].table[name]!) }
+        let training = data.parts.map { TimeCells($0.splits[train].table.times(name)) }
         let summaries = try data.parts.zip(training).reduce("\(id).starts.\(name)") { part, training in
             part.splits.enumerated().map { index, split in
-                TimeSummary(index == train ? training : TimeCells(split.table[name]!), of: split, column: name)
+                TimeSummary(index == train ? training : TimeCells(split.table.times(name)), of: split, column: name)
             }
         }.get()
         let starts = summaries.indices.compactMap { other -> (other: Int, start: SplitStart)? in

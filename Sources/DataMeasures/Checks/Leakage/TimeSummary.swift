@@ -61,7 +61,7 @@ struct TimeSummary: Mergeable {
             return first.map { row in
                 SplitStart(
                     format: format, time: times[row], ordinal: split.ordinal(row),
-                    text: split.table[column]!.text(row) ?? "")
+                    text: split.table.times(column).text(row) ?? "")
             }
         }
     }

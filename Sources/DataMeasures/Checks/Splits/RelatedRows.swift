@@ -10,7 +10,7 @@ struct RelatedRows: Codable {
     private static let minZ = 4.0
     /// Only the likeliest group columns are tried, since each needs a model without it.
     private static let maxGroupColumns = 2
-    private static let minVarianceExplained = 0.1
+    private static let minVarianceExplained = 0.03
 
     private(set) var groups: [String] = []
     private(set) var times: [String] = []
@@ -44,10 +44,13 @@ struct RelatedRows: Codable {
 }
 
 extension ModelSample {
-    /// Whether the values are whole numbers or have digits. Plain words are far more often categories than names.
+    /// Whether the values are whole numbers or have digits. Plain words are far more often categories than names,
+    /// unless there are many with about equally many rows, as with the countries or people of a panel.
     fileprivate func holdsCodes(_ column: SampleColumn) -> Bool {
         guard !times.contains(where: { $0.name == column.name }) else { return false }
         guard column.numbers == nil else { return true }
+        let (values, rows) = (column.counts.count, column.counts.reduce(0, +))
+        if values >= 40, column.counts.allSatisfy({ $0 * values <= 3 * rows }) { return true }
         let cells = texts(column.name).prefix(100).filter { !$0.isEmpty }
         return 10 * cells.count { $0.count <= 64 && $0.contains { (0x30...0x39).contains($0) } } >= 9 * cells.count
     }

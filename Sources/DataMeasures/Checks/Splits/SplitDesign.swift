@@ -25,17 +25,23 @@ struct SplitDesign: Codable {
             }
         let label = sample.data.hasLabels(split) ? [sample.label].compactMap { $0 } : []
         var (breaks, pValues) = ([String: ColumnBreak](), [String: Double]())
-        for column in sample.features + label + sample.codes {
+        // The month of a split by time changes by design.
+        let timeParts = kind.isByTime ? sample.calendarParts : []
+        for column in sample.features + label + sample.codes where !timeParts.contains(column.name) {
             breaks[column.name] = pair.columnBreak(in: column, kind: kind, key: key)
         }
         for column in sample.features + label where breaks[column.name] == nil {
             guard let key else { break }
             pValues[column.name] =
                 kind.isByTime
-                ? pair.isUsualOverTime(column, time: key) ? 1 : 0 : pair.pValue(of: column, amongGroups: key)
+                ? timeParts.contains(column.name) || pair.isUsualOverTime(column, time: key) ? 1 : 0
+                : pair.pValue(of: column, amongGroups: key)
         }
         (self.split, self.kind, self.breaks, self.pValues) = (split, kind, breaks, pValues)
     }
+
+    /// Whether the split should be like training in every way.
+    var isPlainlyRandom: Bool { kind == .random && breaks.isEmpty }
 
     /// Such as "by time ('date')".
     var description: String {

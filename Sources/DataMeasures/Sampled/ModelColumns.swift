@@ -2,12 +2,14 @@ internal import DatasetReader
 internal import MapReduce
 
 /// What the columns of a dataset are to a model. It is decided over all rows, so that every sample agrees.
-struct SampleLayout {
+struct ModelColumns {
     let features: [(name: String, kind: FeatureKind)]
     let groups: [String]
     /// The text columns that are inputs, but neither categories nor the main text.
     let otherTexts: [String]
     let possibleTimes: [String]
+    /// The columns that together make one of the possible times.
+    let calendarParts: [String]
     let inputText: String?
     let inputIsProse: Bool
     let labelIsContinuous: Bool
@@ -28,15 +30,20 @@ struct SampleLayout {
         (self.features, self.otherTexts) = (features, otherTexts)
         (inputIsProse, labelIsContinuous) = (isProse, isContinuous)
         groups = data.roles.groups.map(\.column).filter(data.hasColumn)
-        possibleTimes =
-            data.timeColumns
-            + shared.filter { data.roles.time == nil && RoleNames.suggestsTime($0) && !data.timeColumns.contains($0) }
-            .filter { !data.outline.bookkeeping.contains($0) && $0 != data.labelColumn }
+        let candidates = shared.filter { name in
+            data.roles.time == nil && !data.timeColumns.contains(name) && !data.outline.bookkeeping.contains(name)
+                && name != data.labelColumn
+        }
+        let calendar = CalendarColumns(among: candidates)
+        calendarParts = calendar?.parts ?? []
+        let otherTimes = candidates.filter { RoleNames.suggestsTime($0) && calendar?.parts.contains($0) != true }
+        possibleTimes = data.timeColumns + [calendar?.name].compactMap { $0 } + otherTimes
         let hasInputText = !data.roles.textIsAnswer && (data.schema.hasInputText || !data.schema.hasParts)
         inputText = hasInputText ? data.roles.text.map(\.column).flatMap { data.hasColumn($0) ? $0 : nil } : nil
         let parts = data.schema.parts.filter { $0.role != .picture }.map(\.column)
         columns = Set(
-            features.map(\.name) + groups + otherTexts + possibleTimes + data.exampleColumns + data.textColumns + parts)
+            features.map(\.name) + groups + otherTexts + data.timeColumns + calendarParts + otherTimes
+                + data.exampleColumns + data.textColumns + parts)
     }
 }
 
@@ -52,7 +59,7 @@ extension PartitionedData {
             return population
         }
         try startEarly { try sample("model_sample", from: populations, limit: Self.maxTrainingRows) }
-        let layout = try SampleLayout(self)
+        let layout = try ModelColumns(self)
         let drawn = try sample("model_sample", from: populations, limit: Self.maxTrainingRows, columns: layout.columns)
         return oncePerPart("model_sample") { drawn.map { ModelSample($0.data, rows: $0.rows, layout: layout) } }
     }
@@ -70,7 +77,7 @@ extension PartitionedData {
             }
         }
         try startEarly { try sample("blocks", from: populations, limit: Self.maxTrainingRows) }
-        let layout = try SampleLayout(self)
+        let layout = try ModelColumns(self)
         return try sample("blocks", from: populations, limit: Self.maxTrainingRows, columns: layout.columns).map {
             ModelSample($0.data, rows: $0.rows.map { $0.sorted() }, layout: layout)
         }
