@@ -105,6 +105,7 @@ class Inputs:
         for source in self.sources.values():
             for column, names in (source.adapter.class_names(source.frame) if source.adapter else {}).items():
                 if seen.setdefault(column, names) != names:
+                    source.renumbered.add(column)
                     warnings.warn(
                         f"{source.name}: the classes of '{column}' are numbered differently than in another split, "
                         "but are compared by number; align them with Dataset.align_labels_with_mapping()",

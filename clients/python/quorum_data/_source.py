@@ -18,6 +18,8 @@ class Source:
         self.adapter: Adapter | None = adapter_for(value)
         self.frame: Any = self.adapter.snapshot(value) if self.adapter else None
         self.paths = [] if self.adapter else _paths(name, value)
+        #: Columns whose classes another split numbers differently. The program would refuse their names.
+        self.renumbered: set[str] = set()
         if self.adapter:
             self._validate()
 
@@ -35,9 +37,10 @@ class Source:
         if self.adapter is None:
             return self.paths
         stem = command.input_path(self.name)
-        files = self.adapter.backing_files(self.frame)
+        frame = self.adapter.without_class_names(self.frame, self.renumbered)
+        files = self.adapter.backing_files(frame)
         if not files:
-            return [self.adapter.write(self.adapter.with_index_columns(self.frame, index_columns), stem)]
+            return [self.adapter.write(self.adapter.with_index_columns(frame, index_columns), stem)]
         links = [f"{stem}-{shard:05}.arrow" for shard in range(len(files))] if len(files) > 1 else [f"{stem}.arrow"]
         for file, link in zip(files, links, strict=True):
             os.symlink(file, link)

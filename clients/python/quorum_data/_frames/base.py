@@ -76,6 +76,10 @@ class Adapter(ABC):
         """Return the class names of each column that stores classes as numbers."""
         return {}
 
+    def without_class_names(self, frame: Any, columns: Collection[str]) -> Any:
+        """Turn these columns of classes into plain numbers."""
+        return frame
+
     def split_mapping(self, splits: dict[str, Any]) -> dict[str, Any]:
         """Return the library's container for named splits."""
         return splits

@@ -2,7 +2,7 @@
 
 import os
 import uuid
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -86,6 +86,10 @@ class DatasetsAdapter(Adapter):
 
     def class_names(self, frame: Dataset) -> dict[str, list[str]]:
         return {name: feature.names for name, feature in frame.features.items() if isinstance(feature, ClassLabel)}
+
+    def without_class_names(self, frame: Dataset, columns: Collection[str]) -> Dataset:
+        kept = {name: feature for name, feature in frame.features.items() if name not in columns}
+        return _dataset(_table(frame, frame.features), kept) if columns else frame
 
     def split_mapping(self, splits: dict[str, Dataset]) -> DatasetDict:
         return DatasetDict(splits)
