@@ -18,13 +18,14 @@ package struct ClassificationCrossValidation: Sendable {
     /// Predicts from a numeric feature with a decision tree. Missing values form a leaf of their own.
     ///
     /// - Complexity: O(rows · folds · depth).
-    package func predictions(numbers: [Double]) -> Predictions {
+    package func predictions(numbers: [Double], maxDepth: Int = 5) -> Predictions {
         let present = numbers.indices.filter { !numbers[$0].isNaN }
         let order = RadixSort.sortedIndices(present.map { SortKey.of(numbers[$0]) }).map { present[Int($0)] }
         var predictions = Predictions(rows: numbers.count, classes: classes)
         for fold in 0..<foldCount {
             let training = order.filter { folds[$0] != fold }.map { (value: numbers[$0], label: labels[$0]) }
-            let tree = ClassificationTree(training, classes: classes, minLeafSize: max(5, training.count / 200))
+            let tree = ClassificationTree(
+                training, classes: classes, minLeafSize: max(5, training.count / 200), maxDepth: maxDepth)
             var missing = [Int](repeating: 0, count: classes)
             for row in numbers.indices where numbers[row].isNaN && folds[row] != fold { missing[labels[row]] += 1 }
             let missingGroup = predictions.add(missing)

@@ -1,8 +1,5 @@
 /// A classification tree (CART, Gini impurity) on a single numeric feature.
 struct ClassificationTree {
-    /// A split often parts only one class from the rest, so more classes get more levels.
-    private static let depths = 5...40
-
     private struct Node {
         /// Values up to and including the threshold go left. NaN in a leaf.
         var threshold = Double.nan
@@ -15,10 +12,12 @@ struct ClassificationTree {
     private var nodes: [Node] = []
     private let classes: Int
     private let minLeafSize: Int
+    private let maxDepth: Int
 
     /// - Parameter rows: The training rows, sorted by value.
     /// - Complexity: O(*n* · classes) per level.
-    init(_ rows: [(value: Double, label: Int)], classes: Int, minLeafSize: Int) {
+    init(_ rows: [(value: Double, label: Int)], classes: Int, minLeafSize: Int, maxDepth: Int) {
+        self.maxDepth = maxDepth
         self.classes = classes
         self.minLeafSize = minLeafSize
         _ = rows.withUnsafeBufferPointer { grow($0[...], level: 0) }
@@ -35,7 +34,6 @@ struct ClassificationTree {
         for row in rows { counts[row.label] += 1 }
         let node = nodes.count
         nodes.append(Node(counts: counts))
-        let maxDepth = min(max(classes, Self.depths.lowerBound), Self.depths.upperBound)
         guard level < maxDepth, let split = bestSplit(rows, counts) else { return node }
         nodes[node].threshold = Midpoint.between(rows[split - 1].value, rows[split].value)
         let left = grow(rows[..<split], level: level + 1)

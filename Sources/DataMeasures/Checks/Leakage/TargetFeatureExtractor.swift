@@ -35,10 +35,13 @@ struct TargetFeatureExtractor: Sendable {
         let cells = column.rows(rows)
         if let numbers = cells.asNumbers() {
             guard !isText else { return [] }
+            let category = self.category(column.name, numbers)
+            // A split often parts only one class from the rest, so without categories many classes need a deeper tree.
+            let depth = category == nil ? min(max(5, validation.classes), 40) : 5
             let basic = features(
-                column, validation.predictions(numbers: numbers), numbers.map(\.isNaN), areMeasurements: true)
-            guard let category = category(column.name, numbers), category.quality.correct > basic[0].quality.correct
-            else {
+                column, validation.predictions(numbers: numbers, maxDepth: depth), numbers.map(\.isNaN),
+                areMeasurements: true)
+            guard let category, category.quality.correct > basic[0].quality.correct else {
                 return basic
             }
             return basic + [category]
