@@ -149,8 +149,8 @@ def test_cleaning(tmp_path, new_page):
         expect(page.get_by_role("button", name="Choose files")).to_be_visible()
         drop(page, REPOSITORY / "examples/reviews.csv")
         expect(page.get_by_text("Rows removed: 3.")).to_be_visible()
-        # The command line said "1 check failed, 16 passed".
-        expect(page.get_by_role("heading", level=1)).to_contain_text("1 of 19 checks failed.")
+        # The command line said "1 check failed, 23 passed".
+        expect(page.get_by_role("heading", level=1)).to_contain_text("1 of 24 checks failed.")
         tutorial.picture(page, "cleaning-page", height=570)
         download(tutorial, page, "Download train-cleaned.csv")
         download(tutorial, page, "Download test-cleaned.csv")

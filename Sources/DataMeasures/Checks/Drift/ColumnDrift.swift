@@ -14,7 +14,7 @@ internal import Statistics
 /// Both the PSI and the p-value must cross their thresholds, because the PSI is noisy in small splits and any
 /// difference is significant in large ones. P-values are adjusted over all columns and pairs (Benjamini–Hochberg).
 ///
-/// A split by group or by time is judged by its `SplitDesign`. A column that is empty or on another scale fails in any
+/// A split by group or by time is judged by its kind. A column that is empty or on another scale fails in any
 /// split, and one that a split lacks warns.
 struct ColumnDrift: Check {
     let id = "drift.columns"

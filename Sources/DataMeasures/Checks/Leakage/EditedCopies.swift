@@ -3,7 +3,7 @@ internal import MapReduce
 internal import RowAnalysis
 
 /// `leakage.neighbours`: finds splits whose rows have closer twins in training than training's own rows have, as
-/// edited copies do. It works on tables and texts alike; `CloseCopies` has the method.
+/// edited copies do. It works on tables and texts alike (`CloseCopies`).
 struct EditedCopies: Check {
     let id = "leakage.neighbours"
     let title = "Edited copies across splits"

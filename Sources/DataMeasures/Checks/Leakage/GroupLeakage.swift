@@ -6,7 +6,7 @@ internal import RowAnalysis
 ///
 /// A model can score well by recognising the group instead of solving the task, so splits should keep groups together.
 /// Overlap fails the check if the user specified the column, and only warns if the column was detected: by its
-/// name, because a split mostly follows it, or because its rows are `RelatedRows`. A split by time is expected to share
+/// name, because a split mostly follows it, or because its rows are related (`RelatedRows`). A split by time is expected to share
 /// the groups that were only detected.
 struct GroupLeakage: Check {
     let id = "leakage.group"

@@ -12,7 +12,7 @@ internal import Statistics
 /// uneven, so only evenly repeated classes are flagged. Text-only data can repeat evenly on its own and gets at most a
 /// warning.
 ///
-/// Rows that were interpolated instead of copied are found by `InterpolatedRows`.
+/// Rows that were interpolated instead of copied are found too (`InterpolatedRows`).
 struct OversamplingLeakage: Check {
     let id = "leakage.oversampling"
     let title = "Oversampling before splitting"
