@@ -23,7 +23,7 @@ def pytest_collection_modifyitems(items):
     # These compare the old repository's files with one another or with generated ones, and use no released interface.
     items[:] = [item for item in items if not is_about_the_repository(item.path)]
     for item in items:
-        if reason := accepted.get(f"{item.path.name}::{item.name}"):
+        if reason := accepted.get(f"{item.path.name}::{item.originalname}"):
             item.add_marker(pytest.mark.xfail(reason=reason, strict=True))
 
 

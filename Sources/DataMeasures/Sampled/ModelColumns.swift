@@ -21,28 +21,26 @@ struct ModelColumns {
             { try data.featureKinds(in: Array(data.splits.indices), label: false) },
             { try together(data.textIsProse, data.labelIsContinuous) })
         let shared = data.splits[data.trainingSplit].columnNames.filter(data.hasColumn)
-        let identifiers = data.roles.otherIDs.map(\.column)
+        let taken = Set(data.roles.otherIDs.map(\.column) + features.map(\.name))
         let otherTexts = shared.filter { name in
             data.outline.type(of: name, in: data.trainingSplit) == .utf8 && data.isFeature(name) && !data.hasRole(name)
-                && !identifiers.contains(name) && !data.roles.containsLabel(name)
-                && !features.contains { $0.name == name }
+                && !taken.contains(name) && !data.roles.containsLabel(name)
         }
         (self.features, self.otherTexts) = (features, otherTexts)
         (inputIsProse, labelIsContinuous) = (isProse, isContinuous)
         groups = data.roles.groups.map(\.column).filter(data.hasColumn)
-        let candidates = shared.filter { name in
-            data.roles.time == nil && !data.timeColumns.contains(name) && !data.outline.bookkeeping.contains(name)
-                && name != data.labelColumn
-        }
+        let namedTimes = data.timeColumns
+        let noTimes = Set(namedTimes + [data.labelColumn].compactMap { $0 }).union(data.outline.bookkeeping)
+        let candidates = data.roles.time == nil ? shared.filter { !noTimes.contains($0) } : []
         let calendar = CalendarColumns(among: candidates)
         calendarParts = calendar?.parts ?? []
         let otherTimes = candidates.filter { RoleNames.suggestsTime($0) && calendar?.parts.contains($0) != true }
-        possibleTimes = data.timeColumns + [calendar?.name].compactMap { $0 } + otherTimes
+        possibleTimes = namedTimes + [calendar?.name].compactMap { $0 } + otherTimes
         let hasInputText = !data.roles.textIsAnswer && (data.schema.hasInputText || !data.schema.hasParts)
         inputText = hasInputText ? data.roles.text.map(\.column).flatMap { data.hasColumn($0) ? $0 : nil } : nil
         let parts = data.schema.parts.filter { $0.role != .picture }.map(\.column)
         columns = Set(
-            features.map(\.name) + groups + otherTexts + data.timeColumns + calendarParts + otherTimes
+            features.map(\.name) + groups + otherTexts + namedTimes + calendarParts + otherTimes
                 + data.exampleColumns + data.textColumns + parts)
     }
 }

@@ -20,7 +20,7 @@ def counts(report):
     found = {}
     for check in report["checks"]:
         for entry in check["values"].get("pairs", []) + check["values"].get("splits", []):
-            if check["id"].startswith("duplicates") or "overlap" in check["id"]:
+            if check["id"] != "duplicates.identifiers" and ("duplicates" in check["id"] or "overlap" in check["id"]):
                 key = (check["id"], entry.get("from") or entry["split"])
                 found[key] = max(found.get(key, 0), entry["rows"])
     return found

@@ -71,9 +71,8 @@ struct EditedCopies: Check {
     /// Times are left out, since a record that is exported again gets a new one. Groups and codes say whose it is.
     private func space(_ sample: ModelSample) -> RowSpace? {
         guard case .table = sample.space else { return sample.space }
-        let columns = (sample.features + sample.groups + sample.codes).filter { column in
-            !sample.data.timeColumns.contains(column.name)
-        }
+        let times = sample.data.timeColumns
+        let columns = (sample.features + sample.groups + sample.codes).filter { !times.contains($0.name) }
         return columns.isEmpty ? nil : .table(TablePoints(columns))
     }
 
