@@ -111,13 +111,16 @@ extension Baseline.Predictions {
         return (sum / (lengths[0] * lengths[1]).squareRoot(), sum / squares.squareRoot())
     }
 
-    /// Whether these predictions are no better than chance, while others show that such labels can be predicted.
+    /// The folds share their training rows, so shuffled labels now and then reach a z-score above 3.
+    package var areNearChance: Bool { fit.z < 3 || fit.correlation < 0.15 }
+
+    /// Whether these predictions are near chance, while others show that such labels can be predicted.
     package func lackTheFit(of others: Self) -> Bool {
         let (own, other) = (fit, others.fit)
         let upperBound = max(0, own.correlation) + 2 / Double(rows.count).squareRoot()
         let lowerBound =
             other.correlation - 2 * (1 - other.correlation * other.correlation) / Double(others.rows.count).squareRoot()
-        return own.z < 3 && lowerBound > max(0.3, 2 * upperBound)
+        return areNearChance && lowerBound > max(0.3, 2 * upperBound)
     }
 
     /// How much alike the errors are of rows that follow one another within a group.

@@ -40,7 +40,7 @@ struct BaselineModel: Check {
             let own = sample.labeledRows(of: split)
             guard own.count >= Self.minSplitRows, Set(own.map { label.codes[$0] }).count > 1 else { return nil }
             let training = sample.data.trainingSplit
-            if fit.z < 3, heldOut.lackTheFit(of: baseline.crossValidate(own, threads: sample.threads)) {
+            if heldOut.areNearChance, heldOut.lackTheFit(of: baseline.crossValidate(own, threads: sample.threads)) {
                 return unrelated(in: training, unlike: split, sample)
             }
             guard fit.z >= 2 else { return nil }
@@ -54,7 +54,7 @@ struct BaselineModel: Check {
             return predicted.lackTheFit(of: heldOut) && SplitDesign(sample, split: split).isPlainlyRandom
                 ? unrelated(in: split, unlike: training, sample) : nil
         }
-        if fit.z < 3 { symptoms = [symptoms.first ?? learnsNothing(fit, sample, rows)].compactMap { $0 } }
+        if heldOut.areNearChance { symptoms = [symptoms.first ?? learnsNothing(fit, sample, rows)].compactMap { $0 } }
         var measurement = Measurement(
             symptoms,
             otherwise: "the predictions of a linear model correlate with '\(label.name)' at "
@@ -92,7 +92,8 @@ struct BaselineModel: Check {
         let (label, own, other) = (sample.label!.name, sample.data.splits[split].name, sample.data.splits[sound].name)
         return Symptom(
             kind: "unrelated", verdict: .fail,
-            summary: "a model of the inputs predicts '\(label)' well in \(other), but in \(own) no better than chance",
+            summary:
+                "a model of the inputs predicts '\(label)' well in \(other), but in \(own) hardly better than chance",
             advice: "Read some rows of \(own) to see whether '\(label)' belongs to them. Labels lose their rows when "
                 + "one of two files is sorted, shuffled or filtered.",
             columns: [label], values: .init(["split": .text(own)]))
