@@ -42,6 +42,13 @@ final class ModelSample {
 
     func example(_ row: Int) -> [ReportValue.Member] { data.example(split: place(row).split, row: place(row).row) }
 
+    /// A row with the text of its target. A label is part of every example already.
+    func example(_ row: Int, target: String) -> ReportValue {
+        guard label == nil else { return .object(example(row)) }
+        let text = data.splits[place(row).split].table[target]?.text(place(row).row)
+        return ReportValue(example(row), adding: ["target": ReportValue(text.map(Excerpt.of))])
+    }
+
     func flagged(_ rows: [Int], _ reason: FlaggedRow.Reason, areSurplus: Bool = true) -> [FlaggedRow] {
         rows.sorted { place($0) < place($1) }
             .map { FlaggedRow(split: place($0).split, row: place($0).row, reason: reason, isSurplus: areSurplus) }

@@ -41,6 +41,13 @@ def test_a_split_with_shuffled_targets_fails(generate, check, split, tmp_path):
     assert (found["kind"], found["split"], found["verdict"]) == ("unrelated", split, "fail")
 
 
+def test_examples_show_the_text_that_does_not_belong(tmp_path):
+    data = pairs(Random(1))
+    for faulty in (with_shuffled_targets(data, "train"), shifted(data, 150, 1)):
+        example = alarm(faulty, tmp_path, "labels.alignment")["examples"][0]
+        assert example["target"][:20] == faulty.train[example["row"]]["rendering"][:20]
+
+
 def test_texts_that_are_shuffled_in_every_split_warn(tmp_path):
     data = pairs(Random(1))
     data = with_shuffled_targets(replace(data, train=data.rows + pairs(Random(2)).rows), "train")

@@ -95,7 +95,7 @@ struct LabelAlignment: Check {
                 "rows": .integer(split.ordinal(last.row) - split.ordinal(first.row) + 1),
             ]),
             examples: rows.dropFirst(rows.count / 2).prefix(sample.data.settings.exampleLimit)
-                .map { .object(sample.example($0)) },
+                .map { sample.example($0, target: target) },
             rows: { (first.row...last.row).map { FlaggedRow(split: first.split, row: $0, reason: reason) } })
     }
 

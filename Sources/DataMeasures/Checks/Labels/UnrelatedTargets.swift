@@ -31,7 +31,7 @@ enum UnrelatedTargets {
                     advice: "Read some rows to see whether '\(target)' belongs to them. Targets lose their rows when "
                         + "one of two files is sorted, shuffled or filtered.",
                     columns: [target], values: .init(["split": .text(data.splits[split].name)]),
-                    examples: rows[split].prefix(data.settings.exampleLimit).map { .object(sample.example($0)) })
+                    examples: rows[split].prefix(data.settings.exampleLimit).map { sample.example($0, target: target) })
             }
         }
     }
