@@ -25,6 +25,8 @@ class SentenceTransformer:
         print("started", flush=True)
         if name == "unknown":
             raise OSError("no such repository")
+        if name == "onnx":
+            raise OSError("onnx does not appear to have a file named pytorch_model.bin or model.safetensors.")
         time.sleep(60 if name == "slow" else 0)
         self.name = name
 
@@ -77,6 +79,10 @@ def sent(server):
 def reading_only_the_start(request):
     texts = [text[:300] for text in request.json["input"]]
     return embeddings_response(SimpleNamespace(json={"input": texts}))
+
+
+def test_a_model_without_pytorch_weights_is_named_as_such(data, stand_in):
+    assert "no PyTorch weights" in run(data, *CHECK, "--embed", "onnx", expect=(2,)).stderr
 
 
 def test_long_instructions_hide_no_rewordings(data):
