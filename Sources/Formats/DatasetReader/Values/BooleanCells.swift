@@ -1,9 +1,11 @@
 internal import TableIO
 
 /// Spreadsheets write `TRUE`, pandas `True` and JSON `true`. Every reader takes them for the same value.
-enum BooleanCells {
-    static func value(of cell: UnsafeRawBufferPointer) -> Bool? {
-        [true, false].first { cell.elementsEqual(($0 ? "true" : "false").utf8) { $0 | 0x20 == $1 } }
+package enum BooleanCells {
+    package static func value(of cell: UnsafeRawBufferPointer) -> Bool? {
+        guard cell.count == 4 || cell.count == 5 else { return nil }
+        let value = cell.count == 4
+        return cell.elementsEqual((value ? "true" : "false").utf8) { $0 | 0x20 == $1 } ? value : nil
     }
 
     /// The column with its booleans in lower case, and nulls for its markers of missing values. Nil unless it is text.

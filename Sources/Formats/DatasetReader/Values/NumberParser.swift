@@ -16,9 +16,11 @@ package enum NumberParser {
     }
 
     /// Spellings of a missing number.
-    private static let missing: Set<String> = [
-        "", "NA", "N/A", "n/a", "#N/A", "<NA>", "NULL", "null", "None", "NaN", "nan", "-NaN", "-nan",
-    ]
+    private static let missing = WordSet(
+        ["", "NA", "N/A", "n/a", "#N/A", "<NA>", "NULL", "null", "None", "NaN", "nan", "-NaN", "-nan"],
+        ignoresCase: false)
+    private static let infinities = WordSet(
+        ["inf", "+inf", "-inf", "infinity", "+infinity", "-infinity"], ignoresCase: true)
     private static let powersOfTen: [Double] = (0...22).map { pow(10, Double($0)) }
 
     /// Parses a cell, ignoring surrounding spaces and tabs.
@@ -98,12 +100,8 @@ package enum NumberParser {
 
     private static func parseWord(_ bytes: UnsafeRawBufferPointer) -> Cell {
         guard bytes.count <= 9 else { return .other }
-        let text = String(decoding: bytes, as: UTF8.self)
-        if missing.contains(text) { return .missing }
-        switch text.lowercased() {
-        case "inf", "+inf", "infinity", "+infinity": return .real(.infinity)
-        case "-inf", "-infinity": return .real(-.infinity)
-        default: return .other
-        }
+        if missing.contains(bytes) { return .missing }
+        guard infinities.contains(bytes) else { return .other }
+        return .real(bytes[0] == UInt8(ascii: "-") ? -.infinity : .infinity)
     }
 }
