@@ -126,6 +126,8 @@ def test_malformed_chats(tmp_path):
     rows += [{"messages": turns("Is anyone there?")}, {"messages": turns("Hello?", " ")},
              {"messages": turns("One", system=None) + turns("Two", "Three", system=None)}, {"messages": "no chat"}]
     assert faults(save(rows, tmp_path / "a.jsonl")) == {"no_target": 2, "role_order": 1, "no_chat": 1}
+    judged = [row | {"label": index % 2 == 0} for index, row in enumerate(rows)]
+    assert faults(save(judged, tmp_path / "judged.jsonl"))["no_target"] == 2
 
 
 def test_malformed_preferences_and_triplets(tmp_path):

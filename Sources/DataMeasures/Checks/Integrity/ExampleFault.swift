@@ -59,7 +59,11 @@ struct FaultyRows {
             add(.standsStill, table) { row in values[row].count > 1 && values[row].allSatisfy { $0 == values[row][0] } }
         }
         guard schema.hasParts else { return }
-        let required = schema.target.filter { $0.role != .negative && $0.role != .other }
+        // The reply that an unpaired preference judges is among its inputs.
+        let required =
+            schema.shape == .unpairedPreference
+            ? schema.input.filter { $0.role == .response }
+            : schema.target.filter { $0.role != .negative && $0.role != .other }
         let targets = required.map { table[$0.column]!.asText() }
         // A preference needs both answers. Otherwise any one target will do.
         let maxMissing = schema.shape == .preference ? 0 : max(0, targets.count - 1)
