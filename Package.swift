@@ -78,8 +78,8 @@ let package = Package(
             "Service/LabelServices",
             uses: [
                 "CMarkdown", "Consensus", "DatasetReader", "Exporter", "LabelStore", "LabelStudioXML", "MediaStorage",
-                "OutboundHTTP", "QuorumCore", "SemanticSimilarity", "TableIO", "TextSimilarity", .crypto, .cryptoExtras,
-                .nioCore, .nioPosix,
+                "OutboundHTTP", "QuorumCore", "SemanticSimilarity", "TableIO", "TextSimilarity", "YAMLFiles", .crypto,
+                .cryptoExtras, .nioCore, .nioPosix,
             ]),
         .module(
             "Service/Importer",
@@ -155,7 +155,10 @@ let package = Package(
         // Reading and writing tables, transcripts and documents.
         .module(
             "Formats/DataGenerator",
-            uses: ["CoreAlgorithms", "DatasetReader", "DurableFiles", "QuorumCore", "Statistics", "TableIO", .yams]),
+            uses: [
+                "CoreAlgorithms", "DatasetReader", "DurableFiles", "QuorumCore", "Statistics", "TableIO", "YAMLFiles",
+            ]),
+        .module("Formats/YAMLFiles", uses: ["DatasetReader", .yams]),
         .module(
             "Formats/DatasetReader",
             uses: [

@@ -20,7 +20,8 @@ package struct GeneratorError: Error, CustomStringConvertible {
     package init?(_ error: any Error) {
         switch error {
         case let error as GeneratorError: self = error
-        case let error as DatasetError: self.init(error.code, error.description, path: error.path)
+        case let error as DatasetError:
+            self.init(error.code, error.description, path: error.path.hasPrefix("--") ? nil : error.path)
         case let error as TableError: self.init(error.code.rawValue, error.description, path: error.path)
         case let error as FileError:
             self.init(error.code == .occupied ? "occupied" : "unwritable", error.description, path: error.path)

@@ -1,4 +1,5 @@
 internal import Glibc
+internal import YAMLFiles
 
 extension ObservedColumn {
     /// With fewer rows, a case's quantiles or vocabulary would be little more than a copy of them.
@@ -12,14 +13,14 @@ extension ObservedColumn {
     /// The column's entry in a schema.
     ///
     /// - Parameter parent: The column whose values each get their own distribution.
-    func settings(given parent: ObservedColumn?) -> SchemaNode {
-        var node = SchemaNode.mapping([("type", .scalar(type.rawValue))])
+    func settings(given parent: ObservedColumn?) -> YAMLNode {
+        var node = YAMLNode.mapping([("type", .scalar(type.rawValue))])
         switch kind {
         case .id(let prefix):
-            node["prefix"] = prefix.map(SchemaNode.scalar)
+            node["prefix"] = prefix.map(YAMLNode.scalar)
             return node
         case .group(let prefix, let meanSize):
-            node["prefix"] = prefix.map(SchemaNode.scalar)
+            node["prefix"] = prefix.map(YAMLNode.scalar)
             node["size"] = .number(Self.rounded(meanSize, decimals: 1))
             return node
         case .measurements(.float): node["decimals"] = decimals.map { .number(Double($0)) }
@@ -50,7 +51,7 @@ extension ObservedColumn {
                 guard rows.contains(where: { cells[$0] != nil }) else {
                     return (value, .mapping([("missing", .number(1))]))
                 }
-                var settings = SchemaNode.mapping(fit(rows))
+                var settings = YAMLNode.mapping(fit(rows))
                 if inheritedMissing != nil, settings["missing"] == nil { settings["missing"] = .number(0) }
                 return (value, settings)
             })
@@ -76,10 +77,10 @@ extension ObservedColumn {
     }
 
     /// The distribution of some rows, and the share of them that is missing.
-    private func fit(_ rows: [Int]) -> [SchemaNode.Member] {
+    private func fit(_ rows: [Int]) -> [YAMLNode.Member] {
         let present = rows.filter { cells[$0] != nil }
         let values = present.compactMap { cells[$0] }
-        var members: [SchemaNode.Member] = []
+        var members: [YAMLNode.Member] = []
         if present.count < rows.count || rows.isEmpty {
             let share = 1 - Double(present.count) / Double(max(1, rows.count))
             members.append(("missing", .number(Self.rounded(share, decimals: 5))))
@@ -101,20 +102,20 @@ extension ObservedColumn {
         return members
     }
 
-    private func quantiles(_ rows: [Int], scale: Scale) -> SchemaNode {
+    private func quantiles(_ rows: [Int], scale: Scale) -> YAMLNode {
         let sorted = rows.map { numbers[$0] }.sorted()
         let values = Self.levels.map { sorted[Int(($0 * Double(sorted.count - 1)).rounded())] }
         // A point between two equal ones adds nothing.
         let needed = values.indices.filter { $0 == 0 || $0 == values.count - 1 || values[$0 - 1] != values[$0 + 1] }
-        return .mapping(needed.map { (Self.levels[$0].numeral, SchemaNode.scalar(scale.text(values[$0]))) })
+        return .mapping(needed.map { (Self.levels[$0].numeral, YAMLNode.scalar(scale.text(values[$0]))) })
     }
 
     /// The most frequent values with their counts.
-    private static func counts(_ values: some Sequence<String>, limit: Int) -> SchemaNode {
+    private static func counts(_ values: some Sequence<String>, limit: Int) -> YAMLNode {
         var counts: [String: Int] = [:]
         for value in values { counts[value, default: 0] += 1 }
         let ranked = counts.sorted { $0.value != $1.value ? $0.value > $1.value : $0.key < $1.key }
-        return .mapping(ranked.prefix(limit).map { ($0.key, SchemaNode.number(Double($0.value))) })
+        return .mapping(ranked.prefix(limit).map { ($0.key, YAMLNode.number(Double($0.value))) })
     }
 
     /// Replaces letters and digits with placeholders, so that names and addresses are not copied.

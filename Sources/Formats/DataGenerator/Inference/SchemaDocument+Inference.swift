@@ -1,6 +1,7 @@
 internal import DatasetReader
 internal import Foundation
 package import TableIO
+internal import YAMLFiles
 
 extension SchemaDocument {
     private static let maxSampleCells = 2_000_000
@@ -44,18 +45,18 @@ extension SchemaDocument {
             throw GeneratorError("empty", "\(path): no column can be imitated; write a schema instead", path: path)
         }
         let dependence = Dependence(columns, label: columns.firstIndex { $0.name == dataset.roles.label?.column })
-        let settings: [SchemaNode.Member] = columns.enumerated().map { index, column in
+        let settings: [YAMLNode.Member] = columns.enumerated().map { index, column in
             var node = column.settings(given: dependence.parents[index].map { columns[$0] })
             let partners = dependence.correlations[index].sorted { $0.key < $1.key }
             if !partners.isEmpty {
-                node["correlation"] = .mapping(partners.map { (columns[$0.key].name, SchemaNode.number($0.value)) })
+                node["correlation"] = .mapping(partners.map { (columns[$0.key].name, YAMLNode.number($0.value)) })
             }
             return (column.name, node)
         }
-        let sizes: [SchemaNode.Member] = dataset.splits.map { ($0.name, SchemaNode.number(Double($0.rowCount))) }
+        let sizes: [YAMLNode.Member] = dataset.splits.map { ($0.name, YAMLNode.number(Double($0.rowCount))) }
         let isUnsplit = sizes.count == 1 && sizes[0].key == DataLayout.unnamed
-        let root = SchemaNode.mapping([
-            ("rows", isUnsplit ? sizes[0].value : SchemaNode.mapping(sizes)), ("columns", SchemaNode.mapping(settings)),
+        let root = YAMLNode.mapping([
+            ("rows", isUnsplit ? sizes[0].value : YAMLNode.mapping(sizes)), ("columns", YAMLNode.mapping(settings)),
         ])
         self.init(root: root, path: path, warnings: warnings)
     }

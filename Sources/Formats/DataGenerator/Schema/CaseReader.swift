@@ -1,4 +1,5 @@
 internal import TableIO
+internal import YAMLFiles
 
 /// Reads the distribution of one column, or of each of its cases. All cases share one table of strings.
 struct CaseReader {
@@ -17,7 +18,7 @@ struct CaseReader {
         self.type = type
     }
 
-    mutating func read(_ settings: Settings) throws -> ColumnModel.Case {
+    mutating func read(_ settings: YAMLMapping) throws -> ColumnModel.Case {
         let missingRate = try settings["missing"]?.number(in: 0...1) ?? 0
         let values: WeightedValues
         switch type {
@@ -53,7 +54,7 @@ struct CaseReader {
     }
 
     /// Call this after reading all cases.
-    func format(_ settings: Settings) throws -> ColumnModel.Format {
+    func format(_ settings: YAMLMapping) throws -> ColumnModel.Format {
         switch type {
         case .float: return .float
         case .boolean: return .boolean
@@ -75,17 +76,17 @@ struct CaseReader {
         return Double(strings.count - 1)
     }
 
-    private static func length(_ field: Field) throws -> Distribution {
+    private static func length(_ field: YAMLField) throws -> Distribution {
         guard field.node.text == nil else {
             return Distribution(.listed(WeightedValues([(try Scale.wordCount.value(field), 1)])))
         }
-        let settings = try Settings(field)
+        let settings = try YAMLMapping(field)
         let distribution = try Distribution(settings, scale: .wordCount)
         try settings.rejectUnknownKeys()
         return distribution
     }
 
-    private mutating func vocabulary(_ settings: Settings) throws -> WeightedValues {
+    private mutating func vocabulary(_ settings: YAMLMapping) throws -> WeightedValues {
         let (field, zipf) = (settings["vocabulary"], settings["zipf"])
         let key = [field?.path, zipf?.path]
         if let vocabulary = vocabularies[key] { return vocabulary }

@@ -1,4 +1,5 @@
 internal import TableIO
+internal import YAMLFiles
 
 /// The `type` of a column.
 package enum ColumnType: String, CaseIterable, Sendable {

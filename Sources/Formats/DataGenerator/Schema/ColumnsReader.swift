@@ -1,3 +1,5 @@
+internal import YAMLFiles
+
 /// Reads the `columns` of a schema. A column can refer to any other, as long as the references form no cycle.
 final class ColumnsReader {
     static let maxColumns = 2000
@@ -5,12 +7,12 @@ final class ColumnsReader {
     /// The indices of the columns read so far, each after the column that it refers to.
     private(set) var order: [Int] = []
     private let names: [String]
-    private let fields: [Field]
+    private let fields: [YAMLField]
     private var models: [Int: ColumnModel] = [:]
     private var started: Set<Int> = []
-    private var correlations: [(column: Int, field: Field)] = []
+    private var correlations: [(column: Int, field: YAMLField)] = []
 
-    init(_ field: Field) throws {
+    init(_ field: YAMLField) throws {
         guard let members = field.members, !members.isEmpty else {
             throw field.expected("columns by name, as in 'age: {type: integer, max: 99}'")
         }
@@ -29,7 +31,7 @@ final class ColumnsReader {
     /// Builds the copula from the columns' `correlation`. Each pair can be stated at either of its columns.
     func copula() throws -> Copula {
         var earlierPartners: [Int: [Int: Double]] = [:]
-        var lastField: [Int: Field] = [:]
+        var lastField: [Int: YAMLField] = [:]
         for (column, field) in correlations {
             guard let members = field.members else { throw field.expected("columns with numbers, as in '{age: 0.5}'") }
             for (key, value) in members {
@@ -55,7 +57,7 @@ final class ColumnsReader {
         return copula
     }
 
-    private func index(of reference: Field) throws -> Int {
+    private func index(of reference: YAMLField) throws -> Int {
         let name = try reference.text()
         guard let index = names.firstIndex(of: name) else { throw reference.unknown("column", name, among: names) }
         return index
@@ -69,10 +71,10 @@ final class ColumnsReader {
         }
         // `age: float` is short for `age: {type: float}`.
         if field.node.text != nil {
-            let node = SchemaNode(content: .mapping([("type", field.node)]), origin: field.node.origin)
-            field = Field(node: node, path: field.path, file: field.file)
+            let node = YAMLNode(content: .mapping([("type", field.node)]), origin: field.node.origin)
+            field = YAMLField(node: node, path: field.path, file: field.file, code: field.code)
         }
-        let settings = try Settings(field)
+        let settings = try YAMLMapping(field)
         let model = try read(index, settings)
         try settings.rejectUnknownKeys()
         models[index] = model
@@ -80,7 +82,7 @@ final class ColumnsReader {
         return model
     }
 
-    private func read(_ index: Int, _ settings: Settings) throws -> ColumnModel {
+    private func read(_ index: Int, _ settings: YAMLMapping) throws -> ColumnModel {
         let name = names[index]
         let type: ColumnType = try settings.require("type", example: "integer").choice("type")
         switch type {
@@ -107,7 +109,7 @@ final class ColumnsReader {
         }
     }
 
-    private func source(_ settings: Settings, _ reader: inout CaseReader) throws -> ColumnModel.Source {
+    private func source(_ settings: YAMLMapping, _ reader: inout CaseReader) throws -> ColumnModel.Source {
         guard let given = settings["given"] else {
             if let cases = settings["cases"] { throw cases.error("add 'given' with the column that has these values") }
             return .independent(try reader.read(settings))
@@ -126,7 +128,7 @@ final class ColumnsReader {
             guard let parentValue = values[name] ?? key.node.number.flatMap({ values[$0.numeral] }) else {
                 throw key.unknown("value", name, among: listed.map(\.name))
             }
-            let overrides = try Settings(value, defaults: settings)
+            let overrides = try YAMLMapping(value, defaults: settings)
             caseIndices[parentValue] = cases.count
             cases.append(try reader.read(overrides))
             try overrides.rejectUnknownKeys()

@@ -1,3 +1,5 @@
+internal import YAMLFiles
+
 /// A kind of planted row. The raw values appear in the truth.
 package enum Defect: String, CaseIterable, Sendable {
     /// A copy of a row of the same split.
@@ -20,11 +22,11 @@ struct DefectRates {
 
     let similarity: (duplicates: Double, leaks: Double)
     /// The defects whose rate is above 0.
-    private var rates: [Defect: (share: Double, field: Field)] = [:]
+    private var rates: [Defect: (share: Double, field: YAMLField)] = [:]
 
-    init(_ root: Settings, columns: [ColumnModel], splitCount: Int) throws {
-        let duplicates = try root["duplicates"].map { try Settings($0) }
-        let leaks = try root["leaks"].map { try Settings($0) }
+    init(_ root: YAMLMapping, columns: [ColumnModel], splitCount: Int) throws {
+        let duplicates = try root["duplicates"].map { try YAMLMapping($0) }
+        let leaks = try root["leaks"].map { try YAMLMapping($0) }
         similarity = (
             try duplicates?["similarity"]?.number(in: 0...1) ?? Self.defaultSimilarity,
             try leaks?["similarity"]?.number(in: 0...1) ?? Self.defaultSimilarity

@@ -1,10 +1,12 @@
+internal import YAMLFiles
+
 extension Distribution {
     private enum Family: String, CaseIterable {
         case uniform, normal, lognormal, exponential, zipf
     }
 
     /// Reads the distribution of numbers or times: a named family, `quantiles` or `values`.
-    init(_ settings: Settings, scale: Scale) throws {
+    init(_ settings: YAMLMapping, scale: Scale) throws {
         let decimals: Int? = scale == .float ? try settings["decimals"]?.integer(in: 0...15) : 0
         let form = try settings.oneOf(["distribution", "quantiles", "values"])
         if let form, form.key == "values" {
@@ -52,7 +54,7 @@ extension Distribution {
         }
     }
 
-    private static func bounds(_ settings: Settings, family: Family, scale: Scale) throws -> ClosedRange<Double> {
+    private static func bounds(_ settings: YAMLMapping, family: Family, scale: Scale) throws -> ClosedRange<Double> {
         var low = try settings["min"].map(scale.value)
         var high = try settings["max"].map(scale.value)
         if family == .uniform || family == .zipf {
@@ -69,7 +71,7 @@ extension Distribution {
     }
 
     /// Reads a list of evenly spaced quantiles, or a mapping from levels to quantiles.
-    private static func quantiles(_ field: Field, scale: Scale) throws -> Shape {
+    private static func quantiles(_ field: YAMLField, scale: Scale) throws -> Shape {
         var levels: [Double] = []
         var values: [Double] = []
         if let elements = field.elements, elements.count > 1 {
@@ -92,7 +94,7 @@ extension WeightedValues {
     /// Reads a list of values, or a mapping from values to weights.
     ///
     /// - Parameter exponent: The Zipf exponent that gives a list its weights.
-    init(_ field: Field, zipf exponent: Double, value: (Field) throws -> Double) throws {
+    init(_ field: YAMLField, zipf exponent: Double, value: (YAMLField) throws -> Double) throws {
         if let elements = field.elements, !elements.isEmpty {
             self.init(try elements.map(value), zipf: exponent)
         } else if let members = field.members, !members.isEmpty {

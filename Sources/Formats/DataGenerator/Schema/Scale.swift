@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import YAMLFiles
 
 /// What the numbers of a distribution stand for, and how a schema writes them.
 enum Scale {
@@ -23,7 +24,7 @@ enum Scale {
         }
     }
 
-    func value(_ field: Field) throws -> Double {
+    func value(_ field: YAMLField) throws -> Double {
         switch self {
         case .float: return try field.number(in: range)
         case .integer, .wordCount: return Double(try field.integer(in: Int(range.lowerBound)...Int(range.upperBound)))

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import YAMLFiles
 
 /// A validated schema: everything that determines the generated rows.
 package struct Schema: Sendable {
@@ -35,7 +36,8 @@ package struct Schema: Sendable {
     package var hasPlantedRows: Bool { splits.contains { $0.plantedRows > 0 } }
 
     package init(_ document: SchemaDocument) throws {
-        let root = try Settings(Field(node: document.root, path: "", file: document.path))
+        let root = try YAMLMapping(
+            YAMLField(node: document.root, path: "", file: document.path, code: SchemaDocument.errorCode))
         for key in ["seed", "rows", "columns", "duplicates", "leaks"] { _ = root[key] }
         try root.rejectUnknownKeys()
         seed = try root["seed"]?.integer(in: 0...Int.max) ?? 0
@@ -59,7 +61,7 @@ package struct Schema: Sendable {
     }
 
     /// Reads `rows`: one number, or a number for each split.
-    static func sizes(_ field: Field) throws -> [(name: String, rows: Int)] {
+    static func sizes(_ field: YAMLField) throws -> [(name: String, rows: Int)] {
         guard let members = field.members else { return [(DataLayout.unnamed, try field.integer(in: 1...maxRows))] }
         guard (1...maxSplits).contains(members.count) else { throw field.error("give 1 to \(maxSplits) splits") }
         var names: Set<String> = []

@@ -1,9 +1,12 @@
 internal import DatasetReader
 internal import Foundation
+internal import YAMLFiles
 
 /// A schema as it is written, before validation. It is self-contained: vocabulary files are copied into it.
 package struct SchemaDocument {
-    var root: SchemaNode
+    static let errorCode = "bad_schema"
+
+    var root: YAMLNode
     /// The file that the schema was read or inferred from.
     let path: String
     /// What the user should know about an inferred schema.
@@ -13,9 +16,9 @@ package struct SchemaDocument {
     ///
     /// - Parameter keys: The path of the setting, such as `["leaks", "near"]`.
     package mutating func set(_ keys: [String], to text: String, option: String) {
-        func setting(_ keys: ArraySlice<String>, in node: SchemaNode?) -> SchemaNode {
-            guard let key = keys.first else { return SchemaNode(content: .scalar(text), origin: .option(option)) }
-            var node = node ?? SchemaNode(content: .mapping([]), origin: .option(option))
+        func setting(_ keys: ArraySlice<String>, in node: YAMLNode?) -> YAMLNode {
+            guard let key = keys.first else { return YAMLNode(content: .scalar(text), origin: .option(option)) }
+            var node = node ?? YAMLNode(content: .mapping([]), origin: .option(option))
             node[key] = setting(keys.dropFirst(), in: node[key])
             return node
         }
@@ -26,10 +29,12 @@ package struct SchemaDocument {
     ///
     /// - Parameter text: The splits, as in `train=900,test=100`, or a total to divide in the schema's proportions.
     package mutating func setRows(_ text: String, option: String) throws {
-        func node(_ content: SchemaNode.Content) -> SchemaNode { SchemaNode(content: content, origin: .option(option)) }
-        func field(_ node: SchemaNode) -> Field { Field(node: node, path: "rows", file: path) }
+        func node(_ content: YAMLNode.Content) -> YAMLNode { YAMLNode(content: content, origin: .option(option)) }
+        func field(_ node: YAMLNode) -> YAMLField {
+            YAMLField(node: node, path: "rows", file: path, code: Self.errorCode)
+        }
         if text.contains("=") {
-            let splits: [SchemaNode.Member] = text.split(separator: ",").map { item in
+            let splits: [YAMLNode.Member] = text.split(separator: ",").map { item in
                 let name = item.prefix { $0 != "=" }
                 let count = item.dropFirst(name.count + 1).trimmingCharacters(in: .whitespaces)
                 return (name.trimmingCharacters(in: .whitespaces), node(.scalar(count)))
@@ -39,7 +44,7 @@ package struct SchemaDocument {
             let splits = try Schema.sizes(field(rows))
             var rowsLeft = try field(node(.scalar(text))).integer(in: splits.count...Schema.maxRows)
             var weightLeft = splits.reduce(0.0) { $0 + Double($1.rows) }
-            var members: [SchemaNode.Member] = []
+            var members: [YAMLNode.Member] = []
             for (index, split) in splits.enumerated() {
                 let share = Int((Double(rowsLeft) * (Double(split.rows) / weightLeft)).rounded())
                 let count = min(max(1, share), rowsLeft - (splits.count - index - 1))
@@ -72,9 +77,9 @@ package struct SchemaDocument {
 
     package func yaml() throws -> String { try root.yaml() }
 
-    private static func isText(_ column: SchemaNode) -> Bool { (column["type"] ?? column).text == "text" }
+    private static func isText(_ column: YAMLNode) -> Bool { (column["type"] ?? column).text == "text" }
 
-    private mutating func updateTextColumns(_ update: (inout SchemaNode) throws -> Void) throws {
+    private mutating func updateTextColumns(_ update: (inout YAMLNode) throws -> Void) throws {
         root["columns"] = try root["columns"]?.mapValues { _, column in
             var column = column
             if Self.isText(column) { try update(&column) }
@@ -83,7 +88,7 @@ package struct SchemaDocument {
     }
 
     /// Reads one word per line. If every line ends in a number, those are the words' weights.
-    private static func vocabulary(at path: String) throws -> SchemaNode {
+    private static func vocabulary(at path: String) throws -> YAMLNode {
         let lines = TextFile.lines(of: try text(at: path)).map { $0.split(whereSeparator: \.isWhitespace) }
             .filter { !$0.isEmpty }
         guard !lines.isEmpty else {
@@ -91,10 +96,10 @@ package struct SchemaDocument {
         }
         guard lines.allSatisfy({ $0.count == 2 && Double($0[1]) != nil }) else {
             var seen: Set<Substring> = []
-            return .list(lines.joined().filter { seen.insert($0).inserted }.map { SchemaNode.scalar(String($0)) })
+            return .list(lines.joined().filter { seen.insert($0).inserted }.map { YAMLNode.scalar(String($0)) })
         }
         let counts = Dictionary(lines.map { ($0[0], Double($0[1]) ?? 0) }, uniquingKeysWith: +)
-        return .mapping(counts.sorted { $0.key < $1.key }.map { (String($0.key), SchemaNode.number($0.value)) })
+        return .mapping(counts.sorted { $0.key < $1.key }.map { (String($0.key), YAMLNode.number($0.value)) })
     }
 
     private static func text(at path: String) throws -> String {
@@ -106,15 +111,15 @@ package struct SchemaDocument {
 extension SchemaDocument {
     /// Reads a YAML or JSON file, and the vocabulary files that it names.
     package init(contentsOf path: String) throws {
-        self.init(root: try SchemaNode(yaml: try Self.text(at: path), path: path), path: path)
+        self.init(root: try YAMLField(contentsOf: path, code: Self.errorCode).node, path: path)
         guard root.members != nil else {
             throw GeneratorError(
-                "bad_schema",
+                Self.errorCode,
                 "\(path): this is not a schema, which has 'rows' and 'columns'; to imitate a table, use --like",
                 path: path)
         }
         let folder = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
-        func withVocabulary(_ settings: SchemaNode) throws -> SchemaNode {
+        func withVocabulary(_ settings: YAMLNode) throws -> YAMLNode {
             guard let node = settings["vocabulary"], node.number == nil, let file = node.text else { return settings }
             var settings = settings
             settings["vocabulary"] = try Self.vocabulary(at: file.hasPrefix("/") ? file : folder + file)

@@ -18,7 +18,7 @@ struct ProjectFile: Sendable {
             try self.init(converted: LabelStudioForm(xml: trimmed).converted)
             return
         }
-        let tree = try JSONTree(trimmed) ?? YAMLReader.tree(of: source)
+        let tree = try JSONTree(trimmed) ?? JSONTree(yaml: source)
         if ArgillaForm.describes(tree) {
             try self.init(converted: ArgillaForm(tree).converted)
         } else {

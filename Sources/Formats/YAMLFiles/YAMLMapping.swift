@@ -1,25 +1,25 @@
-/// A mapping in a schema. It records the keys that are looked up, so that any other key can be reported as unknown.
-final class Settings {
-    let field: Field
-    private let members: [(key: String, value: Field)]
-    private let defaults: Settings?
+/// A mapping in a YAML file. It records the keys that are looked up, so that any other key can be reported as unknown.
+package final class YAMLMapping {
+    package let field: YAMLField
+    private let members: [(key: String, value: YAMLField)]
+    private let defaults: YAMLMapping?
     private var knownKeys: [String] = []
 
     /// - Parameter defaults: Supplies the keys that `field` does not have.
-    init(_ field: Field, defaults: Settings? = nil) throws {
+    package init(_ field: YAMLField, defaults: YAMLMapping? = nil) throws {
         guard let members = field.members else { throw field.expected("settings in the form 'name: value'") }
         self.field = field
         self.members = try members.map { (try $0.key.text(), $0.value) }
         self.defaults = defaults
     }
 
-    subscript(key: String) -> Field? {
+    package subscript(key: String) -> YAMLField? {
         if !knownKeys.contains(key) { knownKeys.append(key) }
         let inherited = defaults?[key]
         return members.first { $0.key == key }?.value ?? inherited
     }
 
-    func require(_ key: String, example: String) throws -> Field {
+    package func require(_ key: String, example: String) throws -> YAMLField {
         guard let value = self[key] else {
             throw field.error("'\(key)' is missing; add it, as in '\(key): \(example)'")
         }
@@ -27,7 +27,7 @@ final class Settings {
     }
 
     /// Finds one of several keys that exclude each other. Those of this mapping replace those of its defaults.
-    func oneOf(_ keys: [String]) throws -> (key: String, value: Field)? {
+    package func oneOf(_ keys: [String]) throws -> (key: String, value: YAMLField)? {
         knownKeys += keys.filter { !knownKeys.contains($0) }
         let inherited = try defaults?.oneOf(keys)
         let found = members.filter { keys.contains($0.key) }
@@ -37,7 +37,7 @@ final class Settings {
         return found.first ?? inherited
     }
 
-    func rejectUnknownKeys() throws {
+    package func rejectUnknownKeys() throws {
         guard let member = members.first(where: { !knownKeys.contains($0.key) }) else { return }
         throw member.value.unknown("setting", member.key, among: knownKeys)
     }
