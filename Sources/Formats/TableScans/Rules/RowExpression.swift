@@ -1,0 +1,140 @@
+internal import GRDBSQLite
+internal import TableIO
+
+/// An SQLite expression over the cells of one row. A row violates it if it is false, but not if it is null.
+///
+/// The database is empty and in memory, so the expression can reach nothing but the cells that are bound to it.
+final class RowExpression {
+    private static let maxLength = 4000
+    /// These build results of any size from small arguments, or load code.
+    private static let forbiddenFunctions: Set = ["printf", "format", "zeroblob", "randomblob", "load_extension"]
+    private static let unknownColumn = "no such column: "
+
+    private var database: OpaquePointer?
+    private var statement: OpaquePointer?
+
+    /// Validates an expression, and returns the columns that it names.
+    ///
+    /// It is prepared as the condition of a partial index. There SQLite refuses all that is not about one row:
+    /// subqueries, aggregates, parameters and random numbers.
+    static func columns(in sql: String) throws(RuleError) -> [String] {
+        guard sql.utf8.count <= maxLength else {
+            throw RuleError(problem: "it is longer than \(maxLength) bytes; divide it into several rules")
+        }
+        var columns: [String] = []
+        while true {
+            let trial = RowExpression()
+            let fields = (["\"quorum key\" PRIMARY KEY"] + columns.map(quoted)).joined(separator: ", ")
+            sqlite3_exec(trial.database, "CREATE TABLE cells (\(fields)) WITHOUT ROWID", nil, nil, nil)
+            guard let problem = trial.prepare("CREATE INDEX rule ON cells (\"quorum key\") WHERE \(sql)\n") else {
+                break
+            }
+            guard let name = column(namedIn: problem), !columns.contains(name) else { throw invalid(problem) }
+            columns.append(name)
+        }
+        guard !columns.isEmpty else { throw RuleError(problem: "it names no column; write one such as \"b >= a\"") }
+        _ = try RowExpression(sql, columns: columns)
+        return columns
+    }
+
+    convenience init(_ sql: String, columns: [String]) throws(RuleError) {
+        self.init()
+        let row = columns.enumerated().map { "?\($0 + 1) AS \(Self.quoted($1))" }.joined(separator: ", ")
+        if let problem = prepare("SELECT 1 FROM (SELECT \(row)) WHERE NOT (\(sql)\n)") { throw Self.invalid(problem) }
+    }
+
+    private init() {
+        sqlite3_open_v2(":memory:", &database, SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX, nil)
+        // Otherwise a mistyped name in double quotes would be a text, and the rule would pass.
+        _disableDoubleQuotedStringLiterals(database)
+        sqlite3_set_authorizer(
+            database,
+            { _, action, _, name, _, _ in
+                action == SQLITE_FUNCTION && RowExpression.forbiddenFunctions.contains(String(cString: name!))
+                    ? SQLITE_DENY : SQLITE_OK
+            }, nil)
+    }
+
+    deinit {
+        sqlite3_finalize(statement)
+        sqlite3_close(database)
+    }
+
+    /// - Parameter columns: The cells of each column, and whether its integers are reals, so that `/` does not round.
+    func violations(in columns: [(cells: Cells, areReals: Bool)]) -> Violations {
+        // A time is bound in ISO 8601, whatever its form in the file.
+        let buffers = columns.flatMap { [$0.cells.written ?? UTF8Column(), Self.storedText(of: $0.cells.column)] }
+        let longest = buffers.reduce(0) { sum, text in
+            sum + ((0..<text.count).lazy.map { text.range($0).count }.max() ?? 0)
+        }
+        sqlite3_limit(database, SQLITE_LIMIT_LENGTH, Int32(clamping: 4 * longest + (1 << 16)))
+        var (found, limit) = (Violations(), WorkLimit())
+        UTF8Column.withCells(buffers) { texts in
+            for row in 0..<columns[0].cells.count {
+                var bytes = 0
+                for index in columns.indices {
+                    let parameter = Int32(index + 1)
+                    switch columns[index].cells.kinds[row] {
+                    case .null, .marker, .placeholder: sqlite3_bind_null(statement, parameter)
+                    case .boolean: sqlite3_bind_int64(statement, parameter, columns[index].cells.integer(row))
+                    case .integer where !columns[index].areReals:
+                        sqlite3_bind_int64(statement, parameter, columns[index].cells.integer(row))
+                    case .integer, .real: sqlite3_bind_double(statement, parameter, columns[index].cells.number(row))
+                    case .text: bytes += bind(texts[2 * index][row], to: parameter)
+                    case .date, .timestamp:
+                        bytes += bind(texts[2 * index + (buffers[2 * index + 1].count > 0 ? 1 : 0)][row], to: parameter)
+                    case .binary:
+                        let blob = texts[2 * index + 1][row]
+                        sqlite3_bind_blob64(statement, parameter, blob.baseAddress, UInt64(blob.count), nil)
+                        bytes += blob.count
+                    }
+                }
+                let result = sqlite3_step(statement)
+                sqlite3_reset(statement)
+                guard result != SQLITE_TOOBIG, !limit.isExceeded(after: bytes) else {
+                    found = .abandoned
+                    return
+                }
+                // An error, such as malformed JSON, counts against the row.
+                if result != SQLITE_DONE { found.rows.append(row) }
+            }
+        }
+        return found
+    }
+
+    /// - Returns: The length.
+    private func bind(_ text: UnsafeRawBufferPointer, to parameter: Int32) -> Int {
+        let start = text.baseAddress?.assumingMemoryBound(to: CChar.self)
+        sqlite3_bind_text64(statement, parameter, start, UInt64(text.count), nil, UInt8(SQLITE_UTF8))
+        return text.count
+    }
+
+    private static func storedText(of column: Column) -> UTF8Column {
+        switch column.storage {
+        case .utf8(let text), .binary(let text): text
+        case .int64, .float64, .bool: UTF8Column()
+        }
+    }
+
+    /// Returns SQLite's message if the statement is invalid.
+    private func prepare(_ sql: String) -> String? {
+        sqlite3_prepare_v2(database, sql, -1, &statement, nil) == SQLITE_OK
+            ? nil : String(cString: sqlite3_errmsg(database))
+    }
+
+    /// Newer versions of SQLite quote the name, and add a hint.
+    private static func column(namedIn message: String) -> String? {
+        guard message.hasPrefix(unknownColumn) else { return nil }
+        let name = message.dropFirst(unknownColumn.count)
+        return String(name.wholeMatch(of: #/"(.*)" - should this be a string literal.*/#)?.output.1 ?? name)
+    }
+
+    private static func invalid(_ problem: String) -> RuleError {
+        RuleError(
+            problem: problem.replacing(" in partial index WHERE clauses", with: "")
+                + "; write an SQLite expression over one row, with texts in single quotes, and in double quotes the "
+                + "columns whose names are keywords or have spaces or dots")
+    }
+
+    private static func quoted(_ name: String) -> String { "\"" + name.replacing("\"", with: "\"\"") + "\"" }
+}

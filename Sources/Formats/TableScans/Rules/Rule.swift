@@ -1,0 +1,81 @@
+/// Something that a team has declared about its data.
+package struct Rule: Codable, Equatable, Sendable {
+    package enum Condition: Codable, Equatable, Sendable {
+        /// The column is in the data. If it is not `strict`, a split that lacks it only warns.
+        case required(strict: Bool)
+        case type(CellType)
+        case range(Bounds)
+        case values([String])
+        /// A regular expression that the whole text matches.
+        case pattern(String)
+        case length(TextUnit, Bounds)
+        /// The largest share of missing cells in a split.
+        case missing(Double)
+        case unique(perSplit: Bool)
+        /// The longest step between consecutive times of the first column. Any other columns tell series apart.
+        case gaps(Bounds.Limit)
+        /// The number of rows in a split, or in all.
+        case rows(split: String?, Bounds)
+        case sql(String)
+    }
+
+    package let condition: Condition
+    package let columns: [String]
+    package var name: String?
+    /// The line of the settings file that states it.
+    package let line: Int
+    package var onlyWarns = false
+}
+
+/// The types of `quorum generate`'s schemas that describe cells.
+package enum CellType: String, Codable, CaseIterable, Sendable {
+    case integer, float, boolean, date, timestamp, category, string, text
+}
+
+package enum TextUnit: String, Codable, Sendable {
+    /// Unicode scalars.
+    case character
+    /// Whatever stands between white space.
+    case word
+}
+
+/// The smallest and the largest number or time that is allowed.
+package struct Bounds: Codable, Equatable, Sendable {
+    package struct Limit: Codable, Equatable, Sendable {
+        package let value: Double
+        /// As the user wrote it.
+        package let text: String
+        package var isTime = false
+    }
+
+    package let min: Limit?
+    package let max: Limit?
+
+    var areTimes: Bool { (min ?? max)?.isTime == true }
+    var range: ClosedRange<Double> { (min?.value ?? -.infinity)...(max?.value ?? .infinity) }
+
+    package func contains(_ count: Int) -> Bool { range.contains(Double(count)) }
+
+    /// Such as "from 0 to 120" or "at least 5".
+    package var phrase: String {
+        guard let min else { return "at most \(max!.text)" }
+        return max.map { $0.text == min.text ? min.text : "from \(min.text) to \($0.text)" } ?? "at least \(min.text)"
+    }
+}
+
+extension [Rule] {
+    /// How the rules say that a column's cells are to be read, if they do.
+    package func reading(of column: String) -> Cells.Reading? {
+        let conditions = filter { $0.columns.first == column }.map(\.condition)
+        for case .type(let type) in conditions where type != .category {
+            return type == .string || type == .text ? .text : .numbers
+        }
+        for condition in conditions {
+            switch condition {
+            case .range, .gaps: return .numbers
+            default: continue
+            }
+        }
+        return nil
+    }
+}

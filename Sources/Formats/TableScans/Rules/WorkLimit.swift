@@ -1,0 +1,34 @@
+internal import Glibc
+
+/// Why a pattern or an expression cannot be used.
+struct RuleError: Error {
+    /// What is wrong, and what to do about it.
+    let problem: String
+}
+
+/// Limits the processor time of one pattern or expression to dozens of times what a sound one takes.
+struct WorkLimit {
+    private static let (initialSeconds, secondsPerRow, secondsPerByte) = (2.0, 20e-6, 1e-6)
+    /// Reading the clock takes as long as testing a short row.
+    private static let (rowsPerCheck, bytesPerCheck) = (64, 1 << 14)
+
+    private var deadline = Self.now + Self.initialSeconds
+    private var (rows, uncheckedBytes) = (0, 0)
+
+    /// Accounts for one more row, of this many bytes.
+    mutating func isExceeded(after bytes: Int) -> Bool {
+        deadline += Self.secondsPerRow + Self.secondsPerByte * Double(bytes)
+        (rows, uncheckedBytes) = (rows + 1, uncheckedBytes + bytes)
+        guard rows < Self.rowsPerCheck || rows % Self.rowsPerCheck == 0 || uncheckedBytes > Self.bytesPerCheck else {
+            return false
+        }
+        uncheckedBytes = 0
+        return Self.now > deadline
+    }
+
+    private static var now: Double {
+        var time = timespec()
+        clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time)
+        return Double(time.tv_sec) + Double(time.tv_nsec) * 1e-9
+    }
+}

@@ -1,0 +1,69 @@
+internal import MapReduce
+internal import TableIO
+
+/// What one pass finds out about a column, in a size that does not grow with its rows.
+package struct ColumnTally: Mergeable, Equatable, Sendable {
+    package struct Value: Mergeable, Equatable, Sendable {
+        /// The beginning of the value's text. Of several spellings, this is the first in alphabetical order.
+        package private(set) var text: String
+        package private(set) var rows: Int
+        /// Whether it would be a missing value among numbers.
+        fileprivate let isMarker: Bool
+
+        package mutating func merge(_ other: Value) { (text, rows) = (min(text, other.text), rows + other.rows) }
+    }
+
+    package static let maxTextLength = 60
+
+    package private(set) var kinds: KindCounts
+    package private(set) var numbers: Histogram
+    /// The lengths of the cells that are text, in characters.
+    package private(set) var lengths: Histogram
+    private var spellings: [UInt32: Value]?
+
+    /// The cells that are not missing, by their hash. Nil if too many of them are distinct.
+    package var values: [UInt32: Value]? { kinds.type == .string ? spellings : spellings?.filter { !$1.isMarker } }
+
+    /// - Parameter hashes: Those of `cells`.
+    init(_ cells: Cells, hashes: [UInt64]) {
+        kinds = KindCounts(cells)
+        numbers = Histogram(rows: kinds[.integer, .real] == 0 ? 0 : cells.count) {
+            cells.kinds[$0].isNumber ? cells.number($0) : .nan
+        }
+        let texts = kinds[.text, .marker, .placeholder] == 0 ? UTF8Column() : cells.texts
+        lengths = texts.withCells { text in
+            Histogram(rows: texts.count) { row in
+                cells.kinds[row] == .text || cells.kinds[row] == .marker || cells.kinds[row] == .placeholder
+                    ? Double(TextUnit.character.count(in: text[row])) : .nan
+            }
+        }
+        var (table, firstRows) = (CountTable(), [UInt64: Int]())
+        for row in 0..<(kinds[.binary] == 0 ? cells.count : 0) where cells.kinds[row] != .null {
+            if table.add(hashes[row] >> 32) { firstRows[hashes[row] >> 32] = row }
+            if table.isOverfull { return }
+        }
+        spellings = Dictionary(
+            uniqueKeysWithValues: table.entries.map { key, rows in
+                let text = cells.column.text(firstRows[key]!) ?? ""
+                return (
+                    UInt32(key),
+                    Value(
+                        text: String(text.unicodeScalars.prefix(Self.maxTextLength)), rows: rows,
+                        isMarker: cells.kinds[firstRows[key]!].isMissing)
+                )
+            })
+    }
+
+    package mutating func merge(_ other: ColumnTally) {
+        kinds.merge(other.kinds)
+        numbers.merge(other.numbers)
+        lengths.merge(other.lengths)
+        if let more = other.spellings { spellings?.merge(more) } else { spellings = nil }
+        if spellings?.count ?? 0 > CountTable.maxCount { spellings = nil }
+    }
+
+    /// The key in `values` of the value that a text stands for.
+    package static func key(of text: String) -> UInt32 {
+        UInt32(Cells(texts: [text]).hashes(rounds: true, spellsOutMarkers: true)[0] >> 32)
+    }
+}

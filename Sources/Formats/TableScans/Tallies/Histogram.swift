@@ -1,0 +1,65 @@
+internal import CoreAlgorithms
+internal import MapReduce
+
+/// Counts finite numbers exactly while few of them are distinct, and otherwise by their leading bits.
+///
+/// The result is the same for any order of the numbers and any division into parts.
+package struct Histogram: Mergeable, Equatable, Sendable {
+    /// The number of trailing bits that the keys have lost.
+    private var shift: UInt64 = 0
+    private var counts: [UInt64: Int]
+
+    /// - Parameter number: Returns NaN for a row to leave out.
+    @inline(__always)
+    init(rows: Int, _ number: (Int) -> Double) {
+        var table = CountTable()
+        for row in 0..<rows {
+            let value = number(row)
+            guard value.isFinite else { continue }
+            table.add(SortKey.of(value) >> shift)
+            while table.isOverfull {
+                let finer = table.entries
+                (table, shift) = (CountTable(), shift + 1)
+                for (key, count) in finer { table.add(key >> 1, times: count) }
+            }
+        }
+        counts = table.entries
+    }
+
+    package mutating func merge(_ other: Histogram) {
+        coarsen(to: max(shift, other.shift))
+        for (key, count) in other.counts { counts[key >> (shift - other.shift), default: 0] += count }
+        while counts.count > CountTable.maxCount { coarsen(to: shift + 1) }
+    }
+
+    package var total: Int { counts.values.reduce(0, +) }
+
+    /// The bins that have numbers, in ascending order.
+    package var bins: [(range: ClosedRange<Double>, count: Int)] {
+        let finite = SortKey.of(-Double.greatestFiniteMagnitude)...SortKey.of(Double.greatestFiniteMagnitude)
+        return counts.sorted { $0.key < $1.key }.map { key, count in
+            let keys = (key << shift...key << shift | (1 << shift - 1)).clamped(to: finite)
+            return (SortKey.real(keys.lowerBound)...SortKey.real(keys.upperBound), count)
+        }
+    }
+
+    /// Points between the bins that come closest to the given quantiles, and how many numbers lie below each.
+    package func edges(near levels: [Double]) -> [(edge: Double, below: Int)] {
+        let (bins, total) = (bins, Double(total))
+        var below = 0
+        let all = zip(bins, bins.dropFirst()).map { lower, upper in
+            below += lower.count
+            let middle = lower.range.upperBound / 2 + upper.range.lowerBound / 2
+            return (edge: max(middle, lower.range.upperBound.nextUp), below: below)
+        }
+        let nearest = levels.compactMap { level in
+            all.indices.min { abs(Double(all[$0].below) - level * total) < abs(Double(all[$1].below) - level * total) }
+        }
+        return Set(nearest).sorted().map { all[$0] }
+    }
+
+    private mutating func coarsen(to target: UInt64) {
+        counts = Dictionary(counts.map { ($0 >> (target - shift), $1) }, uniquingKeysWith: +)
+        shift = target
+    }
+}

@@ -1,0 +1,54 @@
+internal import CoreAlgorithms
+internal import MapReduce
+internal import Synchronization
+package import TableIO
+
+/// What one pass finds out about a table.
+package struct TableTally: Mergeable, Equatable, Sendable {
+    /// In the order of the table's columns.
+    package private(set) var columns: [ColumnTally]
+    /// One by all inputs, and one by each half of them. If a column changes, the other half still recognises the rows.
+    package private(set) var samples: [InputSample]
+
+    /// - Parameters:
+    ///   - inputs: The columns by which a row is recognised in another version. Their order does not matter.
+    ///   - targets: The columns with its label or other targets.
+    package init(_ table: Table, inputs: Set<String>, targets: Set<String>, threads: Int) {
+        let zeros = [UInt64](repeating: 0, count: table.rowCount)
+        let sums = Mutex((halves: [zeros, zeros], targets: zeros))
+        let all = table.columns + table.derived.filter { inputs.contains($0.name) || targets.contains($0.name) }
+        let tallies = parallelMap(all.count, threads: threads) { index -> ColumnTally? in
+            let (name, cells) = (all[index].name, Cells(all[index], as: .values))
+            let hashes = cells.hashes(rounds: true, spellsOutMarkers: true)
+            let seed = Self.hash(of: name)
+            // Formats spell a missing input differently, but a label such as `None` may be a class.
+            func add(to sums: inout [UInt64], withMarkers: Bool) {
+                for row in hashes.indices where withMarkers ? cells.kinds[row] != .null : !cells.kinds[row].isMissing {
+                    sums[row] &+= ByteHash.hash(word: hashes[row], seed: seed)
+                }
+            }
+            if inputs.contains(name) { sums.withLock { add(to: &$0.halves[Self.half(of: name)], withMarkers: false) } }
+            if targets.contains(name) { sums.withLock { add(to: &$0.targets, withMarkers: true) } }
+            return index < table.columns.count ? ColumnTally(cells, hashes: hashes) : nil
+        }
+        columns = tallies.compactMap(\.self)
+        let views = inputs.isEmpty ? 0 : Set(inputs.map(Self.half)).count == 2 ? 3 : 1
+        samples = sums.withLock { sums in
+            ([zip(sums.halves[0], sums.halves[1]).map(&+)] + sums.halves).prefix(views).map {
+                InputSample(inputs: $0, targets: sums.targets)
+            }
+        }
+    }
+
+    /// 0 or 1. It depends on the name alone, so it stays when other columns come and go.
+    package static func half(of column: String) -> Int { Int(hash(of: column) >> 63) }
+
+    private static func hash(of name: String) -> UInt64 {
+        Array(name.utf8).withUnsafeBytes { ByteHash.hash($0, seed: 0) }
+    }
+
+    package mutating func merge(_ other: TableTally) {
+        columns.merge(other.columns)
+        samples.merge(other.samples)
+    }
+}
