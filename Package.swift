@@ -111,7 +111,7 @@ let package = Package(
             uses: [
                 "AudioAnalysis", "CICU", "CLanguages", "Consensus", "CoreAlgorithms", "CSystemCalls", "DatasetReader",
                 "DurableFiles", "LabelModels", "MapReduce", "PictureAnalysis", "QuorumCore", "RowAnalysis", "Scoring",
-                "SemanticSimilarity", "Statistics", "TableIO", "TextSimilarity", .crypto, .yams,
+                "SemanticSimilarity", "Statistics", "TableIO", "TableScans", "TextSimilarity", "YAMLFiles", .crypto,
             ],
             embeds: ["Writers/HTML/report.css"]),
 
@@ -158,6 +158,13 @@ let package = Package(
             uses: [
                 "CoreAlgorithms", "DatasetReader", "DurableFiles", "QuorumCore", "Statistics", "TableIO", "YAMLFiles",
             ]),
+        .module(
+            "Formats/TableScans",
+            uses: [
+                "CoreAlgorithms", "CPattern", "DatasetReader", "MapReduce", "QuorumCore", "TableIO", "YAMLFiles",
+                .grdbSQLite,
+            ],
+            isComputeHeavy: true),
         .module("Formats/YAMLFiles", uses: ["DatasetReader", .yams]),
         .module(
             "Formats/DatasetReader",
@@ -233,6 +240,7 @@ let package = Package(
         .native("CDynamicLoad", links: ["dl"]),
         .native("CICU", links: ["icuuc", "icui18n"]),
         .native("CMarkdown", links: ["cmark-gfm", "cmark-gfm-extensions"]),
+        .native("CPattern", links: ["icuuc", "icui18n"]),
         .native("CSQLiteSettings", links: ["sqlite3"]),
         .native("CMatrix"),
         .native("CMinHash"),

@@ -55,6 +55,8 @@ nav:
       - dataset-layouts.md
       - embeddings.md
       - ci.md
+      - settings.md
+      - baselines.md
   - Checks:
       - checks.md
       - check/

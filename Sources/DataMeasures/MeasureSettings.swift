@@ -2,11 +2,12 @@ internal import Consensus
 internal import DatasetReader
 package import PictureAnalysis
 internal import Statistics
+internal import TableScans
 
 /// The options for a measurement run.
 public struct MeasureSettings: Sendable {
     /// The ids of the checks to run; nil for all.
-    public let checks: Set<String>?
+    public internal(set) var checks: Set<String>?
     public let threads: Int
     /// The memory budget in bytes, or nil for no limit. It does not affect results.
     public let memory: Int?
@@ -19,11 +20,15 @@ public struct MeasureSettings: Sendable {
     /// Words and phrases to flag, by category, in addition to the built-in lexicon.
     public let lexicon: [String: [String]]
     /// The audio decoder, or nil to skip the audio checks.
-    public let audio: (any AudioReading)?
+    public package(set) var audio: (any AudioReading)?
     /// The picture decoder, or nil to skip the picture checks.
     package var pictures: (any PictureReading)?
     /// Whether to run the checks that a large dataset otherwise skips to save time.
     public var isThorough = false
+    /// Whether to tally the data, so that the report can be compared with an earlier one, or serve as a baseline.
+    public var takesSnapshot = true
+    /// The rules and accepted findings of a settings file.
+    package var declared: Declarations?
     /// Whether to find out if cleaning would succeed, so that the report can offer it as a repair.
     package var triesRepair = false
     /// The vectors to compare the rows by, instead of their words.
@@ -45,6 +50,9 @@ public struct MeasureSettings: Sendable {
         self.lexicon = lexicon
         self.audio = audio
     }
+
+    var rules: [Rule] { declared?.rules ?? [] }
+    package var hasRules: Bool { !rules.isEmpty }
 
     /// The settings and definitions needed to interpret a report. Threads and memory do not affect results and are
     /// omitted.

@@ -1,6 +1,7 @@
 internal import CSystemCalls
 public import DatasetReader
 internal import TableIO
+internal import TableScans
 
 /// Runs quality checks on datasets.
 public enum Measures {
@@ -21,15 +22,20 @@ public enum Measures {
         TranscriptFit(),
     ]
 
-    /// The configurable thresholds of all checks.
-    public static var thresholds: [Threshold] { checks.flatMap(\.thresholds) }
+    /// Also those that need a settings file or an earlier report.
+    private static let known: [any NamedCheck] = RuleCheck.allCases + checks + DataChange.allCases
 
-    /// The ids of all checks, in report order.
+    static let knownCheckIDs = known.map(\.id)
+
+    /// The configurable thresholds of all checks.
+    public static var thresholds: [Threshold] { known.flatMap(\.thresholds) }
+
+    /// The ids of all checks that need no settings file or earlier report, in report order.
     public static var checkIDs: [String] { checks.map(\.id) }
 
     /// The ids that match `pattern`, which names one check or a family such as `leakage`.
     public static func checkIDs(matching pattern: String) -> [String] {
-        checkIDs.filter { $0 == pattern || $0.hasPrefix(pattern + ".") }
+        knownCheckIDs.filter { $0 == pattern || $0.hasPrefix(pattern + ".") }
     }
 
     /// Runs the checks selected in `settings`. The report is deterministic except for `seconds`.
@@ -72,7 +78,8 @@ public enum Measures {
         return (report, ids)
     }
 
-    private static func run(
+    /// - Parameter listRows: Gets each check that can list its rows, before any outcome is accepted.
+    static func run(
         _ input: Dataset, settings: MeasureSettings, progress: (String, Int, Int) throws -> Void,
         listRows: (_ check: CheckResult, _ rows: () -> [FlaggedRow]) throws -> Void
     ) rethrows -> Report {
@@ -80,22 +87,22 @@ public enum Measures {
         let start = clock.now
         let data = PartitionedData(PartitionedDataset(input), settings: settings)
         let chosen = checks(chosenBy: settings)
-        let ofForm = FormFindings(input, checks: chosen, settings: settings)
-        let findings = try chosen.enumerated().map { done, check -> (check: any Check, finding: Finding) in
+        let ofForm = FormOutcomes(input, checks: chosen, settings: settings)
+        let outcomes = try chosen.enumerated().map { done, check -> (check: any Check, outcome: CheckOutcome) in
             try progress(check.id, done, chosen.count)
             // Return freed memory to the system so that the peaks of successive steps do not add up.
             return_free_memory()
             // Only distributed jobs throw.
-            let finding = try! ofForm[check.id] ?? check.measure(data)
-            guard case .measured(var measurement) = finding, let rows = measurement.rows else {
-                return (check, finding)
+            let outcome = try! ofForm[check.id] ?? check.measure(data)
+            guard case .measured(var measurement) = outcome, let rows = measurement.rows else {
+                return (check, outcome)
             }
-            try listRows(check.result(of: finding), rows)
+            try listRows(check.result(of: outcome), rows)
             // The closure holds on to the check's data.
             measurement.rows = nil
             return (check, .measured(measurement))
         }
-        var results = results(of: findings)
+        var results = results(of: outcomes)
         // Only a leak can cost a split so many rows that cleaning refuses, and only a trial tells.
         let needsTrial =
             results.contains(where: \.isRepairable)
@@ -103,19 +110,27 @@ public enum Measures {
         if settings.triesRepair, needsTrial, !CleanPlan.isPossible(for: data) {
             for index in results.indices { results[index].isRepairable = false }
         }
+        let snapshot = settings.takesSnapshot ? try! DataSnapshot(data) : nil
         let elapsed = clock.now - start
         return Report(
-            of: data, results,
+            of: data, results, snapshot: snapshot,
             seconds: Double(elapsed.components.seconds) + Double(elapsed.components.attoseconds) * 1e-18)
     }
 
+    /// The ids of the checks that a run with these settings makes.
+    package static func checkIDs(chosenBy settings: MeasureSettings) -> Set<String> {
+        Set(checks(chosenBy: settings).map(\.id))
+    }
+
     static func checks(chosenBy settings: MeasureSettings) -> [any Check] {
-        checks.filter { settings.checks?.contains($0.id) ?? true }
+        let ruled: [any Check] = RuleCheck.allCases.filter(settings.rules.map(RuleCheck.init).contains)
+        return (ruled + checks).filter { settings.checks?.contains($0.id) ?? true }
     }
 }
 
 extension Report {
-    init(of data: PartitionedData, _ results: [CheckResult], seconds: Double) {
+    init(of data: PartitionedData, _ results: [CheckResult], snapshot: DataSnapshot?, seconds: Double) {
+        let results = results.accepting(data.settings.declared?.acceptances ?? [])
         self.init(
             inputs: data.splits.map { split in
                 Input(
@@ -125,5 +140,7 @@ extension Report {
             settings: data.settings.reported(for: data.outline, checks: results.map(\.id)), checks: results,
             seconds: seconds)
         unlabeledSplits = data.unlabeledSplits
+        (declared, self.snapshot) = (data.settings.declared, snapshot)
+        (thresholds, ranAllChecks) = (data.settings.thresholds, data.settings.checks == nil)
     }
 }

@@ -11,7 +11,7 @@ struct Quorum: AsyncParsableCommand {
         version: offersVersionFlag ? QuorumVersion.current : "",
         subcommands: [
             ServeCommand.self, WorkerCommand.self, JobCommand.self, ProjectCommand.self, UserCommand.self,
-            TokenCommand.self, VersionCommand.self, ChunkCommand.self, MeasureCommand.self,
+            TokenCommand.self, VersionCommand.self, ChunkCommand.self, InitCommand.self, MeasureCommand.self,
             MapReduceCommand.self, SearchCommand.self, LookupCommand.self, DataCheckCommand.self,
             ConsensusCommand.self, ExportCommand.self, LineageCommand.self, ImportCommand.self, AuditCommand.self,
             GenerateCommand.self, BackupCommand.self,

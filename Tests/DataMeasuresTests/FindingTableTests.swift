@@ -34,6 +34,6 @@ import Testing
         let table: FindingTable<Row> = [
             .count("rows") { $0.count }, .proportion("rows_interval") { ($0.count, of: 2400) },
         ]
-        #expect(FindingCounts(table.value(rows[0])).counts["rows"]?.value == 1200)
+        #expect(FindingCounts(table.value(rows[0])).counts["rows"]?.size.value == 1200)
     }
 }

@@ -97,7 +97,8 @@ import Testing
     @Test func everyThresholdBelongsToACheck() {
         let names = Measures.thresholds.map(\.name)
         #expect(Set(names).count == names.count)
-        for name in names { #expect(Measures.checkIDs.contains { name.hasPrefix($0 + ".") }, "\(name)") }
+        let changes = ["rows", "missing", "labels", "distributions"].map { "changes." + $0 }
+        for name in names { #expect((Measures.checkIDs + changes).contains { name.hasPrefix($0 + ".") }, "\(name)") }
         #expect(Set(Measures.checkIDs).count == Measures.checkIDs.count)
     }
 

@@ -8,22 +8,26 @@ internal import MapReduce
 ///
 /// A check runs unchanged on one machine and on a cluster. It summarises the parts of the data, and judges the merged
 /// summaries; `Job` states the rules for such code.
-protocol Check: Sendable {
+protocol Check: NamedCheck {
+    /// Whether a gate that stops only failures can do without this check.
+    var isAdvisory: Bool { get }
+
+    /// - Throws: `Pending`, until a distributed job has computed every summary that the check needs.
+    func measure(_ data: PartitionedData) throws -> CheckOutcome
+}
+
+/// Whatever has a result in a report.
+protocol NamedCheck: Sendable {
     /// The name used in reports and on the command line, for example `leakage.group`.
     var id: String { get }
     var title: String { get }
     /// The configurable limits that the verdict depends on.
     var thresholds: [Threshold] { get }
-    /// Whether a gate that stops only failures can do without this check.
-    var isAdvisory: Bool { get }
-
-    /// - Throws: `Pending`, until a distributed job has computed every summary that the check needs.
-    func measure(_ data: PartitionedData) throws -> Finding
 }
 
 /// A check that needs all rows in one process. Distributed jobs skip it.
 protocol InMemoryCheck: Check {
-    func measure(_ data: MeasuredData) -> Finding
+    func measure(_ data: MeasuredData) -> CheckOutcome
 
     /// What the dataset lacks, if the check would be skipped on one machine too.
     func missingInput(in outline: DatasetOutline) -> MissingInput?
@@ -32,15 +36,15 @@ protocol InMemoryCheck: Check {
 extension InMemoryCheck {
     func missingInput(in outline: DatasetOutline) -> MissingInput? { nil }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         if let whole = try data.parts.whole { return measure(whole) }
-        return missingInput(in: data.outline).map(Finding.missingInput)
+        return missingInput(in: data.outline).map(CheckOutcome.missingInput)
             ?? .skipped("this check runs only on one machine, in quorum measure")
     }
 }
 
 /// The outcome of running a check.
-enum Finding: Codable {
+enum CheckOutcome: Codable {
     /// The check does not apply to the dataset, for the stated reason.
     case skipped(String)
     case measured(Measurement)
@@ -66,19 +70,26 @@ struct Measurement: Codable {
     var isRepairable = false
     /// Lists all rows that the finding is about, on request. Nil if it is not about rows, or in a distributed job.
     var rows: (() -> [FlaggedRow])? = nil
+    /// The faults that can be accepted, and compared with an earlier report, one by one. They must cover every cause
+    /// of the verdict.
+    var findings: [Finding] = []
 
     private enum CodingKeys: CodingKey {
-        case verdict, summary, advice, values, examples, figures, extent, possibleCauses, columns, isRepairable
+        case verdict, summary, advice, values, examples, figures, extent, possibleCauses, columns, isRepairable,
+            findings
     }
 }
 
 extension Check {
-    var thresholds: [Threshold] { [] }
     var isAdvisory: Bool { false }
+}
+
+extension NamedCheck {
+    var thresholds: [Threshold] { [] }
 
     /// The result, which names no cause yet; see `Measures.results(of:)`.
-    func result(of finding: Finding) -> CheckResult {
-        switch finding {
+    func result(of outcome: CheckOutcome) -> CheckResult {
+        switch outcome {
         case .skipped(let reason):
             CheckResult(
                 id: id, title: title, verdict: .skipped, summary: reason, advice: nil, values: .object([]),
@@ -89,7 +100,8 @@ extension Check {
                 advice: measurement.verdict > .pass ? measurement.advice : nil, values: measurement.values,
                 examples: measurement.examples,
                 figures: measurement.figures, previews: measurement.previews,
-                isRepairable: measurement.isRepairable && measurement.verdict > .pass)
+                isRepairable: measurement.isRepairable && measurement.verdict > .pass,
+                findings: measurement.findings.completed(for: measurement.verdict))
         }
     }
 }

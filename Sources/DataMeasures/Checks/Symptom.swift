@@ -10,9 +10,21 @@ struct Symptom: Codable {
     var examples: [ReportValue] = []
     /// Lists the rows, on one machine.
     var rows: (() -> [FlaggedRow])? = nil
+    /// If nil, there is one finding, which the `split`, `rows` and `of_rows` of `values` describe.
+    var findings: [Finding]? = nil
+
+    fileprivate var finding: Finding {
+        let values = ReportValue.object(values)
+        let size = values["rows"]?.intValue.map {
+            Finding.Size(Double($0), unit: Finding.Size.rowsUnit, total: values["of_rows"]?.intValue)
+        }
+        return Finding(
+            verdict: verdict, column: columns.isEmpty ? nil : columns.joined(separator: ", "),
+            splits: values["split"]?.stringValue.map { [$0] } ?? [], kind: kind, size: size ?? .whole)
+    }
 
     private enum CodingKeys: CodingKey {
-        case kind, verdict, summary, advice, columns, values, examples
+        case kind, verdict, summary, advice, columns, values, examples, findings
     }
 }
 
@@ -26,7 +38,7 @@ extension Measurement {
         let more = ordered.count > named.count ? ["\(Wording.count(ordered.count - named.count)) more"] : []
         var advice: [String] = []
         for symptom in named where !advice.contains(symptom.advice) { advice.append(symptom.advice) }
-        let findings = ordered.map { symptom in
+        let entries = ordered.map { symptom in
             ReportValue(
                 [.init(name: "kind", value: .text(symptom.kind))] + symptom.values,
                 adding: [
@@ -34,15 +46,24 @@ extension Measurement {
                 ])
         }
         let examples = ordered.flatMap { $0.examples.prefix(max(1, exampleLimit / ordered.count)) }
+        // Several stretches of one split add up.
+        var findings = ordered.flatMap { $0.findings ?? [] }
+        for finding in ordered.filter({ $0.findings == nil }).map(\.finding) {
+            if let index = findings.firstIndex(where: finding.isSame) {
+                findings[index].size.value += finding.size.value
+            } else {
+                findings.append(finding)
+            }
+        }
         let lists = ordered.compactMap(\.rows)
         self.init(
             verdict: ordered.first?.verdict ?? .pass,
             summary: ordered.isEmpty ? sound : (named.map(\.summary) + more).joined(separator: "; "),
-            advice: advice.joined(separator: " "), values: ["findings": .list(findings)],
+            advice: advice.joined(separator: " "), values: ["findings": .list(entries)],
             examples: Array(examples.prefix(exampleLimit)),
             figures: more.isEmpty
                 ? [] : [.table(title: "All findings", columns: ["Finding"], rows: ordered.map { [$0.summary] })],
-            rows: lists.isEmpty ? nil : { lists.flatMap { $0() } })
+            rows: lists.isEmpty ? nil : { lists.flatMap { $0() } }, findings: findings)
     }
 }
 

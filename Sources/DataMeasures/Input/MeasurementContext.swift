@@ -12,7 +12,9 @@ extension MeasurementContext {
     var schema: ExampleSchema { outline.roles.schema }
 
     /// The value of a threshold in this run.
-    subscript(_ threshold: Threshold) -> Double { settings.thresholds[threshold.name] ?? threshold.defaultValue }
+    subscript(_ threshold: Threshold, column: String? = nil) -> Double {
+        threshold.value(in: settings.thresholds, column: column)
+    }
 
     // MARK: - Splits
 

@@ -17,6 +17,11 @@ package struct MeasureJob: Codable {
     private let thresholds: [String: Double]
     private let identityTerms: [String]?
     private let lexicon: [String: [String]]
+    private let declared: Declarations?
+    private let takesSnapshot: Bool
+    /// The gate and the earlier report that the settings file names, for the command that writes the report.
+    package var failOn: String?
+    package var compare: String?
     /// Nil if the job measures.
     private let cleaning: CleanOptions?
 
@@ -32,6 +37,7 @@ package struct MeasureJob: Codable {
         (encoding, sheet, exactLabels) = (options.tables.encoding, options.tables.sheet, options.exactLabels)
         (checks, exampleLimit, thresholds) = (settings.checks, settings.exampleLimit, settings.thresholds)
         (identityTerms, lexicon) = (settings.identityTerms, settings.lexicon)
+        (declared, takesSnapshot) = (settings.declared, settings.takesSnapshot)
     }
 
     package init(_ plan: Plan) throws { self = try plan.options(as: MeasureJob.self) }
@@ -48,24 +54,29 @@ package struct MeasureJob: Codable {
     ///
     /// - Parameter input: The file with the part of a map task, if the plan does not list it.
     package func rounds(input: String? = nil, threads: Int = 1) -> Rounds<(_ seconds: Double) -> Report> {
-        let settings = MeasureSettings(
+        var settings = MeasureSettings(
             checks: checks, threads: threads, exampleLimit: exampleLimit, thresholds: thresholds,
             identityTerms: identityTerms, lexicon: lexicon)
+        settings.declared = declared
         let options = ReadingOptions(
             tables: TableOptions(separator: separator, hasHeader: hasHeader, encoding: encoding, sheet: sheet),
             exactLabels: exactLabels)
-        return Rounds { job in
+        return Rounds { [settings] job in
             let dataset = try PartitionedDataset(
                 layout, input: input, roles: roles, options: options, threads: threads, job: job)
             let data = PartitionedData(dataset, settings: settings)
             if let cleaning {
                 try data.locatingRecordings().writeChanges(cleaning, listingAllRows: layout.isOneTable)
-                return { Report(of: data, [], seconds: $0) }
+                return { Report(of: data, [], snapshot: nil, seconds: $0) }
             }
-            let findings = try Measures.checks(chosenBy: settings).mapTogether { check in
-                (check: check, finding: try job.remember("finding.\(check.id)") { try check.measure(data) })
+            let (outcomes, snapshot) = try together {
+                try Measures.checks(chosenBy: settings).mapTogether { check in
+                    (check: check, outcome: try job.remember("finding.\(check.id)") { try check.measure(data) })
+                }
+            } _: {
+                takesSnapshot ? try DataSnapshot(data) : nil
             }
-            return { Report(of: data, Measures.results(of: findings), seconds: $0) }
+            return { Report(of: data, Measures.results(of: outcomes), snapshot: snapshot, seconds: $0) }
         }
     }
 }

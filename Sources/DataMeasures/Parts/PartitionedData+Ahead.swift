@@ -14,7 +14,7 @@ extension PartitionedData {
     }
 
     /// Runs a check that needs prose, or skips it. On long texts it starts while the sample that decides is drawn.
-    func ifProse(_ measure: (PartitionedData) throws -> Finding) throws -> Finding {
+    func ifProse(_ measure: (PartitionedData) throws -> CheckOutcome) throws -> CheckOutcome {
         do {
             if let reason = try reasonForNoProse() { return .skipped(reason) }
         } catch let pending as Pending {

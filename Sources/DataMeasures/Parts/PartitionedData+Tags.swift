@@ -4,7 +4,7 @@ internal import TableIO
 
 extension PartitionedData {
     /// Runs a check of classes on the single tags of multi-label data, as if each tag of each example were a row.
-    func measureTags(with check: some Check) throws -> Finding {
+    func measureTags(with check: some Check) throws -> CheckOutcome {
         // A name of its own keeps the summaries apart from those of the whole sets.
         let (label, name) = (labelColumn!, labelColumn! + "[]")
         var roles = ColumnRoles(label: ColumnRoles.Role(name))
@@ -24,6 +24,9 @@ extension PartitionedData {
         let finding = try check.measure(PartitionedData(parts, of: outline, settings: settings))
         guard case .measured(var measurement) = finding else { return finding }
         measurement.rows = nil
+        for index in measurement.findings.indices where measurement.findings[index].column == name {
+            measurement.findings[index].column = label
+        }
         return .measured(measurement)
     }
 }

@@ -1,19 +1,22 @@
 /// Why cleaning drops or moves a row.
 enum CleanCause {
     case duplicate, together, related, contaminated, unlabeled, labeled, outOfPeriod
+    /// With the checks or rules that flag it, in words.
+    case flagged(String)
 
     /// The closest of the public reasons.
     var reason: CleanPlan.Change.Reason {
         switch self {
         case .duplicate: .duplicate
         case .together: .together
-        case .related, .contaminated, .unlabeled, .labeled, .outOfPeriod: .related
+        case .related, .contaminated, .unlabeled, .labeled, .outOfPeriod, .flagged: .related
         }
     }
 
     var explanation: String {
         switch self {
         case .duplicate, .together, .related: reason.rawValue
+        case .flagged(let explanation): explanation
         case .contaminated: "it holds an item of the reference"
         case .unlabeled: "it belongs together with training rows but has no label"
         case .labeled: "it belongs together with rows of a split without labels"

@@ -6,8 +6,15 @@ public struct CleanOptions: Equatable, Codable, Sendable {
     public var divides: Bool
     /// The largest share of a split's distinct rows that it may lose. No split is ever emptied.
     public var maxLoss: Double
+    /// The checks, families and rules whose flagged rows are dropped. Only one machine can do that.
+    public var dropped: [String] = []
 
     public init(keptSplits: [String] = [], divides: Bool = true, maxLoss: Double = 0.5) {
         (self.keptSplits, self.divides, self.maxLoss) = (keptSplits, divides, maxLoss)
     }
+}
+
+extension CleanOptions {
+    /// Rejects unknown names in `dropped`, before any data is read.
+    package func validate(for settings: MeasureSettings) throws { _ = try FlaggedDrops.resolve(dropped, settings) }
 }

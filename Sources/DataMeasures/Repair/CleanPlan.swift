@@ -13,6 +13,7 @@ internal import SemanticSimilarity
 ///   text does not make rows related.
 /// - A row without a label is dropped instead of moving into training. So is one that holds an item of the reference.
 ///   A labeled row is dropped instead of moving into a split without labels.
+/// - Rows that the checks or rules in `CleanOptions.dropped` flag are dropped first.
 /// - Splits listed in `keeping` are unchanged. Their duplicates and related rows are dropped from the other splits.
 /// - With a column of times, no row moves. Training loses the rows that are later than the start of another split, and
 ///   a single split is divided by time.
@@ -45,7 +46,7 @@ public struct CleanPlan: Sendable {
     /// The source of each row of each output split.
     public let rows: [[(split: Int, row: Int)]]
     public let changes: [Change]
-    /// Why similar rows may still leak.
+    /// Why similar rows may still leak, or flagged rows are left.
     package private(set) var warnings: [String] = []
 
     /// - Parameter keeping: The names of splits to leave unchanged, such as a benchmark's test set.
@@ -71,7 +72,11 @@ public struct CleanPlan: Sendable {
         if joiningSimilar { settings.isThorough = true }
         let partitioned = PartitionedData(PartitionedDataset(input.locatingRecordings()), settings: settings)
         do {
-            let (data, rules) = (try partitioned.parts.whole!, try CleanRules(partitioned, options: options))
+            let data = try partitioned.parts.whole!
+            var rules = try CleanRules(partitioned, options: options)
+            if !options.dropped.isEmpty {
+                rules.flagged = try FlaggedDrops(options.dropped, from: input, settings: settings)
+            }
             self = if joiningSimilar { try Self.joiningSimilar(data, rules) } else { try CleanPlan(data, rules, nil) }
         } catch {
             // Nothing else can be thrown, because a local job has no summary to wait for.
@@ -115,6 +120,11 @@ public struct CleanPlan: Sendable {
                     kept: outcome.kept.map { ($0.table, $0.ordinal) }))
         }
         (splits, self.rows, self.changes) = (rules.outputs, rows, changes)
-        warnings = similar?.warnings ?? []
+        let staying = whole.splits.indices.filter { rules.isPreserved[$0] }.compactMap { split -> String? in
+            guard let count = rules.flagged?.count(in: split), count > 0 else { return nil }
+            return
+                "\(Wording.count(count, "flagged row")) of \(whole.splits[split].name) stayed, because that split is kept"
+        }
+        warnings = (similar?.warnings ?? []) + (rules.flagged?.warnings ?? []) + staying
     }
 }

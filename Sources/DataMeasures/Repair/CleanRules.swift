@@ -27,6 +27,8 @@ struct CleanRules {
     let outputs: [String]
     let training: Int
     let maxLoss: Double
+    /// These rows are neither duplicates nor relatives of any other.
+    var flagged: FlaggedDrops?
     /// Whether the first split has all columns of the second.
     private let coversColumns: [[Bool]]
 
@@ -98,6 +100,9 @@ struct CleanRules {
             return (0..<split.rowCount).map(labels.isNull)
         }
     }
+
+    /// Why a row is dropped on request, if it is.
+    func flag(of row: RowAddress) -> String? { isPreserved[row.table] ? nil : flagged?[row] }
 
     /// Which of two duplicates is kept: that in a preserved split, else that in training, else the earlier one.
     func prefers(_ row: RowAddress, to other: RowAddress) -> Bool {

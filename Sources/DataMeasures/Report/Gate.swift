@@ -32,15 +32,19 @@ public struct Gate: Equatable, Sendable {
     /// - `fail` or `warn` matches any check with that verdict or worse.
     /// - A check or a family (`leakage`) matches a warning or worse. A check named individually must also run, while a
     ///   family ignores checks that do not apply.
-    /// - `new` matches any check whose verdict got worse since the earlier report, or that still fails and flags more
-    ///   rows than before.
+    /// - `new` matches the findings that the earlier report lacks or that have grown since, and changes of the data.
     /// - The suffixes `:fail`, `:warn` and `:new` narrow a rule: `leakage:fail`, `new:fail`, `leakage:new`.
     /// - `none` matches nothing.
-    public init(parsing list: String) throws(GateError) {
+    public init(parsing list: String) throws(GateError) { try self.init(parsing: list, among: Measures.knownCheckIDs) }
+
+    /// - Parameter ids: The checks that a rule may name.
+    package init(parsing list: String, among ids: [String]) throws(GateError) {
         var rules: [Rule] = []
         for part in list.split(separator: ",", omittingEmptySubsequences: false).map({ $0.drop { $0 == " " } }) {
             if part == "none" { continue }
-            guard let rule = Self.rule(part) else { throw GateError(part: String(part)) }
+            guard let rule = Self.rule(part), rule.checks?.isSubset(of: ids) != false else {
+                throw GateError(part: String(part))
+            }
             rules.append(rule)
         }
         self.rules = rules
@@ -69,7 +73,9 @@ public struct Gate: Equatable, Sendable {
     }
 
     /// Whether any rule uses `new`, which requires a comparison with an earlier report.
-    public var needsComparison: Bool { rules.contains(where: \.isForNewFindings) }
+    public var needsComparison: Bool {
+        rules.contains { $0.isForNewFindings || $0.checks?.isDisjoint(with: DataChange.allCases.map(\.id)) == false }
+    }
 
     /// The ids of the checks that can fail a run.
     package var coveredChecks: Set<String> {
@@ -81,6 +87,7 @@ public struct Gate: Equatable, Sendable {
 
     /// The families that the rules name, but none of whose checks are among the chosen ones.
     package func families(without chosen: Set<String>) -> [String] {
+        let chosen = chosen.union(DataChange.allCases.map(\.id))
         let leftOut = rules.filter { !$0.namesCheck }.compactMap(\.checks).filter { $0.isDisjoint(with: chosen) }
         return Set(leftOut.joined().map { String($0.prefix { $0 != "." }) }).sorted()
     }
@@ -88,16 +95,31 @@ public struct Gate: Equatable, Sendable {
     /// Returns the failures in report order.
     public func failures(in report: Report) -> [Failure] {
         let named = requiredChecks
-        let notChosen = Measures.checkIDs.filter { named.contains($0) && report[check: $0] == nil }
+        let changes = report.comparison?.changes ?? []
+        let notChosen = Measures.knownCheckIDs.filter { id in
+            named.contains(id) && report[check: id] == nil && !changes.contains { $0.id == id }
+        }
         return report.checks.compactMap { check in
             rules.lazy.compactMap { $0.failure(of: check, report.comparison) }.first
-        } + notChosen.map { Failure(id: $0, couldRun: false, reason: "it is not among the checks that were run") }
+        }
+            + changes.filter { change in rules.contains { $0.counts(change) } }
+            .map { Failure(id: $0.id, couldRun: true, reason: $0.summary) }
+            + notChosen.map { Failure(id: $0, couldRun: false, reason: "it is not among the checks that were run") }
     }
 }
 
 extension Gate.Rule {
     fileprivate func covers(_ check: any Check) -> Bool {
         checks?.contains(check.id) ?? true && (namesCheck || minVerdict == .warn || !check.isAdvisory)
+    }
+
+    /// Changes count if the rule names them, or is for all new findings. `leakage:new` also counts the loss of a check
+    /// of that family.
+    fileprivate func counts(_ change: CheckResult) -> Bool {
+        guard change.verdict >= minVerdict else { return false }
+        guard let checks else { return isForNewFindings }
+        let lost = change.id == DataChange.checks.id ? change.findings.filter(\.isOpen).compactMap(\.kind) : []
+        return checks.contains(change.id) || isForNewFindings && !namesCheck && !checks.isDisjoint(with: lost)
     }
 
     fileprivate func failure(of check: CheckResult, _ comparison: ReportComparison?) -> Gate.Failure? {
@@ -111,7 +133,9 @@ extension Gate.Rule {
         guard isForNewFindings, let comparison else {
             return Gate.Failure(id: check.id, couldRun: true, reason: check.summary)
         }
-        return comparison.regression(of: check).map { Gate.Failure(id: check.id, couldRun: true, reason: $0) }
+        return comparison.regression(of: check, from: minVerdict).map {
+            Gate.Failure(id: check.id, couldRun: true, reason: $0)
+        }
     }
 }
 

@@ -3,9 +3,9 @@ extension Measures {
     static func explains(_ causeRows: Int, of rows: Int) -> Bool { 4 * causeRows >= 3 * rows }
 
     /// The results of a run, in which each alarm that only repeats another names that as its cause.
-    static func results(of findings: [(check: any Check, finding: Finding)]) -> [CheckResult] {
+    static func results(of outcomes: [(check: any Check, outcome: CheckOutcome)]) -> [CheckResult] {
         var alarms: [String: Measurement] = [:]
-        for case (let check, .measured(let measurement)) in findings where measurement.verdict > .pass {
+        for case (let check, .measured(let measurement)) in outcomes where measurement.verdict > .pass {
             alarms[check.id] = measurement
         }
         func causes(of id: String) -> [String] {
@@ -18,7 +18,7 @@ extension Measures {
                 return explains(extents.reduce(0) { $0 + min($1.0, $1.1) }, of: extents.reduce(0) { $0 + $1.1 })
             }
         }
-        let order = findings.map(\.check.id)
+        let order = outcomes.map(\.check.id)
         func cause(of id: String) -> String? {
             // Of two alarms that explain each other, the earlier one is the cause.
             let found = causes(of: id).first { other in
@@ -26,8 +26,8 @@ extension Measures {
             }
             return found.map { cause(of: $0) ?? $0 }
         }
-        return findings.map { check, finding in
-            var result = check.result(of: finding)
+        return outcomes.map { check, outcome in
+            var result = check.result(of: outcome)
             result.cause = cause(of: check.id)
             return result
         }

@@ -4,7 +4,7 @@ extension Measures {
     /// The families that checks belong to, such as `leakage`.
     static var families: [String] {
         var known: Set<String> = []
-        return checkIDs.compactMap { $0.split(separator: ".").first.map(String.init) }
+        return knownCheckIDs.compactMap { $0.split(separator: ".").first.map(String.init) }
             .filter { known.insert($0).inserted }
     }
 
@@ -13,10 +13,10 @@ extension Measures {
     ///
     /// - Parameter others: Other words that are valid in the same position.
     static func suggestion(for name: String, or others: [String] = []) -> String? {
-        if let whole = Suggestion.nearest(to: name, among: checkIDs + families + others) { return whole }
-        let lastParts = checkIDs.map { String($0.drop { $0 != "." }.dropFirst()) }
+        if let whole = Suggestion.nearest(to: name, among: knownCheckIDs + families + others) { return whole }
+        let lastParts = knownCheckIDs.map { String($0.drop { $0 != "." }.dropFirst()) }
         return Suggestion.nearest(to: name, among: lastParts).flatMap { part in
-            lastParts.firstIndex(of: part).map { checkIDs[$0] }
+            lastParts.firstIndex(of: part).map { knownCheckIDs[$0] }
         }
     }
 

@@ -58,6 +58,6 @@ enum MissingInput: CaseIterable {
     }
 }
 
-extension Finding {
-    static func missingInput(_ input: MissingInput) -> Finding { .skipped(input.reason) }
+extension CheckOutcome {
+    static func missingInput(_ input: MissingInput) -> CheckOutcome { .skipped(input.reason) }
 }

@@ -33,14 +33,24 @@ public struct Report: Equatable, Sendable {
 
     /// The splits that a repair must not change, because predictions for them are handed in row by row.
     package var unlabeledSplits: [String] = []
+    /// What the settings file declared, if one was used.
+    var declared: Declarations?
+    /// These three are for the comparison with an earlier report.
+    var snapshot: DataSnapshot?
+    var thresholds: [String: Double] = [:]
+    var ranAllChecks = true
 
     /// The worst verdict of the checks that ran, or `skipped` if none did.
     ///
-    /// A pass becomes `warn` if there are several splits and their rows could not be compared.
+    /// A pass becomes `warn` if there are several splits and their rows could not be compared, or if the data
+    /// has changed since an earlier report. A change that fails a gate counts like a check.
     public var verdict: Verdict {
-        let worst = checks.map(\.verdict).max() ?? .skipped
-        return worst == .pass && inputs.count > 1 && skippedOverlapChecks ? .warn : worst
+        let counted = comparison?.changes.filter { change in gateFailures?.contains { $0.id == change.id } == true }
+        let worst = (checks + (counted ?? [])).map(\.verdict).max() ?? .skipped
+        return worst == .pass && (inputs.count > 1 && skippedOverlapChecks || hasChanged) ? .warn : worst
     }
+
+    var hasChanged: Bool { comparison?.changes.contains { $0.verdict > .pass } ?? false }
 
     /// The checks, most severe first. Ties keep their report order.
     var checksBySeverity: [CheckResult] {
@@ -83,11 +93,12 @@ public enum Verdict: String, Codable, Sendable, CaseIterable, Comparable {
 public struct CheckResult: Equatable, Sendable {
     public let id: String
     public let title: String
-    public let verdict: Verdict
+    /// Accepted findings do not count.
+    public internal(set) var verdict: Verdict
     /// One sentence with the key number, or the reason why the check was skipped.
-    public let summary: String
+    public internal(set) var summary: String
     /// The recommended action, or `nil` if none is needed.
-    public let advice: String?
+    public internal(set) var advice: String?
     public let values: ReportValue
     /// Rows that illustrate the finding, worst first.
     public let examples: [ReportValue]
@@ -99,4 +110,5 @@ public struct CheckResult: Equatable, Sendable {
     var previews: [PairPreview] = []
     /// Whether the cleaned dataset would pass this check.
     var isRepairable = false
+    var findings: [Finding] = []
 }

@@ -14,7 +14,8 @@ enum ReportNotes {
         let skipped = checks.filter { check in
             check.verdict == .skipped && (isCompared || !comparesRows || check.summary != data.reasonForNoComparison)
         }
-        return data.outline.notes + leftOut(data.outline) + (comparesRows ? ComparisonNotes.sentences(data) : [])
+        return (data.settings.declared?.notes(checks) ?? []) + data.outline.notes + leftOut(data.outline)
+            + (comparesRows ? ComparisonNotes.sentences(data) : [])
             + label(data) + kindOfSplit(checks) + reference(data)
             + MissingInputNotes(skipped, suggestsOptions: data.outline.source == nil).sentences
     }
@@ -56,8 +57,10 @@ extension Report {
     /// The page title: the verdict and its caveat, if any.
     var title: String { "Data report: \(verdict.rawValue)" + (caveat.map { "; " + $0 } ?? "") }
 
-    /// A caveat for a report whose checks pass without covering leakage between splits.
+    /// A caveat for a report whose checks do not tell all: about changes, or leakage between splits.
     var caveat: String? {
-        skippedOverlapChecks && checks.map(\.verdict).max() == .pass ? "no rows were compared between splits" : nil
+        if hasChanged { return "the data has changed since \(comparison!.path)" }
+        return skippedOverlapChecks && checks.map(\.verdict).max() == .pass
+            ? "no rows were compared between splits" : nil
     }
 }

@@ -11,10 +11,24 @@ public struct Threshold: Sendable, Equatable {
     /// The valid values, or `nil` if any number is valid.
     public let range: ClosedRange<Double>?
 
-    init(_ name: String, _ defaultValue: Double, _ meaning: String, within range: ClosedRange<Double>? = nil) {
+    /// Whether a settings file can give it another value for one column.
+    let isPerColumn: Bool
+
+    init(
+        _ name: String, _ defaultValue: Double, _ meaning: String, within range: ClosedRange<Double>? = nil,
+        isPerColumn: Bool = false
+    ) {
         self.name = name
         self.defaultValue = defaultValue
-        self.meaning = meaning
+        self.meaning = meaning + (isPerColumn ? "; can be set for one column" : "")
         self.range = range
+        self.isPerColumn = isPerColumn
+    }
+
+    /// The key of its override for one column, or for all.
+    func key(column: String?) -> String { column.map { "\(name)[\($0)]" } ?? name }
+
+    func value(in overrides: [String: Double], column: String? = nil) -> Double {
+        overrides[key(column: column)] ?? overrides[name] ?? defaultValue
     }
 }

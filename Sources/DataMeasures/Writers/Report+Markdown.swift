@@ -25,8 +25,16 @@ extension Report {
         if let comparison {
             lines += ["## Since \(Self.escaped(comparison.path))", ""]
             lines += comparison.lines.map { "- " + Self.escaped($0) } + [""]
-            lines += Self.table(
-                ["Check", "Metric", "Before", "After"], Self.rows(comparison).prefix(Self.maxMarkdownRows).map(\.self))
+            let rows = Array(Self.rows(comparison).prefix(Self.maxMarkdownRows))
+            if !rows.isEmpty { lines += Self.table(["Check", "Metric", "Before", "After"], rows) }
+        }
+        if !acceptedLines.isEmpty {
+            lines += ["## Accepted", ""] + acceptedLines.map { "- " + Self.escaped($0) } + [""]
+        }
+        if declared != nil, !linesToAccept.isEmpty {
+            // An indented block needs no fence, which a column's name could close.
+            lines += ["## Accepting findings", "", Self.escaped(instructionToAccept), ""]
+            lines += linesToAccept.prefix(Self.maxMarkdownRows).map { "    " + $0 } + [""]
         }
         for check in checksBySeverity where check.verdict != .skipped {
             lines += [

@@ -77,6 +77,8 @@ extension Report {
 
     var value: ReportValue {
         guard case .object(var members) = plainValue else { return plainValue }
+        if let declared { members.append(.init(name: "settings_file", value: .text(declared.path))) }
+        if let snapshot { members.append(.init(name: "snapshot", value: snapshot.value)) }
         if let comparison { members.append(.init(name: "comparison", value: comparison.reported)) }
         if let gateFailures { members.append(.init(name: "gate", value: Self.gateValue(gateFailures))) }
         return .object(members)
@@ -110,17 +112,20 @@ extension Report {
                     ]
                 }),
             "settings": settings,
-            "checks": .list(
-                checks.map { check in
-                    [
-                        "id": .text(check.id), "verdict": .text(check.verdict.rawValue),
-                        "summary": .text(check.summary), "advice": ReportValue(check.advice),
-                        "cause": ReportValue(check.cause),
-                        "values": check.values, "examples": .list(check.examples),
-                    ]
-                }),
+            "checks": .list(checks.map(\.value)),
             "verdict": .text(verdict.rawValue),
             "seconds": .number(seconds),
+        ]
+    }
+}
+
+extension CheckResult {
+    var value: ReportValue {
+        [
+            "id": .text(id), "verdict": .text(verdict.rawValue), "summary": .text(summary),
+            "advice": ReportValue(advice),
+            "cause": ReportValue(cause), "values": values, "examples": .list(examples),
+            "findings": .list(findings.map { $0.reported(check: id) }),
         ]
     }
 }

@@ -51,7 +51,7 @@ struct DataCheckController: Controller {
 
         Endpoint(
             .post, "data-checks/:check/files", name: "add_data_check_file",
-            summary: "Add a table to a data check",
+            summary: "Add a table or a settings file to a data check",
             access: .admin(scopes: [.manage]),
             query: [filename],
             body: .bytes(),

@@ -70,9 +70,13 @@ struct DataCheckService: Sendable {
         guard name.isSafePathComponent, name.utf8.count <= Self.maxFilenameBytes else {
             throw DomainError.invalid("filename", "The file's name is too long, or is not a plain name; rename it.")
         }
-        // Text files would be read as one example each.
-        _ = try ImportService.tableExtension(of: name, except: "txt")
-        try requireRoom(for: name, in: await check(id, of: owner))
+        let known = try await check(id, of: owner)
+        if !Self.isSettings(name) {
+            // Text files would be read as one example each, but a settings file may name them as lists of words.
+            let hasSettings = known.files.contains { Self.isSettings($0.name) }
+            _ = try ImportService.tableExtension(of: name, except: hasSettings ? nil : "txt")
+        }
+        try requireRoom(for: name, in: known)
         return try await data.withScratchFolder(for: "check") { scratch in
             let file = try await ReceivedFile(bytes, at: scratch + "/file", limit: imports.limit, durably: true)
             return try await change(id, of: owner) { check in
@@ -89,6 +93,14 @@ struct DataCheckService: Sendable {
             let names = settings.files.map(\.name)
             guard !names.isEmpty, Set(names).count == names.count, Set(names).isSubset(of: check.files.map(\.name))
             else { throw DomainError.invalid("files", "Name at least one of the uploaded files, and each only once.") }
+            guard !names.contains(where: { Self.isSettings($0) || $0.lowercased().hasSuffix(".txt") }) else {
+                throw DomainError.invalid("files", "Name only tables here, and a YAML file as settings_file.")
+            }
+            if let name = settings.settingsFile,
+                !Self.isSettings(name) || !check.files.contains(where: { $0.name == name })
+            {
+                throw DomainError.invalid("settings_file", "Name an uploaded file that ends in .yaml or .yml.")
+            }
             (check.state, check.failure, check.settings, check.outcome) = (.checking, nil, settings, nil)
             let results = folders.path(of: check) + "/results"
             try await blocking { FolderTree.remove(results) }
@@ -207,6 +219,10 @@ struct DataCheckService: Sendable {
             try? FileManager.default.removeItem(atPath: destination)
             try FileManager.default.moveItem(atPath: path, toPath: destination)
         }
+    }
+
+    private static func isSettings(_ name: String) -> Bool {
+        [".yaml", ".yml"].contains(where: name.lowercased().hasSuffix)
     }
 
     private func requireNoProject(_ check: DataCheck) throws {

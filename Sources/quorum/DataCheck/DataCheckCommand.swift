@@ -53,15 +53,22 @@ struct DataCheckCommand: ParsableCommand {
         private func measure(_ chosen: DataCheck.Settings, into output: String) throws -> DataCheck.Outcome {
             let status = StatusLine(isShown: false, printsLines: true)
             let threads = ProcessInfo.processInfo.activeProcessorCount
-            let input = try load(chosen, cleaningInto: output + "/clean", threads: threads)
+            let file = try chosen.settingsFile.map { try SettingsFile(uploaded: $0) }
+            let input: Dataset
+            do {
+                input = try load(chosen, file, cleaningInto: output + "/clean", threads: threads)
+            } catch {
+                throw file?.locating(error) ?? error
+            }
+            var settings = try CheckOptions.parse([]).settings(memory: nil, file: file)
             // A path in an uploaded table names a file on its user's machine, so it must not be opened on this one.
-            var settings = MeasureSettings(threads: threads, audio: input.hasRecordingPaths ? nil : AudioFileReader())
-            settings.pictures = FFmpegPictureReader()
+            if input.hasRecordingPaths { settings.audio = nil }
             let rows = try FlaggedRowFolder(output + "/rows")
-            let report = try Measures.run(input, settings: settings, writingRowsTo: rows) { check, done, count in
+            var report = try Measures.run(input, settings: settings, writingRowsTo: rows) { check, done, count in
                 status.show(check, fraction: Double(done + 1) / Double(count + 3))
             }
             try rows.publish()
+            report.comparison = try file?.compare.map { try ReportComparison(report, with: $0) }
             try AtomicFile.write(report.json(), to: output + "/report.json")
             try AtomicFile.write(report.html(), to: output + "/report.html")
             try Findings(of: report, rowsIn: output + "/rows", about: input, tasks: nil)
@@ -79,23 +86,37 @@ struct DataCheckCommand: ParsableCommand {
             return outcome
         }
 
-        private func load(_ chosen: DataCheck.Settings, cleaningInto folder: String, threads: Int) throws -> Dataset {
+        private func load(
+            _ chosen: DataCheck.Settings, _ file: SettingsFile?, cleaningInto folder: String, threads: Int
+        )
+            throws -> Dataset
+        {
+            let tables = chosen.files.filter { file?.auxiliaryFiles.contains($0.name) != true }
+            var splits = file?.splits ?? []
+            if splits.isEmpty, tables.count > 1 {
+                splits = Split.allCases.map { split in (split.rawValue, tables.filter { $0.split == split }.map(\.name))
+                }
+                .filter { !$0.1.isEmpty }
+            }
             func role(_ column: String?) -> ColumnRoles.Role? { column.map { ColumnRoles.Role($0) } }
-            let roles = ColumnRoles(
+            let named = ColumnRoles(
                 label: role(chosen.label), text: role(chosen.text), id: role(chosen.id),
                 groups: [role(chosen.group)].compactMap { $0 })
-            var options = ReadingOptions()
+            let roles = file?.roles.overridden(by: named, hasSplits: !splits.isEmpty) ?? named
+            var options = file?.reading ?? ReadingOptions()
             // Cleaning makes the paths of media relative to its folder. From there, they stay as they are.
             options.audioRoot = folder
             options.opensPictureFiles = false
-            guard chosen.files.count > 1 else {
-                return try DatasetFiles.load(chosen.files[0].name, roles: roles, options: options, threads: threads)
+            let references = file?.references ?? []
+            guard splits.isEmpty else {
+                return try DatasetFiles.load(
+                    splits, roles: roles, references: references, options: options, threads: threads)
             }
-            let splits = Split.allCases.map { split in
-                (split: split.rawValue, paths: chosen.files.filter { $0.split == split }.map(\.name))
+            guard let table = tables.first else {
+                throw CommandFailure("empty", "there is no table to check; upload the data too")
             }
             return try DatasetFiles.load(
-                splits.filter { !$0.paths.isEmpty }, roles: roles, options: options, threads: threads)
+                table.name, roles: roles, references: references, options: options, threads: threads)
         }
 
         private func clean(
@@ -106,6 +127,7 @@ struct DataCheckCommand: ParsableCommand {
             var options = CleanOptions(
                 keptSplits: chosen.keepTest == true && names.count > 1 ? names.filter { $0 == "test" } : [],
                 divides: chosen.divide == true)
+            if chosen.dropViolations == true, settings.hasRules { options.dropped = ["rules"] }
             if chosen.acceptLoss == true { options.maxLoss = 1 }
             let plan = try CleanPlan(
                 input, settings: settings, options: options, joiningSimilar: chosen.joinSimilar == true)

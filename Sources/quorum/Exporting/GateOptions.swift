@@ -40,7 +40,7 @@ struct GateOptions: ParsableArguments {
     private func rules() throws -> Gate {
         let rules: Gate
         do {
-            rules = try Gate(parsing: failOn)
+            rules = try Gate(parsing: failOn, among: Measures.checkIDs)
         } catch {
             throw ValidationError("--fail-on: \(error)")
         }

@@ -70,7 +70,7 @@ struct MeasuringGate: ExportGate {
         let omitted = input.roles.textIsAnswer ? Self.textOverlapChecks.subtracting(rules.requiredChecks) : []
         var settings = MeasureSettings(
             checks: rules.coveredChecks.subtracting(omitted), threads: threads, audio: profiles)
-        settings.pictures = FFmpegPictureReader()
+        (settings.pictures, settings.takesSnapshot) = (FFmpegPictureReader(), false)
         let status = StatusLine(isShown: !isQuiet, printsLines: false)
         defer { status.clear() }
         let (report, ids) = try Measures.run(input, settings: settings, listingIDs: Self.maxExampleIDs) {

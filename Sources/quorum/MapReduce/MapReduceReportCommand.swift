@@ -15,10 +15,13 @@ struct MapReduceReportCommand: ParsableCommand {
 
     func run() throws {
         try MapReduceCommand.reportingFailure(json: output.printsJSON) {
-            let gate = try output.gate()
             let isSilent = try ReportOptions.check(output.files) || output.quiet
             let plan = try Plan(readingFrom: plan)
-            var report = try MeasureJob(plan).report(plan)
+            let job = try MeasureJob(plan)
+            var output = output
+            output.fill(failOn: job.failOn, compare: job.compare)
+            let gate = try output.gate()
+            var report = try job.report(plan)
             try output.write(&report, gate: gate)
             if !isSilent { output.printSummary(report) }
             try output.enforceGate(report, gate)

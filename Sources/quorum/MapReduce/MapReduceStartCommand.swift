@@ -1,6 +1,7 @@
 import ArgumentParser
 import DataMeasures
 import DatasetReader
+import Foundation
 import MapReduce
 
 /// `quorum mapreduce start`: writes the first plan of a job.
@@ -46,6 +47,9 @@ struct MapReduceStartCommand: ParsableCommand {
     @OptionGroup(title: "Files")
     var files: FileOptions
 
+    @OptionGroup
+    var described: SettingsOptions
+
     @OptionGroup(title: "Checks")
     var checks: CheckOptions
 
@@ -65,16 +69,40 @@ struct MapReduceStartCommand: ParsableCommand {
         try MapReduceCommand.reportingFailure(json: json) {
             try MapReduceCommand.checkOutput(plan, option: "--plan")
             let cleanOptions = try cleaning.options(unrequested: clean ? nil : "--clean; add it")
-            guard !cleaning.joinSimilar else {
+            guard !cleaning.joinSimilar, cleaning.drop.isEmpty else {
                 throw CommandFailure(
-                    "not_supported", "--join-similar needs all rows on one machine; clean them there, or leave it out")
+                    "not_supported",
+                    "\(cleaning.joinSimilar ? "--join-similar" : "--drop") needs all rows on one machine; clean them there, "
+                        + "or leave it out")
             }
-            let job = MeasureJob(
-                try layout(), roles: columns.roles,
-                options: ReadingOptions(tables: files.tables, exactLabels: exactLabels),
-                settings: try checks.settings(memory: nil), cleaning: clean ? cleanOptions : nil)
+            let file = try described.read()
+            var command = self
+            if let file { command.fill(from: file) }
+            var settings = try checks.settings(memory: nil, file: file)
+            settings.takesSnapshot = settings.checks != []
+            var job = MeasureJob(
+                try command.layout(), roles: command.columns.roles,
+                options: ReadingOptions(tables: command.files.tables, exactLabels: command.exactLabels),
+                settings: settings,
+                cleaning: clean ? cleanOptions : nil)
+            if !clean {
+                (job.failOn, job.compare) = (file?.failOn, file?.compare.map { URL(filePath: $0).absoluteURL.path })
+            }
             try AtomicFile.write(try job.start(buckets: buckets).encoded(), to: plan)
         }
+    }
+
+    private mutating func fill(from file: SettingsFile) {
+        if data == nil, splits.files.isEmpty, parts.isEmpty {
+            data = file.data
+            splits.fill(from: file)
+        }
+        if data.map(FilePattern.isFolder) == true { splits.configuration = splits.configuration ?? file.configuration }
+        let reference = columns.reference
+        columns.fill(from: file, hasSplits: !splits.files.isEmpty || parts.count > 1)
+        if referenceParts != nil { columns.reference = reference }
+        files.fill(from: file)
+        exactLabels = exactLabels || file.reading.exactLabels
     }
 
     private func layout() throws -> PartLayout {

@@ -31,33 +31,47 @@ struct CheckOptions: ParsableArguments {
     @Flag(help: "Also run the checks that a large dataset skips to save time.")
     var thorough = false
 
-    @Option(help: ArgumentHelp("The number of example rows or pairs to show per finding.", valueName: "n"))
-    var examples = 10
+    @Option(
+        help: ArgumentHelp("The number of example rows or pairs to show per finding (default: 10).", valueName: "n"))
+    var examples: Int?
 
     @Option(help: ArgumentHelp("Threads to use; all processors by default.", valueName: "n"))
     var threads: Int?
 
-    /// - Parameter memory: The memory limit in bytes, if any.
-    func settings(memory: Int?, audio: (any AudioReading)? = nil) throws -> MeasureSettings {
+    /// - Parameters:
+    ///   - memory: The memory limit in bytes, if any.
+    ///   - file: The settings for whatever the options leave open.
+    func settings(memory: Int?, file: SettingsFile?, audio: (any AudioReading)? = nil) throws -> MeasureSettings {
         if let threads, threads < 1 {
             throw CommandFailure("usage", "--threads: \(threads) is too few; give 1 or more")
         }
         if let threads, threads > 1024 {
             throw CommandFailure("usage", "--threads: \(threads) is too many; give 1024 or fewer")
         }
+        let examples = examples ?? file?.examples ?? 10
         guard examples >= 0 else { throw CommandFailure("usage", "--examples: \(examples) is too few; give 0 or more") }
+        let overrides = try thresholds.map { try ThresholdFile.read($0) } ?? [:]
         var settings = MeasureSettings(
-            checks: try selectedChecks(), threads: threads ?? ProcessInfo.processInfo.activeProcessorCount,
+            checks: try Self.selected(checks ?? file?.checks),
+            threads: threads ?? ProcessInfo.processInfo.activeProcessorCount,
             memory: memory, exampleLimit: examples,
-            thresholds: try thresholds.map { try ThresholdFile.read($0) } ?? [:],
-            identityTerms: try terms.map { try WordLists.terms($0) },
-            lexicon: try lexicon.map { try WordLists.lexicon($0) } ?? [:], audio: audio ?? AudioFileReader())
-        settings.isThorough = thorough
+            thresholds: overrides.merging(file?.thresholds ?? [:]) { own, _ in own },
+            identityTerms: try (terms ?? file?.terms).map { try WordLists.terms($0) },
+            lexicon: try (lexicon ?? file?.lexicon).map { try WordLists.lexicon($0) } ?? [:],
+            audio: audio ?? AudioFileReader())
+        settings.isThorough = thorough || file?.isThorough == true
+        settings.declared = file?.declarations
         settings.pictures = FFmpegPictureReader()
+        if let ids = settings.checks, !ids.isEmpty, ids.allSatisfy({ $0.hasPrefix("rules.") }),
+            Measures.checkIDs(chosenBy: settings).isEmpty
+        {
+            throw CommandFailure(
+                "usage", "--checks: there are no such rules; name a file that has them with --settings")
+        }
         return settings
     }
 
-    private func selectedChecks() throws -> Set<String>? {
+    private static func selected(_ checks: String?) throws -> Set<String>? {
         if checks == "none" { return [] }
         do {
             return try checks.map { try Measures.checkIDs(in: $0) }

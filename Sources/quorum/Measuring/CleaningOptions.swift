@@ -9,6 +9,12 @@ struct CleaningOptions: ParsableArguments {
                 + "removed from the other splits instead. May be repeated.", valueName: "split"))
     var keep: [String] = []
 
+    @Option(
+        help: ArgumentHelp(
+            "Also drop the rows that these checks flag: a comma-separated list of checks, families such as rules, or "
+                + "names of rules. Only on one machine.", valueName: "list"))
+    var drop: [String] = []
+
     @Flag(help: "Clean a single split without dividing it into train, validation and test.")
     var noSplit = false
 
@@ -25,12 +31,13 @@ struct CleaningOptions: ParsableArguments {
     func options(unrequested request: String?) throws -> CleanOptions {
         let given = [
             ("--keep", !keep.isEmpty), ("--no-split", noSplit), ("--join-similar", joinSimilar),
-            ("--max-loss", maxLoss != nil),
+            ("--max-loss", maxLoss != nil), ("--drop", !drop.isEmpty),
         ].first(where: \.1)
         if let request, let option = given?.0 {
             throw CommandFailure("usage", "\(option) requires \(request), or omit \(option)")
         }
         var options = CleanOptions(keptSplits: keep, divides: !noSplit)
+        options.dropped = drop
         guard let maxLoss else { return options }
         guard (0...1).contains(maxLoss) else {
             throw CommandFailure("usage", "--max-loss: \(maxLoss) is not a share; give a number from 0 to 1")

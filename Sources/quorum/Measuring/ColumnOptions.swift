@@ -70,6 +70,10 @@ struct ColumnOptions: ParsableArguments {
             valueName: "prefix"))
     var probabilities: String?
 
+    /// Only a settings file gives these.
+    @Option(help: .private)
+    var mayBeAbsent: [String] = []
+
     var roles: ColumnRoles {
         var roles = ColumnRoles(
             label: label.map { ColumnRoles.Role($0) }, text: text.map { ColumnRoles.Role($0) },
@@ -78,6 +82,7 @@ struct ColumnOptions: ParsableArguments {
             probabilities: probabilities, audio: audio.map { ColumnRoles.Role($0) },
             split: split.map { ColumnRoles.Role($0) })
         (roles.input, roles.target, roles.ignored) = (input, target, ignore)
+        roles.mayBeAbsent = Set(mayBeAbsent)
         return roles
     }
 }

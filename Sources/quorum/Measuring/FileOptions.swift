@@ -1,4 +1,5 @@
 import ArgumentParser
+import DataMeasures
 import DatasetReader
 import TableIO
 
@@ -27,12 +28,7 @@ struct FileOptions: ParsableArguments {
     }
 
     private static func byte(_ text: String) throws -> UInt8 {
-        let named: [String: Character] = [
-            "tab": "\t", "\\t": "\t", "comma": ",", "semicolon": ";", "pipe": "|", "space": " ",
-        ]
-        guard let character = named[text.lowercased()] ?? (text.count == 1 ? text.first : nil),
-            let byte = character.asciiValue, byte != UInt8(ascii: "\""), byte != UInt8(ascii: "\n")
-        else {
+        guard let byte = TableOptions.separator(named: text) else {
             throw ValidationError("--separator: '\(text)' is not a single character; use one such as ';', or tab")
         }
         return byte

@@ -18,6 +18,7 @@ struct MeasureCommand: AsyncParsableCommand {
 
               quorum measure data.csv --label y
               quorum measure speech/ --html report.html
+              quorum measure --settings quorum.yaml
               quorum measure --train 'train-*.parquet' --test test.parquet
               quorum measure --data quorum-data --project Digits --version v1
 
@@ -31,6 +32,9 @@ struct MeasureCommand: AsyncParsableCommand {
 
     @OptionGroup
     var data: DataOptions
+
+    @OptionGroup
+    var described: SettingsOptions
 
     @OptionGroup(title: "Checks")
     var checks: CheckOptions
@@ -93,61 +97,76 @@ struct MeasureCommand: AsyncParsableCommand {
     func run() async throws {
         if printThresholds { return print(ThresholdFile.template, terminator: "") }
         let status = StatusLine(isShown: !output.quiet && !output.printsJSON, printsLines: progress)
+        var file: SettingsFile?
         do {
             try memory.apply(json: output.printsJSON)
-            let gate = try output.gate()
-            let settings = try checks.settings(memory: memory.bytes)
-            try output.check(gate, against: settings)
-            let cleanOptions = try cleaning.options(
-                unrequested: shouldClean ? nil : "--write-clean or --clean-plan; add one")
-            let isSilent = try checkOutputs() || output.quiet
-            let rowFolder = try rows.map { try FlaggedRowFolder($0) }
-            status.show("Reading \(data.source)", fraction: 0)
-            // With a memory limit, read on one thread: parallel reading allocates blocks too small to spill to disk.
-            try await data.withInput(
-                threads: memory.memory == nil ? settings.threads : 1, vectorColumn: embedding.column
-            ) {
-                input, recordings, tasks in
-                var settings = settings
-                if let recordings { settings = try checks.settings(memory: memory.bytes, audio: recordings) }
-                // A model takes far longer than the checks.
-                let (first, status) = status.divided(
-                    at: embedding.embed == nil && recognition.recogniser == nil ? 0 : 0.9)
-                settings.embeddings = try await embedding.embeddings(
-                    of: input, threads: settings.threads, status: first)
-                settings.heard = try await recognition.texts(of: input, status: first)
-                settings.triesRepair = !shouldClean
-                var report = try Measures.run(input, settings: settings, writingRowsTo: rowFolder) {
-                    check, done, count in
-                    let steps = count + (shouldClean ? 1 : 0)
-                    status.show("Check \(done + 1) of \(count): \(check)", fraction: Double(done) / Double(steps))
-                }
-                status.clear()
-                try recordings?.checkComplete()
-                if !shouldClean {
-                    report.repairCommand =
-                        repairCommand ?? data.repairCommand(for: report, vectorColumn: embedding.column)
-                }
-                try output.write(&report, gate: gate)
-                try rowFolder?.publish()
-                if let findings, let rows {
-                    try Findings(of: report, rowsIn: rows, about: input, tasks: tasks).write(to: findings)
-                }
-                if !isSilent { output.printSummary(report, alsoWritten: rows) }
-                if shouldClean {
-                    status.show("Cleaning", fraction: Double(report.checks.count) / Double(report.checks.count + 1))
-                    let summary = try clean(input, settings, cleanOptions)
-                    status.clear()
-                    if !isSilent { print(summary) }
-                }
-                status.finish()
-                if let usageSummary = memory.usageSummary, !isSilent { print(usageSummary) }
-                try output.enforceGate(report, gate)
+            file = try described.read()
+            var command = self
+            if let file {
+                command.data.fill(from: file)
+                // A run without checks is only for cleaning.
+                if checks.checks != "none" { command.output.fill(failOn: file.failOn, compare: file.compare) }
             }
+            try await command.measure(file, status)
         } catch {
             status.clear()
-            guard let failure = CommandFailure(error) else { throw error }
+            guard let failure = CommandFailure(file?.locating(error) ?? error) else { throw error }
             try failure.report(json: output.printsJSON)
+        }
+    }
+
+    private func measure(_ file: SettingsFile?, _ status: StatusLine) async throws {
+        let gate = try output.gate()
+        let settings = try checks.settings(memory: memory.bytes, file: file)
+        try output.check(gate, against: settings)
+        let cleanOptions = try cleaning.options(
+            unrequested: shouldClean ? nil : "--write-clean or --clean-plan; add one")
+        try cleanOptions.validate(for: settings)
+        let isSilent = try checkOutputs() || output.quiet
+        let rowFolder = try rows.map { try FlaggedRowFolder($0) }
+        status.show("Reading \(data.source)", fraction: 0)
+        // With a memory limit, read on one thread: parallel reading allocates blocks too small to spill to disk.
+        try await data.withInput(
+            threads: memory.memory == nil ? settings.threads : 1, vectorColumn: embedding.column
+        ) {
+            input, recordings, tasks in
+            var settings = settings
+            if let recordings { settings = try checks.settings(memory: memory.bytes, file: file, audio: recordings) }
+            // A model takes far longer than the checks.
+            let (first, status) = status.divided(
+                at: embedding.embed == nil && recognition.recogniser == nil ? 0 : 0.9)
+            settings.embeddings = try await embedding.embeddings(
+                of: input, threads: settings.threads, status: first)
+            settings.heard = try await recognition.texts(of: input, status: first)
+            settings.triesRepair = !shouldClean
+            settings.takesSnapshot =
+                output.compare != nil || output.writeBaseline != nil || output.json != nil && settings.checks != []
+            var report = try Measures.run(input, settings: settings, writingRowsTo: rowFolder) {
+                check, done, count in
+                let steps = count + (shouldClean ? 1 : 0)
+                status.show("Check \(done + 1) of \(count): \(check)", fraction: Double(done) / Double(steps))
+            }
+            status.clear()
+            try recordings?.checkComplete()
+            if !shouldClean {
+                report.repairCommand =
+                    repairCommand ?? data.repairCommand(for: report, vectorColumn: embedding.column)
+            }
+            try output.write(&report, gate: gate)
+            try rowFolder?.publish()
+            if let findings, let rows {
+                try Findings(of: report, rowsIn: rows, about: input, tasks: tasks).write(to: findings)
+            }
+            if !isSilent { output.printSummary(report, alsoWritten: rows) }
+            if shouldClean {
+                status.show("Cleaning", fraction: Double(report.checks.count) / Double(report.checks.count + 1))
+                let summary = try clean(input, settings, cleanOptions)
+                status.clear()
+                if !isSilent { print(summary) }
+            }
+            status.finish()
+            if let usageSummary = memory.usageSummary, !isSilent { print(usageSummary) }
+            try output.enforceGate(report, gate)
         }
     }
 

@@ -5,7 +5,7 @@ enum ReportFile {
     /// For each format, a string that appears near the start of every report or cleaning plan.
     private static let reportSignatures = [
         #""schema": "quorum.report/"#, "<title>Data report: ", "# Data report: ", "split,position,file,row,to,reason,",
-        #""schema": "quorum.evaluation/"#, "<title>Evaluation: ",
+        #""schema": "quorum.evaluation/"#, "<title>Evaluation: ", #""schema": "quorum.baseline/"#,
     ]
     private static let headLength = 1024
 

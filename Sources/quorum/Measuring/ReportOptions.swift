@@ -1,5 +1,6 @@
 import ArgumentParser
 import DataMeasures
+import DatasetReader
 import Foundation
 
 /// Options that say where a report goes, and which findings make the command fail.
@@ -13,16 +14,22 @@ struct ReportOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Write the report as Markdown; - for standard output.", valueName: "file"))
     var markdown: String?
 
-    @Option(help: ArgumentHelp("An earlier report (JSON), to show what changed since.", valueName: "file"))
+    @Option(help: ArgumentHelp("An earlier report (JSON) or baseline, to show what changed since.", valueName: "file"))
     var compare: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "Write a baseline for --compare, which is compact and quotes no rows, so that it can be committed.",
+            valueName: "file"))
+    var writeBaseline: String?
 
     @Option(
         help: ArgumentHelp(
             "When to exit with 1: a comma-separated list of fail, warn, new, none, checks or check families. "
                 + "For example, leakage matches warnings and failures, leakage:fail only failures, and leakage:new "
-                + "only findings that are not in the --compare report.",
+                + "only findings that are not in the --compare report. (default: fail)",
             valueName: "list"))
-    var failOn = "fail"
+    var failOn: String?
 
     @Flag(help: "Print every check, including those that passed or were skipped.")
     var all = false
@@ -32,7 +39,14 @@ struct ReportOptions: ParsableArguments {
 
     var printsJSON: Bool { json == StandardOutput.name }
 
-    var files: [(option: String, path: String?)] { [("--html", html), ("--markdown", markdown), ("--json", json)] }
+    var files: [(option: String, path: String?)] {
+        [("--html", html), ("--markdown", markdown), ("--json", json), ("--write-baseline", writeBaseline)]
+    }
+
+    /// Takes from a settings file what the options leave open.
+    mutating func fill(failOn: String?, compare: String?) {
+        (self.failOn, self.compare) = (self.failOn ?? failOn, self.compare ?? compare)
+    }
 
     /// Validates output files. A report may overwrite only another report, because any other file could be data.
     ///
@@ -49,7 +63,14 @@ struct ReportOptions: ParsableArguments {
 
     /// Adds the comparison and the outcome of the gate to a report, and writes its files.
     func write(_ report: inout Report, gate: Gate) throws {
+        // The first baseline is compared with itself, so that settings can name it before it exists.
+        if let compare, let writeBaseline, !FilePattern.exists(compare),
+            URL(filePath: compare).standardizedFileURL.path == URL(filePath: writeBaseline).standardizedFileURL.path
+        {
+            try AtomicFile.write(report.baseline(), to: writeBaseline)
+        }
         if let compare { report.comparison = try ReportComparison(report, with: compare) }
+        if let writeBaseline { try AtomicFile.write(report.baseline(), to: writeBaseline) }
         report.gateFailures = gate.failures(in: report)
         if let html { try AtomicFile.write(report.html(), to: html) }
         if let markdown { try AtomicFile.write(Array(report.markdown().utf8), to: markdown) }
@@ -59,13 +80,13 @@ struct ReportOptions: ParsableArguments {
     func printSummary(_ report: Report, alsoWritten other: String? = nil) {
         let style = TerminalStyle(descriptor: STDOUT_FILENO, environment: ProcessInfo.processInfo.environment)
         print(report.text(style, listsAllChecks: all), terminator: "")
-        for case let path? in [html, markdown, json, other] { print("Wrote \(path)") }
+        for case let path? in [html, markdown, json, writeBaseline, other] { print("Wrote \(path)") }
     }
 
     func gate() throws -> Gate {
         let gate: Gate
         do {
-            gate = try Gate(parsing: failOn)
+            gate = try Gate(parsing: failOn ?? "fail")
         } catch {
             throw CommandFailure("usage", "--fail-on: \(error)")
         }
@@ -78,12 +99,14 @@ struct ReportOptions: ParsableArguments {
 
     /// Rejects a gate that names a family of which no check will run, since it could never fail.
     func check(_ gate: Gate, against settings: MeasureSettings) throws {
-        if let checks = settings.checks { try check(gate, against: checks) }
+        try check(gate, against: Measures.checkIDs(chosenBy: settings))
     }
 
     private func check(_ gate: Gate, against checks: Set<String>) throws {
         guard let family = gate.families(without: checks).first else { return }
-        throw CommandFailure("usage", "--fail-on names \(family), but none of its checks runs; add it to --checks")
+        let remedy =
+            family == "rules" ? "pass --settings with rules, and include them in any --checks" : "add it to --checks"
+        throw CommandFailure("usage", "--fail-on names \(family), but none of its checks runs; \(remedy)")
     }
 
     /// Exits with 1 if the report fails `--fail-on`, and prints the reasons that the report itself does not show.

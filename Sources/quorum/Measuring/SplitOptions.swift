@@ -7,6 +7,8 @@ struct SplitOptions: ParsableArguments {
         let name: String
         let path: String
 
+        init(name: String, path: String) { (self.name, self.path) = (name, path) }
+
         init?(argument: String) {
             let parts = argument.split(separator: "=", maxSplits: 1)
             guard parts.count == 2 else { return nil }

@@ -123,7 +123,7 @@ struct ServeCommand: AsyncParsableCommand {
         settings.openID = configuration.login.provider
         settings.allowsPasswords = !configuration.login.noPasswords.value
         settings.parseGate = { text in
-            let gate = try Gate(parsing: text)
+            let gate = try Gate(parsing: text, among: Measures.checkIDs)
             return GateRules(needsComparison: gate.needsComparison, coversChecks: !gate.coveredChecks.isEmpty)
         }
         return settings

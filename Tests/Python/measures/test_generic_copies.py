@@ -3,8 +3,11 @@
 from dataclasses import replace
 from random import Random
 
+import numpy
+import pandas
 import pytest
 
+from support.measure import measure, write
 from support.program import quorum_binary
 from support.sound_datasets import WORDS, texts
 
@@ -25,3 +28,15 @@ def test_only_a_few_common_texts_are_excused(seed, tmp_path):
     assert verdict(data, common, tmp_path) == "fail"
     assert verdict(data, [" ".join(random.sample(WORDS[-200:], 5))], tmp_path) == "fail"
     assert verdict(data, [random.choice(data.train)["text"]], tmp_path) == "fail"
+
+
+@pytest.mark.parametrize("shares_ids", [False, True])
+def test_copies_with_the_same_identifier_are_no_chance(tmp_path, shares_ids):
+    random = numpy.random.default_rng(1)
+    table = pandas.DataFrame({name: random.integers(0, 15, 2000) for name in "abcd"} | {"label": 0})
+    table["id"] = [f"{number:x}-ID" for number in random.permutation(10**6)[:2000]]
+    copies = table[:3] if shares_ids else table[:3].assign(id=["a-ID-x", "b-ID-x", "c-ID-x"])
+    train = write(table[:1500], tmp_path / "train.csv")
+    test = write(pandas.concat([table[1500:], copies]), tmp_path / "test.csv")
+    report = measure("--train", train, "--test", test, "--checks", "leakage.exact_overlap")
+    assert report["verdict"] == ("fail" if shares_ids else "pass")

@@ -280,7 +280,7 @@ def test_thresholds_come_from_a_file(tmp_path):
     ("drift.columns:\n  psi_warn: much\n", ["line 2", "not a number"]),
     ("leakage.exact_overlap:\n  tolerance: -1\n", ["line 2", "leakage.exact_overlap.tolerance", "0.0 to 1.0"]),
     ("leakage.exact_overlap:\n  tolerance: 1e300\n", ["line 2", "leakage.exact_overlap.tolerance", "0.0 to 1.0"]),
-    ("drift.columns: 3\n", ["line 1"]), ("- a\n", ["line 1"]), ("a: [\n", ["not YAML"]),
+    ("drift.columns: 3\n", ["line 1"]), ("- a\n", ["line 1"]), ("a: [\n", ["line 3", "neither YAML nor JSON"]),
 ])
 def test_a_wrong_threshold_is_named(tmp_path, content, words):
     (tmp_path / "t.csv").write_text("a\n1\n")

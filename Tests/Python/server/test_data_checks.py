@@ -141,3 +141,37 @@ def test_files_are_private_and_go_when_they_expire_or_their_project_or_owner_is_
         lead.call("POST", f"{root}/erasures", {"source": source["id"], "confirm": True})
         clock.advance(timedelta(minutes=2))
         wait_until_only()
+
+
+def run_with_settings(admin, settings, files=None, **options):
+    uploads = {"rules.yaml": settings.encode(), "a.csv": as_csv(TRAIN), "b.csv": as_csv(TEST)}
+    check = DataCheck(admin, uploads | (files or {}))
+    tables = [{"name": name, "split": "train"} for name in check.names if name.endswith(".csv")]
+    return check, check.run(files=tables, settings_file="rules.yaml", **options)
+
+
+def test_a_settings_file_names_the_uploaded_files_and_their_rules(site):
+    admin = site.lead
+    settings = """
+        train: data/a.csv
+        test: /home/ann/b.*
+        lexicon: words.txt
+        columns: {id: {max: 110}}
+        accept: [{check: leakage.exact_overlap, size: 2, reason: Known.}]
+    """
+    check, state = run_with_settings(admin, settings, {"words.txt": b"rude: zounds\n"}, drop_violations=True)
+    report = admin.call("GET", f"{check.root}/results/report.json")
+    verdicts = {each["id"]: each["verdict"] for each in report["checks"]}
+    assert [(split["split"], split["path"]) for split in report["inputs"]] == [("train", "a.csv"), ("test", "b.csv")]
+    assert (verdicts["rules.range"], verdicts["leakage.exact_overlap"]) == ("fail", "pass")
+    assert state["outcome"]["cleaned"]["rows"]["test"] == len(TEST) - 3
+
+
+@pytest.mark.parametrize("key", ["test", "reference", "lexicon", "compare"])
+def test_paths_in_a_settings_file_reach_only_the_uploads(site, tmp_path, key):
+    admin = site.lead
+    (tmp_path / "secret.csv").write_bytes(as_csv(TEST))
+    for path in (tmp_path / "secret.csv", "../" * 12 + str(tmp_path / "secret.csv"), "../check.json", ".."):
+        check, state = run_with_settings(admin, f"{key}: {path}")
+        assert state["state"] == "failed" and "is not among the uploaded files" in state["failure"]
+        admin.call("DELETE", check.root)

@@ -15,7 +15,7 @@ struct AudioDuplicates: InMemoryCheck {
 
     func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.hasRecordings ? nil : .recordings }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: MeasuredData) -> CheckOutcome {
         guard let groups = data.recordingGroups else { return .skipped(data.reasonForNoRecordings) }
         let counts = RecordingGroups.Variant.allCases.flatMap { variant in
             data.splits.indices.map { count(data, groups, $0, variant) }
@@ -24,6 +24,11 @@ struct AudioDuplicates: InMemoryCheck {
         let verdict: Verdict = worst.surplus == 0 ? .pass : worst.share(data) > data[Self.maxSurplus] ? .fail : .warn
         let largest = duplicates(groups, worst.split, worst.variant).prefix(data.settings.exampleLimit)
         let table = Count.table(data)
+        let findings = counts.filter { $0.variant == .fingerprint }.map {
+            data.finding(
+                Verdict(fails: $0.share(data) > data[Self.maxSurplus], warns: $0.surplus > 0), rows: $0.surplus,
+                in: [$0.split])
+        }
         return .measured(
             Measurement(
                 verdict: verdict, summary: summary(worst, data) + groups.caveats,
@@ -34,7 +39,8 @@ struct AudioDuplicates: InMemoryCheck {
                 ],
                 examples: largest.map { example($0, in: worst.split, data) },
                 figures: [table.figure("Duplicate recordings by split", counts)],
-                rows: { data.splits.indices.flatMap { flaggedRows(groups, $0) } }))
+                rows: { data.splits.indices.flatMap { flaggedRows(groups, $0) } },
+                findings: findings))
     }
 
     private func flaggedRows(_ groups: RecordingGroups, _ split: Int) -> [FlaggedRow] {

@@ -16,7 +16,7 @@ struct AudioOverlap: InMemoryCheck {
         outline.splits.count < 2 ? .splits : outline.hasRecordings ? nil : .recordings
     }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: MeasuredData) -> CheckOutcome {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
         guard let groups = data.recordingGroups else { return .skipped(data.reasonForNoRecordings) }
         let grouped = Dictionary(
@@ -37,6 +37,9 @@ struct AudioOverlap: InMemoryCheck {
         }
         let worst = overlaps.filter { $0.variant == .fingerprint }.max { rank($0) < rank($1) }!
         let table = Overlap.table(data)
+        let findings = overlaps.filter { $0.rows > 0 }.map {
+            data.finding(.fail, rows: $0.rows, from: $0.from, other: $0.other)
+        }
         return .measured(
             Measurement(
                 verdict: worst.rows == 0 ? .pass : .fail, summary: summary(worst, overlaps, groups, data),
@@ -50,7 +53,8 @@ struct AudioOverlap: InMemoryCheck {
                 ],
                 examples: rows(worst).prefix(data.settings.exampleLimit).map { example($0, worst, groups, data) },
                 figures: [table.figure("Recordings shared between splits", overlaps)],
-                rows: { data.leakedRows(overlaps, rows: rows) { FlaggedRow.Group(groups.similar[$0.from][$1]) } }))
+                rows: { data.leakedRows(overlaps, rows: rows) { FlaggedRow.Group(groups.similar[$0.from][$1]) } },
+                findings: findings))
     }
 
     /// - Parameter groups: The group of each row, by split. A row with a negative group equals no other.

@@ -38,7 +38,7 @@ struct AudioStatistics: InMemoryCheck {
 
     func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.hasRecordings ? nil : .recordings }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: MeasuredData) -> CheckOutcome {
         guard let recordings = data.recordings else { return .skipped(data.reasonForNoRecordings) }
         guard recordings.profiles.contains(where: { $0.contains { $0 != nil } }) || !recordings.failures.isEmpty else {
             return .skipped("no row has a recording")
@@ -48,23 +48,21 @@ struct AudioStatistics: InMemoryCheck {
             (fault: fault, rows: summaries.reduce(0) { $0 + ($1.faults[fault]?.count ?? 0) })
         }.filter { $0.rows > 0 }
         let measured = summaries.reduce(0) { $0 + $1.profiles.count }
-        var verdict = Verdict.pass
-        for (fault, rows) in faults {
-            switch fault {
-            case .unreadable: verdict = .fail
-            case .clipped:
-                if Double(rows) > data[Self.maxClippedShare] * Double(measured) { verdict = max(verdict, .warn) }
-            case .narrow, .silent, .mostlySilent, .offset, .pace: verdict = max(verdict, .warn)
-            }
-        }
         let rates = Set(summaries.flatMap { $0.rates.keys })
-        if rates.count > 1 { verdict = max(verdict, .warn) }
+        let findings =
+            faults.map { fault, rows in
+                let isTolerated = fault == .clipped && Double(rows) <= data[Self.maxClippedShare] * Double(measured)
+                return data.finding(
+                    Verdict(fails: fault == .unreadable, warns: !isTolerated), rows: rows, kind: fault.rawValue)
+            } + (rates.count > 1 ? [data.finding(.warn, .init(Double(rates.count), unit: "rates"), kind: "rates")] : [])
+        let verdict = findings.map(\.verdict).max() ?? .pass
         return .measured(
             Measurement(
                 verdict: verdict, summary: summary(summaries, faults, rates), advice: advice(faults, rates),
                 values: ["splits": AudioSummary.table.values(summaries)], examples: examples(summaries, data),
                 figures: figures(summaries),
-                rows: { flaggedRows(summaries) }))
+                rows: { flaggedRows(summaries) },
+                findings: findings))
     }
 
     private func flaggedRows(_ summaries: [AudioSummary]) -> [FlaggedRow] {

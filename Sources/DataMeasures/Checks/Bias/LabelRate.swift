@@ -19,10 +19,11 @@ struct LabelRate: Check {
     static let warnRatio = Threshold(
         "bias.label_rate.ratio_warn", 0.8,
         "ratio of the lowest to the highest rate below which the check warns (the four-fifths rule of US "
-            + "employment law)")
+            + "employment law)", isPerColumn: true)
     static let failRatio = Threshold(
         "bias.label_rate.ratio_fail", 0.5,
-        "ratio of the lowest to the highest rate below which the check fails, for columns specified with --protected")
+        "ratio of the lowest to the highest rate below which the check fails, for columns specified with --protected",
+        isPerColumn: true)
     static let minCramersV = Threshold(
         "bias.label_rate.cramers_v", 0.1, "Cramér's V below which a difference is ignored (Cohen's small effect)")
     static let significance = Threshold(
@@ -31,7 +32,7 @@ struct LabelRate: Check {
 
     private static let maxLabels = 20
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard let label = data.labelColumn else { return .missingInput(.label) }
         let columns = data.roles.protected.filter { data.hasColumn($0.column) && $0.column != label }
         guard !columns.isEmpty else {
@@ -58,15 +59,20 @@ struct LabelRate: Check {
         let level = data[Self.significance]
         rates.sort { ($0.ratio, $0.column, $0.label) < ($1.ratio, $1.column, $1.label) }
         let disparities = rates.filter {
-            $0.ratio < data[Self.warnRatio] && $0.adjustedP < level
+            $0.ratio < data[Self.warnRatio, $0.column] && $0.adjustedP < level
                 && ($0.cramersV ?? 0) >= data[Self.minCramersV]
         }
-        let reversed = rates.contains { !$0.reversals(below: level).isEmpty }
-        let isSerious = disparities.contains { $0.isSpecified && $0.ratio < data[Self.failRatio] }
+        let findings =
+            disparities.map {
+                let verdict = Verdict(fails: $0.isSpecified && $0.ratio < data[Self.failRatio, $0.column], warns: true)
+                return data.finding(verdict, .init(1 - $0.ratio, unit: "disparity"), column: $0.column)
+            }
+            + rates.filter { !$0.reversals(below: level).isEmpty }
+            .map { data.finding(.warn, .whole, column: $0.column, kind: "reversal") }
         let table = GroupRates.table(level: level)
         return .measured(
             Measurement(
-                verdict: isSerious ? .fail : disparities.isEmpty && !reversed ? .pass : .warn,
+                verdict: findings.map(\.verdict).max() ?? .pass,
                 summary: summary(disparities, rates, level)
                     + Wording.truncationSuffix(
                         min(Confounders.maxColumns, confounders.available), of: confounders.available, "column")
@@ -80,7 +86,8 @@ struct LabelRate: Check {
                     "of_columns": .integer(confounders.available),
                 ],
                 examples: examples(disparities, data),
-                figures: [table.figure("Lowest and highest label rates", rates)] + charts(columns, rates)))
+                figures: [table.figure("Lowest and highest label rates", rates)] + charts(columns, rates),
+                findings: findings))
     }
 
     private static func rates(

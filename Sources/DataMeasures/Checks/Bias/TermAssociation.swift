@@ -49,18 +49,18 @@ struct TermAssociation: Check {
         var minDifference: Double { max(interval.low, -interval.high, 0) }
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard let name = data.roles.text?.column, data.hasColumn(name) else { return .skipped(data.reasonForNoTexts) }
         let sample = try data.textSample(
             Array(data.splits.indices), maxTexts: Self.maxTexts / data.splits.count,
             distinct: data.reasonRowsAreVotes() != nil)
         return try sample.result(id) {
-            finding(data.schema.hasBackground ? $0.sample.independent : $0.sample, column: name, in: $0.data, data)
+            outcome(data.schema.hasBackground ? $0.sample.independent : $0.sample, column: name, in: $0.data, data)
         }.get()
     }
 
-    private func finding(_ sample: TextSample, column name: String, in rows: MeasuredData, _ data: PartitionedData)
-        -> Finding
+    private func outcome(_ sample: TextSample, column name: String, in rows: MeasuredData, _ data: PartitionedData)
+        -> CheckOutcome
     {
         let cooccurrences = CooccurrenceCounts(
             sample, terms: data.settings.identityTerms ?? IdentityTerms.defaults, minTexts: Self.minTexts,
@@ -116,7 +116,12 @@ struct TermAssociation: Check {
                     "tested": .integer(adjusted.count), "differences": table.values(contrasts),
                 ],
                 examples: flagged.prefix(data.settings.exampleLimit).map(table.value),
-                figures: [table.figure("Word associations by term", contrasts.prefix(40))]))
+                figures: [table.figure("Word associations by term", contrasts.prefix(40))],
+                findings: [
+                    data.finding(
+                        Verdict(warns: !flagged.isEmpty),
+                        .init(contrasts.first?.minDifference ?? 0, unit: "nPMI difference"), column: name)
+                ]))
     }
 
     /// The words that start with a capital nearly every time, in lower case. They are found in a part of the sample.

@@ -19,7 +19,8 @@ struct PersonalData: Check {
 
     static let failShare = Threshold(
         "privacy.pii.rows_fail", 0.01,
-        "valid IBANs, card numbers and national identifiers per row, in excess of chance, above which the check fails")
+        "valid IBANs, card numbers and national identifiers per row, in excess of chance, above which the check fails",
+        isPerColumn: true)
     var thresholds: [Threshold] { [Self.failShare] }
 
     /// The matches in one column of one split, without the false positives.
@@ -71,7 +72,7 @@ struct PersonalData: Check {
         }
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         let columns = try ScannedColumn.all(in: data)
         guard !columns.isEmpty else { return .skipped("there is no column of text or of long numbers") }
         let matches = data.parts.map { [isWhole = data.parts.job.isLocal] part in
@@ -85,13 +86,18 @@ struct PersonalData: Check {
             try ColumnScan(column, index: index, summaries[index], tallies[index] ?? ColumnTallies(), in: data)
         }.filter { !$0.rows.isEmpty }
         let real = found.filter(\.hasRealData)
-        let isSerious = real.contains {
-            $0.tallies.values.reduce(0) { $0 + $1.excess } > data[Self.failShare]
-                * Double(data.splits[$0.split].rowCount)
+        func isSerious(_ scan: ColumnScan) -> Bool {
+            scan.tallies.values.reduce(0) { $0 + $1.excess } > data[Self.failShare, scan.column]
+                * Double(data.splits[scan.split].rowCount)
+        }
+        let findings = real.flatMap(kinds).filter { $0.rows > $0.scan.placeholderRows($0.kind) }.map {
+            scan, kind, rows in
+            let verdict = Verdict(fails: isSerious(scan) && scan.tallies[kind] != nil, warns: true)
+            return data.finding(verdict, rows: rows, in: [scan.split], column: scan.column, kind: kind.rawValue)
         }
         return .measured(
             Measurement(
-                verdict: real.isEmpty ? .pass : isSerious ? .fail : .warn, summary: summary(found),
+                verdict: Verdict(fails: real.contains(where: isSerious), warns: !real.isEmpty), summary: summary(found),
                 advice:
                     "Remove or redact this data before sharing the dataset, or make sure that you have consent. A "
                     + "model may reproduce it verbatim.",
@@ -111,7 +117,8 @@ struct PersonalData: Check {
                     }
                 }.prefix(data.settings.exampleLimit).map { $0 },
                 figures: found.isEmpty ? [] : [table(data).figure("Rows with personal data", found.flatMap(kinds))],
-                rows: try matches.whole.map { all in { found.flatMap { flaggedRows($0, all[$0.index]) } } }))
+                rows: try matches.whole.map { all in { found.flatMap { flaggedRows($0, all[$0.index]) } } },
+                findings: findings))
     }
 
     /// The tallies of the scanned columns, by index. A value counts once, even if several parts have it.

@@ -29,7 +29,7 @@ struct UnsafeContent: Check {
 
     private typealias SplitMatches = LexiconMatches.Summary
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard let name = data.roles.text?.column, data.hasColumn(name) else { return .skipped(data.reasonForNoTexts) }
         let lexicon = data.settings.lexicon.merging(UnsafeLexicon.defaults) { custom, defaults in
             defaults + custom.filter { !defaults.contains($0) }
@@ -55,6 +55,11 @@ struct UnsafeContent: Check {
         let verdict: Verdict =
             moderationEvidence != nil || !isNotable
             ? .pass : share(worst, data) >= data[Self.failShare] && !isForClassifier ? .fail : .warn
+        let findings = counts.map { count in
+            let warns = self.isNotable(count, categories, isForClassifier: isForClassifier, data)
+            let verdict = Verdict(fails: share(count, data) >= data[Self.failShare], warns: warns)
+            return data.finding(verdict, rows: count.rows, in: [count.split], column: name)
+        }
         return .measured(
             Measurement(
                 verdict: verdict,
@@ -77,7 +82,8 @@ struct UnsafeContent: Check {
                             ])
                     }
                 }.prefix(limit).map { $0 }, figures: figures(counts, categories, data),
-                rows: try matches.whole.map { all in { flaggedRows(all, categories, column: name) } }))
+                rows: try matches.whole.map { all in { flaggedRows(all, categories, column: name) } },
+                findings: findings))
     }
 
     /// Mild terms need a larger share than the others. Those of the user's own lexicon are never mild.

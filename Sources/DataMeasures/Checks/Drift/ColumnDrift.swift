@@ -22,12 +22,12 @@ struct ColumnDrift: Check {
 
     static let warnPSI = Threshold(
         "drift.columns.psi_warn", 0.1,
-        "population stability index at which the check warns; by convention a moderate shift")
+        "population stability index at which the check warns; by convention a moderate shift", isPerColumn: true)
     static let failPSI = Threshold(
         "drift.columns.psi_fail", 0.25,
-        "population stability index at which the check fails; by convention a large shift")
+        "population stability index at which the check fails; by convention a large shift", isPerColumn: true)
     static let significance = Threshold(
-        "drift.columns.p", 0.001, "adjusted p-value below which a shift is significant")
+        "drift.columns.p", 0.001, "adjusted p-value below which a shift is significant", isPerColumn: true)
     var thresholds: [Threshold] { [Self.warnPSI, Self.failPSI, Self.significance] }
 
     private static let maxCharts = 12
@@ -38,7 +38,7 @@ struct ColumnDrift: Check {
         var drift: FeatureDrift
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         let pairs = data.driftPairs
         guard !pairs.isEmpty else { return .skipped(data.reasonForNoDrift) }
         let columns = try pairs.mapTogether { pair in
@@ -60,7 +60,7 @@ struct ColumnDrift: Check {
         for (index, p) in adjusted.enumerated() { comparisons[index].drift.adjustedP = p }
         comparisons.sort { ($1.drift.stabilityIndex, $0.drift.name) < ($0.drift.stabilityIndex, $1.drift.name) }
         let drifted = comparisons.filter {
-            $0.drift.stabilityIndex >= data[Self.warnPSI] && $0.drift.adjustedP < data[Self.significance]
+            verdict($0, data) > .pass
         }
         let shifted = drifted.filter { $0.design?.breaks[$0.drift.name] == nil }
         var measurement = Measurement(
@@ -68,11 +68,34 @@ struct ColumnDrift: Check {
             exampleLimit: 0)
         measurement.columns = broken.flatMap(\.columns) + drifted.map(\.drift.name)
         measurement.values = ["columns": table.values(comparisons), "findings": measurement.values["findings"]!]
+        // A column that is broken has one finding, which says by how much it has drifted.
+        for comparison in comparisons
+        where comparison.drift.stabilityIndex >= data[Self.warnPSI, comparison.drift.name] / 2 {
+            let found = data.finding(
+                verdict(comparison, data), .init(comparison.drift.stabilityIndex, unit: "PSI"),
+                in: comparison.pair.tables,
+                column: comparison.drift.name)
+            if let index = measurement.findings.firstIndex(where: {
+                $0.column == found.column && $0.splits == found.splits
+            }) {
+                measurement.findings[index].size = found.size
+            } else {
+                measurement.findings.append(found)
+            }
+        }
         measurement.examples = examples(drifted, data)
         measurement.figures +=
             [table.figure("Drift by column", comparisons)]
             + drifted.prefix(Self.maxCharts).map { $0.drift.chart($0.pair) }
         return .measured(measurement)
+    }
+
+    private func verdict(_ comparison: Comparison, _ data: PartitionedData) -> Verdict {
+        let (drift, name) = (comparison.drift, comparison.drift.name)
+        guard drift.stabilityIndex >= data[Self.warnPSI, name], drift.adjustedP < data[Self.significance, name] else {
+            return .pass
+        }
+        return comparison.design.limiting(drift.stabilityIndex >= data[Self.failPSI, name] ? .fail : .warn)
     }
 
     private func summaryWithoutDrift(_ comparisons: [Comparison]) -> String {
@@ -86,16 +109,15 @@ struct ColumnDrift: Check {
         var names: [String] = []
         for name in shifted.map(\.drift.name) where !names.contains(name) { names.append(name) }
         let worst = shifted[0]
-        let verdicts = shifted.map { $0.design.limiting($0.drift.stabilityIndex >= data[Self.failPSI] ? .fail : .warn) }
         return Symptom(
-            kind: "drift", verdict: verdicts.max()!,
+            kind: "drift", verdict: shifted.map { verdict($0, data) }.max()!,
             summary:
                 "\(Wording.count(names.count, "column")) drifted; the largest shift is in '\(worst.drift.name)' from "
                 + "\(worst.pair.base) to \(worst.pair.other) (PSI \(Wording.decimal(worst.drift.stabilityIndex)))"
                 + (names.count > 1 ? ", followed by " + Wording.list(Array(names.dropFirst())) : ""),
             advice: "Check \(Wording.list(names, limit: 3)) for a change of source, period or unit. "
                 + worst.design.adviceOnShift,
-            columns: names)
+            columns: names, findings: [])
     }
 
     private func breaks(_ design: SplitDesign, _ data: PartitionedData) -> [Symptom] {
@@ -117,7 +139,12 @@ struct ColumnDrift: Check {
                 kind: "absent",
                 summary: "\(data.splits[split].name) lacks \(Wording.list(absent)), which \(training.name) has",
                 advice: "A model cannot score rows that lack its inputs. Add the columns, or do not train on them.",
-                columns: absent)
+                columns: absent,
+                findings: absent.map {
+                    Finding(
+                        verdict: .warn, column: $0, splits: [training.name, data.splits[split].name], kind: "absent",
+                        size: .whole, requiresKind: true)
+                })
         }
     }
 

@@ -22,7 +22,7 @@ struct LabelDrift: Check {
 
     private static let maxListed = 100
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard let label = data.labelColumn else { return .missingInput(.label) }
         if data.schema.isMultiLabel { return try data.measureTags(with: self) }
         let pairs = data.driftPairs.filter { $0.tables.allSatisfy(data.hasLabels) }
@@ -48,9 +48,13 @@ struct LabelDrift: Check {
             $0.drift.stabilityIndex >= data[Self.warnPSI] && $0.drift.adjustedP < data[Self.significance]
         }
         let worst = (drifted.isEmpty ? found : drifted).max { $0.drift.stabilityIndex < $1.drift.stabilityIndex }!
-        let verdict = drifted.map {
-            designs[$0.pair].limiting($0.drift.stabilityIndex >= data[Self.failPSI] ? .fail : .warn)
-        }.max()
+        let findings = found.map { pair, drift in
+            let isDrifted = drifted.contains { $0.pair.tables == pair.tables }
+            let verdict = Verdict(fails: isDrifted && drift.stabilityIndex >= data[Self.failPSI], warns: isDrifted)
+            return data.finding(
+                designs[pair].limiting(verdict), .init(drift.stabilityIndex, unit: "PSI"), in: pair.tables,
+                column: label)
+        }
         let design = designs[worst.pair].flatMap { $0.kind == .random ? nil : $0 }
         // Partly labeled splits are common, so only another scale counts.
         let scaled = designs.lazy.compactMap { design in
@@ -66,12 +70,13 @@ struct LabelDrift: Check {
             "from \(worst.pair.base) to \(worst.pair.other) (PSI \(Wording.decimal(worst.drift.stabilityIndex)))"
         return .measured(
             Measurement(
-                verdict: scaled?.verdict ?? verdict ?? .pass,
+                verdict: scaled?.verdict ?? findings.map(\.verdict).max()!,
                 summary: scaled?.summary
                     ?? (drifted.isEmpty ? "\(sound) \(detail)" : "the label distribution shifts \(detail)"),
                 advice: scaled?.advice ?? advice,
                 values: ["column": .text(label), "pairs": table.values(found)],
-                figures: found.map { $0.drift.chart($0.pair) }))
+                figures: found.map { $0.drift.chart($0.pair) },
+                findings: (scaled?.findings ?? []) + findings))
     }
 
     private var table: FindingTable<(pair: DriftPair, drift: FeatureDrift)> {

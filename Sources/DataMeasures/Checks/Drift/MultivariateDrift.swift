@@ -46,7 +46,7 @@ struct MultivariateDrift: Check {
         let top: [Importance]
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         let pairs = data.driftPairs
         guard !pairs.isEmpty else { return .skipped(data.reasonForNoDrift) }
         try data.startEarly { try pairs.mapTogether { try sample(of: $0, data) } }
@@ -56,8 +56,10 @@ struct MultivariateDrift: Check {
         guard let worst = (judged.isEmpty ? comparisons : judged).max(by: { $0.auc.low < $1.auc.low }) else {
             return .skipped("a split has fewer than \(Self.minRows) rows, or there are no usable feature columns")
         }
-        let size: Verdict =
-            worst.auc.low >= data[Self.failAUC] ? .fail : worst.auc.low >= data[Self.warnAUC] ? .warn : .pass
+        func verdict(_ auc: ROCAUC) -> Verdict {
+            Verdict(fails: auc.low >= data[Self.failAUC], warns: auc.low >= data[Self.warnAUC])
+        }
+        let size = verdict(worst.auc)
         return .measured(
             Measurement(
                 verdict: judged.isEmpty ? .pass : size,
@@ -67,7 +69,10 @@ struct MultivariateDrift: Check {
                 advice: "Compare \(Wording.list(worst.top.prefix(3).map(\.name))) between the splits. "
                     + designs[worst.pair].adviceOnShift,
                 values: ["pairs": table.values(comparisons), "folds": .integer(Self.folds)],
-                figures: comparisons.map(chart), possibleCauses: ["drift.columns", "drift.vocabulary"]))
+                figures: comparisons.map(chart), possibleCauses: ["drift.columns", "drift.vocabulary"],
+                findings: judged.map {
+                    data.finding(verdict($0.auc), .init($0.auc.value, unit: "AUC"), in: $0.pair.tables)
+                }))
     }
 
     private func comparison(_ pair: DriftPair, _ kind: SplitKind?, _ data: PartitionedData) throws -> Comparison? {

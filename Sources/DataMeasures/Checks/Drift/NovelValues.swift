@@ -44,7 +44,7 @@ struct NovelValues: Check {
         mutating func merge(_ other: LabelTable) { sum.merge(other.sum) }
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
         if data.schema.isMultiLabel { return try data.measureTags(with: self) }
         let train = data.trainingSplit
@@ -69,6 +69,18 @@ struct NovelValues: Check {
         let verdict: Verdict =
             newLabels.contains { $0.p < data[Self.significance] } ? .fail : found.isEmpty && !isShifted ? .pass : .warn
         let table = table(data)
+        let findings =
+            found.map {
+                data.finding(
+                    Verdict(fails: $0.isLabel && $0.p < data[Self.significance], warns: true), rows: $0.rows,
+                    in: [$0.split], column: $0.column)
+            }
+            + (isShifted
+                ? [
+                    data.finding(
+                        .warn, .init(labelTest!.cramersV!, unit: "Cramér's V"), column: data.labelColumn,
+                        kind: "label_mix")
+                ] : [])
         return .measured(
             Measurement(
                 verdict: verdict, summary: summary(found, newLabels, isShifted, data),
@@ -88,7 +100,8 @@ struct NovelValues: Check {
                 possibleCauses: found.isEmpty
                     ? ["drift.labels"] : newLabels.isEmpty && !isShifted ? ["drift.columns"] : [],
                 columns: found.map(\.column),
-                rows: try data.flaggedRows { whole in novelties.flatMap { flaggedRows($0, whole) } }))
+                rows: try data.flaggedRows { whole in novelties.flatMap { flaggedRows($0, whole) } },
+                findings: findings))
     }
 
     private func flaggedRows(_ unseen: Novelty, _ data: MeasuredData) -> [FlaggedRow] {

@@ -65,7 +65,7 @@ struct VocabularyDrift: Check {
         var excess: Double { distance - byChance }
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard let name = data.roles.text?.column, data.hasColumn(name) else { return .skipped(data.reasonForNoTexts) }
         let pairs = data.driftPairs.filter { data.outline.type(of: name, in: $0.tables[0]) != nil }
         guard !pairs.isEmpty else { return .skipped(data.reasonForNoDrift) }
@@ -87,6 +87,10 @@ struct VocabularyDrift: Check {
         let verdict: Verdict =
             significant.isEmpty || worst.excess < data[Self.warnExcess]
             ? .pass : worst.excess >= data[Self.failExcess] && isRandom ? .fail : .warn
+        let findings = significant.map {
+            let verdict = Verdict(fails: $0.excess >= data[Self.failExcess], warns: $0.excess >= data[Self.warnExcess])
+            return data.finding(verdict, .init($0.excess, unit: "distance"), in: pairs[$0.pair].tables, column: name)
+        }
         return .measured(
             Measurement(
                 verdict: verdict,
@@ -97,7 +101,8 @@ struct VocabularyDrift: Check {
                     + "texts like those the model will see in production.",
                 values: ["column": .text(name), "pairs": table(pairs).values(comparisons)],
                 examples: verdict == .pass ? [] : examples(worst, pairs[worst.pair], data),
-                figures: comparisons.map { figure($0, pairs[$0.pair]) }))
+                figures: comparisons.map { figure($0, pairs[$0.pair]) },
+                findings: findings))
     }
 
     private func comparison(_ sample: TextSample, pair: Int, threads: Int) -> Comparison? {

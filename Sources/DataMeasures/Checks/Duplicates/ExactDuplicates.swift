@@ -24,7 +24,7 @@ struct ExactDuplicates: Check {
 
     private typealias Count = DuplicateCounts<RowEquality>
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard !data.variants.isEmpty else { return .skipped(data.reasonForNoComparison) }
         if data.roles.rowsAreAnswers, let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
         let variants = data.variants.filter { $0 != .prompts }
@@ -50,9 +50,15 @@ struct ExactDuplicates: Check {
         let copies = chance.filter(\.matches.exceedsChance).map(\.count)
         let isLarge = !copies.isEmpty && worst.share(data) > data[Self.maxSurplus] && !data.roles.textIsAnswer
         // One duplicate says little about a small split, so it counts half.
-        let isNotable = copies.contains { $0.share(data) >= data[Self.warnSurplus] * ($0.surplus == 1 ? 2 : 1) }
-        let verdict: Verdict = isLarge ? .fail : isNotable ? .warn : .pass
+        func isNotable(_ count: Count) -> Bool {
+            count.share(data) >= data[Self.warnSurplus] * (count.surplus == 1 ? 2 : 1)
+        }
+        let verdict = Verdict(fails: isLarge, warns: copies.contains(where: isNotable))
         let table = Count.table(data)
+        let findings = copies.map {
+            let fails = $0.variant != .features && $0.share(data) > data[Self.maxSurplus]
+            return data.finding(Verdict(fails: fails, warns: isNotable($0)), rows: $0.surplus, in: [$0.split])
+        }
         return .measured(
             Measurement(
                 verdict: verdict,
@@ -69,7 +75,8 @@ struct ExactDuplicates: Check {
                 possibleCauses: worst.surplus == 0 ? ["labels.conflicts"] : [],
                 // Cleaning keeps copies with different labels, and rows that differ in a column that is not compared.
                 isRepairable: conflicting == 0 && data.roles.text?.choice != .given && !data.roles.textIsAnswer,
-                rows: try data.flaggedRows(flaggedRows)))
+                rows: try data.flaggedRows(flaggedRows),
+                findings: findings))
     }
 
     /// Omits rows that differ only in their label. Neither is redundant, and `labels.conflicts` lists them.

@@ -36,12 +36,12 @@ struct NearDuplicates: Check {
         var containedRows: Int { similar.containedRows }
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         try data.startEarly(data.reasonRowsAreVotes)
         return try data.ifProse(measureProse)
     }
 
-    private func measureProse(_ data: PartitionedData) throws -> Finding {
+    private func measureProse(_ data: PartitionedData) throws -> CheckOutcome {
         if let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
         if !data.schema.comparesTargets { try data.startEarly(data.repeatedStockPhrases) }
         let similar = SimilarClasses(data, scope: data.duplicateScope)
@@ -54,15 +54,16 @@ struct NearDuplicates: Check {
             ? try data.repeatedStockPhrases() : counts.map { _ in 0 }
         let distinctive = zip(counts, stock).map { max(0, $0.surplus - $1) }
         let extent = zip(distinctive, counts).map { $0 + $1.containedRows }
-        let isLarge = zip(distinctive, data.splits).contains {
-            Double($0) > data[Self.maxSurplus] * Double($1.rowCount)
-        }
-        let isNotable = zip(extent, data.splits).contains {
-            $0 > 0 && Double($0) >= data[Self.warnSurplus] * Double($1.rowCount)
-        }
         // Data about entailment has the same texts in both orders on purpose.
         let mayRepeat = data.roles.textIsAnswer || data.schema.shape == .texts
-        let verdict: Verdict = isLarge && !mayRepeat ? .fail : isNotable ? .warn : .pass
+        let findings = data.splits.indices.map { split in
+            let rows = Double(data.splits[split].rowCount)
+            let verdict = Verdict(
+                fails: !mayRepeat && Double(distinctive[split]) > data[Self.maxSurplus] * rows,
+                warns: extent[split] > 0 && Double(extent[split]) >= data[Self.warnSurplus] * rows)
+            return data.finding(verdict, rows: extent[split], in: [split])
+        }
+        let verdict = findings.map(\.verdict).max()!
         let table = table(data, hasAllPairs: !isOversized)
         return .measured(
             Measurement(
@@ -87,7 +88,8 @@ struct NearDuplicates: Check {
                     let similar = whole.similarRows(whole.duplicateScope)
                     let graph = SimilarityGraph(similar, labels: nil)
                     return whole.splits.indices.flatMap { flaggedRows(similar, graph, $0) }
-                }))
+                },
+                findings: findings))
     }
 
     private func flaggedRows(_ similar: SimilarRows, _ graph: SimilarityGraph, _ split: Int) -> [FlaggedRow] {

@@ -18,7 +18,7 @@ struct RepeatedIdentifiers: Check {
         }
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard let column = data.roles.id?.column, data.hasColumn(column) else { return .missingInput(.identifiers) }
         if let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
         let limit = data.settings.exampleLimit
@@ -53,7 +53,8 @@ struct RepeatedIdentifiers: Check {
                     + "'\(column)' names a person or thing with several rows, pass it as --group.",
                 values: ["column": .text(column), "splits": table.values(data.splits.indices)],
                 examples: Array(examples.prefix(limit)), extent: repeats.map(\.surplus),
-                possibleCauses: ["duplicates.exact"], rows: try data.flaggedRows { flaggedRows(column, $0) }))
+                possibleCauses: ["duplicates.exact"], rows: try data.flaggedRows { flaggedRows(column, $0) },
+                findings: found.map { data.finding(.warn, rows: repeats[$0].surplus, in: [$0], column: column) }))
     }
 
     private func flaggedRows(_ column: String, _ data: MeasuredData) -> [FlaggedRow] {

@@ -15,7 +15,7 @@ struct SemanticDuplicates: InMemoryCheck {
 
     func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.roles.text == nil ? .texts : nil }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: MeasuredData) -> CheckOutcome {
         if let reason = Rewordings.reasonToSkip(data) { return .skipped(reason) }
         let found = data.splits.indices.compactMap { split in
             data.rewordings.pairs(of: split, in: split).map { RewordedRows($0, of: split, in: split) }
@@ -24,6 +24,11 @@ struct SemanticDuplicates: InMemoryCheck {
             return .skipped(Rewordings.reasonForTooFew)
         }
         let table = table(data)
+        let findings = found.map {
+            data.finding(
+                Verdict(warns: $0.pairs.count > 1 && share($0, data) >= data[Self.warnSurplus]), rows: $0.pairs.count,
+                in: [$0.split])
+        }
         return .measured(
             Measurement(
                 verdict: worst.pairs.count > 1 && share(worst, data) >= data[Self.warnSurplus] ? .warn : .pass,
@@ -38,7 +43,8 @@ struct SemanticDuplicates: InMemoryCheck {
                 rows: {
                     found.flatMap { $0.flagged($0.rows, in: $0.split, like: nil, scope: $0.split) }
                         .keepingFirstOfEachGroup()
-                }))
+                },
+                findings: findings))
     }
 
     /// Each pair links a text to its nearest neighbour, so each makes one text redundant.

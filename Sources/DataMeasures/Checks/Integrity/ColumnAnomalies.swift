@@ -66,6 +66,14 @@ struct ColumnAnomalies: Sendable {
         }
     }
 
+    /// Each problem found, with the number of its cells or values. A constant column has none to count.
+    var faults: [(kind: String, rows: Int?)] {
+        let counts =
+            Anomaly.allCases.map { ($0.rawValue, cells.rows[$0] ?? 0) }
+            + [("null_spelling", nullSpellings.reduce(0) { $0 + $1.rows }), ("variant", variants.count)]
+        return counts.filter { $0.1 > 0 }.map { ($0, $1) } + (isConstant ? [("constant", nil)] : [])
+    }
+
     /// One phrase per problem found.
     var phrases: [String] {
         var phrases = Anomaly.allCases.compactMap { kind in

@@ -22,7 +22,7 @@ struct DamagedTexts: Check {
     private static let minAnswerRows = 5
     private static let maxComparedInputs = 100
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard !columns(data).isEmpty else { return .skipped(data.reasonForNoTexts) }
         return try data.modelSample().result(id, measure).get()
     }
@@ -36,7 +36,7 @@ struct DamagedTexts: Check {
             }
     }
 
-    private func measure(_ sample: ModelSample) -> Finding {
+    private func measure(_ sample: ModelSample) -> CheckOutcome {
         let symptoms = columns(sample.data).flatMap { column, name, isAnswer in
             let texts = sample.texts(column)
             return [cut(texts, column, name, sample), isAnswer ? repeated(texts, column, name, sample) : nil].compactMap

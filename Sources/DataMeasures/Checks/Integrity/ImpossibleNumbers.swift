@@ -12,7 +12,7 @@ struct ImpossibleNumbers: Check {
     static let minDistance = Threshold(
         "integrity.numbers.distance_warn", 5,
         "distance beyond the 5 % or 95 % point of a column's distinct values at which the check warns, in units of "
-            + "that point's distance from the median")
+            + "that point's distance from the median", isPerColumn: true)
     var thresholds: [Threshold] { [Self.minDistance] }
 
     private typealias Fault = PlausibleRange.Fault
@@ -39,7 +39,7 @@ struct ImpossibleNumbers: Check {
         }
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         let all = try data.modelSample().result("\(id).limits", limits).get()
         guard !all.isEmpty else { return .skipped("there are no numeric columns") }
         let limit = max(3, data.settings.exampleLimit)
@@ -65,6 +65,7 @@ struct ImpossibleNumbers: Check {
                 ReportValue(
                     described[$0.row]!.example, adding: ["column": .text(limits.column), "value": .text($0.text)])
             }
+            symptom.findings = [data.finding(.warn, rows: count.rows, column: limits.column, kind: fault.rawValue)]
             let reason = FlaggedRow.Reason(fault.rawValue, column: limits.column)
             symptom.rows = try data.flaggedRows { whole in
                 Self.faults(limits, in: whole).filter { $0.fault == fault }
@@ -81,7 +82,7 @@ struct ImpossibleNumbers: Check {
 
     private func limits(_ sample: ModelSample) -> [Limits] {
         (sample.features + [sample.label].compactMap { $0 }).filter { $0.numbers != nil }.map {
-            Limits(column: $0.name, range: PlausibleRange($0, distance: sample.data[Self.minDistance]))
+            Limits(column: $0.name, range: PlausibleRange($0, distance: sample.data[Self.minDistance, $0.name]))
         }
     }
 

@@ -23,10 +23,10 @@ struct InconsistentValues: Check {
     static let warnTextShare = Threshold(
         "integrity.values.texts_warn", 0.01,
         "share of odd cells in a column of sentences at which the check warns; in other columns, one is enough",
-        within: 0...1)
+        within: 0...1, isPerColumn: true)
     var thresholds: [Threshold] { [Self.warnTextShare] }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard let first = data.splits.first, data.splits.contains(where: { $0.rowCount > 0 }) else {
             return .skipped("there are no rows")
         }
@@ -37,10 +37,17 @@ struct InconsistentValues: Check {
         let notable = found.filter { column in
             let odd = Double(column.cells.rows.values.reduce(0, +))
             return !aboutRow.contains(column.name)
-                && (!column.isFreeText || odd > 0 && odd >= data[Self.warnTextShare] * Double(data.rowCount))
+                && (!column.isFreeText
+                    || odd > 0 && odd >= data[Self.warnTextShare, column.name] * Double(data.rowCount))
         }
         let ordered = notable + found.filter { column in !notable.contains { $0.name == column.name } }
         let table = ColumnAnomalies.table
+        let findings = found.flatMap { column in
+            let verdict = Verdict(warns: notable.contains { $0.name == column.name })
+            return column.faults.map {
+                data.finding(verdict, rows: $0.rows ?? data.rowCount, column: column.name, kind: $0.kind)
+            }
+        }
         return .measured(
             Measurement(
                 verdict: notable.isEmpty ? .pass : .warn,
@@ -49,7 +56,8 @@ struct InconsistentValues: Check {
                 values: ["columns": table.values(found)],
                 examples: examples(ordered, limit: data.settings.exampleLimit),
                 figures: found.isEmpty ? [] : [table.figure("Columns with inconsistent values", found)],
-                rows: try data.flaggedRows { whole in found.flatMap { $0.flaggedRows(in: whole) } }))
+                rows: try data.flaggedRows { whole in found.flatMap { $0.flaggedRows(in: whole) } },
+                findings: findings))
     }
 
     private func inspect(_ names: [String], _ data: PartitionedData) throws -> [ColumnAnomalies] {

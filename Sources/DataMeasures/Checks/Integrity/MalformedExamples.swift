@@ -32,7 +32,7 @@ struct MalformedExamples: Check {
 
     private typealias Entry = (split: Int, fault: ExampleFault, count: Count)
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard
             !data.schema.target.isEmpty || data.schema.windows != nil
                 || [.unpairedPreference, .multipleChoice].contains(data.schema.shape)
@@ -70,9 +70,11 @@ struct MalformedExamples: Check {
             }
         }
         // A series may rest for a while, as rain does.
-        let isLarge = found.contains {
-            $0.fault != .standsStill
-                && Double($0.count.rows) > data[Self.failShare] * Double(data.splits[$0.split].rowCount)
+        let findings = found.map { split, fault, count in
+            let isLarge =
+                fault != .standsStill && Double(count.rows) > data[Self.failShare] * Double(data.splits[split].rowCount)
+            return data.finding(
+                Verdict(fails: isLarge, warns: true), rows: count.rows, in: [split], kind: fault.rawValue)
         }
         let shown = found.flatMap { entry in
             entry.count.first.sorted.prefix(max(1, limit / found.count)).map { (row: $0, fault: entry.fault) }
@@ -82,7 +84,7 @@ struct MalformedExamples: Check {
         let (wholeFaulty, wholeReversed) = (try faulty.whole, try reversed?.whole)
         return .measured(
             Measurement(
-                verdict: isLarge ? .fail : found.isEmpty ? .pass : .warn,
+                verdict: findings.map(\.verdict).max() ?? .pass,
                 summary: found.isEmpty
                     ? "all examples are well formed"
                     : found.map {
@@ -96,7 +98,8 @@ struct MalformedExamples: Check {
                     ReportValue(described[$0.row]!.example, adding: ["kind": .text($0.fault.rawValue)])
                 },
                 figures: found.isEmpty ? [] : [table.figure("Malformed examples", found)],
-                rows: wholeFaulty.map { faulty in { flaggedRows(found, faulty, reversed: wholeReversed ?? []) } }))
+                rows: wholeFaulty.map { faulty in { flaggedRows(found, faulty, reversed: wholeReversed ?? []) } },
+                findings: findings))
     }
 
     private func flaggedRows(_ found: [Entry], _ faulty: [FaultyRows], reversed: [RowAddress]) -> [FlaggedRow] {

@@ -23,7 +23,8 @@ struct Outliers: Check {
         "minimum isolation score of an outlier; 0.5 is typical, and clean data rarely exceeds 0.65")
     static let minDeviations = Threshold(
         "integrity.outliers.deviations_warn", 8,
-        "minimum robust standard deviations of an outlier's most extreme column; a row must reach both limits")
+        "minimum robust standard deviations of an outlier's most extreme column; a row must reach both limits",
+        isPerColumn: true)
     var thresholds: [Threshold] { [Self.minScore, Self.minDeviations] }
 
     private static let maxRows = 100_000
@@ -43,7 +44,7 @@ struct Outliers: Check {
         }
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         let train = data.trainingSplit
         guard data.splits[train].rowCount >= Self.minRows else {
             return .skipped("there are fewer than \(Self.minRows) rows")
@@ -55,7 +56,7 @@ struct Outliers: Check {
         return try sample.result(id) { measure($0, $0.features(kinds, in: [train])) }.get()
     }
 
-    private func measure(_ sample: RowSample, _ features: [Feature]) -> Finding {
+    private func measure(_ sample: RowSample, _ features: [Feature]) -> CheckOutcome {
         let (data, rows, available) = (sample.data, sample.rows[0], sample.available[0])
         let split = data.splits[data.trainingSplit]
         let columns = parallelMap(features.count, threads: data.settings.threads) { OutlierColumn(features[$0]) }
@@ -70,9 +71,14 @@ struct Outliers: Check {
             return ScoredRow(
                 row: rows[index], score: scores[index], column: farthest.name, deviations: farthest.deviations(index))
         }
-        let found = candidates.filter { $0.score >= data[Self.minScore] && $0.deviations >= data[Self.minDeviations] }
+        let found = candidates.filter {
+            $0.score >= data[Self.minScore] && $0.deviations >= data[Self.minDeviations, $0.column]
+        }
         let sorted = RadixSort.sorted(scores)
         let distribution = Distribution(count: sorted.count) { sorted[$0] }
+        let findings = Dictionary(grouping: found, by: \.column).sorted { $0.key < $1.key }.map {
+            data.finding(.warn, .init(rows: $1.count, of: rows.count), in: [data.trainingSplit], column: $0)
+        }
         return .measured(
             Measurement(
                 verdict: found.isEmpty ? .pass : .warn,
@@ -109,7 +115,8 @@ struct Outliers: Check {
                         : [.histogram(title: "Isolation scores", low: $0.min, high: $0.max, counts: $0.histogram)]
                 } ?? [],
                 possibleCauses: ["integrity.numbers"], columns: found.map(\.column),
-                rows: { found.map { $0.flagged(in: data.trainingSplit) } }))
+                rows: { found.map { $0.flagged(in: data.trainingSplit) } },
+                findings: findings))
     }
 
     private func summary(_ found: [ScoredRow], _ rows: Int, _ split: String) -> String {

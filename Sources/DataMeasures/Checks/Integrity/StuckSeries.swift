@@ -34,7 +34,7 @@ struct StuckSeries: Check {
         mutating func merge(_ other: Readings) { numbers.elements += other.numbers.elements }
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard let time = data.timeColumns.first else { return .missingInput(.times) }
         let splits = data.splits.indices
         let columns = try splits.mapTogether { split in
@@ -78,6 +78,18 @@ struct StuckSeries: Check {
                 "repeated": .integer($1.repeated),
             ]
         }
+        let findings =
+            Dictionary(grouping: found) { [String($0.split), $0.column] }.sorted {
+                $0.key.lexicographicallyPrecedes($1.key)
+            }.map { _, all in
+                data.finding(
+                    .warn, rows: all.reduce(0) { $0 + $1.ordinals.count }, in: [all[0].split], column: all[0].column)
+            }
+            + irregular.flatMap { split, times in
+                [("gap", times.longestGap), ("repeated", times.repeated)].filter { $1 > 0 }.map {
+                    data.finding(.warn, rows: $1, in: [split], column: time, kind: $0)
+                }
+            }
         return .measured(
             Measurement(
                 verdict: found.isEmpty && irregular.isEmpty ? .pass : .warn,
@@ -91,7 +103,8 @@ struct StuckSeries: Check {
                         adding: ["column": .text(stretch.column), "steps": .integer(stretch.ordinals.count)])
                 },
                 figures: found.isEmpty ? [] : [table.figure("Stretches with one value", shown)],
-                rows: try data.flaggedRows { _ in found.flatMap(Self.flaggedRows) }))
+                rows: try data.flaggedRows { _ in found.flatMap(Self.flaggedRows) },
+                findings: findings))
     }
 
     private static func readings(_ split: Dataset.Split, time: String, columns: ArraySlice<String>) -> Readings {

@@ -18,7 +18,7 @@ struct AnnotatorReliability: InMemoryCheck {
 
     func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.votesOrigin == nil ? .votes : nil }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: MeasuredData) -> CheckOutcome {
         guard let votes = data.input.votes else {
             return .missingInput(.votes)
         }
@@ -76,7 +76,11 @@ struct AnnotatorReliability: InMemoryCheck {
             advice: "Review these annotators' answers, and exclude their votes if they are spam.",
             values: .object(values),
             examples: spammers.map { ["worker": .text($0.name), "answers": .integer($0.answers)] },
-            figures: [figure(findings)])
+            figures: [figure(findings)],
+            findings: [
+                Finding(
+                    verdict: Verdict(warns: !spammers.isEmpty), size: .init(Double(spammers.count), unit: "annotators"))
+            ])
     }
 
     private func figure(_ findings: WorkerFindings) -> Figure {

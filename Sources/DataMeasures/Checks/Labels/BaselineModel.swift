@@ -22,13 +22,13 @@ struct BaselineModel: Check {
     private static let minCorrelationToFail = 0.25
     private static let minSplitRows = 30
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard data.labelColumn != nil else { return .missingInput(.label) }
         if let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
         return try data.modelSample().result(id, measure).get()
     }
 
-    private func measure(_ sample: ModelSample) -> Finding {
+    private func measure(_ sample: ModelSample) -> CheckOutcome {
         guard let rows = sample.baselineRows, let label = sample.label else {
             return .skipped(
                 "it takes texts or feature columns, and 100 rows with one number or one of up to 200 classes")

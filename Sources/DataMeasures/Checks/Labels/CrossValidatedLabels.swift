@@ -21,7 +21,7 @@ struct CrossValidatedLabels {
     private let model: LabelModel
     private let audit: LabelAudit
 
-    static func measure(_ data: PartitionedData, label: String) throws -> Finding {
+    static func measure(_ data: PartitionedData, label: String) throws -> CheckOutcome {
         let kind = try data.labelKind()!
         if let reason = try kind.reasonForNoClasses(in: label) ?? reasonToSkip(data, classes: kind.count) {
             return .skipped(reason)
@@ -93,7 +93,9 @@ struct CrossValidatedLabels {
                 let cells = data.example(split: issue.split, row: issue.row).filter { $0.name != "label" }
                 return .object(cells + found.details(of: issue))
             },
-            figures: found.figures, rows: { found.flaggedRows(column: data.labelColumn, areSurplus: false) })
+            figures: found.figures, rows: { found.flaggedRows(column: data.labelColumn, areSurplus: false) },
+            findings: [data.finding(.warn, .init(rows: issues.count, of: labeled.rows.count), column: data.labelColumn)]
+        )
     }
 
     /// A split with far more doubts than the others. A large, clean training split would hide it.

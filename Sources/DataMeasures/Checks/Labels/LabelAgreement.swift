@@ -20,7 +20,7 @@ struct LabelAgreement: InMemoryCheck {
 
     func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.votesOrigin == nil ? .votes : nil }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: MeasuredData) -> CheckOutcome {
         guard let votes = data.input.votes else {
             return .missingInput(.votes)
         }
@@ -48,7 +48,14 @@ struct LabelAgreement: InMemoryCheck {
                 advice: Self.advice,
                 values: findings.value(compared: votes.areTranscripts ? "normalised transcripts" : "labels"),
                 examples: examples(coded, tasks, labels, data.settings.exampleLimit),
-                figures: figures(findings, coded)))
+                figures: figures(findings, coded),
+                findings: [
+                    Finding(
+                        verdict: verdict(findings),
+                        size: .init(
+                            1 - (findings.transcripts?.value ?? findings.agreement.nominalAlpha ?? 1), unit: "1 - alpha"
+                        ))
+                ]))
     }
 
     private func verdict(_ findings: AgreementFindings) -> Verdict {
@@ -79,7 +86,12 @@ struct LabelAgreement: InMemoryCheck {
                 "krippendorff_alpha": ["similarity": ReportValue(alpha)],
             ],
             examples: worst.map { ["task": .text(tasks.value(Int32($0.item))), "similarity": .number($0.similarity)] },
-            figures: [])
+            figures: [],
+            findings: [
+                Finding(
+                    verdict: verdict(of: alpha ?? found.mean), size: .init(1 - (alpha ?? found.mean), unit: "1 - alpha")
+                )
+            ])
     }
 
     private func summary(_ findings: AgreementFindings, _ coded: CodedVotes, _ votes: Dataset.Votes) -> String {

@@ -18,7 +18,7 @@ struct LabelAlignment: Check {
     /// So many untagged sentences in a row are more than one document without entities.
     private static let minUntaggedRows = 100
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard let target = data.labelColumn ?? data.schema.targetColumn else { return .missingInput(.label) }
         if let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
         guard data.schema.windows == nil else { return .skipped("the windows of a series hold one another's targets") }
@@ -26,7 +26,7 @@ struct LabelAlignment: Check {
         return try data.consecutiveRows().result(id) { measure($0, target: target) }.get()
     }
 
-    private func measure(_ sample: ModelSample, target: String) -> Finding {
+    private func measure(_ sample: ModelSample, target: String) -> CheckOutcome {
         guard let space = sample.space else { return .skipped("there are no texts or feature columns to compare") }
         let hasTags = sample.data.schema.shape == .tokens && sample.label == nil
         var symptoms = hasTags ? untaggedStretches(sample, target) : shifts(sample, space, target)

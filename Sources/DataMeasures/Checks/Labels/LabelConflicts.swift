@@ -34,7 +34,7 @@ struct LabelConflicts: Check {
         var examples: [ReportValue] = []
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard data.labelColumn != nil else { return .missingInput(.label) }
         if data.roles.rowsAreAnswers, let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
         if let reason = try data.reasonForNoClasses() { return .skipped(reason) }
@@ -57,7 +57,12 @@ struct LabelConflicts: Check {
                 values: ["splits": table.values(entries)],
                 examples: isOnlyNear ? try ConflictExamples.near(data) : identical.examples,
                 figures: [table.figure("Inputs with conflicting labels", entries)],
-                rows: try data.flaggedRows { flaggedRows($0, variant) }))
+                rows: try data.flaggedRows { flaggedRows($0, variant) },
+                findings: [
+                    data.finding(
+                        verdict, .init(rows: decisive.map(\.count.rows).max() ?? 0, of: equal.total),
+                        column: data.labelColumn)
+                ]))
     }
 
     private func identicalConflicts(_ data: PartitionedData) throws -> Identical {

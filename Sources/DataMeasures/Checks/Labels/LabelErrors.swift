@@ -40,7 +40,7 @@ struct LabelErrors: Check {
 
     /// A finding whose examples do not have their cells yet. `shown` lists their rows.
     private struct Outcome: Codable {
-        let finding: Finding
+        let result: CheckOutcome
         let shown: [RowAddress]
     }
 
@@ -51,7 +51,7 @@ struct LabelErrors: Check {
     /// With more classes than this, the report omits the confident joint.
     private static let maxJointClasses = 100
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard let label = data.labelColumn else { return .missingInput(.label) }
         guard let prefix = data.roles.probabilities else { return try CrossValidatedLabels.measure(data, label: label) }
         let columns = Set(data.splits.flatMap(\.columnNames).filter { $0.hasPrefix(prefix) } + [label])
@@ -60,10 +60,10 @@ struct LabelErrors: Check {
         }
         let outcome = try rows.result(id) { rows in
             var shown: [RowAddress] = []
-            let finding = measure(rows, prefix: prefix, shown: &shown)
-            return Outcome(finding: finding, shown: shown)
+            let result = measure(rows, prefix: prefix, shown: &shown)
+            return Outcome(result: result, shown: shown)
         }.get()
-        guard case .measured(var measurement) = outcome.finding else { return outcome.finding }
+        guard case .measured(var measurement) = outcome.result else { return outcome.result }
         let described = try data.describe("\(id).examples", outcome.shown)
         measurement.examples = zip(outcome.shown, measurement.examples).map { row, example in
             guard case .object(let details) = example else { return example }
@@ -72,7 +72,7 @@ struct LabelErrors: Check {
         return .measured(measurement)
     }
 
-    private func measure(_ all: AllRows, prefix: String, shown: inout [RowAddress]) -> Finding {
+    private func measure(_ all: AllRows, prefix: String, shown: inout [RowAddress]) -> CheckOutcome {
         let data = all.data
         let codes = data.labelCodes!.ordered()
         let columns: ProbabilityColumns
@@ -95,11 +95,16 @@ struct LabelErrors: Check {
         let isUnnormalised = Double(columns.unnormalised) > data[Self.maxUnnormalised] * Double(rows)
         let examples = analysis.found.issues.prefix(data.settings.exampleLimit)
         shown = examples.map { data.address($0.split, row: $0.row) }
+        let verdict = Verdict(fails: share >= data[Self.failShare], warns: issues > 0 && share >= data[Self.warnShare])
+        let findings = [
+            data.finding(verdict, .init(rows: issues, of: rows), column: data.labelColumn),
+            data.finding(
+                Verdict(warns: isPartial), .init(rows: columns.excluded, of: columns.labeled), kind: "left_out"),
+            data.finding(Verdict(warns: isUnnormalised), .init(rows: columns.unnormalised, of: rows), kind: "sums"),
+        ]
         return .measured(
             Measurement(
-                verdict: share >= data[Self.failShare]
-                    ? .fail
-                    : isPartial || isUnnormalised || issues > 0 && share >= data[Self.warnShare] ? .warn : .pass,
+                verdict: findings.map(\.verdict).max()!,
                 summary: (issues == 0
                     ? "the probabilities contradict no label"
                     : "\(Wording.count(issues, "likely error")) in \(Wording.count(rows, "label"))")
@@ -110,7 +115,8 @@ struct LabelErrors: Check {
                 examples: examples.indices.map(analysis.details),
                 figures: [filterTable(analysis, data).figure("Labels flagged by each filter", analysis.flagged)]
                     + analysis.found.figures,
-                rows: { analysis.found.flaggedRows(column: data.labelColumn, areSurplus: true) }))
+                rows: { analysis.found.flaggedRows(column: data.labelColumn, areSurplus: true) },
+                findings: findings))
     }
 
     /// Explains why labeled rows were excluded.

@@ -32,12 +32,14 @@ struct ClassTarget: TargetModel {
         }.flatMap { $0 }.sorted(by: TargetFeature.comesBefore)
         guard let best = ranked.first else { return .noColumn }
         let leak = ranked.first(where: \.isLeak)
-        let suspect = ranked.first { $0.isSuspect(power: data[TargetLeakage.warnPower], among: ranked) }
-        let strong = ranked.filter { $0.kind == .value && ($0.power ?? 0) >= data[TargetLeakage.warnPowerDrop] }
+        let suspects = ranked.filter { $0.isSuspect(power: data[TargetLeakage.warnPower, $0.name], among: ranked) }
+        let strong = ranked.filter {
+            $0.kind == .value && ($0.power ?? 0) >= data[TargetLeakage.warnPowerDrop, $0.name]
+        }
         return .ranked(
             TargetRanking(
-                verdict: leak != nil ? .fail : suspect != nil ? .warn : .pass,
-                summary: summary(leak ?? suspect ?? best, isSuspect: suspect != nil),
+                findings: suspects.map { TargetRanking.finding($0.name, power: $0.power, isLeak: $0.isLeak) },
+                summary: summary(leak ?? suspects.first ?? best, isSuspect: !suspects.isEmpty),
                 features: table.values(ranked.prefix(TargetLeakage.maxListed)),
                 figure: table.figure("Predictive power of each column", ranked.prefix(20)),
                 strongColumns: strong.map(\.name), strataCount: classes.count))

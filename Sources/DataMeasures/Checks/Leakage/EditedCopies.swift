@@ -20,7 +20,7 @@ struct EditedCopies: Check {
 
     private typealias Result = (split: Int, copies: CloseCopies)
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
         guard data.outline.comparisonNote == nil, !data.outline.hasRecordings, data.outline.pictureParts.isEmpty else {
             return .skipped("the inputs are not only texts and columns")
@@ -29,7 +29,7 @@ struct EditedCopies: Check {
         return try data.modelSample().result(id, measure).get()
     }
 
-    private func measure(_ sample: ModelSample) -> Finding {
+    private func measure(_ sample: ModelSample) -> CheckOutcome {
         let data = sample.data
         let splits = sample.otherSplits.filter { sample.ranges[$0].count >= Self.minRows.other }
         guard let space = space(sample), sample.training.count >= Self.minRows.training, !splits.isEmpty else {
@@ -46,6 +46,10 @@ struct EditedCopies: Check {
         let worst = results.max { (verdict($0, sample), $0.copies.z) < (verdict($1, sample), $1.copies.z) }!
         let found = results.filter { verdict($0, sample) > .pass }
         let table = table(sample)
+        let findings = results.map { result in
+            let size = Finding.Size(rows: Int(excess(result)), of: sample.ranges[result.split].count)
+            return data.finding(verdict(result, sample), size, in: [result.split, data.trainingSplit])
+        }
         return .measured(
             Measurement(
                 verdict: verdict(worst, sample),
@@ -65,7 +69,8 @@ struct EditedCopies: Check {
                         ?? 0
                 },
                 possibleCauses: ["leakage.exact_overlap", "leakage.near_overlap"],
-                rows: { flaggedRows(found, sample) }))
+                rows: { flaggedRows(found, sample) },
+                findings: findings))
     }
 
     /// Times are left out, since a record that is exported again gets a new one. Groups and codes say whose it is.

@@ -64,7 +64,7 @@ struct ExactOverlap: Check {
         var expectedByChance: Double? { chance.flatMap { $0.expected > 0.01 ? $0.expected : nil } }
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
         guard !data.variants.isEmpty else { return .skipped(data.reasonForNoComparison) }
         let (numeric, exact) = try together(
@@ -76,13 +76,14 @@ struct ExactOverlap: Check {
         let assessment = worst(overlaps, data)
         let worst = assessment.overlap
         let isComplete = overlaps.allSatisfy { $0.numeric?.isComplete ?? true }
-        let verdict: Verdict =
-            switch assessment.severity {
+        func verdict(_ severity: Severity) -> Verdict {
+            switch severity {
             case .nothing, .chance: .pass
             case .inconclusive, .features, .stockPhrases, .fewRows: .warn
             // If the texts are transcripts, equal rows may still be different recordings.
             case .rows: data.roles.textIsAnswer ? .warn : .fail
             }
+        }
         let examples = assessment.severity <= .chance ? [] : try examples(assessment, numeric, data)
         let nearRows = try inexact.map { try numeric!.matchingRows(from: $0.overlap.from, other: $0.overlap.other) }
         let extent = data.splitPairs.map { pair in
@@ -90,9 +91,12 @@ struct ExactOverlap: Check {
                 .max() ?? 0
         }
         let table = table(data)
+        let findings = overlaps.filter { $0.severity > .chance }.map {
+            data.finding(verdict($0.severity), rows: $0.overlap.rows, from: $0.overlap.from, other: $0.overlap.other)
+        }
         return .measured(
             Measurement(
-                verdict: verdict,
+                verdict: verdict(assessment.severity),
                 summary: summary(assessment, data) + data.otherPairs(than: (worst.from, worst.other), rows: extent)
                     + (isComplete ? "" : Self.incomplete), advice: advice(worst, data),
                 values: ["pairs": table.values(overlaps)],
@@ -101,10 +105,12 @@ struct ExactOverlap: Check {
                     table.figure("Rows shared between splits", overlaps),
                     matrix(overlaps.map(\.overlap), data),
                 ], extent: extent,
-                // Cleaning neither compares within a tolerance nor separates equal transcripts.
-                isRepairable: !data.roles.textIsAnswer
+                // Cleaning neither compares within a tolerance nor separates equal transcripts, and keeps
+                // the matches that chance explains.
+                isRepairable: !data.roles.textIsAnswer && assessment.chance?.exceedsChance != false
                     && inexact.allSatisfy { $0.severity <= .chance || $0.numeric?.inexact == 0 },
-                rows: try data.flaggedRows { flaggedRows(overlaps.map(\.overlap), nearRows, $0) }))
+                rows: try data.flaggedRows { flaggedRows(overlaps.map(\.overlap), nearRows, $0) },
+                findings: findings))
     }
 
     /// Rows share a group if any exact comparison links them. Matches within the tolerance have no group.
@@ -154,8 +160,12 @@ struct ExactOverlap: Check {
             let isSmall = Double(overlap.rows - stock) <= data[Self.maxShare] * Double(data.splits[pair.from].rowCount)
             // A picture with another label is still that picture.
             let ignoresLabel = variant == .features && data.schema.shape != .picture
+            // Rare matches that also have the same identifier are one record, whatever chance could explain.
+            let areSameRecords =
+                try !chance.exceedsChance && 20 * chance.expected < Double(data.splits[pair.from].rowCount)
+                && sameIdentifier?.get()[index] ?? 0 > 0 && !data.identifierForms(id!).get().allSatisfy(\.areRowNumbers)
             let severity: Severity =
-                !chance.exceedsChance
+                !chance.exceedsChance && !areSameRecords
                 ? .chance
                 : ignoresLabel ? .features : stock == overlap.rows ? .stockPhrases : isSmall ? .fewRows : .rows
             return Assessment(
@@ -219,7 +229,8 @@ struct ExactOverlap: Check {
         let reason =
             switch assessment.chance {
             case let chance? where assessment.severity == .chance: "; \(chance.explanation)"
-            case let chance? where chance.lacksRepeats: "; chance would repeat rows as often within a split"
+            case let chance? where chance.exceedsChance && chance.lacksRepeats:
+                "; chance would repeat rows as often within a split"
             default: assessment.severity == .stockPhrases ? "; all are short stock phrases" : ""
             }
         return rows + "\(verb) also in \(data.splits[worst.other].name)" + qualifier + identifiers(assessment, data)

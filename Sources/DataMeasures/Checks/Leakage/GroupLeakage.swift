@@ -23,7 +23,7 @@ struct GroupLeakage: Check {
         var rows: Int { shared.rows }
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
         let named = data.roles.groups.filter { data.hasColumn($0.column) }
         try data.startEarly { named.map { data.sharedValues($0.column) } }
@@ -45,6 +45,10 @@ struct GroupLeakage: Check {
         let verdict: Verdict =
             found.isEmpty ? .pass : found.contains { $0.column.choice == .given } ? .fail : .warn
         let table = table(data)
+        let findings = found.map {
+            let verdict = Verdict(fails: $0.column.choice == .given, warns: true)
+            return data.finding(verdict, rows: $0.rows, from: $0.from, other: $0.other, column: $0.column.column)
+        }
         return .measured(
             Measurement(
                 verdict: verdict,
@@ -53,7 +57,8 @@ struct GroupLeakage: Check {
                 values: ["columns": table.values(overlaps)], examples: examples(found, data),
                 figures: [table.figure("Groups shared between splits", overlaps)],
                 isRepairable: !named.isEmpty,
-                rows: isExpected ? nil : try data.flaggedRows { $0.leakedRows(sharing: columns.map(\.column)) }))
+                rows: isExpected ? nil : try data.flaggedRows { $0.leakedRows(sharing: columns.map(\.column)) },
+                findings: findings))
     }
 
     private func unnamedGroups(_ designs: [SplitDesign], _ data: PartitionedData) throws -> [ColumnRoles.Role] {

@@ -44,3 +44,10 @@ struct IdentifierForm: Mergeable {
         areNumbers ? column.asNumbers()! : column.wholeNumbers(readsCodes: true)!.map { Double($0) }
     }
 }
+
+extension PartitionedData {
+    /// By split.
+    func identifierForms(_ column: String) -> Deferred<[IdentifierForm]> {
+        parts.reduce("identifier_forms") { $0.splits.map { IdentifierForm($0.table[column]!) } }
+    }
+}

@@ -22,12 +22,12 @@ struct IndexLeakage: Check {
         let rows: Int
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard let role = data.roles.id, data.hasColumn(role.column) else {
             return .missingInput(.identifiers)
         }
         let shared = data.sharedValues(role.column)
-        let forms = data.parts.reduce("\(id).forms") { $0.splits.map { IdentifierForm($0.table[role.column]!) } }
+        let forms = data.identifierForms(role.column)
         let order = try order(data, role.column, forms)
         let overlaps = zip(data.splitPairs, try shared.get()).map {
             Overlap(from: $0.from, other: $0.other, distinct: $1.distinct, rows: $1.rows)
@@ -52,6 +52,13 @@ struct IndexLeakage: Check {
             )
         }
         let table = table(role.column, data)
+        let findings =
+            overlaps.filter { isShared && $0.rows > 0 }.map {
+                data.finding(verdict, rows: $0.rows, from: $0.from, other: $0.other, column: role.column)
+            }
+            + (predictsLabel
+                ? [data.finding(.warn, .init(order!.effect, unit: "effect size"), column: role.column, kind: "order")]
+                : [])
         return .measured(
             Measurement(
                 verdict: verdict,
@@ -68,7 +75,8 @@ struct IndexLeakage: Check {
                 ],
                 figures: overlaps.isEmpty
                     ? [] : [table.figure("Values of \(role.column) shared between splits", overlaps)],
-                rows: try data.flaggedRows { isShared ? $0.leakedRows(sharing: [role.column]) : [] }))
+                rows: try data.flaggedRows { isShared ? $0.leakedRows(sharing: [role.column]) : [] },
+                findings: findings))
     }
 
     /// Tests all splits together. Returns `nil` if the identifiers are not numeric or there are no labels.

@@ -53,7 +53,7 @@ struct NGramOverlap: Check {
         var words: Int { source.lengths.words }
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard let column = data.roles.text?.column, data.hasColumn(column), data.outline.comparisonNote == nil else {
             return .skipped(data.reasonForNoTexts)
         }
@@ -84,6 +84,14 @@ struct NGramOverlap: Check {
         let isSpoken = data.roles.textIsAnswer || data.outline.hasRecordings && data.schema.hasParts
         let isSerious =
             Double(worst.hits.fullSpanRows) > data[Self.failShare] * Double(worst.source.rows) && !isSpoken
+        let findings = overlaps.map { overlap in
+            let (hits, isNotable) = (overlap.hits, isNotable(overlap, data))
+            let fails = isNotable && Double(hits.fullSpanRows) > data[Self.failShare] * Double(overlap.source.rows)
+            let rows = overlap.other.table == data.splits.count ? hits.rows : hits.tellingRows
+            return data.finding(
+                Verdict(fails: fails, warns: isNotable), rows: max(rows, hits.spanRows), from: overlap.source.table,
+                other: overlap.other.table)
+        }
         return .measured(
             Measurement(
                 verdict: notable.isEmpty ? .pass : isSerious ? .fail : .warn,
@@ -99,7 +107,8 @@ struct NGramOverlap: Check {
                 extent: data.splitPairs.map { pair in
                     notable.first { ($0.source.table, $0.other.table) == pair }?.hits.tellingRows ?? 0
                 }, possibleCauses: possibleCauses(notable, data),
-                rows: try data.flaggedRows { whole in overlaps.flatMap { flaggedRows($0, whole) } }))
+                rows: try data.flaggedRows { whole in overlaps.flatMap { flaggedRows($0, whole) } },
+                findings: findings))
     }
 
     private func isNotable(_ overlap: Overlap, _ data: PartitionedData) -> Bool {

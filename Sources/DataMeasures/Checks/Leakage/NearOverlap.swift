@@ -19,12 +19,12 @@ struct NearOverlap: Check {
 
     private typealias Overlap = SimilarAcrossSplits
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
         return try data.ifProse(measureProse)
     }
 
-    private func measureProse(_ data: PartitionedData) throws -> Finding {
+    private func measureProse(_ data: PartitionedData) throws -> CheckOutcome {
         try data.startEarly { try data.sharedStockPhrases(nil) }
         let similar = SimilarClasses(data)
         let comparesLabels = data.roles.label.map { data.hasColumn($0.column) } ?? false
@@ -45,6 +45,11 @@ struct NearOverlap: Check {
             * Double(data.splits[worst.from].rowCount)
         let verdict: Verdict = isLarge && !data.roles.textIsAnswer ? .fail : isClean && !isOversized ? .pass : .warn
         let table = table(data, hasAllPairs: !isOversized)
+        let findings = splitPairs.indices.filter { extent[$0] > 0 }.map { index in
+            let (from, other) = splitPairs[index]
+            let fails = Double(extent[index] - stock[index]) > data[Self.failShare] * Double(data.splits[from].rowCount)
+            return data.finding(Verdict(fails: fails, warns: true), rows: extent[index], from: from, other: other)
+        }
         return .measured(
             Measurement(
                 verdict: verdict,
@@ -60,7 +65,8 @@ struct NearOverlap: Check {
                 figures: [table.figure("Near duplicates shared between splits", overlaps)],
                 extent: extent, possibleCauses: isOversized ? [] : ["leakage.exact_overlap", "leakage.neighbours"],
                 isRepairable: !isOversized && !data.roles.textIsAnswer,
-                rows: try data.flaggedRows { flaggedRows($0, $0.similarRows!) }))
+                rows: try data.flaggedRows { flaggedRows($0, $0.similarRows!) },
+                findings: findings))
     }
 
     private func flaggedRows(_ data: MeasuredData, _ similar: SimilarRows) -> [FlaggedRow] {

@@ -44,14 +44,16 @@ struct NumericTarget: TargetModel {
                 split.table[name]!, rows, validation, isText: name == text, isRecording: name == audio)
         }.flatMap { $0 }.sorted(by: RegressionFeature.comesBefore)
         guard let best = ranked.first else { return .noColumn }
-        let isSuspect = best.isLeak || (best.power ?? 0) >= data[TargetLeakage.warnPower]
+        let suspects = ranked.filter { $0.isLeak || ($0.power ?? 0) >= data[TargetLeakage.warnPower, $0.name] }
         let leak = ranked.first(where: \.isLeak)
-        let strong = ranked.filter { $0.kind == .value && ($0.power ?? 0) >= data[TargetLeakage.warnPowerDrop] }
+        let strong = ranked.filter {
+            $0.kind == .value && ($0.power ?? 0) >= data[TargetLeakage.warnPowerDrop, $0.name]
+        }
         let bins = QuantileBins(RadixSort.sorted(split.table[label]!.asNumbers(rows)!), bins: Self.strataCount)
         return .ranked(
             TargetRanking(
-                verdict: leak != nil ? .fail : isSuspect ? .warn : .pass,
-                summary: summary(leak ?? best, isSuspect: isSuspect),
+                findings: suspects.map { TargetRanking.finding($0.name, power: $0.power, isLeak: $0.isLeak) },
+                summary: summary(leak ?? suspects.first ?? best, isSuspect: !suspects.isEmpty),
                 features: table.values(ranked.prefix(TargetLeakage.maxListed)),
                 figure: table.figure("Predictive power of each column", ranked.prefix(20)),
                 strongColumns: strong.map(\.name), strataCount: bins.count, strataEdges: bins.edges))

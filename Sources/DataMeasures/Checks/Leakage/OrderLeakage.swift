@@ -31,7 +31,7 @@ struct OrderLeakage: Check {
         }
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         let (labels, reason) = try together({ try LabelBins(data) }, { try data.reasonRowsAreVotes() })
         guard let labels else { return .missingInput(.label) }
         if let reason { return .skipped(reason) }
@@ -44,7 +44,12 @@ struct OrderLeakage: Check {
                 verdict: found.isEmpty || data.splits.count > 1 ? .pass : .warn,
                 summary: worst.map(summary) ?? "row order does not predict the label",
                 advice: "Shuffle the rows before splitting and training; do not let a model see row numbers.",
-                values: ["splits": table.values(trends)], figures: [table.figure("Labels by row order", trends)]))
+                values: ["splits": table.values(trends)], figures: [table.figure("Labels by row order", trends)],
+                findings: found.map {
+                    Finding(
+                        verdict: .warn, splits: [$0.split],
+                        size: .init(max(0.01, $0.test?.effect ?? 0), unit: "effect size"))
+                }))
     }
 
     private func trend(_ split: Int, _ labels: LabelBins, _ data: PartitionedData) throws -> Trend {

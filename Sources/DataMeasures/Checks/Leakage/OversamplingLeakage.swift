@@ -51,7 +51,7 @@ struct OversamplingLeakage: Check {
         var otherShare: Double { Double(otherCopied) / Double(max(1, otherRows)) }
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard let label = data.labelColumn else { return .missingInput(.label) }
         if let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
         guard data.splits.count > 1 else { return .missingInput(.splits) }
@@ -79,6 +79,14 @@ struct OversamplingLeakage: Check {
                 && $0.adjustedP < data[Self.significance]
         }.sorted { $0.share > $1.share }
         let table = table(classes, data)
+        let findings =
+            data.splitPairs.map { from, other in
+                let rows = found.filter { ($0.from, $0.other) == (from, other) }.reduce(0) { $0 + $1.copied }
+                return data.finding(
+                    Verdict(fails: rows > 0 && !data.inputIsText, warns: rows > 0), rows: rows, from: from, other: other
+                )
+            }
+            + (interpolated.map { [data.finding(.fail, rows: $0.rows.count, kind: "interpolated")] } ?? [])
         return .measured(
             Measurement(
                 verdict: interpolated != nil ? .fail : found.isEmpty ? .pass : data.inputIsText ? .warn : .fail,
@@ -93,7 +101,8 @@ struct OversamplingLeakage: Check {
                         + (interpolated?.rows ?? []).map {
                             FlaggedRow(split: $0.table, row: $0.ordinal, reason: reason)
                         }
-                }))
+                },
+                findings: findings))
     }
 
     private func flaggedRows(

@@ -23,7 +23,7 @@ struct PartOverlap: Check {
     private static let minPassageWords = 25
     private static let maxPassageShare = 0.05
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
         // Negatives and choices are drawn from a common pool, and tags say nothing without their tokens.
         let compared = data.schema.parts.filter { ![.negative, .choices, .tags, .other].contains($0.role) }
@@ -70,7 +70,10 @@ struct PartOverlap: Check {
                 extent: shared.counts.map(\.rows),
                 // Cleaning keeps the rows of a prompt together, and only a shared prompt fails the check.
                 isRepairable: verdict(worst) == .fail,
-                rows: try shared.flaggedRows(data, kind: "part") { parts[Int($0)].source }))
+                rows: try shared.flaggedRows(data, kind: "part") { parts[Int($0)].source },
+                findings: overlaps.map {
+                    data.finding(verdict($0), rows: $0.count.rows, from: $0.from, other: $0.other)
+                }))
     }
 
     private typealias Overlap = SharedPieces.Overlap

@@ -44,7 +44,7 @@ struct PreprocessingLeakage: Check {
         }
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
         let train = data.trainingSplit
         let names = data.splits[train].columnNames.filter {
@@ -74,7 +74,10 @@ struct PreprocessingLeakage: Check {
                         + "splitting: " + found.prefix(5).map { "'\($0.name)'" }.joined(separator: ", "),
                 advice: "Split first, then fit the scaler on the training rows alone and apply it to the others.",
                 values: ["columns": table.values(found), "measured": .integer(measured)],
-                figures: found.isEmpty ? [] : [table.figure("Scaled columns", found)]))
+                figures: found.isEmpty ? [] : [table.figure("Scaled columns", found)],
+                findings: found.map {
+                    data.finding($0.scaling == .standardised ? .fail : .warn, .whole, column: $0.name)
+                }))
     }
 
     private static func scaling(all: Moments, train: Moments) -> Scaling? {

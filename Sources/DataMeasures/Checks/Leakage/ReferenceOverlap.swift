@@ -34,7 +34,7 @@ struct ReferenceOverlap: Check {
         }
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard let reference = data.outline.reference else { return .missingInput(.reference) }
         guard !data.textColumns.isEmpty else { return .skipped(data.reasonForNoTexts) }
         guard let items = try BenchmarkItems(data) else {
@@ -65,6 +65,10 @@ struct ReferenceOverlap: Check {
         }
         let unsearched = reference.rowCount - items.rowCount
         let table = table(counts, data)
+        let findings = found.map {
+            let verdict = Verdict(fails: $0 == data.trainingSplit && counts[$0].rows > 0, warns: true)
+            return data.finding(verdict, rows: counts[$0].rows + counts[$0].passageRows, in: [$0, data.splits.count])
+        }
         return .measured(
             Measurement(
                 verdict: counts[data.trainingSplit].rows > 0 ? .fail : found.isEmpty ? .pass : .warn,
@@ -82,11 +86,12 @@ struct ReferenceOverlap: Check {
                 figures: [table.figure("Rows with items of the reference", counts.indices)],
                 // Cleaning drops the whole items from training, and leaves the other splits as they are.
                 isRepairable: counts[data.trainingSplit].rows > 0,
-                rows: try matches.whole.map { all in { flaggedRows(all) } }))
+                rows: try matches.whole.map { all in { flaggedRows(all) } },
+                findings: findings))
     }
 
     /// A reference with the data's columns is still compared by other checks. Any other was given in vain.
-    private func unchecked(_ reason: String, _ data: PartitionedData) -> Finding {
+    private func unchecked(_ reason: String, _ data: PartitionedData) -> CheckOutcome {
         guard !data.referenceIsBaseline else { return .skipped(reason) }
         return .measured(
             Measurement(

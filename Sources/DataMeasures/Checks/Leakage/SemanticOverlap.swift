@@ -21,7 +21,7 @@ struct SemanticOverlap: InMemoryCheck {
         outline.tables.count < 2 ? .splitsOrReference : outline.roles.text == nil ? .texts : nil
     }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: MeasuredData) -> CheckOutcome {
         guard data.outline.tables.count > 1 else { return .missingInput(.splitsOrReference) }
         if let reason = Rewordings.reasonToSkip(data) { return .skipped(reason) }
         let betweenSplits = data.splitPairs.filter { data.keepsSharedRows($0.other, over: $0.from) }
@@ -36,6 +36,11 @@ struct SemanticOverlap: InMemoryCheck {
         let isReworded = found.contains { isNotable($0, data) }
         let rows = data.input.tables.reduce(0) { $0 + $1.rowCount }
         let isIncomplete = Double(data.rewordings.rowsCutOff) > data[Self.warnShare] * Double(rows)
+        let findings =
+            found.map {
+                data.finding(Verdict(warns: isNotable($0, data)), rows: $0.rows.count, from: $0.split, other: $0.other)
+            }
+            + [data.finding(Verdict(warns: isIncomplete), rows: data.rewordings.rowsCutOff, kind: "cut_off")]
         return .measured(
             Measurement(
                 verdict: isReworded || isIncomplete ? .warn : .pass,
@@ -54,7 +59,8 @@ struct SemanticOverlap: InMemoryCheck {
                 figures: [table.figure("Rewordings between splits", overlaps)],
                 extent: data.splitPairs.map { pair in found.first { ($0.split, $0.other) == pair }?.rows.count ?? 0 },
                 possibleCauses: found.allSatisfy { $0.other < data.splits.count } ? ["leakage.neighbours"] : [],
-                rows: { flaggedRows(found, data) }))
+                rows: { flaggedRows(found, data) },
+                findings: findings))
     }
 
     /// Leaves out the rows that `leakage.reference` reports.

@@ -25,7 +25,7 @@ struct Shortcuts: Check {
     /// As in `leakage.target`, a shortcut fails if the lower bound of its accuracy reaches this.
     private static let failAccuracy = 0.95
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard data.labelColumn != nil || !data.schema.target.isEmpty else { return .missingInput(.label) }
         if let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
         guard data.splits[data.trainingSplit].rowCount >= Self.minRows else {
@@ -34,7 +34,7 @@ struct Shortcuts: Check {
         return try data.modelSample().result(id, measure).get()
     }
 
-    private func measure(_ sample: ModelSample) -> Finding {
+    private func measure(_ sample: ModelSample) -> CheckOutcome {
         let symptoms = [formula(sample), echo(sample), lengthOfAnswers(sample), placeOfAnswers(sample)].compactMap {
             $0
         }

@@ -23,11 +23,12 @@ struct TargetLeakage: Check {
 
     static let warnPower = Threshold(
         "leakage.target.pps_warn", 0.7,
-        "predictive power score of a single column at which the check warns; legitimate features rarely reach it")
+        "predictive power score of a single column at which the check warns; legitimate features rarely reach it",
+        isPerColumn: true)
     static let warnPowerDrop = Threshold(
         "leakage.target.pps_difference_warn", 0.2,
         "drop in a column's predictive power score from training to another split at which the check warns; "
-            + "it suggests an artefact of data collection")
+            + "it suggests an artefact of data collection", isPerColumn: true)
     var thresholds: [Threshold] { [Self.warnPower, Self.warnPowerDrop] }
 
     static let folds = 5
@@ -37,7 +38,7 @@ struct TargetLeakage: Check {
     static let maxListed = 50
     private static let tooFewRows = "there are fewer than \(minRows) labeled rows"
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard let label = data.labelColumn else { return .missingInput(.label) }
         if let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
         let train = data.trainingSplit
@@ -93,11 +94,16 @@ struct TargetLeakage: Check {
         _ ranking: TargetRanking, _ model: any TargetModel, labeled: Int, _ data: PartitionedData
     ) throws -> Measurement {
         let drops = try PredictivePowerDrop.all(ranking, model, data, maxRows: Self.maxRows)
-        let largeDrop = drops.first { $0.difference >= data[Self.warnPowerDrop] }
+        let largeDrops = drops.filter { $0.difference >= data[Self.warnPowerDrop, $0.feature] }
+        let findings = largeDrops.map {
+            Finding(
+                verdict: .warn, column: $0.feature, splits: [$0.split], kind: "drop",
+                size: .init($0.difference, unit: "difference"))
+        }
         let rows = min(labeled, Self.maxRows)
         return Measurement(
-            verdict: largeDrop == nil ? ranking.verdict : max(ranking.verdict, .warn),
-            summary: ranking.summary + (largeDrop?.summarySuffix ?? "")
+            verdict: largeDrops.isEmpty ? ranking.verdict : max(ranking.verdict, .warn),
+            summary: ranking.summary + (largeDrops.first?.summarySuffix ?? "")
                 + Wording.sampleSuffix(rows, of: labeled, "row"),
             advice: "Check when this column is filled in. Do not train on information that is unavailable at "
                 + "prediction time. If it names a person or a source with several rows, split by it (--group).",
@@ -106,7 +112,8 @@ struct TargetLeakage: Check {
                 "changes": PredictivePowerDrop.table.values(drops.prefix(Self.maxListed)),
                 "rows": .integer(rows), "of_rows": .integer(labeled), "folds": .integer(Self.folds),
                 "split": .text(data.splits[data.trainingSplit].name),
-            ], figures: [ranking.figure])
+            ], figures: [ranking.figure],
+            findings: ranking.findings + findings)
     }
 
     /// - Parameter group: The column by which the data is split. A column that only tells the groups apart predicts

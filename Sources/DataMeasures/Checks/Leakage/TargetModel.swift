@@ -29,7 +29,8 @@ struct TargetRanking: Codable {
         static var noColumn: Outcome { .skipped("there is no column that could predict the label") }
     }
 
-    let verdict: Verdict
+    /// The columns that leak the label, or are suspect.
+    let findings: [Finding]
     let summary: String
     let features: ReportValue
     let figure: Figure
@@ -38,4 +39,11 @@ struct TargetRanking: Codable {
     let strataCount: Int
     /// The lower bounds of all strata but the first, if the label is continuous.
     var strataEdges: [Double] = []
+
+    var verdict: Verdict { findings.map(\.verdict).max() ?? .pass }
+
+    /// A feature's finding. One without a predictive power score, such as a word, counts as certain.
+    static func finding(_ column: String, power: Double?, isLeak: Bool) -> Finding {
+        Finding(verdict: isLeak ? .fail : .warn, column: column, size: .init(power ?? 1, unit: "predictive power"))
+    }
 }

@@ -22,7 +22,7 @@ struct TimeLeakage: Check {
         var first: String { start.text }
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
         let specified = data.roles.time?.column
         func compare(_ columns: [String]) throws -> [Overlap] {
@@ -45,6 +45,10 @@ struct TimeLeakage: Check {
             ? "Drop the later rows from training, or move them to the other split."
             : "If the model will predict the future, split by '\(worst?.column ?? "")': train on earlier rows, test on later ones."
         let table = table(data)
+        let findings = relevant.filter { $0.rows > 0 }.map {
+            data.finding(
+                specified != nil ? .fail : .warn, rows: $0.rows, in: [data.trainingSplit, $0.other], column: $0.column)
+        }
         return .measured(
             Measurement(
                 verdict: worst?.rows ?? 0 == 0 ? .pass : specified != nil ? .fail : .warn,
@@ -55,7 +59,8 @@ struct TimeLeakage: Check {
                 extent: data.splitPairs.map { pair in
                     relevant.filter { pair == (data.trainingSplit, $0.other) }.map(\.rows).max() ?? 0
                 }, possibleCauses: ["leakage.exact_overlap", "leakage.neighbours"], isRepairable: specified != nil,
-                rows: try data.flaggedRows { whole in relevant.flatMap { flaggedRows($0, whole) } }))
+                rows: try data.flaggedRows { whole in relevant.flatMap { flaggedRows($0, whole) } },
+                findings: findings))
     }
 
     private func otherTimeColumns(_ data: PartitionedData) throws -> [String] {

@@ -21,7 +21,7 @@ struct WindowOverlap: Check {
 
     private typealias Overlap = SharedPieces.Overlap
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard data.splits.count > 1 else { return .missingInput(.splits) }
         guard let windows = data.schema.windows else { return .missingInput(.windows) }
         let shared = try SharedPieces(id, data) { pieces(of: windows, in: $0) }
@@ -34,6 +34,10 @@ struct WindowOverlap: Check {
         let pairs = worst.count.first.sorted.map { RowPair(row: $0.row, twin: $0.twin, texts: ([], [])) }
         let from = data.splits[worst.from]
         let table = SharedPieces.table(data, other: "Neighbour in", rows: "Windows")
+        let findings = overlaps.map {
+            let fails = $0.count.rows > Self.maxBorders && share($0) > data[Self.failShare]
+            return data.finding(fails ? .fail : .pass, rows: $0.count.rows, from: $0.from, other: $0.other)
+        }
         return .measured(
             Measurement(
                 verdict: isShuffled ? .fail : .pass,
@@ -46,7 +50,8 @@ struct WindowOverlap: Check {
                 values: ["stride": .integer(windows.stride), "pairs": table.values(overlaps)],
                 examples: isShuffled ? try data.describe("\(id).examples", pairs: pairs).map { .object($0) } : [],
                 figures: [table.figure("Windows with a neighbour in another split", overlaps)],
-                rows: try shared.flaggedRows(data, kind: "window") { _ in nil }))
+                rows: try shared.flaggedRows(data, kind: "window") { _ in nil },
+                findings: findings))
     }
 
     /// The start and the end of each window. Its end is the start of the next one.

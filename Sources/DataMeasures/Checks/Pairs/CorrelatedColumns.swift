@@ -41,7 +41,7 @@ struct CorrelatedColumns: Check {
         var strength: Double { abs(strongest?.value ?? 0) }
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         let train = data.trainingSplit
         guard data.splits[train].rowCount > 2 else { return .skipped("there are fewer than three rows") }
         try data.startEarly { try data.sampleInPlace(from: .rows(of: train), limit: Self.maxRows) }
@@ -60,7 +60,7 @@ struct CorrelatedColumns: Check {
         return try sample.result(id) { measure($0, $0.features(kinds, in: [train]), redundant) }.get()
     }
 
-    private func measure(_ sample: RowSample, _ features: [Feature], _ redundant: RedundantColumns) -> Finding {
+    private func measure(_ sample: RowSample, _ features: [Feature], _ redundant: RedundantColumns) -> CheckOutcome {
         let (data, rows, available) = (sample.data, sample.rows[0], sample.available[0])
         let split = data.splits[data.trainingSplit]
         let comparable = parallelMap(features.count, threads: data.settings.threads) { index in
@@ -107,7 +107,10 @@ struct CorrelatedColumns: Check {
                 figures: [
                     table.figure("Most correlated columns", pairs.prefix(30).compactMap(\.strongest)),
                     heatMap(columns, pairs),
-                ], possibleCauses: notable.isEmpty ? [] : ["leakage.target", "leakage.shortcuts"]))
+                ], possibleCauses: notable.isEmpty ? [] : ["leakage.target", "leakage.shortcuts"],
+                findings: (identical + notable).map {
+                    data.finding(.warn, .whole, column: [$0, $1].sorted().joined(separator: ", "))
+                }))
     }
 
     /// The variance inflation factors of the numeric columns, or `nil` for perfect collinearity or too few rows.

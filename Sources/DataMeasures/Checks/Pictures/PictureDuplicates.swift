@@ -16,11 +16,16 @@ struct PictureDuplicates: InMemoryCheck {
 
     func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.pictureParts.isEmpty ? .pictures : nil }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: MeasuredData) -> CheckOutcome {
         guard let similar = data.similarPictures else { return .skipped(data.reasonForNoSimilarPictures) }
         let splits: [Copies] = data.splits.enumerated().map { ($1, similar.pairs(of: $0, in: $0)) }
         let found = splits.filter { !$0.pairs.isEmpty }.sorted { share($0) > share($1) }
         let shown = found.flatMap(\.pairs).prefix(data.settings.exampleLimit)
+        let findings = splits.enumerated().map {
+            data.finding(
+                Verdict(warns: !$1.pairs.isEmpty && share($1) >= data[Self.warnSurplus]), rows: $1.pairs.count, in: [$0]
+            )
+        }
         return .measured(
             Measurement(
                 verdict: found.contains { share($0) >= data[Self.warnSurplus] } ? .warn : .pass,
@@ -30,7 +35,8 @@ struct PictureDuplicates: InMemoryCheck {
                     + "together whenever you split the data.",
                 values: ["splits": table.values(splits)], examples: shown.map { similar.example($0, in: data) },
                 previews: similar.previews(shown), figures: [table.figure("Similar pictures by split", splits)],
-                rows: { splits.enumerated().flatMap { similar.flagged($1.pairs, scope: $0, in: data) } }))
+                rows: { splits.enumerated().flatMap { similar.flagged($1.pairs, scope: $0, in: data) } },
+                findings: findings))
     }
 
     private func share(_ copies: Copies) -> Double { Double(copies.pairs.count) / Double(copies.split.rowCount) }

@@ -18,20 +18,22 @@ struct PictureOverlap: InMemoryCheck {
         outline.pictureParts.isEmpty ? .pictures : outline.splits.count < 2 ? .splits : nil
     }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: MeasuredData) -> CheckOutcome {
         if let missing = missingInput(in: data.outline) { return .missingInput(missing) }
         guard let similar = data.similarPictures else { return .skipped(data.reasonForNoSimilarPictures) }
         let overlaps: [Overlap] = data.splitPairs.filter { data.keepsSharedRows($0.other, over: $0.from) }
             .map { (data.splits[$0.from], data.splits[$0.other], similar.pairs(of: $0.from, in: $0.other)) }
         let found = overlaps.filter { !$0.pairs.isEmpty }
-        let warns = found.contains { from, other, pairs in
+        let findings = found.map { from, other, pairs in
             let share = Double(pairs.count) / Double(min(from.rowCount, other.rowCount))
-            return share >= data[Self.warnShare] || !pairs.allSatisfy(similar.mayBeChance)
+            return Finding(
+                verdict: Verdict(warns: share >= data[Self.warnShare] || !pairs.allSatisfy(similar.mayBeChance)),
+                splits: [from.name, other.name], size: .init(rows: pairs.count, of: from.rowCount))
         }
         let shown = found.flatMap(\.pairs).prefix(data.settings.exampleLimit)
         return .measured(
             Measurement(
-                verdict: warns ? .warn : .pass,
+                verdict: findings.map(\.verdict).max() ?? .pass,
                 summary: (found.isEmpty
                     ? "no altered copies of pictures were found" : found.map(summary).joined(separator: "; "))
                     + similar.caveats,
@@ -39,7 +41,8 @@ struct PictureOverlap: InMemoryCheck {
                     + "pictures only after splitting.",
                 values: ["pairs": table.values(overlaps)], examples: shown.map { similar.example($0, in: data) },
                 previews: similar.previews(shown), figures: [table.figure("Similar pictures between splits", overlaps)],
-                rows: { found.enumerated().flatMap { similar.flagged($1.pairs, scope: $0, in: data) } }))
+                rows: { found.enumerated().flatMap { similar.flagged($1.pairs, scope: $0, in: data) } },
+                findings: findings))
     }
 
     private func summary(_ overlap: Overlap) -> String {

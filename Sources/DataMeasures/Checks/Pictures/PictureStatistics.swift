@@ -11,7 +11,7 @@ struct PictureStatistics: InMemoryCheck {
 
     func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.pictureParts.isEmpty ? .pictures : nil }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: MeasuredData) -> CheckOutcome {
         guard let pictures = data.pictures else { return .skipped(data.reasonForNoSimilarPictures) }
         let byProblem = Dictionary(grouping: pictures.uses.joined(), by: pictures.problem)
         let found: [Affected] = PictureProblem.allCases.compactMap { kind in byProblem[kind].map { (kind, $0) } }
@@ -40,6 +40,9 @@ struct PictureStatistics: InMemoryCheck {
                             return FlaggedRow(split: $0.split, row: $0.row, reason: reason)
                         }
                     }
+                },
+                findings: faults.map {
+                    data.finding(.warn, .init(rows: $0.uses.count, of: total), kind: $0.problem.rawValue)
                 }))
     }
 

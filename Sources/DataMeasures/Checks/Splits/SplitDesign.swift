@@ -101,7 +101,12 @@ extension ColumnBreak {
                 summary: "'\(column)' is nearly empty in \(own), but filled in \(training)",
                 advice:
                     "Find out where \(own) lost '\(column)'. If it is unknown when the model predicts, do not train on it.",
-                columns: [column])
+                columns: [column],
+                findings: [
+                    Finding(
+                        verdict: .fail, column: column, splits: [training, own], kind: "empty", size: .whole,
+                        requiresKind: true)
+                ])
         }
         let size = factor.flatMap {
             $0 >= 1.5
@@ -112,6 +117,7 @@ extension ColumnBreak {
             kind: "scale", verdict: .fail,
             summary: "'\(column)' is on another scale in \(own) than in \(training)"
                 + (size.map { ": about " + $0 } ?? ""),
-            advice: "Check whether '\(column)' has the same unit and meaning in both.", columns: [column])
+            advice: "Check whether '\(column)' has the same unit and meaning in both.", columns: [column],
+            findings: [Finding(verdict: .fail, column: column, splits: [training, own], kind: "scale", size: .whole)])
     }
 }

@@ -8,7 +8,7 @@ struct SplitKinds: Check {
     let title = "Kind of split"
     let isAdvisory = true
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         let designs = try data.splitDesigns()
         guard !designs.isEmpty else { return .missingInput(.splits) }
         let training = data.splits[data.trainingSplit].name

@@ -8,12 +8,13 @@ struct ColumnStatistics: Check {
     let title = "Column statistics"
 
     static let maxMissing = Threshold(
-        "stats.columns.missing_warn", 0.5, "share of missing values in a column above which the check warns")
+        "stats.columns.missing_warn", 0.5, "share of missing values in a column above which the check warns",
+        isPerColumn: true)
     var thresholds: [Threshold] { [Self.maxMissing] }
     /// The maximum number of histograms per split.
     private static let maxHistograms = 12
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard data.splits.contains(where: { !$0.columns.isEmpty }) else {
             return .skipped("there are no columns")
         }
@@ -21,16 +22,28 @@ struct ColumnStatistics: Check {
         let bySplit = try data.profiles()
 
         var notes: [String] = []
-        var notable: [String] = []
+        var (findings, nearMisses) = ([Finding](), [Finding]())
         for (split, profiles) in zip(splits, bySplit) where split.rowCount > 1 {
             let empty = profiles.filter { $0.kind == .empty }
             let sparse = profiles.filter {
-                $0.kind != .empty && Double($0.missing) > data[Self.maxMissing] * Double(split.rowCount)
+                $0.kind != .empty && Double($0.missing) > data[Self.maxMissing, $0.name] * Double(split.rowCount)
+            }
+            // A column near the limit may cross it by chance in the next version.
+            nearMisses += profiles.filter {
+                2 * Double($0.missing) > data[Self.maxMissing, $0.name] * Double(split.rowCount)
+            }.map {
+                Finding(
+                    verdict: .pass, column: $0.name, splits: [split.name],
+                    size: .init(rows: $0.missing, of: split.rowCount))
             }
             for (columns, problem) in [
                 (empty, "no values"), (sparse, "mostly missing values"),
             ] where !columns.isEmpty {
-                notable += columns.map(\.name).filter { isNeeded($0, data) }
+                findings += columns.filter { isNeeded($0.name, data) }.map {
+                    Finding(
+                        verdict: .warn, column: $0.name, splits: [split.name],
+                        size: .init(rows: $0.missing, of: split.rowCount))
+                }
                 let names = columns.prefix(5).map { "'\($0.name)'" }.joined(separator: ", ")
                 notes.append(
                     "in \(split.name), \(names)\(columns.count > 5 ? " and \(columns.count - 5) more" : "") "
@@ -39,7 +52,7 @@ struct ColumnStatistics: Check {
         }
         return .measured(
             Measurement(
-                verdict: notable.isEmpty ? .pass : .warn,
+                verdict: findings.isEmpty ? .pass : .warn,
                 summary: notes.isEmpty ? overview(data) : notes.joined(separator: "; "),
                 advice: "Drop empty columns. Find out why values are missing before imputing them.",
                 values: [
@@ -52,8 +65,9 @@ struct ColumnStatistics: Check {
                         })
                 ],
                 figures: zip(splits, bySplit).flatMap { figures($0.name, $1) },
-                possibleCauses: ["drift.columns"], columns: notable,
-                rows: try data.flaggedRows { whole in splits.indices.flatMap { flaggedRows($0, whole) } }))
+                possibleCauses: ["drift.columns"], columns: findings.compactMap(\.column),
+                rows: try data.flaggedRows { whole in splits.indices.flatMap { flaggedRows($0, whole) } },
+                findings: findings + nearMisses))
     }
 
     /// Examples with parts may lack a context and what is only about the row. `integrity.examples` checks their targets.

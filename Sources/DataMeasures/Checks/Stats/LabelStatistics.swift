@@ -12,7 +12,7 @@ struct LabelStatistics: Check {
     var thresholds: [Threshold] { [Self.maxImbalance] }
     private static let maxListed = 1000
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard let label = data.labelColumn else { return .missingInput(.label) }
         if data.schema.isMultiLabel { return try data.measureTags(with: self) }
         let (reason, totals) = try together({ try data.reasonForNoClasses() }, { try data.valueTotals(label).get() })
@@ -31,6 +31,7 @@ struct LabelStatistics: Check {
         var splits: [ReportValue] = []
         var figures: [Figure] = []
         var notes: [String] = []
+        var findings: [Finding] = []
         for (split, classes) in try sizes.get().enumerated() where data.hasLabels(split) {
             let name = data.splits[split].name
             let top = classes.top.sorted
@@ -41,9 +42,19 @@ struct LabelStatistics: Check {
                 "imbalance_ratio": ReportValue(classes.imbalance),
             ])
             figures.append(.bars(title: "Labels in \(name)", top.prefix(30).map { (label: $0.value, count: $0.rows) }))
+            let imbalance = classes.imbalance.flatMap { 2 * $0 > data[Self.maxImbalance] ? $0 : nil } ?? 0
+            findings +=
+                [
+                    data.finding(
+                        Verdict(warns: missing > 0), rows: missing, in: [split], column: label, kind: "missing"),
+                    data.finding(
+                        Verdict(warns: imbalance > data[Self.maxImbalance]), .init(imbalance, unit: "ratio"),
+                        in: [split], column: label, kind: "imbalance"),
+                ]
+                + (classes.count == 1 ? [data.finding(.warn, .whole, in: [split], column: label, kind: "single")] : [])
             if missing > 0 { notes.append("\(Wording.count(missing, "unlabeled row")) in \(name)") }
             if classes.count == 1 { notes.append("\(name) has only one label") }
-            if let imbalance = classes.imbalance, imbalance > data[Self.maxImbalance] {
+            if classes.imbalance != nil, imbalance > data[Self.maxImbalance] {
                 notes.append("\(name) has a class imbalance of \(Wording.decimal(imbalance, 0)) to 1")
             }
         }
@@ -59,7 +70,8 @@ struct LabelStatistics: Check {
                 advice: "Label the unlabeled rows. For rare classes, collect more data or use class weights, and check "
                     + "per-class scores.",
                 values: values, figures: figures,
-                rows: try data.flaggedRows { flaggedRows(label, $0) }))
+                rows: try data.flaggedRows { flaggedRows(label, $0) },
+                findings: findings))
     }
 
     private func flaggedRows(_ column: String, _ data: MeasuredData) -> [FlaggedRow] {

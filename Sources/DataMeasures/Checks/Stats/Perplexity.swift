@@ -33,21 +33,21 @@ struct Perplexity: Check {
     /// Texts with a lower median perplexity are formulaic.
     private static let minFreePerplexity = 50.0
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard let name = data.roles.text?.column, data.hasColumn(name) else { return .skipped(data.reasonForNoTexts) }
         return try data.ifProse { try measure(name, in: $0) }
     }
 
-    private func measure(_ name: String, in data: PartitionedData) throws -> Finding {
+    private func measure(_ name: String, in data: PartitionedData) throws -> CheckOutcome {
         let sample = try data.textSample(
             Array(data.splits.indices), maxTexts: Self.maxTexts / data.splits.count, distinct: true)
         return try sample.result(id) {
-            finding(data.schema.hasBackground ? $0.sample.independent : $0.sample, column: name, $0.data)
+            outcome(data.schema.hasBackground ? $0.sample.independent : $0.sample, column: name, $0.data)
         }.get()
     }
 
     /// - Parameter data: Holds the sampled rows.
-    private func finding(_ sample: TextSample, column name: String, _ data: MeasuredData) -> Finding {
+    private func outcome(_ sample: TextSample, column name: String, _ data: MeasuredData) -> CheckOutcome {
         guard sample.texts.count >= Self.minTexts else {
             return .skipped("there are fewer than \(Self.minTexts) distinct texts")
         }
@@ -86,7 +86,12 @@ struct Perplexity: Check {
                     example(sample.texts[$0], scores[$0], data)
                 },
                 figures: [histogram(scores.map { log10($0) })],
-                rows: { flagged }))
+                rows: { flagged },
+                findings: [
+                    data.finding(
+                        Verdict(warns: !alarming.isEmpty), .init(rows: alarming.count, of: sample.texts.count),
+                        column: name)
+                ]))
     }
 
     private func flaggedRow(_ text: TextSample.Text, _ score: Double, column: String) -> FlaggedRow {

@@ -15,7 +15,7 @@ struct TextStatistics: Check {
             + "which the check warns", within: 0...1)
     var thresholds: [Threshold] { [Self.warnLanguageShift] }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard let name = data.roles.text?.column, data.hasColumn(name) else {
             return .missingInput(.texts)
         }
@@ -32,11 +32,13 @@ struct TextStatistics: Check {
         var figures: [Figure] = []
         var notes: [String] = []
         var overview: [String] = []
+        var findings: [Finding] = []
         for (index, split) in data.splits.enumerated() {
             let (profile, mix) = (profiles[index], mixes?[index])
             splits.append(value(split, name, profile, mix))
             figures += self.figures(split.name, profile) + (mix.map { languages(split.name, $0) } ?? [])
             let empty = profile.totals.empty + split.rowCount - profile.totals.texts
+            findings.append(data.finding(Verdict(warns: empty > 0), rows: empty, in: [index], column: name))
             if empty > 0 { notes.append("\(Wording.count(empty, "row")) in \(split.name) without text") }
             overview.append(
                 "\(split.name): \(Wording.count(profile.totals.words, "word")), "
@@ -48,6 +50,11 @@ struct TextStatistics: Check {
         let largeShifts = shifts.filter { $0.minDifference >= data[Self.warnLanguageShift] }
         if !largeShifts.isEmpty {
             notes += largeShifts.map(\.summary)
+            findings += largeShifts.map {
+                Finding(
+                    verdict: .warn, column: name, splits: [$0.split], kind: "language",
+                    size: .init(abs($0.after - $0.before), unit: "change in share"))
+            }
             advice.append("Stratify the splits by language, or evaluate each language separately.")
         }
         if let detectorError {
@@ -61,7 +68,8 @@ struct TextStatistics: Check {
                     "column": .text(name), "language_detector": ReportValue(mixes?.first?.detector),
                     "splits": .list(splits), "language_shifts": .list(shifts.map(\.reported)),
                 ], figures: figures,
-                rows: try data.flaggedRows { flaggedRows(name, profiles.map(\.emptyRows), $0) }))
+                rows: try data.flaggedRows { flaggedRows(name, profiles.map(\.emptyRows), $0) },
+                findings: findings))
     }
 
     private func flaggedRows(_ name: String, _ emptyRows: [[Int]], _ data: MeasuredData) -> [FlaggedRow] {

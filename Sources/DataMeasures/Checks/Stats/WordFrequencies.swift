@@ -40,12 +40,12 @@ struct WordFrequencies: Check {
         var histogram: [(value: Int, count: Int)] { WordFrequencies.histogram(wordsByFrequency) }
     }
 
-    func measure(_ data: PartitionedData) throws -> Finding {
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard let name = data.roles.text?.column, data.hasColumn(name) else { return .skipped(data.reasonForNoTexts) }
         return try data.ifProse { try measure(name, in: $0) }
     }
 
-    private func measure(_ name: String, in data: PartitionedData) throws -> Finding {
+    private func measure(_ name: String, in data: PartitionedData) throws -> CheckOutcome {
         let fits = try data.splits.indices.mapTogether { split in
             try data.textSample([split], maxTexts: Self.maxTexts).result("\(id).\(split)") {
                 fit($0.sample, split: data.splits[split].name, threads: data.settings.threads)
@@ -64,7 +64,12 @@ struct WordFrequencies: Check {
                     + (isUnnatural ? ", unlike natural text" : "")
                     + Wording.sampleSuffix(worst.texts, of: worst.totalTexts, "text"),
                 advice: "Read a random sample and check for templated, generated, shuffled or non-text content.",
-                values: ["column": .text(name), "splits": table.values(fits)], figures: fits.map(chart)))
+                values: ["column": .text(name), "splits": table.values(fits)], figures: fits.map(chart),
+                findings: [
+                    data.finding(
+                        Verdict(warns: isUnnatural),
+                        .init(abs(worst.law.alpha - 2), unit: "distance of the exponent from 2"), column: name)
+                ]))
     }
 
     private func fit(_ sample: TextSample, split: String, threads: Int) -> Fit? {

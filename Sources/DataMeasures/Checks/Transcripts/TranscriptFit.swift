@@ -31,7 +31,7 @@ struct TranscriptFit: InMemoryCheck {
         outline.hasRecordings ? (outline.roles.text == nil ? .texts : nil) : .recordings
     }
 
-    func measure(_ data: MeasuredData) -> Finding {
+    func measure(_ data: MeasuredData) -> CheckOutcome {
         let heard = data.settings.heard ?? (data.outline.hasRecordings ? HeardTexts(foundIn: data.input) : nil)
         guard heard != nil || data.recordings?.hasProfiles == true else { return .skipped(data.reasonForNoRecordings) }
         guard let text = data.roles.text?.column else { return .missingInput(.texts) }
@@ -66,6 +66,12 @@ struct TranscriptFit: InMemoryCheck {
         if unsearched > 0 { sentences.append("lengths cannot show a shift in \(Wording.count(unsearched, "row"))") }
         let (shiftTable, errorTable) = (shiftTable(data), errorTable(data))
         let worst = errors?.ranked.prefix(data.settings.exampleLimit).filter { $0.rate > 0 } ?? []
+        let findings =
+            Dictionary(grouping: suspects, by: \.kind).sorted { $0.key < $1.key }.map {
+                data.finding(.warn, .init(rows: $1.count, of: rows.count), kind: $0)
+            }
+            + (unrelated > 0 ? [data.finding(.warn, rows: unrelated, kind: "unrelated")] : [])
+            + (errors?.canJudge == false ? [data.finding(.warn, .whole, kind: "recogniser")] : [])
         return .measured(
             Measurement(
                 verdict: suspects.isEmpty && unrelated == 0 && errors?.canJudge != false ? .pass : .warn,
@@ -91,7 +97,8 @@ struct TranscriptFit: InMemoryCheck {
                     + (worst.isEmpty ? [] : [errorTable.figure("Furthest from what was heard", worst)]),
                 rows: {
                     suspects.map { FlaggedRow(split: $0.split, row: $0.row, reason: FlaggedRow.Reason($1), score: $2) }
-                }))
+                },
+                findings: findings))
     }
 
     private func shifts(in files: [[TranscribedRow]], maxP: Double) -> (found: [Shift], unsearchedRows: Int) {

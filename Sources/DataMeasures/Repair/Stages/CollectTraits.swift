@@ -49,6 +49,7 @@ extension Cleaning {
         var found = PartTraits()
         found.links.reserveCapacity(part.rowCount * (rules.relations.count + (rules.comparesTexts ? 1 : 0)))
         func add(_ trait: RowKey, split: Int, row: Int, dropsRows: Bool = true) {
+            if rules.flagged != nil, rules.flag(of: part.data.address(split, row: row)) != nil { return }
             found.links.append(Link(group: part.key(split, row)!, trait: trait))
             if dropsRows, rules.isPreserved[split] {
                 found.preserved.add(part.data.address(split, row: row), for: trait)

@@ -34,6 +34,7 @@ extension Cleaning {
         private func outcome(of row: Row, _ group: Verdict) -> Outcome {
             let (from, to, kept) = (row.address.table, Int(group.split), group.kept)
             if rules.isPreserved[from] { return Outcome(to: from) }
+            if let flag = rules.flag(of: row.address) { return Outcome(cause: .flagged(flag)) }
             if rules.isPreserved[kept.table] { return Outcome(cause: .duplicate, kept: kept) }
             if let relative = group.relative { return Outcome(cause: .related, kept: relative) }
             if row.address != kept, rules.hasAllColumns(kept.table, of: from) {

@@ -9,7 +9,12 @@ extension Cleaning {
                 return KeyedPart(part) { RowKey(uniqueTo: part.address($0, row: $1)) }
             }
             if isLocal {
-                return KeyedPart(whole: part, groups: part.rowGroups(by: columns, normalised: true).groupOfRow)
+                let keyed = KeyedPart(whole: part, groups: part.rowGroups(by: columns, normalised: true).groupOfRow)
+                guard rules.flagged != nil else { return keyed }
+                return KeyedPart(part) { split, row in
+                    let address = part.address(split, row: row)
+                    return rules.flag(of: address) == nil ? keyed.key(split, row) : RowKey(uniqueTo: address)
+                }
             }
             let keys = part.rowKeys(by: columns, normalised: true)
             return KeyedPart(part) { keys[$0][$1] }

@@ -41,8 +41,9 @@ extension Cleaning {
             && index != rules.training
         return DatasetError(
             "nothing_left", split.path ?? split.name,
-            "cleaning would leave \(count.description) in split '\(split.name)', because the others are copies of, or "
-                + "belong together with, rows of another split or the reference"
+            "cleaning would leave \(count.description) in split '\(split.name)', because the others are "
+                + (rules.flagged?.count(in: index) ?? 0 > 0 ? "flagged (--drop), or " : "")
+                + "copies of, or belong together with, rows of another split or the reference"
                 + (rules.periods == nil ? "" : ", or are later than another split's start") + ". Nothing was written. "
                 + "Split the data anew (give every file with --train), check what the input and the groups are "
                 + "(--input, --group)"

@@ -10,6 +10,7 @@ extension Report {
             \(splitsSection)
             \(comparisonSection)
             \(findings)
+            \(acceptanceSection)
             \(passedSection)
             \(skippedSection)
             \(inputsSection)
@@ -41,7 +42,9 @@ extension Report {
     private var conclusion: String {
         switch verdict {
         case .pass:
-            skippedOverlapChecks ? "No check found a flaw, but leakage was not checked." : "No check found a flaw."
+            skippedOverlapChecks
+                ? "No check found a flaw, but leakage was not checked."
+                : acceptedCount > 0 ? "Every flaw that was found is accepted." : "No check found a flaw."
         case .warn: "Look at this before you train."
         case .fail: "Do not train on this yet."
         case .skipped: "Nothing could be measured."
@@ -73,6 +76,22 @@ extension Report {
             <h2>Since \(comparison.path)</h2>
             <ul>\(Self.listItems(comparison.lines))</ul>
             \(changes)
+            </section>
+            """
+    }
+
+    private var acceptanceSection: HTML? {
+        let (accepted, lines) = (acceptedLines, declared == nil ? [] : linesToAccept)
+        guard !accepted.isEmpty || !lines.isEmpty else { return nil }
+        let list: HTML = accepted.isEmpty ? "<p>None.</p>" : "<ul>\(Self.listItems(accepted))</ul>"
+        let entries: HTML? =
+            lines.isEmpty
+            ? nil : #"<p>\#(instructionToAccept)</p><pre tabindex="0">\#(lines.joined(separator: "\n"))</pre>"#
+        return """
+            <section>
+            <h2>Accepted findings</h2>
+            \(list)
+            \(entries)
             </section>
             """
     }

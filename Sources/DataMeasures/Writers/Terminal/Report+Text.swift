@@ -3,6 +3,7 @@ internal import DatasetReader
 extension Report {
     /// With more checks than this, those that passed share one line.
     private static let maxListedChecks = 6
+    private static let maxLinesToAccept = 12
 
     /// Formats the report for a terminal: the verdict, notes, each alarm with its advice, and a line for the rest.
     public func text(_ style: TerminalStyle = .plain) -> String { text(style, listsAllChecks: false) }
@@ -20,13 +21,16 @@ extension Report {
         let passed = checks.filter { $0.verdict == .pass }
         let shown = alarms + (isComplete ? passed : [])
         let width = shown.map(\.id.count).max() ?? 0
-        for check in shown {
+        for (index, check) in shown.enumerated() {
             text.add(check.summary, after: check.verdict, name: check.id, nameWidth: width)
             let indent = text.indent(nameWidth: width)
             for other in repeats(of: check) {
                 text.add("also \(other.id): \(other.summary)", indent: indent, hanging: 2)
             }
-            if let advice = check.advice { text.add("→ " + advice, indent: indent, hanging: 2) }
+            // Checks in a row with the same advice share it.
+            if let advice = check.advice, advice != shown.dropFirst(index + 1).first?.advice {
+                text.add("→ " + advice, indent: indent, hanging: 2)
+            }
         }
         let skipped = checks.filter { $0.verdict == .skipped }
         if isComplete {
@@ -44,10 +48,26 @@ extension Report {
             text.add("Since \(comparison.path):")
             for line in comparison.lines { text.add(line, indent: 2, hanging: 2) }
         }
+        addAcceptances(to: &text, listsAll: listsAllChecks)
         text.addBlank()
         text.add("Column roles: \(roles)", hanging: 2)
         text.add("\(Wording.decimal(seconds, 2)) s")
         return text.lines.joined(separator: "\n") + "\n"
+    }
+
+    private func addAcceptances(to text: inout ReportLines, listsAll: Bool) {
+        let (accepted, lines) = (acceptedLines, declared != nil || listsAll ? linesToAccept : [])
+        if !accepted.isEmpty {
+            text.addBlank()
+            text.add("Accepted:")
+            for line in accepted { text.add(line, indent: 2, hanging: 2) }
+        }
+        guard !lines.isEmpty else { return }
+        text.addBlank()
+        text.add(instructionToAccept, hanging: 2)
+        let shown = lines.prefix(listsAll ? .max : Self.maxLinesToAccept)
+        for line in shown { text.addUnwrapped(line) }
+        if shown.count < lines.count { text.add("# --all lists \(lines.count - shown.count) more", indent: 2) }
     }
 
     /// A one-line tally of the verdicts.
@@ -63,7 +83,8 @@ extension Report {
             case .skipped: "\(entry.count) skipped"
             }
         }
-        return ([caveat].compactMap { $0 } + [words.joined(separator: ", ")]).joined(separator: "; ")
+        let accepted = acceptedCount > 0 ? "\(Wording.count(acceptedCount, "finding")) accepted" : nil
+        return [caveat, words.joined(separator: ", "), accepted].compactMap { $0 }.joined(separator: "; ")
     }
 
     /// Lists the column for each role and how it was chosen.

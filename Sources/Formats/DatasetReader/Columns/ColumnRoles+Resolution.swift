@@ -13,8 +13,10 @@ extension ColumnRoles {
         func column(_ role: Role?, _ kind: Kind? = nil) throws(DatasetError) -> Role? {
             guard let role, role.choice == .given else { return role }
             let matching = tables.indices.filter { Self.name(role.column, in: tables[$0]) != nil }
-            if let kind, matching.isEmpty, role.column == "none" {
-                resolved.disabled.insert(kind)
+            let isAbsent = kind == .label ? matching.isEmpty : matching.count < tables.count
+            if isAbsent && mayBeAbsent.contains(role.column) || kind != nil && matching.isEmpty && role.column == "none"
+            {
+                if let kind { resolved.disabled.insert(kind) }
                 return nil
             }
             let missing = tables.indices.first { !matching.contains($0) }
@@ -31,25 +33,26 @@ extension ColumnRoles {
         resolved.split = try column(split)
         resolved.groups = try Self.all(groups, column)
         resolved.protected = try Self.all(protected, column)
-        resolved.input = try Self.listed(input, in: partitioned, isInAllSplits: true)
-        resolved.target = try Self.listed(target, in: partitioned, isInAllSplits: false)
-        resolved.ignored = try Self.listed(ignored, in: partitioned, isInAllSplits: false)
+        resolved.input = try listed(input, in: partitioned, isInAllSplits: true)
+        resolved.target = try listed(target, in: partitioned, isInAllSplits: false)
+        resolved.ignored = try listed(ignored, in: partitioned, isInAllSplits: false)
         try resolved.checkLists(path: paths[0])
         return resolved
     }
 
-    private static func listed(
+    private func listed(
         _ names: [String], in tables: PartitionedTables, isInAllSplits: Bool
     ) throws(DatasetError) -> [String] {
         func actual(_ wanted: String, in table: Table) -> String? {
-            name(wanted, in: table) ?? name(wanted + ".bytes", in: table)
+            Self.name(wanted, in: table) ?? Self.name(wanted + ".bytes", in: table)
         }
         func find(_ wanted: String) -> String? { tables.splits.lazy.compactMap { actual(wanted, in: $0.table) }.first }
         var found: [String] = []
         for wanted in names.flatMap({ find($0) != nil ? [$0] : $0.split(separator: ",").map(String.init) }) {
             let lacking = tables.splits.first { actual(wanted, in: $0.table) == nil }
             guard let name = find(wanted), lacking == nil || !isInAllSplits else {
-                throw unknown(wanted, in: lacking!.table, path: lacking!.displayPath)
+                if mayBeAbsent.contains(wanted) { continue }
+                throw Self.unknown(wanted, in: lacking!.table, path: lacking!.displayPath)
             }
             if !found.contains(name) { found.append(name) }
         }

@@ -53,6 +53,9 @@ public struct ColumnRoles: Equatable, Codable, Sendable {
     /// Roles that the user disabled by specifying `none`.
     package var disabled: Set<Kind> = []
 
+    /// Specified columns that may be absent, because a rule reports that. Their roles then stay empty.
+    package var mayBeAbsent: Set<String> = []
+
     /// A role whose detection can be disabled.
     package enum Kind: String, Codable, Sendable {
         case label, text, id

@@ -56,6 +56,18 @@ package enum RoleNames {
         "time", "timestamp", "ts", "datetime", "period", "decade", "epoch", "age", "jahr", "monat", "datum", "annee",
         "año", "ano", "fecha", "anno",
     ]
+    private static let personal: Set<Substring> = [
+        "id", "name", "firstname", "lastname", "surname", "username", "nickname", "login", "email", "mail", "phone",
+        "telephone", "mobile", "address", "street", "zip", "zipcode", "postcode", "postal", "ip", "ssn", "passport",
+        "iban", "account", "birthday", "birthdate", "dob", "password", "token", "secret", "key", "url", "owner",
+        "doctor",
+        "physician", "employee", "manager", "agent", "reviewer", "vorname", "nachname", "nom", "nombre",
+    ]
+
+    private static let things: Set<Substring> = [
+        "product", "item", "plan", "category", "class", "label", "type", "model", "brand", "country", "day", "month",
+    ]
+
     static let protected = [
         "sex", "gender", "race", "ethnicity", "religion", "nationality", "disability", "age_group", "accent", "accents",
         "dialect",
@@ -95,6 +107,16 @@ package enum RoleNames {
         let words = names.map(ColumnName.snakeCased)
         return ColumnName.snakeCased(name) == "y" && words.contains("x")
             && words.contains { $0 == "z" || $0 != "y" && labels.contains($0) }
+    }
+
+    /// Whether a column's name says that its values single out a person, a place or an account.
+    package static func suggestsIdentity(_ name: String) -> Bool {
+        // The last word says what the column is: `home_phone` and `phone_number` are personal, `phone_plan` is not.
+        let words = ColumnName.snakeCased(name).split(separator: "_").filter {
+            !["number", "no", "nr", "code", "first", "last"].contains($0) && Int($0) == nil
+        }
+        return (groups + annotators + identifiers).contains { key(of: $0) == key(of: name) }
+            || words.last.map(personal.contains) == true && !words.dropLast().contains(where: things.contains)
     }
 
     package static func suggestsTime(_ name: String) -> Bool {

@@ -32,6 +32,10 @@ package struct DataCheck: Codable, Sendable {
         package let id: String?
         /// A column whose values must not cross splits. It is detected if not given.
         package let group: String?
+        /// The name of an uploaded YAML file with rules and accepted findings. If it names splits, they replace `files`.
+        package let settingsFile: String?
+        /// Whether cleaning drops the rows that violate its rules.
+        package let dropViolations: Bool?
         /// Whether cleaning leaves the test split unchanged.
         package let keepTest: Bool?
         /// Whether cleaning divides a single split into train, validation and test.
@@ -61,7 +65,7 @@ package struct DataCheck: Codable, Sendable {
 
         /// The splits without duplicates and leaks.
         package var cleaned: Cleaned?
-        /// Why there is no cleaned copy: `nothing_left`, `not_comparable` or `recordings`.
+        /// Why there is no cleaned copy: `nothing_left`, `not_comparable`, `recordings` or `untested_rule`.
         package var notCleaned: String?
         /// The number of rows whose labels people can be asked about.
         package var doubtedRows = 0

@@ -36,10 +36,12 @@ class RunDataCheckRequest(_RunDataCheckRequestRequired, total=False):
     id: str | None
     accept_loss: bool | None
     divide: bool | None
+    drop_violations: bool | None
     group: str | None
     join_similar: bool | None
     keep_test: bool | None
     label: str | None
+    settings_file: str | None
     text: str | None
 
 
@@ -103,7 +105,7 @@ class QualityAPI(Resource):
         return cast(DataCheck, response.body)
 
     def add_data_check_file(self, check: int, body: bytes | BinaryIO, *, filename: str) -> DataCheck:
-        """Add a table to a data check.
+        """Add a table or a settings file to a data check.
 
         `POST /api/v1/data-checks/{check}/files`
         Admins only. API tokens need the scope manage.

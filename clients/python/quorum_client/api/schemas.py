@@ -392,10 +392,12 @@ class DataCheckSettings(_DataCheckSettingsRequired, total=False):
     id: str | None
     accept_loss: bool | None
     divide: bool | None
+    drop_violations: bool | None
     group: str | None
     join_similar: bool | None
     keep_test: bool | None
     label: str | None
+    settings_file: str | None
     text: str | None
 
 

@@ -1,10 +1,10 @@
 internal import DatasetReader
 internal import QuorumCore
 
-/// The findings of the checks that need one label or one recording in each row, which a form's tasks lack.
+/// The outcomes of the checks that need one label or one recording in each row, which a form's tasks lack.
 ///
 /// They run on each question, and on all recordings. A check reports its worst question, and lists the others.
-struct FormFindings {
+struct FormOutcomes {
     private static let recordingChecks: Set = ["stats.audio", "duplicates.audio", "leakage.audio"]
     private static let transcriptCheck = "labels.transcripts"
     private static let voteChecks: Set = ["labels.agreement", "labels.workers"]
@@ -17,13 +17,13 @@ struct FormFindings {
     ])
 
     /// By check.
-    private var ofRecordings: [String: Finding] = [:]
-    private var ofQuestions: [String: [(question: String, finding: Finding)]] = [:]
+    private var ofRecordings: [String: CheckOutcome] = [:]
+    private var ofQuestions: [String: [(question: String, outcome: CheckOutcome)]] = [:]
 
-    /// Has no findings unless the dataset is a form's.
+    /// Has no outcomes unless the dataset is a form's.
     init(_ input: Dataset, checks: [any Check], settings: MeasureSettings) {
         guard let form = input.form else { return }
-        func run(_ ids: Set<String>, on facet: @autoclosure () -> Dataset.Facet?) -> [(String, Finding)] {
+        func run(_ ids: Set<String>, on facet: @autoclosure () -> Dataset.Facet?) -> [(String, CheckOutcome)] {
             let chosen = checks.filter { ids.contains($0.id) }
             guard !chosen.isEmpty, let facet = facet() else { return [] }
             var settings = settings
@@ -47,18 +47,18 @@ struct FormFindings {
         for question in form.questions where question.isVoted {
             var ids = Self.checks(of: question)
             if input.asking(question).roles.textIsAnswer { ids.insert(Self.transcriptCheck) }
-            for (id, finding) in run(ids, on: input.facet(asking: question)) {
-                ofQuestions[id, default: []].append((question.name, finding))
+            for (id, outcome) in run(ids, on: input.facet(asking: question)) {
+                ofQuestions[id, default: []].append((question.name, outcome))
             }
         }
     }
 
     /// nil for a check that runs on the tasks themselves.
-    subscript(check: String) -> Finding? {
-        guard let findings = ofQuestions[check] else { return ofRecordings[check] }
+    subscript(check: String) -> CheckOutcome? {
+        guard let outcomes = ofQuestions[check] else { return ofRecordings[check] }
         var all: [(name: String, result: Measurement)] = []
-        for case (let name, .measured(let result)) in findings { all.append((name, result)) }
-        guard let worst = all.max(by: { $0.result.verdict < $1.result.verdict }) else { return findings[0].finding }
+        for case (let name, .measured(let result)) in outcomes { all.append((name, result)) }
+        guard let worst = all.max(by: { $0.result.verdict < $1.result.verdict }) else { return outcomes[0].outcome }
         let others = all.filter { $0.result.verdict > .pass && $0.name != worst.name }.map { "'\($0.name)'" }
         var merged = worst.result
         merged.summary = "question '\(worst.name)': \(merged.summary)"
@@ -77,6 +77,14 @@ struct FormFindings {
         let rows = all.map { [$0.name, $0.result.verdict.rawValue, $0.result.summary] }
         merged.figures.insert(
             .table(title: "By question", columns: ["Question", "Result", "Finding"], rows: rows), at: 0)
+        merged.findings = all.flatMap { name, result in
+            result.findings.completed(for: result.verdict).map { finding in
+                var finding = finding
+                finding.column = [name, finding.column == name ? nil : finding.column].compactMap(\.self).joined(
+                    separator: ", ")
+                return finding
+            }
+        }
         let lists = all.filter { $0.result.verdict > .pass || $0.name == worst.name }.compactMap(\.result.rows)
         if !lists.isEmpty { merged.rows = { Self.joining(lists.map { $0() }) } }
         return .measured(merged)
@@ -92,9 +100,9 @@ struct FormFindings {
         }
     }
 
-    /// Makes a finding refer to the form's own rows, and releases the data of the facet.
-    private static func relocating(_ finding: Finding, from facet: Dataset.Facet) -> Finding {
-        guard case .measured(var result) = finding else { return finding }
+    /// Makes an outcome refer to the form's own rows, and releases the data of the facet.
+    private static func relocating(_ outcome: CheckOutcome, from facet: Dataset.Facet) -> CheckOutcome {
+        guard case .measured(var result) = outcome else { return outcome }
         (result.extent, result.possibleCauses) = ([], [])
         guard let flagged = result.rows?() else { return .measured(result) }
         let rows = flagged.map { own in

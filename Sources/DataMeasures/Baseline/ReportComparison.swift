@@ -1,5 +1,4 @@
 public import DatasetReader
-internal import Foundation
 
 /// The differences between a report and an earlier report on the same dataset or another version of it.
 public struct ReportComparison: Equatable, Sendable {
@@ -28,53 +27,35 @@ public struct ReportComparison: Equatable, Sendable {
     public let checks: [Check]
     /// Numbers that changed, the largest relative changes first.
     public let figures: [Figure]
-    /// The earlier results, keyed by check id.
-    private let earlier: [String: EarlierResult]
-
-    private struct EarlierResult: Equatable {
-        let verdict: Verdict
-        /// Describes the count that grew the most, or is `nil` if none grew.
-        let growth: String?
-    }
+    /// How the data differs: the results of the family `changes`.
+    public let changes: [CheckResult]
+    private let regressions: [Regression]
+    /// The checks that ran for the earlier report.
+    private let earlierChecks: Set<String>
 
     private static let maxFigures = 200
     /// The relative difference up to which two numbers count as equal.
     private static let relativeTolerance = 1e-9
 
-    /// - Parameter path: The path of an earlier JSON report.
+    /// - Parameter path: The path of an earlier JSON report, or of a compact baseline.
     public init(_ report: Report, with path: String) throws(DatasetError) {
         self.path = path
-        let object = (try? JSONSerialization.jsonObject(with: Data(try TextFile.text(path).utf8))) as? [String: Any]
-        guard let object, object["schema"] as? String == Report.schema, let old = object["checks"] as? [[String: Any]]
-        else {
-            throw DatasetError(
-                "not_a_report", path, "this is not a report; use a file written by quorum measure --json")
-        }
-        var oldByID: [String: [String: Any]] = [:]
-        for check in old { oldByID[check["id"] as? String ?? ""] = check }
-        func verdict(_ check: [String: Any]?) -> Verdict? { (check?["verdict"] as? String).flatMap(Verdict.init) }
-        var checks = report.checks.map { check in
+        let earlier = try EarlierReport(contentsOf: path)
+        let ids = report.checks.map(\.id) + earlier.checks.map(\.id).filter { report[check: $0] == nil }
+        checks = ids.map { id in
             Check(
-                id: check.id, before: verdict(oldByID[check.id]), after: check.verdict,
-                summaryBefore: oldByID[check.id]?["summary"] as? String ?? "", summaryAfter: check.summary)
-        }
-        let currentIDs = Set(report.checks.map(\.id))
-        checks += old.compactMap { check in
-            guard let id = check["id"] as? String, !currentIDs.contains(id) else { return nil }
-            return Check(
-                id: id, before: verdict(check), after: nil, summaryBefore: check["summary"] as? String ?? "",
-                summaryAfter: "")
-        }
-        self.checks = checks.filter { $0.before != $0.after }
+                id: id, before: earlier[check: id]?.verdict, after: report[check: id]?.verdict,
+                summaryBefore: earlier[check: id]?.summary ?? "", summaryAfter: report[check: id]?.summary ?? "")
+        }.filter { $0.before != $0.after }
+        earlierChecks = Set(earlier.checks.filter { $0.verdict > .skipped }.map(\.id))
+        let data = DataComparison(report, since: earlier)
+        changes = data.results.accepting(report.declared?.acceptances ?? [])
+        regressions = report.checks.compactMap { Regression($0, since: earlier[check: $0.id], data) }
+
         var figures: [Figure] = []
-        var earlier: [String: EarlierResult] = [:]
         for check in report.checks {
-            let values = Self.value(oldByID[check.id]?["values"] ?? NSNull())
-            if let before = verdict(oldByID[check.id]) {
-                earlier[check.id] = EarlierResult(verdict: before, growth: Self.growth(of: check, since: values))
-            }
             var before: [String: Double] = [:]
-            Self.flatten(values, "") { before[$0] = $1 }
+            Self.flatten(earlier[check: check.id]?.values ?? .null, "") { before[$0] = $1 }
             Self.flatten(check.values, "") { path, after in
                 guard let old = before[path], !Self.areEqual(old, after) else { return }
                 figures.append(Figure(check: check.id, path: path, before: old, after: after))
@@ -86,28 +67,14 @@ public struct ReportComparison: Equatable, Sendable {
         self.figures = Array(
             figures.sorted { (change($1), $0.check, $0.path) < (change($0), $1.check, $1.path) }
                 .prefix(Self.maxFigures))
-        self.earlier = earlier
     }
 
     /// Whether the check ran for the earlier report.
-    func ranBefore(_ check: String) -> Bool { (earlier[check]?.verdict ?? .skipped) > .skipped }
+    func ranBefore(_ check: String) -> Bool { earlierChecks.contains(check) }
 
-    /// Describes how a check regressed: its verdict got worse, or it still fails and flags more rows. Returns `nil` if
-    /// it did not regress.
-    func regression(of check: CheckResult) -> String? {
-        let before = earlier[check.id]?.verdict
-        guard check.verdict <= before ?? .skipped else {
-            let change = before.map { "\($0.rawValue) before, \(check.verdict.rawValue) now" } ?? "not run before"
-            return "\(check.summary) (\(change))"
-        }
-        guard check.verdict == .fail, let growth = earlier[check.id]?.growth else { return nil }
-        return "\(check.summary) (\(growth))"
-    }
-
-    private static func growth(of check: CheckResult, since values: ReportValue) -> String? {
-        FindingCounts(check.values).largestGrowth(since: FindingCounts(values)).map { count in
-            "\(count.name): \(Wording.decimal(count.before, 0)) before, \(Wording.decimal(count.after, 0)) now"
-        }
+    /// Describes a check's findings of at least this verdict that are new or have grown, or returns `nil` without any.
+    func regression(of check: CheckResult, from verdict: Verdict) -> String? {
+        regressions.first { $0.check == check.id }?.detail(from: verdict).map { "\(check.summary) (\($0))" }
     }
 
     private static func areEqual(_ a: Double, _ b: Double) -> Bool {
@@ -138,27 +105,27 @@ public struct ReportComparison: Equatable, Sendable {
         return words.isEmpty ? nil : words.joined(separator: "/")
     }
 
-    private static func value(_ json: Any) -> ReportValue {
-        switch json {
-        case let members as [String: Any]:
-            .object(members.sorted { $0.key < $1.key }.map { .init(name: $0.key, value: value($0.value)) })
-        case let elements as [Any]: .list(elements.map(value))
-        case let text as String: .text(text)
-        case let number as NSNumber: .number(number.doubleValue)
-        default: .null
-        }
-    }
-
-    /// One line per changed verdict, regressions first, followed by one line for all checks that were not run again.
+    /// A line for each change of the data, for each changed verdict with regressions first, for each other check with
+    /// new findings, and one for all checks that were not run again.
     var lines: [String] {
-        let ran = checks.filter { $0.after != nil }
-        var lines = (ran.filter(\.isWorse) + ran.filter { !$0.isWorse }).map { check in
+        let changed = changes.filter { $0.verdict > .pass }
+        let lost = Set(changes.filter { $0.id == DataChange.checks.id }.flatMap(\.findings).compactMap(\.kind))
+        let ran = checks.filter { $0.after != nil && !lost.contains($0.id) }
+        var lines = changed.map { "\($0.id): \($0.verdict.rawValue)  \($0.summary)" }
+        lines += (ran.filter(\.isWorse) + ran.filter { !$0.isWorse }).map { check in
             "\(check.id): \(check.before?.rawValue ?? "not run") → \(check.after?.rawValue ?? "")  "
                 + check.summaryAfter
         }
-        let notRun = checks.filter { $0.after == nil }.map(\.id)
+        lines += regressions.filter { regression in !ran.contains { $0.id == regression.check && $0.isWorse } }
+            .map { "\($0.check): \($0.detail(from: .warn)!)" }
         if lines.isEmpty { lines.append("no verdict changed") }
-        return notRun.isEmpty ? lines : lines + ["not run again: " + notRun.joined(separator: ", ")]
+        let notRun = checks.filter { $0.after == nil && !lost.contains($0.id) }.map(\.id)
+        if !notRun.isEmpty { lines.append("not run again: " + notRun.joined(separator: ", ")) }
+        // What a pass cannot say is said too.
+        let labels = changes.first { $0.id == DataChange.labels.id && $0.verdict == .pass }
+        let subject =
+            changed.isEmpty ? ["the rows, columns, types, missing values and distributions are about as before"] : []
+        return lines + subject + (labels.map { [$0.summary] } ?? [])
     }
 
     /// The comparison as it appears in the JSON report.
@@ -173,6 +140,8 @@ public struct ReportComparison: Equatable, Sendable {
                         "summary_after": .text($0.summaryAfter),
                     ]
                 }),
+            "changes": .list(changes.map(\.value)),
+            "new": .list(regressions.map { ["id": .text($0.check), "detail": ReportValue($0.detail(from: .warn))] }),
             "figures": .list(
                 figures.map {
                     [

@@ -1,0 +1,86 @@
+internal import DatasetReader
+internal import MapReduce
+internal import TableScans
+
+/// The tallies of a dataset's splits, from which a baseline is written and with which an earlier one is compared.
+struct DataSnapshot: Equatable, Sendable {
+    struct Column: Equatable, Sendable {
+        let name: String
+        let tally: ColumnTally
+        /// Whether its values may single out a person or a row. A baseline then keeps nothing about them.
+        let isIdentifying: Bool
+        /// Whether its values are times, which move on in every version.
+        let isTime: Bool
+        /// How many of its rows are worth one independent row.
+        let designEffect: Double
+
+        /// A type that is the same for integers and reals, and for dates and timestamps.
+        var type: String {
+            switch tally.kinds.type {
+            case .integer, .float: "number"
+            case .date, .timestamp: "date"
+            case .boolean: "boolean"
+            case .string, .text, .category: "text"
+            case nil: tally.kinds[.binary] > 0 ? "binary" : RecordedColumn.emptyType
+            }
+        }
+    }
+
+    struct Split: Equatable, Sendable {
+        let name: String
+        let rows: Int
+        let columns: [Column]
+        let samples: [InputSample]
+    }
+
+    let splits: [Split]
+    let label: String?
+    /// The columns by which rows are recognised.
+    let inputs: [String]
+    /// The label and the other targets, which `InputSample` digests.
+    let targets: [String]
+
+    /// This takes one pass over the data. Design effects are estimated only if drift is checked, whose sample they use.
+    init(_ data: PartitionedData) throws {
+        let parts = data.schema.hasParts ? [data.schema.targetColumn].compactMap(\.self) : data.schema.targetColumns
+        let transcript = data.roles.textIsAnswer ? data.roles.text?.column : nil
+        let targets = Set([data.labelColumn, transcript].compactMap(\.self) + parts)
+        var inputs = Set(data.outline.comparedColumns).subtracting(targets)
+        if inputs.isEmpty, let audio = data.roles.audio?.column { inputs = [audio] }
+        let pass = data.parts.reduce("snapshot") { [threads = data.settings.threads] part in
+            part.splits.map { TableTally($0.table, inputs: inputs, targets: targets, threads: threads) }
+        }
+        let effects = data.settings.checks?.contains(ColumnDrift().id) ?? true ? try data.designEffects() : nil
+        splits = zip(data.splits.indices, try pass.get()).map { index, tally in
+            let split = data.splits[index]
+            let columns = zip(split.columnNames, tally.columns).map { name, tally in
+                Column(
+                    name: name, tally: tally, isIdentifying: data.isIdentifying(name, tally),
+                    isTime: data.timeColumns.contains(name) || [.date, .timestamp].contains(tally.kinds.type),
+                    designEffect: effects?[index][name] ?? 1)
+            }
+            return Split(name: split.name, rows: split.rowCount, columns: columns, samples: tally.samples)
+        }
+        (label, self.inputs) = (data.labelColumn, inputs.sorted())
+        self.targets = Set(
+            [label, transcript].compactMap(\.self) + data.schema.targetColumns + data.schema.target.map(\.source)
+        )
+        .sorted()
+    }
+}
+
+extension MeasurementContext {
+    /// Whether a column has the role or the name of an identifier, or a value with personal data.
+    func isIdentifying(_ column: String, _ tally: ColumnTally) -> Bool {
+        if ([roles.id, roles.audio] + roles.otherIDs + roles.groups).contains(where: { $0?.column == column }) {
+            return true
+        }
+        let texts = tally.values?.values.map(\.text)
+        // A column such as `has_phone` only says yes or no.
+        let isFlag =
+            tally.kinds.type == .boolean
+            || texts?.allSatisfy { ["yes", "no", "0", "1"].contains($0.lowercased()) } == true
+        return RoleNames.suggestsIdentity(column) && column != labelColumn && !isFlag
+            || texts?.contains { PersonalDataKind.masking($0) != $0 } == true
+    }
+}

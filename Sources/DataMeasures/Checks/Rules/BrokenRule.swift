@@ -1,0 +1,155 @@
+internal import DatasetReader
+internal import MapReduce
+internal import TableIO
+internal import TableScans
+
+/// Puts into words the rows that violate one rule.
+struct BrokenRule {
+    private struct Example: Codable {
+        let location: [ReportValue.Member]
+        /// The cells of the rules' columns, as the file has them.
+        let cells: [String: String]
+    }
+
+    private static let maxQuotedLength = 40
+
+    private let rule: Rule
+    private let result: RuleScan.Result
+    private let data: PartitionedData
+
+    /// One symptom for each rule that is broken or could not be tested.
+    static func symptoms(
+        _ results: some Sequence<(Rule, RuleScan.Result)>, of check: RuleCheck, _ data: PartitionedData
+    ) throws -> [Symptom] {
+        let all = results.map { BrokenRule(rule: $0, result: $1, data: data) }
+        let broken = all.filter { !$0.splits.isEmpty }
+        let names = Set(broken.flatMap(\.rule.columns))
+        let examples = try data.lookUp(check.id + ".examples", broken.flatMap(\.shown)) { part, table, row in
+            let split = part.splits[table].taking([row], name: "")
+            let cells = names.compactMap { name in
+                (split.originals[name] ?? RuledColumns.column(name, in: split))?.text(0).map { (name, Excerpt.of($0)) }
+            }
+            return Example(
+                location: part.example(split: table, row: row), cells: Dictionary(uniqueKeysWithValues: cells))
+        }
+        return all.compactMap(\.untested) + broken.map { $0.symptom(examples) }
+    }
+
+    /// The splits that violate the rule.
+    private var splits: [Int] {
+        guard result.counts.allSatisfy({ $0.abandoned == 0 }) else { return [] }
+        return result.counts.indices.filter { split in
+            guard case .missing(let share) = rule.condition else { return result.counts[split].rows > 0 }
+            return result.counts[split].rows > 0
+                && Double(result.counts[split].rows) / Double(data.splits[split].rowCount) > share
+        }
+    }
+
+    private var shown: [RowAddress] { splits.flatMap { result.counts[$0].first.sorted } }
+    private var verdict: Verdict { rule.onlyWarns ? .warn : .fail }
+    private var subject: String { rule.name.map { "the rule '\($0)'" } ?? Wording.list(rule.columns) }
+
+    /// A rule across columns goes by its name, and the others by their columns.
+    private var column: String? {
+        switch rule.condition {
+        case .sql: nil
+        case .gaps: rule.columns[0]
+        default: rule.columns.joined(separator: ", ")
+        }
+    }
+
+    private var kind: String? {
+        if case .length(.word, _) = rule.condition { "words" } else { rule.name }
+    }
+
+    private func symptom(_ examples: [RowAddress: Example]) -> Symptom {
+        func value(_ row: RowAddress) -> String {
+            let cells = rule.columns.map { examples[row]!.cells[$0] ?? "" }
+            return cells.count == 1
+                ? cells[0] : zip(rule.columns, cells).map { "\($0) = \($1)" }.joined(separator: ", ")
+        }
+        let (splits, reason) = (splits, FlaggedRow.Reason(kind ?? RuleCheck(rule).rawValue, column: column))
+        let counts = splits.map { result.counts[$0].rows }
+        let first = value(shown[0])
+        let quoted = "'" + (first.count > Self.maxQuotedLength ? first.prefix(Self.maxQuotedLength) + "…" : first) + "'"
+        let isByShare = RuleCheck(rule) == .missing
+        return Symptom(
+            kind: reason.kind, verdict: verdict, summary: summary(example: quoted), advice: advice,
+            columns: rule.columns,
+            values: .init(["line": .integer(rule.line), "rows": .integer(counts.reduce(0, +))]),
+            examples: shown.map { row in
+                ReportValue(
+                    examples[row]!.location.filter { $0.name != "text" && $0.name != "label" },
+                    adding: ["rule": .text(rule.name ?? column!), "value": .text(value(row))])
+            },
+            rows: result.rows.map { list in { list(reason).filter { !isByShare || splits.contains($0.split) } } },
+            findings: zip(splits, counts).map { split, rows in
+                var finding = data.finding(verdict, rows: rows, in: [split], column: column, kind: kind)
+                finding.requiresKind = column == nil
+                return finding
+            })
+    }
+
+    private func summary(example: String) -> String {
+        let rows = splits.map { split in
+            Wording.count(result.counts[split].rows, "row")
+                + (data.splits.count > 1 ? " of \(data.splits[split].name)" : "")
+        }.joined(separator: " and ")
+        switch rule.condition {
+        case .type(let type): return "\(subject) is not of the type \(type.rawValue) in \(rows), such as \(example)"
+        case .range(let bounds): return "\(subject) is not \(bounds.phrase) in \(rows), such as \(example)"
+        case .values: return "\(subject) has a value that is not allowed in \(rows), such as \(example)"
+        case .pattern(let pattern): return "\(subject) does not match \(pattern) in \(rows), such as \(example)"
+        case .length(let unit, let bounds):
+            return "\(subject) does not have \(bounds.phrase) \(unit.rawValue)s in \(rows)"
+        case .missing(let share):
+            let shares = splits.map { Wording.percent(result.counts[$0].rows, of: data.splits[$0].rowCount) }
+            return "\(subject) is missing in \(rows) (\(shares.joined(separator: " and ")))"
+                + (share > 0 ? ", but at most \(Wording.percent(share)) may be" : "")
+        case .unique:
+            let verb = rule.columns.count == 1 ? "repeats an earlier row's value" : "repeat an earlier row's values"
+            return "\(Wording.list(rule.columns)) \(verb) in \(rows)"
+                + (rule.columns.count == 1 ? ", such as \(example)" : "")
+        case .gaps(let longest):
+            let (count, length) = (result.counts.reduce(0) { $0 + $1.rows }, result.counts.map(\.longest).max()!)
+            return
+                "'\(rule.columns[0])' has \(Wording.count(count, "gap")) of more than \(longest.text); the longest is "
+                + (longest.isTime ? Self.duration(length) : "\(Float(length))")
+        case .sql, .required, .rows: return "\(subject) is false in \(rows)"
+        }
+    }
+
+    private var advice: String {
+        RuleCheck(rule) == .gaps
+            ? "Find out whether rows were lost, or nothing was recorded at these times."
+            : "Correct the rows at their source, or drop them when you clean (--drop rules). If they are right, change the rule."
+    }
+
+    /// A rule that could not be tested is broken, whatever its severity.
+    private var untested: Symptom? {
+        let unreadable = result.counts.reduce(0) { $0 + $1.unreadable }
+        guard unreadable > 0 || result.counts.contains(where: { $0.abandoned > 0 }) else { return nil }
+        var finding = data.finding(.fail, .whole, column: column ?? rule.name, kind: Self.untestedKind)
+        finding.requiresKind = true
+        let problem =
+            unreadable > 0
+            ? "\(Wording.count(unreadable, "cell")) of '\(rule.columns[0])' cannot be read as the times that it is about"
+            : "it takes too much work on these cells"
+        return Symptom(
+            kind: Self.untestedKind, verdict: .fail,
+            summary: "the rule in line \(rule.line) could not be tested: \(problem)",
+            advice: unreadable > 0
+                ? "Give a duration such as '1 day' for dates, and a plain number for a column of numbers."
+                : "Simplify the rule. In a pattern, avoid repeating what is itself repeated, as (a+)+ does.",
+            columns: rule.columns, values: .init(["line": .integer(rule.line)]), findings: [finding])
+    }
+
+    static let untestedKind = "untested"
+
+    private static func duration(_ seconds: Double) -> String {
+        let units: [(name: String, seconds: Double)] = [("day", 86_400), ("hour", 3600), ("minute", 60)]
+        let unit = units.first { seconds >= 2 * $0.seconds } ?? ("second", 1)
+        let amount = seconds / unit.seconds
+        return Wording.decimal(amount, amount == amount.rounded() ? 0 : 1) + " \(unit.name)s"
+    }
+}

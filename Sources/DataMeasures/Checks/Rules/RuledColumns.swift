@@ -1,0 +1,73 @@
+internal import DatasetReader
+internal import MapReduce
+internal import TableIO
+internal import TableScans
+
+/// Which splits have the columns that rules name, and how their cells are read.
+///
+/// Unless a rule says so, a column's first rows decide whether it holds text, or numbers and other values.
+struct RuledColumns: Sendable {
+    private static let sampledRows = 1000
+
+    private struct Evidence: Mergeable, Sendable {
+        /// For each split, the number of parts that have the column.
+        var presence: [Int]
+        var kinds: KindCounts?
+        /// The cells such as `007`.
+        var codes = 0
+
+        mutating func merge(_ other: Evidence) {
+            presence.merge(other.presence)
+            kinds.merge(other.kinds)
+            codes += other.codes
+        }
+    }
+
+    let names: Set<String>
+    private let rules: [Rule]
+    private let evidence: [String: Evidence]
+
+    init(_ data: PartitionedData) throws {
+        rules = data.settings.rules
+        let names = Set(rules.flatMap(\.columns))
+        self.names = names
+        evidence = try data.parts.reduce("rules.columns") { part in
+            let rows = part.splits.map { split in
+                (0..<min(split.rowCount, Self.sampledRows)).filter { split.ordinal($0) < Self.sampledRows }
+            }
+            return Dictionary(uniqueKeysWithValues: names.map { ($0, Self.evidence($0, part.splits, rows)) })
+        }.get()
+    }
+
+    func has(_ column: String, in split: Int) -> Bool { evidence[column]!.presence[split] > 0 }
+
+    /// - Returns: Also whether the column's numbers are reals.
+    func cells(_ name: String, in split: Dataset.Split) -> (cells: Cells, areReals: Bool) {
+        let found = evidence[name]!
+        let (texts, values) = (found.kinds![.text], found.kinds![.integer, .real, .boolean, .date, .timestamp])
+        let isText = found.codes > 0 || texts > values
+        let column = Self.column(name, in: split) ?? Column(nulls: split.rowCount, name: name)
+        let isFloat = rules.contains { $0.columns.first == name && $0.condition == .type(.float) }
+        return (
+            Cells(column, original: split.originals[name], as: rules.reading(of: name) ?? (isText ? .text : .values)),
+            isFloat || found.kinds![.real] > 0
+        )
+    }
+
+    /// A name with dots can be a field of a column of objects.
+    static func column(_ name: String, in split: Dataset.Split) -> Column? {
+        split.table[name] ?? split.table.nestedField(name)
+    }
+
+    private static func evidence(_ name: String, _ splits: [Dataset.Split], _ rows: [[Int]]) -> Evidence {
+        let columns = splits.map { column(name, in: $0) }
+        var found = Evidence(presence: columns.map { $0 == nil ? 0 : 1 })
+        for case (let column?, let rows) in zip(columns, rows) {
+            let sample = column.rows(rows)
+            let kinds = KindCounts(Cells(sample, as: .values))
+            found.kinds.merge(kinds)
+            found.codes += kinds[.text] - KindCounts(Cells(sample, as: .numbers))[.text]
+        }
+        return found
+    }
+}

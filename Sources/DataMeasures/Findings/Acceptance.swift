@@ -1,0 +1,114 @@
+internal import DatasetReader
+internal import Foundation
+internal import QuorumCore
+internal import YAMLFiles
+
+/// A team's decision that one finding is fine, from the key `accept` of a settings file.
+struct Acceptance: Codable, Equatable, Sendable {
+    /// What an acceptance means for the finding that it names.
+    enum Standing: Codable, Equatable, Sendable {
+        case accepted(Acceptance)
+        case expired(Acceptance)
+        case outgrown(Acceptance)
+
+        var acceptance: Acceptance {
+            switch self {
+            case .accepted(let acceptance), .expired(let acceptance), .outgrown(let acceptance): acceptance
+            }
+        }
+    }
+
+    /// The largest size that is accepted.
+    struct Limit: Codable, Equatable, Sendable {
+        let value: Double
+        /// Whether it is a percentage of the split's rows.
+        let isPercentage: Bool
+        let text: String
+    }
+
+    let check: String
+    let column: String?
+    /// Nil for any.
+    let splits: Set<String>?
+    let kind: String?
+    let size: Limit?
+    let reason: String
+    /// The last day on which it holds, in UTC, as `2027-06-30`.
+    let until: String?
+    let line: Int
+
+    static var today: String { Date.now.formatted(.iso8601.year().month().day()) }
+
+    /// Nil unless this acceptance names the finding.
+    func standing(of finding: Finding, check: String, on day: String) -> Standing? {
+        guard check == self.check, finding.column == column, splits == nil || splits == Set(finding.splits),
+            kind == finding.kind || kind == nil && !finding.requiresKind
+        else { return nil }
+        if let until, until < day { return .expired(self) }
+        guard let size else { return .accepted(self) }
+        // A percentage cannot limit a size that is no number of rows.
+        let limit = size.isPercentage ? finding.size.total.map { size.value * Double($0) / 100 } : size.value
+        return limit.map { finding.size.value <= $0 } == true ? .accepted(self) : .outgrown(self)
+    }
+
+    /// The entry that accepts a finding at its present size, without a reason.
+    static func line(for finding: Finding, of check: String) -> String {
+        let value = finding.size.value
+        let members: [(key: String, value: String?)] = [
+            ("check", check), ("column", finding.column.map { YAMLNode.inline($0) }),
+            ("splits", finding.splits.isEmpty ? nil : YAMLNode.inline(finding.splits)),
+            ("kind", finding.kind.map { YAMLNode.inline($0) }),
+            ("size", (value == value.rounded() ? value : (value * 100).nextUp.rounded(.up) / 100).numeral),
+            ("reason", "\"\""),
+        ]
+        return "{" + members.compactMap { key, value in value.map { "\(key): \($0)" } }.joined(separator: ", ") + "}"
+    }
+}
+
+extension Acceptance {
+    init(_ field: YAMLField) throws {
+        let mapping = try YAMLMapping(field)
+        let (check, reason, size) = (mapping["check"], mapping["reason"], mapping["size"])
+        (column, kind) = (try mapping["column"]?.text(), try mapping["kind"]?.text())
+        splits = try mapping["splits"].map { Set(try $0.texts()) }
+        until = try mapping["until"].map(Self.day)
+        line = field.line
+        try mapping.rejectUnknownKeys()
+        self.check = try Self.check(check ?? mapping.require("check", example: "drift.columns"))
+        self.size = try size.map(Self.limit)
+        self.reason = reason?.node.text?.trimmingCharacters(in: .whitespacesAndNewlines) ?? ""
+        guard !self.reason.isEmpty else {
+            throw field.error("say why this finding is fine, as in reason: \"Prices rose in March.\"")
+        }
+        guard size != nil || !self.check.hasPrefix("leakage.") else {
+            throw field.error(
+                "accepted leakage needs a size, or it could grow unnoticed; copy the line that the report prints")
+        }
+    }
+
+    private static func check(_ field: YAMLField) throws -> String {
+        let name = try field.text()
+        let found = Measures.checkIDs(matching: name)
+        guard let first = found.first else { throw field.error(UnknownCheck(name: name).description) }
+        guard first == name else { throw field.error("'\(name)' is a family; name one check, such as \(first)") }
+        return name
+    }
+
+    private static func limit(_ field: YAMLField) throws -> Limit {
+        let text = try field.text()
+        let isPercentage = text.hasSuffix("%")
+        let number = isPercentage ? Double(text.dropLast().trimmingCharacters(in: .whitespaces)) : field.node.number
+        guard let number, number.isFinite, number >= 0 else {
+            throw field.expected("the size that the report prints, or a share of the rows such as 2%")
+        }
+        return Limit(value: number, isPercentage: isPercentage, text: text)
+    }
+
+    private static func day(_ field: YAMLField) throws -> String {
+        let text = try field.text()
+        guard text.utf8.count == 10,
+            Array(text.utf8).withUnsafeBytes({ ISO8601Parser.dateTime($0)?.date.isValid }) == true
+        else { throw field.expected("a date such as 2027-06-30") }
+        return text
+    }
+}

@@ -1,0 +1,32 @@
+extension Finding {
+    /// The members that a baseline keeps.
+    var recorded: [ReportValue.Member] {
+        .init([
+            "verdict": .text(verdict.rawValue), "column": ReportValue(column),
+            "splits": .list(splits.map { .text($0) }),
+            "kind": ReportValue(kind), "size": Int(exactly: size.value).map { .integer($0) } ?? .number(size.value),
+            "unit": .text(size.unit), "of_rows": ReportValue(size.total), "accepted": .bool(isAccepted),
+        ])
+    }
+
+    func reported(check: String) -> ReportValue {
+        let acceptance = standing?.acceptance
+        return ReportValue(
+            recorded,
+            adding: [
+                "reason": ReportValue(acceptance?.reason), "until": ReportValue(acceptance?.until),
+                "accept": ReportValue(isOpen ? Acceptance.line(for: self, of: check) : nil),
+            ])
+    }
+
+    /// Reads what `recorded` wrote.
+    init?(recorded value: ReportValue) {
+        guard let verdict = value["verdict"]?.stringValue.flatMap(Verdict.init), let size = value["size"]?.doubleValue,
+            let unit = value["unit"]?.stringValue
+        else { return nil }
+        self.init(
+            verdict: verdict, column: value["column"]?.stringValue,
+            splits: value["splits"]?.arrayValue?.compactMap(\.stringValue) ?? [], kind: value["kind"]?.stringValue,
+            size: Size(size, unit: unit, total: value["of_rows"]?.intValue))
+    }
+}

@@ -1,0 +1,129 @@
+internal import DatasetReader
+
+/// One thing that a check found. Its check, column, splits and kind identify it in every run.
+///
+/// Acceptances and baselines refer to findings, so accepting one of them hides no other. Nothing in a finding quotes
+/// the data.
+struct Finding: Codable, Equatable, Sendable {
+    /// A larger size is always worse.
+    struct Size: Codable, Equatable, Sendable {
+        static let rowsUnit = "rows"
+        /// For a fault that has no degrees.
+        static let whole = Size(1, unit: "fault")
+
+        var value: Double
+        let unit: String
+        /// For a number of rows, how many they were counted among.
+        var total: Int?
+
+        init(_ value: Double, unit: String, total: Int? = nil) {
+            (self.value, self.unit, self.total) = (value.isFinite ? max(0, value) : 0, unit, total)
+        }
+
+        init(rows: Int, of total: Int) { self.init(Double(rows), unit: Self.rowsUnit, total: total) }
+
+        var isInRows: Bool { unit == Self.rowsUnit }
+
+        /// The value without its unit.
+        var figure: String { Wording.decimal(value, value == value.rounded() ? 0 : 3) }
+
+        var phrase: String { isInRows ? Wording.count(Int(value), "row") : "\(unit) \(figure)" }
+    }
+
+    /// `pass` if it is too small for an alarm. A baseline keeps it all the same, to see how much it grows.
+    var verdict: Verdict
+    /// Several columns are separated by commas.
+    var column: String?
+    /// Their order does not matter to the identity.
+    var splits: [String] = []
+    /// Tells apart the faults that a check finds in one column.
+    var kind: String?
+    var size: Size
+    /// Whether only an acceptance that names the kind applies, because the fault is unlike the check's others.
+    var requiresKind = false
+    /// Whether the size counts only if no finding with the same identity has one.
+    var isFallback = false
+    var standing: Acceptance.Standing?
+
+    var isAccepted: Bool { if case .accepted = standing { true } else { false } }
+
+    /// Whether it counts for the verdict and the gate.
+    var isOpen: Bool { verdict > .pass && !isAccepted }
+
+    func isSame(as other: Finding) -> Bool { identity == other.identity }
+
+    /// What tells it from the other findings of its check, such as `'price' in train and test`.
+    var label: String {
+        let names = [column.map { "'\($0)'" }, kind.map { column == nil ? $0 : "(\($0))" }].compactMap(\.self)
+        let place = splits.isEmpty ? [] : ["in " + splits.joined(separator: " and ")]
+        return (names + place).joined(separator: " ")
+    }
+
+    fileprivate struct Identity: Hashable {
+        let column: String?
+        let splits: Set<String>
+        let kind: String?
+    }
+
+    fileprivate var identity: Identity { Identity(column: column, splits: Set(splits), kind: kind) }
+}
+
+extension [Finding] {
+    /// The findings as a report lists them: one for each identity, the worst first.
+    ///
+    /// None is worse than its check's verdict. If none is as bad, one for the whole check is added, so that
+    /// accepting the others cannot hide what caused that verdict.
+    func completed(for verdict: Verdict) -> [Finding] {
+        var (merged, indices) = ([Finding](), [Finding.Identity: Int]())
+        for var finding in self where finding.size.value > 0 || finding.verdict > .pass {
+            finding.verdict = Swift.min(finding.verdict, verdict)
+            guard let index = indices[finding.identity] else {
+                indices[finding.identity] = merged.count
+                merged.append(finding)
+                continue
+            }
+            func rank(_ finding: Finding) -> (Int, Double) {
+                (finding.isFallback || finding.size.value == 0 ? 0 : 1, finding.size.value)
+            }
+            let worst = Swift.max(finding.verdict, merged[index].verdict)
+            if rank(finding) > rank(merged[index]) { merged[index] = finding }
+            merged[index].verdict = worst
+        }
+        if verdict > .pass, !merged.contains(where: { $0.verdict == verdict }) {
+            merged.removeAll { $0.column == nil && $0.splits.isEmpty && $0.kind == nil }
+            merged.append(Finding(verdict: verdict, size: .whole))
+        }
+        return merged.enumerated().sorted { ($1.element.verdict, $0.offset) < ($0.element.verdict, $1.offset) }
+            .map(\.element)
+    }
+}
+
+extension Verdict {
+    init(fails: Bool = false, warns: Bool) { self = fails ? .fail : warns ? .warn : .pass }
+}
+
+/// Splits are indices into `DatasetOutline.tables`.
+extension MeasurementContext {
+    /// A finding about rows of the first of the splits or, without any, of all.
+    func finding(
+        _ verdict: Verdict, rows: Int, in splits: [Int] = [], column: String? = nil, kind: String? = nil
+    ) -> Finding {
+        let total = splits.first.map { outline.tables[$0].rowCount } ?? outline.splits.reduce(0) { $0 + $1.rowCount }
+        return finding(verdict, Finding.Size(rows: rows, of: total), in: splits, column: column, kind: kind)
+    }
+
+    func finding(
+        _ verdict: Verdict, _ size: Finding.Size, in splits: [Int] = [], column: String? = nil, kind: String? = nil
+    ) -> Finding {
+        Finding(
+            verdict: verdict, column: column, splits: splits.map { outline.tables[$0].name }, kind: kind, size: size)
+    }
+
+    /// A finding about the rows of one split that match rows of another. Both directions are one finding, whose size
+    /// is counted on the side that would lose the rows.
+    func finding(_ verdict: Verdict, rows: Int, from: Int, other: Int, column: String? = nil) -> Finding {
+        var finding = finding(verdict, rows: rows, in: [from, other], column: column)
+        finding.isFallback = other < outline.splits.count && keepsSharedRows(from, over: other)
+        return finding
+    }
+}

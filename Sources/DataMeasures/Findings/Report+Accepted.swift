@@ -1,0 +1,33 @@
+extension Report {
+    /// The results of the checks, and those of the comparison with an earlier report.
+    private var allResults: [CheckResult] { checks + (comparison?.changes ?? []) }
+
+    /// A sentence for each accepted finding, with its reason.
+    var acceptedLines: [String] {
+        allResults.flatMap { check in
+            check.findings.filter(\.isAccepted).map { finding in
+                let acceptance = finding.standing!.acceptance
+                let subject = [check.id, finding.label].filter { !$0.isEmpty }.joined(separator: " ")
+                let terms = [
+                    finding.size == .whole ? nil : finding.size.phrase,
+                    acceptance.check == check.id ? acceptance.until.map { "until " + $0 } : "with " + acceptance.check,
+                ].compactMap(\.self)
+                return subject + (terms.isEmpty ? "" : " (\(terms.joined(separator: ", ")))") + ": " + acceptance.reason
+            }
+        }
+    }
+
+    /// The number of accepted findings, without those that only repeat another.
+    var acceptedCount: Int {
+        allResults.reduce(0) { count, check in
+            count + check.findings.count { $0.isAccepted && $0.standing?.acceptance.check == check.id }
+        }
+    }
+
+    /// The entries of `accept` for the open findings, the most severe first.
+    var linesToAccept: [String] { (checksBySeverity + (comparison?.changes ?? [])).linesToAccept.map { "  - " + $0 } }
+
+    var instructionToAccept: String {
+        "To accept a finding, add its line under accept: in \(declared?.path ?? "a --settings file"), with a reason:"
+    }
+}

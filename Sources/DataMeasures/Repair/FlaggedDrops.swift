@@ -1,0 +1,80 @@
+internal import DatasetReader
+internal import TableScans
+
+/// The rows that cleaning drops on request, because a check or a rule flags them.
+struct FlaggedDrops {
+    /// These have doubts rather than rows to drop, so naming them means all of their rows.
+    private static let doubtingChecks: Set = ["labels.errors", "labels.baseline"]
+
+    private var reasons: [RowAddress: String] = [:]
+    private(set) var warnings: [String] = []
+
+    /// Runs the checks. Their surplus rows are dropped, whether or not they are enough for an alarm.
+    ///
+    /// - Parameter names: Checks, families and the names of rules.
+    init(_ names: [String], from input: Dataset, settings: MeasureSettings) throws(DatasetError) {
+        let (checks, rules) = try Self.resolve(names, settings)
+        var settings = settings
+        settings.checks = checks.union(rules.map { RuleCheck($0).id })
+        (settings.takesSnapshot, settings.triesRepair) = (false, false)
+        var listed: Set<String> = []
+        func collect(_ check: CheckResult, _ rows: () -> [FlaggedRow]) {
+            listed.insert(check.id)
+            for row in rows() where row.isSurplus || Self.doubtingChecks.contains(check.id) {
+                guard checks.contains(check.id) || rules.contains(where: { $0.name == row.reason.kind }) else {
+                    continue
+                }
+                let detail = row.reason.column.map { "'\($0)'" } ?? row.reason.kind
+                reasons[RowAddress(table: row.split, ordinal: row.row), default: ""].append(
+                    flag: "\(check.id) (\(detail))")
+            }
+        }
+        let report = Measures.run(input, settings: settings, progress: { _, _, _ in }, listRows: collect)
+        for check in report.checks {
+            guard !check.findings.contains(where: { $0.kind == BrokenRule.untestedKind }) else {
+                throw DatasetError("untested_rule", "--drop", check.summary + ". Nothing was written")
+            }
+            guard !listed.contains(check.id), names.contains(check.id) else { continue }
+            warnings.append(
+                "--drop: \(check.id) " + (check.verdict == .skipped ? "did not run: \(check.summary)" : "flags no rows")
+            )
+        }
+    }
+
+    /// Why a row is dropped, if it is.
+    subscript(row: RowAddress) -> String? { reasons.isEmpty ? nil : reasons[row] }
+
+    func count(in split: Int) -> Int { reasons.keys.count { $0.table == split } }
+
+    /// - Throws: If a name is unknown, or nothing that it stands for can run.
+    static func resolve(_ names: [String], _ settings: MeasureSettings) throws(DatasetError)
+        -> (checks: Set<String>, rules: [Rule])
+    {
+        var (checks, rules) = (Set<String>(), [Rule]())
+        let runnable = Set(Measures.checkIDs + settings.rules.map { RuleCheck($0).id })
+        // A rule's name may have commas.
+        for name in names.flatMap({ name in
+            settings.rules.contains { $0.name == name }
+                ? [name] : name.split(separator: ",").map { String($0.drop { $0 == " " }) }
+        }) {
+            let (matching, named) = (Measures.checkIDs(matching: name), settings.rules.filter { $0.name == name })
+            checks.formUnion(runnable.intersection(matching))
+            rules += named
+            guard named.isEmpty, runnable.isDisjoint(with: matching) else { continue }
+            let rule = Suggestion.nearest(to: name, among: settings.rules.compactMap(\.name))
+            let problem =
+                !matching.isEmpty
+                ? "nothing in '\(name)' can flag rows here; pass --settings with such a rule"
+                : rule.map { "there is no rule '\(name)'; did you mean '\($0)'?" }
+                    ?? UnknownCheck(name: name).description
+            throw DatasetError("usage", "--drop", problem)
+        }
+        return (checks, rules)
+    }
+}
+
+extension String {
+    fileprivate mutating func append(flag: String) {
+        if isEmpty { self = "flagged by " + flag } else if !contains(flag) { self += ", " + flag }
+    }
+}

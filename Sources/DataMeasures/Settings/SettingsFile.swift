@@ -1,0 +1,203 @@
+package import DatasetReader
+internal import Foundation
+package import TableIO
+internal import TableScans
+internal import YAMLFiles
+
+/// A YAML file that describes a dataset: its files, the roles of its columns, its rules and its accepted findings.
+///
+/// It names only files to read. Whatever runs a program, reaches an address or writes a file stays an option.
+package struct SettingsFile {
+    /// Returns the files that a path in the settings stands for, or nil if it is out of reach.
+    package typealias Locator = (_ path: String) -> [String]?
+
+    private static let errorCode = "bad_settings"
+    private static let optionsOnly: Set = [
+        "json", "html", "markdown", "write_clean", "clean_plan", "write_baseline", "embed", "embed_endpoint", "vectors",
+        "heard", "recogniser", "recogniser_endpoint", "temporary", "memory", "threads", "project", "settings",
+    ]
+
+    /// A file, pattern or folder with the whole dataset.
+    package private(set) var data: String?
+    package private(set) var splits: [(split: String, paths: [String])] = []
+    package private(set) var configuration: String?
+    package private(set) var references: [String] = []
+    package private(set) var roles = ColumnRoles()
+    package private(set) var reading = ReadingOptions()
+    /// These two are lists in the form of their options.
+    package private(set) var checks: String?
+    package private(set) var failOn: String?
+    package private(set) var thresholds: [String: Double] = [:]
+    package private(set) var terms: String?
+    package private(set) var lexicon: String?
+    /// The earlier report or baseline.
+    package private(set) var compare: String?
+    package private(set) var isThorough = false
+    package private(set) var examples: Int?
+    package private(set) var declarations: Declarations
+
+    /// Where each column that has a role is named.
+    private var roleFields: [(column: String, field: YAMLField)] = []
+
+    /// - Parameter folder: Where relative paths start. By default, that is the file's folder.
+    package init(contentsOf path: String, folder: String? = nil) throws {
+        let folder = folder.map { $0 + "/" } ?? path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
+        try self.init(contentsOf: path) { [$0.hasPrefix("/") ? $0 : folder + $0] }
+    }
+
+    /// The keys `data` and `audio_root` are ignored if `locate` cannot reach them. Any other path is then an error.
+    package init(contentsOf path: String, locate: Locator) throws {
+        try self.init(YAMLField(contentsOf: path, code: Self.errorCode), locate: locate)
+    }
+
+    init(_ root: YAMLField, locate: Locator) throws {
+        declarations = Declarations(path: root.file, rules: [], acceptances: [])
+        guard !root.isNull else { return }
+        for (key, _) in root.members ?? [] where Self.optionsOnly.contains(try key.text().replacing("-", with: "_")) {
+            throw key.error(
+                "a settings file names no program, address, output or resource; pass "
+                    + "--\(try key.text().replacing("_", with: "-")) on the command line")
+        }
+        let mapping = try YAMLMapping(root)
+        // A key without a value, such as `accept:` above commented entries, is as good as none.
+        func field(_ key: String) -> YAMLField? { mapping[key].flatMap { $0.isNull ? nil : $0 } }
+        try readFiles(field, locate)
+        try readRoles(field)
+        try readChecks(field)
+        var reader = RuleReader()
+        if let rows = field("rows") { try reader.readRows(rows) }
+        try readColumns(field("columns"), &reader)
+        for rule in try Self.list(field("rules"), of: "rules") { try reader.readRule(rule) }
+        let acceptances = try Self.list(field("accept"), of: "findings").map(Acceptance.init)
+        try mapping.rejectUnknownKeys()
+        // A file does not switch off its own rules.
+        if let chosen = checks, !reader.rules.isEmpty { checks = chosen == "none" ? "rules" : chosen + ",rules" }
+        declarations = Declarations(path: root.file, rules: reader.rules, acceptances: acceptances)
+    }
+
+    /// Adds the line to an error about a column that this file gives a role.
+    package func locating(_ error: any Error) -> any Error {
+        guard let error = error as? DatasetError, error.code == "unknown_column",
+            let named = roleFields.first(where: { error.message.hasPrefix("there is no column '\($0.column)'") })
+        else { return error }
+        let located = named.field.error("in \(error.path), \(error.message)")
+        return DatasetError(error.code, located.path, located.message)
+    }
+
+    private mutating func readFiles(_ field: (String) -> YAMLField?, _ locate: Locator) throws {
+        func paths(_ field: YAMLField?, isOptional: Bool = false) throws -> [String] {
+            try field?.texts().flatMap { path -> [String] in
+                guard !path.contains("://") else { throw field!.error("'\(path)' is an address; name a local file") }
+                guard let found = locate(path) ?? (isOptional ? [] : nil) else {
+                    throw field!.error("'\(path)' is not among the uploaded files; upload it, or remove this line")
+                }
+                return found
+            } ?? []
+        }
+        func path(_ key: String, isOptional: Bool = false) throws -> String? {
+            _ = try field(key)?.text()
+            return try paths(field(key), isOptional: isOptional).first
+        }
+        data = try path("data", isOptional: true)
+        splits = try ["train", "validation", "test"].map { ($0, try paths(field($0))) }.filter { !$0.1.isEmpty }
+        if let named = field("splits") {
+            guard let members = named.members else { throw named.expected("the files of each split, as {dev: a.csv}") }
+            for (key, value) in members {
+                let name = try key.text()
+                guard !splits.contains(where: { $0.split == name }) else { throw key.error("the split is named twice") }
+                splits.append((name, try paths(value)))
+            }
+        }
+        guard field("data") == nil || splits.isEmpty else {
+            throw field("data")!.error("the file also names the files of each split; keep only one of the two")
+        }
+        (configuration, references) = (try field("config")?.text(), try paths(field("reference")))
+        (terms, lexicon, compare) = (try path("terms"), try path("lexicon"), try path("compare"))
+        let separator = try field("separator").map { field in
+            guard let byte = TableOptions.separator(named: try field.text()) else {
+                throw field.expected("a single character such as ';', or tab")
+            }
+            return byte
+        }
+        reading = ReadingOptions(
+            tables: TableOptions(
+                separator: separator, hasHeader: try field("header")?.boolean(),
+                encoding: try field("encoding")?.text(), sheet: try field("sheet")?.text()),
+            exactLabels: try field("exact_labels")?.boolean() ?? false)
+        reading.audioRoot = try path("audio_root", isOptional: true)
+    }
+
+    private mutating func readRoles(_ field: (String) -> YAMLField?) throws {
+        var named: [(column: String, field: YAMLField)] = []
+        func columns(_ key: String) throws -> [String] {
+            let names = try field(key)?.texts() ?? []
+            named += names.map { ($0, field(key)!) }
+            return names
+        }
+        func role(_ key: String) throws -> ColumnRoles.Role? {
+            _ = try field(key)?.text()
+            return try columns(key).first.map { ColumnRoles.Role($0) }
+        }
+        roles = ColumnRoles(
+            label: try role("label"), text: try role("text"), id: try role("id"),
+            groups: try columns("group").map { ColumnRoles.Role($0) }, time: try role("time"),
+            protected: try columns("protected").map { ColumnRoles.Role($0) },
+            probabilities: try field("probabilities")?.text(), audio: try role("audio"), split: try role("split"))
+        (roles.input, roles.target, roles.ignored) = (
+            try columns("input"), try columns("target"), try columns("ignore")
+        )
+        roleFields = named
+    }
+
+    private mutating func readChecks(_ field: (String) -> YAMLField?) throws {
+        func list(_ key: String, validate: (String) throws -> Void) throws -> String? {
+            guard let field = field(key) else { return nil }
+            let list = try field.texts().joined(separator: ",")
+            do { try validate(list) } catch { throw field.error("\(error)") }
+            return list
+        }
+        checks = try list("checks") { if $0 != "none" { _ = try Measures.checkIDs(in: $0) } }
+        failOn = try list("fail_on") { _ = try Gate(parsing: $0) }
+        thresholds = try field("thresholds").map { try ThresholdFile.values(in: $0) } ?? [:]
+        isThorough = try field("thorough")?.boolean() ?? false
+        examples = try field("examples")?.integer(in: 0...1_000_000)
+    }
+
+    private mutating func readColumns(_ field: YAMLField?, _ reader: inout RuleReader) throws {
+        guard let field else { return }
+        guard let members = field.members else { throw field.expected("rules for each column, as age: {min: 0}") }
+        for (key, value) in members {
+            let name = try key.text()
+            // As in the schemas of `quorum generate`, a type can stand alone.
+            let content: YAMLNode.Content =
+                value.isNull
+                ? .mapping([]) : value.node.text == nil ? value.node.content : .mapping([("type", value.node)])
+            let node = YAMLNode(content: content, origin: value.node.origin)
+            let mapping = try YAMLMapping(YAMLField(node: node, path: value.path, file: value.file, code: value.code))
+            try reader.readColumn(name, mapping)
+            if let own = mapping["thresholds"] {
+                thresholds.merge(try ThresholdFile.values(in: own, column: name)) { $1 }
+            }
+            try mapping.rejectUnknownKeys()
+            // A name that the file has twice is no typo, so its absence is a fault of the data.
+            if roleFields.contains(where: { $0.column == name }) { roles.mayBeAbsent.insert(name) }
+        }
+    }
+
+    private static func list(_ field: YAMLField?, of things: String) throws -> [YAMLField] {
+        guard let field else { return [] }
+        guard let elements = field.elements else { throw field.expected("a list of \(things), each after a dash") }
+        return elements
+    }
+}
+
+extension TableOptions {
+    /// The separator that a single character or its name stands for.
+    package static func separator(named text: String) -> UInt8? {
+        let named: [String: Character] = [
+            "tab": "\t", "\\t": "\t", "comma": ",", "semicolon": ";", "pipe": "|", "space": " ",
+        ]
+        let byte = (named[text.lowercased()] ?? (text.count == 1 ? text.first : nil))?.asciiValue
+        return byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\n") ? nil : byte
+    }
+}

@@ -1,0 +1,89 @@
+import ArgumentParser
+import DataMeasures
+import DatasetReader
+import TableIO
+
+/// The option that names a settings file. The file is never looked for, so that data cannot bring its own gate.
+struct SettingsOptions: ParsableArguments {
+    @Option(
+        help: ArgumentHelp(
+            "A YAML file with the dataset's splits, roles, rules and accepted findings, as quorum init writes it. "
+                + "Options override it.", valueName: "file"))
+    var settings: String?
+
+    /// For programs that write the file to a temporary folder.
+    @Option(help: .private)
+    var settingsFolder: String?
+
+    func read() throws -> SettingsFile? {
+        try settings.map { try SettingsFile(contentsOf: $0, folder: settingsFolder) }
+    }
+}
+
+// Each group of options takes from the file what the command line has left open.
+
+extension DataOptions {
+    /// Any option that names data replaces all the data that the file names.
+    mutating func fill(from settings: SettingsFile) {
+        if file == nil, splits.files.isEmpty, !frozen.isSpecified {
+            file = settings.data
+            splits.fill(from: settings)
+        }
+        if file.map(FilePattern.isFolder) == true {
+            splits.configuration = splits.configuration ?? settings.configuration
+        }
+        if !frozen.isSpecified { columns.fill(from: settings, hasSplits: !splits.files.isEmpty) }
+        files.fill(from: settings)
+        exactLabels = exactLabels || settings.reading.exactLabels
+        audioRoot = audioRoot ?? settings.reading.audioRoot
+    }
+}
+
+extension SplitOptions {
+    mutating func fill(from settings: SettingsFile) {
+        named = settings.splits.flatMap { split, paths in paths.map { NamedSplit(name: split, path: $0) } }
+    }
+}
+
+extension ColumnOptions {
+    /// - Parameter hasSplits: Whether files define the splits, so that no column can.
+    mutating func fill(from settings: SettingsFile, hasSplits: Bool) {
+        let roles = settings.roles.overridden(by: roles, hasSplits: hasSplits)
+        (label, text, id, time) = (roles.label?.column, roles.text?.column, roles.id?.column, roles.time?.column)
+        (audio, split, probabilities) = (roles.audio?.column, roles.split?.column, roles.probabilities)
+        (group, protected) = (roles.groups.map(\.column), roles.protected.map(\.column))
+        (input, target, ignore, mayBeAbsent) = (roles.input, roles.target, roles.ignored, roles.mayBeAbsent.sorted())
+        if reference.isEmpty { reference = settings.references }
+    }
+}
+
+extension FileOptions {
+    mutating func fill(from settings: SettingsFile) {
+        let tables = settings.reading.tables
+        (header, separator) = (header ?? tables.hasHeader, separator ?? tables.separator)
+        (encoding, sheet) = (encoding ?? tables.encoding, sheet ?? tables.sheet)
+    }
+}
+
+extension ColumnRoles {
+    /// These roles, except where `others` specify one. A column that they name loses the role that it has here.
+    func overridden(by others: ColumnRoles, hasSplits: Bool) -> ColumnRoles {
+        let taken = Set(
+            others.input + others.target + others.ignored + [others.label, others.text].compactMap { $0?.column })
+        func free(_ role: Role?) -> Role? { role.flatMap { taken.contains($0.column) ? nil : $0 } }
+        func list(_ own: [String], _ other: [String]) -> [String] {
+            other.isEmpty ? own.filter { !taken.contains($0) } : other
+        }
+        let namesInput = others.text != nil || !others.input.isEmpty
+        var roles = ColumnRoles(
+            label: others.label ?? free(label), text: namesInput ? others.text : free(text), id: others.id ?? free(id),
+            groups: others.groups.isEmpty ? groups : others.groups, time: others.time ?? time,
+            protected: others.protected.isEmpty ? protected : others.protected,
+            probabilities: others.probabilities ?? probabilities, audio: others.audio ?? audio,
+            split: others.split ?? (hasSplits ? nil : split))
+        roles.input = namesInput ? others.input : list(input, [])
+        (roles.target, roles.ignored) = (list(target, others.target), list(ignored, others.ignored))
+        roles.mayBeAbsent = mayBeAbsent.subtracting(others.specifiedColumns).subtracting(taken)
+        return roles
+    }
+}
