@@ -121,6 +121,24 @@ def test_a_random_split_is_named_by_file_and_row(spark, folder):
     spark.catalog.clearCache()
 
 
+def test_rules_of_a_settings_file(spark, tmp_path):
+    frame = spark.range(1000, numPartitions=3).selectExpr("id % 990 AS key", "id AS age", "id % 2 AS label")
+    settings = {
+        "columns": {"key": {"unique": True}, "age": {"max": 989}},
+        "rules": [{"name": "small", "sql": "age + label < 995"}],
+        "accept": [{"check": "rules.range", "column": "age", "size": 10, "reason": "Known."}],
+        "checks": "rules",
+    }
+    report = measure(frame, settings=settings, fail_on="rules")
+    assert {check.id: check.findings[0]["size"] for check in report if check.findings} == {
+        "rules.range": 10, "rules.unique": 10, "rules.sql": 5}
+    assert list(report.failures) == ["rules.unique", "rules.sql"]
+    report.save_baseline(tmp_path / "baseline.json")
+    settings |= {"compare": tmp_path / "baseline.json"}
+    flipped = measure(frame.selectExpr("key", "age", "1 - label AS label"), settings=settings, fail_on="new")
+    assert "changes.labels" in flipped.failures
+
+
 def test_a_split_column_and_a_reference(spark):
     table = pandas.concat([rows.assign(fold=split) for split, rows in leaky_splits().items()], ignore_index=True)
     reference = table[["text"]][5:25]

@@ -28,6 +28,7 @@ from ._measure import measure
 from ._predict import predict
 from ._report import Report
 from ._search import search
+from ._settings import init
 
 __all__ = [
     "AmbiguousIndexWarning",
@@ -51,6 +52,7 @@ __all__ = [
     "consensus",
     "evaluate",
     "generate",
+    "init",
     "measure",
     "measure_folds",
     "predict",

@@ -30,6 +30,8 @@ class CheckResult(Generic[FrameT]):
         cause: The check whose warning or failure this one only repeats, if any.
         values: The measured values, as in the JSON report.
         examples: The few examples that the report shows.
+        findings: The single faults, each with its `column`, `splits`, `kind` and `size`, whether it is `accepted`, and
+            otherwise the line to `accept` it with.
 
     Example:
         >>> check = quorum_data.measure(train=train, test=test)["duplicates.exact"]
@@ -49,6 +51,7 @@ class CheckResult(Generic[FrameT]):
         self.cause: str | None = result.get("cause")
         self.values: dict[str, Any] = result["values"]
         self.examples: list[dict[str, Any]] = result["examples"]
+        self.findings: list[dict[str, Any]] = [each for each in result.get("findings", []) if each["verdict"] != "pass"]
         self._rows_csv = rows_csv
         self._local_inputs = inputs
         self._splits = splits

@@ -14,6 +14,7 @@ from ._errors import AmbiguousIndexWarning, QuorumWarning
 from ._frames.base import Adapter, ColumnValues
 from ._inputs import Inputs, add_references, select
 from ._output import parse_table
+from ._settings import Settings, add_settings
 from ._source import Source
 from ._types import Column, Columns, Data, FrameT, References, Split, StrPath, Values
 from ._vectors import add_embeddings
@@ -77,6 +78,8 @@ def clean(
     test: Split[FrameT] | None = None,
     *,
     validation: Split[FrameT] | None = None,
+    settings: Settings | None = None,
+    drop: str | Sequence[str] = (),
     keep: str | Sequence[str] = (),
     divide: bool = True,
     max_loss: float | None = None,
@@ -116,6 +119,7 @@ def clean(
     Args:
         train: The training split or, if no other split is passed, the whole dataset. A table without splits is
             divided 8:1:1 into train, validation and test.
+        drop: Checks, families such as `rules`, or names of rules, whose flagged rows are dropped too.
         keep: Splits that must not change, such as a benchmark's test set.
         divide: Whether to divide a table without splits. If not, the result has the one split `data`.
         max_loss: The share of its distinct rows that a split may lose. The default is 0.5.
@@ -160,6 +164,8 @@ def clean(
     with Command("measure", temporary) as command:
         roles = dict(input=input, target=target, ignore=ignore, label=label, text=text, id=id, split=split)
         inputs.add_to(command, **roles, group=group, time=time, audio=audio)
+        add_settings(command, settings)
+        command.add_options(drop=[drop] if isinstance(drop, str) else list(drop))
         add_references(command, reference)
         add_embeddings(command, list(inputs.sources), embed, embed_endpoint, vectors)
         if isinstance(thresholds, Mapping):

@@ -21,6 +21,8 @@ _ROLES_WITH_SEVERAL_COLUMNS = ("group", "protected", "worker", "input", "target"
 class Inputs:
     """One source per split, or a single source that the program divides into splits."""
 
+    _are_in_settings = False
+
     def __init__(self, data: object, values: Mapping[str, object] | None = None, **splits: object) -> None:
         """`values` has `y`, `group` and `time`. Those that hold a value for each row become columns."""
         named = {name: value for name, value in splits.items() if value is not None}
@@ -45,6 +47,13 @@ class Inputs:
         self.sources = {name: Source(name, table) for name, table in tables.items()}
         self._check_class_numbers()
 
+    @classmethod
+    def of_settings(cls) -> "Inputs":
+        """Stand for the files that a settings file names."""
+        inputs = cls(os.curdir)
+        inputs._are_in_settings = True
+        return inputs
+
     @property
     def adapter(self) -> Adapter:
         """The adapter for results: that of the first frame."""
@@ -65,6 +74,8 @@ class Inputs:
         names["ignore"] += sorted(levels)
         used |= levels
         command.add_options(**names)
+        if self._are_in_settings:
+            return
         for split, source in self.sources.items():
             if self.has_named_splits:
                 command.add_options(named_split=[f"{split}={path}" for path in source.files(command, used)])

@@ -8,6 +8,7 @@ from typing import Any
 from ._command import Command, comma_separated
 from ._inputs import Inputs, add_references
 from ._report import Report
+from ._settings import Settings, add_settings
 from ._types import Column, Columns, Data, FrameT, References, Split, StrPath, Values
 from ._vectors import add_embeddings
 
@@ -18,6 +19,7 @@ def measure(
     *,
     train: Split[FrameT] | None = None,
     validation: Split[FrameT] | None = None,
+    settings: Settings | None = None,
     y: Values | None = None,
     reference: References | None = None,
     input: Columns | None = None,
@@ -41,7 +43,7 @@ def measure(
     thorough: bool = False,
     exact_labels: bool = False,
     checks: str | Sequence[str] | None = None,
-    fail_on: str | Sequence[str] = "fail",
+    fail_on: str | Sequence[str] | None = None,
     compare: Report[Any] | StrPath | None = None,
     thresholds: Mapping[str, Mapping[str, float]] | StrPath | None = None,
     terms: StrPath | None = None,
@@ -69,6 +71,8 @@ def measure(
         test: The test split.
         train: The training split, instead of `data`. A split can also be a list of paths.
         validation: The validation split.
+        settings: A settings file with roles, rules and accepted findings, or a dict with its keys. Other arguments
+            override it. If it names the data, you need not.
         y: The label of each row. For several splits, pass one array for each, in their order or by their names.
         reference: Benchmarks that must not occur in the dataset: a table, or a list or mapping of several. Or data
             whose distribution it should match.
@@ -95,8 +99,8 @@ def measure(
         thorough: Also run the checks that a large dataset skips to save time.
         exact_labels: Distinguish labels that differ only in case or whitespace, or as 1 and 1.0.
         checks: The checks or families to run, such as `["leakage", "duplicates.exact"]`. The default is all.
-        fail_on: What makes the report false: `fail`, `warn`, `new`, `none`, checks or families.
-        compare: An earlier report or its JSON file, to find what changed.
+        fail_on: What makes the report false: `fail` (the default), `warn`, `new`, `none`, checks or families.
+        compare: An earlier report, its JSON file or a baseline, to find what changed.
         thresholds: Overrides such as `{"drift.columns": {"psi_warn": 0.05}}`, or a YAML file with them.
         terms: A file of identity terms for `bias.npmi`, one per line.
         lexicon: A file of additional unsafe words, one `category: term` per line.
@@ -127,7 +131,10 @@ def measure(
         raise TypeError("the second argument is the test split; pass labels as y=")
     if test is not None and train is None and not isinstance(data, Mapping):
         data, train = None, data
-    inputs = Inputs(data, {"y": y, "group": group, "time": time}, train=train, validation=validation, test=test)
+    if settings is not None and all(given is None for given in (data, train, validation, test, y)):
+        inputs = Inputs.of_settings()
+    else:
+        inputs = Inputs(data, {"y": y, "group": group, "time": time}, train=train, validation=validation, test=test)
     with Command("measure", temporary) as command:
         inputs.add_to(
             command,
@@ -143,6 +150,7 @@ def measure(
             protected=protected,
             audio=audio,
         )
+        add_settings(command, settings)
         add_references(command, reference)
         add_embeddings(command, list(inputs.sources), embed, embed_endpoint, vectors)
         command.add_paths(heard=heard)
@@ -160,9 +168,11 @@ def measure(
 
         html, markdown, rows = (command.folder / name for name in ("report.html", "report.md", "rows"))
         command.add_options(json="-", html=html, markdown=markdown, rows=rows, repair_command=_repair_call(inputs))
+        baseline = command.folder / "baseline.json"
+        command.add_options(write_baseline=baseline)
         document = command.run(progress)
         rows_csv = {path.stem: command.read(path) for path in rows.glob("*.csv")}
-        return Report(document, command.read(html), command.read(markdown), rows_csv, inputs)
+        return Report(document, command.read(html), command.read(markdown), rows_csv, inputs, command.read(baseline))
 
 
 def _has_fields(array: object) -> bool:

@@ -6,8 +6,12 @@ from typing import Any
 
 _COLUMN_OPTIONS = "label|text|id|split|group|time|protected|audio|input|target|ignore|probabilities|config|keep"
 _OTHER_OPTIONS = "reference|train|validation|test|checks|fail-on|compare|thresholds|separator|encoding|sheet|max-loss"
+_OTHER_OPTIONS += "|settings|drop"
 _PHRASES = {
     "--rows lists": ".rows lists",
+    "--drop rules": "drop='rules'",
+    "--write-baseline": ".save_baseline()",
+    "replace it with --force, or choose another file with --out": "remove it, or choose another out=",
     "--no-header": "header=False",
     "--header": "header=True",
     "--exact-labels": "exact_labels=True",

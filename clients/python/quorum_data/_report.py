@@ -29,6 +29,7 @@ class Report(Generic[FrameT]):
         notes: What was compared, and what was inferred about the data.
         shape: What the examples are, such as `table`, `text`, `chat` or `preference`.
         splits: The number of rows in each split.
+        changes: How the data differs from that of `compare`, by names such as `changes.rows`.
 
     Example:
         >>> report = quorum_data.measure(train=train, test=test, fail_on="duplicates")
@@ -39,7 +40,13 @@ class Report(Generic[FrameT]):
     """
 
     def __init__(
-        self, document: dict[str, Any], html: str, markdown: str, rows_csv: Mapping[str, str], inputs: Inputs | None
+        self,
+        document: dict[str, Any],
+        html: str,
+        markdown: str,
+        rows_csv: Mapping[str, str],
+        inputs: Inputs | None,
+        baseline: str = "",
     ) -> None:
         self._document = document
         document = reworded_report(document)
@@ -56,6 +63,12 @@ class Report(Generic[FrameT]):
             check["id"]: CheckResult(check, rows_csv.get(check["id"]), inputs, list(self.splits))
             for check in document["checks"]
         }
+        self.changes: dict[str, CheckResult[FrameT]] = {
+            change["id"]: CheckResult(change, None, inputs, list(self.splits))
+            for change in document.get("comparison", {}).get("changes", [])
+            if change["verdict"] in ("warn", "fail")
+        }
+        self._baseline = baseline
         self._html = reworded_page(html, self._document, _html.escaped_as_by_program)
         self._markdown = markdown
 
@@ -106,6 +119,16 @@ class Report(Generic[FrameT]):
                 raise ValueError(f"{file}: the format is unknown; use the extension .html, .md or .json")
         file.write_text(text, encoding="utf-8")
 
+    def save_baseline(self, path: StrPath) -> None:
+        """Write a baseline for `compare`. It is compact and quotes no rows, so it can be committed.
+
+        Example:
+            >>> quorum_data.measure(train).save_baseline("baseline.json")
+            >>> list(quorum_data.measure(train[["text"]], compare="baseline.json").changes)[0]
+            'changes.columns'
+        """
+        Path(path).expanduser().write_text(self._baseline, encoding="utf-8")
+
     def __bool__(self) -> bool:
         return self.passed
 
@@ -126,7 +149,8 @@ class Report(Generic[FrameT]):
         return len(self._checks)
 
     def __repr__(self) -> str:
-        findings = [f"{check.verdict}  {check.id}: {check.summary}" for check in self._with_verdict("fail", "warn")]
+        findings = [f"{check.verdict}  {check.id}: {check.summary}" for check in self._alarms()]
+        findings += [f"accepted  {line}" for line in self._accepted()]
         shape = f"the examples are {self._document['settings']['examples']['description']}"
         notes = [f"note  {note}" for note in [*self._gate_notes(), shape, *self.notes]]
         return "\n".join([f"{self.verdict.upper()}  {self._headline()}", *findings, *notes])
@@ -135,7 +159,8 @@ class Report(Generic[FrameT]):
         return _html.container(
             _html.paragraph(self._headline(), self.verdict),
             *map(_html.paragraph, self._gate_notes()),
-            _html.check_table(self._with_verdict("fail", "warn")),
+            _html.check_table(self._alarms()),
+            *(_html.paragraph(f"Accepted: {line}") for line in self._accepted()),
             _html.collapsed("What was compared", "".join(map(_html.paragraph, self.notes))),
             _html.collapsed("Passed and skipped checks", _html.check_table(self._with_verdict("pass", "skipped"))),
             _html.collapsed("Full report with examples and charts", _html.embedded_page("Data report", self._html)),
@@ -146,6 +171,17 @@ class Report(Generic[FrameT]):
 
     def _with_verdict(self, *verdicts: Verdict) -> list[CheckResult[FrameT]]:
         return [check for verdict in verdicts for check in self if check.verdict == verdict]
+
+    def _alarms(self) -> list[CheckResult[FrameT]]:
+        return [*self._with_verdict("fail", "warn"), *self.changes.values()]
+
+    def _accepted(self) -> list[str]:
+        return [
+            " ".join(filter(None, [check.id, finding["column"] and repr(finding["column"])])) + f": {finding['reason']}"
+            for check in self
+            for finding in check.findings
+            if finding["accepted"]
+        ]
 
     def _headline(self) -> str:
         counts = Counter(check.verdict for check in self)

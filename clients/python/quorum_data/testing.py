@@ -31,11 +31,14 @@ def assert_passes(report: Report[Any]) -> None:
     lines = [f"the data fails {', '.join(report.failures)}"]
     for name, reason in report.failures.items():
         lines += ["", f"{name}: {reason}"]
-        if name in report:
-            check = report[name]
+        check = report[name] if name in report else report.changes.get(name)
+        if check is not None:
             lines += [f"  example: {_describe(example)}" for example in check.examples[:_MAX_EXAMPLES]]
             if check.advice:
                 lines.append(f"  advice: {check.advice}")
+            if "settings_file" in report.to_dict():
+                entries = [finding["accept"] for finding in check.findings if finding["accept"]]
+                lines += [f"  to accept: - {entry}" for entry in entries[:_MAX_EXAMPLES]]
     raise AssertionError("\n".join(lines))
 
 

@@ -13,6 +13,7 @@ from .._clean import UNLABELED, misfit_warning, output_splits, warn_about_losses
 from .._command import Command
 from .._errors import CommandError, QuorumWarning
 from .._inputs import unused_name
+from .._settings import Settings, add_settings
 from .._types import StrPath
 from ._changes import DETAILS, Changes
 from ._dataset import Data, Dataset, Thresholds
@@ -72,6 +73,7 @@ def clean(
     test: DataFrame | None = None,
     *,
     validation: DataFrame | None = None,
+    settings: Settings | None = None,
     keep: str | Sequence[str] = (),
     divide: bool = True,
     max_loss: float | None = None,
@@ -111,6 +113,7 @@ def clean(
         >>> train.write.parquet("s3a://reviews/clean/train")
     """
     with Command("mapreduce start") as start, Command("mapreduce report") as report:
+        add_settings(start, settings)
         start.add_options(keep=[keep] if isinstance(keep, str) else list(keep), checks="none", max_loss=max_loss)
         start.add_flags(clean=True, no_split=not divide, join_similar=join_similar, exact_labels=exact_labels)
         dataset = Dataset("quorum clean", train, validation, test, reference)

@@ -7,6 +7,7 @@ from pyspark.sql import DataFrame
 
 from .._command import Command, comma_separated
 from .._report import Report
+from .._settings import Settings, add_settings
 from .._types import StrPath
 from ._dataset import Data, Dataset, Thresholds
 
@@ -16,6 +17,7 @@ def measure(
     test: DataFrame | None = None,
     *,
     validation: DataFrame | None = None,
+    settings: Settings | None = None,
     reference: DataFrame | None = None,
     input: str | Sequence[str] | None = None,
     target: str | Sequence[str] | None = None,
@@ -30,7 +32,7 @@ def measure(
     probabilities: str | None = None,
     exact_labels: bool = False,
     checks: str | Sequence[str] | None = None,
-    fail_on: str | Sequence[str] = "fail",
+    fail_on: str | Sequence[str] | None = None,
     compare: Report[Any] | StrPath | None = None,
     thresholds: Thresholds | None = None,
     terms: StrPath | None = None,
@@ -68,8 +70,9 @@ def measure(
             compare = report.write_json("compare", compare.to_dict())
         report.add_paths(compare=compare)
         report.add_options(fail_on=comma_separated(fail_on), json="-")
-        _rehearse(report)
+        _rehearse(report, may_get_baseline=settings is not None and compare is None)
 
+        add_settings(start, settings)
         start.add_paths(terms=terms, lexicon=lexicon)
         start.add_options(checks=comma_separated(checks), probabilities=probabilities, examples=examples)
         start.add_flags(exact_labels=exact_labels)
@@ -78,13 +81,18 @@ def measure(
             plan = dataset.run(start, exchange, roles, thresholds, buckets)
 
         html, markdown = report.folder / "report.html", report.folder / "report.md"
-        report.add_options(plan=plan, html=html, markdown=markdown)
-        return Report(report.run(), report.read(html), report.read(markdown), {}, None)
+        baseline = report.folder / "baseline.json"
+        report.add_options(plan=plan, html=html, markdown=markdown, write_baseline=baseline)
+        return Report(report.run(), report.read(html), report.read(markdown), {}, None, report.read(baseline))
 
 
-def _rehearse(report: Command) -> None:
+def _rehearse(report: Command, may_get_baseline: bool) -> None:
     """Try the report's options on one row, so that a mistake in them shows before the job and not after it."""
     trial = report.copy_as("measure")
-    trial.add_options(checks="none")
+    # The gate may name any family, and `new` may rely on the baseline of the settings file.
+    add_settings(trial, {"rows": {"min": 0}})
+    if may_get_baseline:
+        baseline = trial.input_path("baseline")
+        trial.add_options(compare=baseline, write_baseline=baseline)
     trial.add_operands([str(trial.write_json("trial", [{"value": 1}]))])
     trial.run()

@@ -1,0 +1,82 @@
+"""Settings files: passing one to the program, and `init`, which writes one."""
+
+from __future__ import annotations
+
+import datetime
+import json
+import os
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any, TypeAlias
+
+from ._command import Command, expand
+from ._inputs import Inputs
+from ._types import Column, Columns, Data, Split, StrPath
+
+Settings: TypeAlias = Mapping[str, Any] | StrPath
+
+
+def add_settings(command: Command, settings: Settings | None) -> None:
+    """Add a settings file, or a mapping with its keys, whose relative paths start at the working directory."""
+    if not isinstance(settings, Mapping):
+        command.add_paths(settings=settings)
+        return
+    path = Path(f"{command.input_path('settings')}.json")
+    path.write_text(json.dumps(dict(settings), indent=1, default=_plain), encoding="utf-8")
+    command.add_paths(settings=path, settings_folder=os.getcwd())
+
+
+def _plain(value: object) -> object:
+    if isinstance(value, datetime.date):
+        return value.isoformat()
+    if isinstance(value, os.PathLike):
+        return os.fspath(value)
+    if isinstance(value, set | frozenset):
+        return sorted(value, key=str)
+    if hasattr(value, "tolist"):
+        return value.tolist()
+    raise TypeError(f"settings cannot hold a {type(value).__name__}; use numbers, texts, dates, lists and dicts")
+
+
+def init(
+    data: Data[Any] | None = None,
+    test: Split[Any] | None = None,
+    *,
+    train: Split[Any] | None = None,
+    validation: Split[Any] | None = None,
+    out: StrPath | None = None,
+    input: Columns | None = None,
+    target: Columns | None = None,
+    ignore: Columns | None = None,
+    label: Column | None = None,
+    text: Column | None = None,
+    id: Column | None = None,
+    split: Column | None = None,
+    group: Columns | None = None,
+    time: Column | None = None,
+) -> str:
+    """Infer the settings of a dataset: the roles of its columns, and rules that it passes.
+
+    The arguments that are not listed here are those of `measure`.
+
+    Args:
+        out: A new file to write the settings to. They name the data too, if that is in files.
+
+    Returns:
+        The settings as YAML, with comments.
+
+    Example:
+        >>> text = quorum_data.init(train, test, out="quorum.yaml")
+        >>> quorum_data.measure(train, test, settings="quorum.yaml", checks="rules").passed
+        True
+    """
+    if test is not None and train is None and not isinstance(data, Mapping):
+        data, train = None, data
+    inputs = Inputs(data, train=train, validation=validation, test=test)
+    with Command("init") as command:
+        roles = dict(input=input, target=target, ignore=ignore, label=label, text=text, id=id, split=split)
+        inputs.add_to(command, **roles, group=group, time=time)
+        command.add_paths(out="-" if out is None else out)
+        command.add_flags(json=True, omit_paths=not all(source.paths for source in inputs.sources.values()))
+        result = command.run()
+    return str(result["settings"]) if out is None else Path(expand(out)).read_text(encoding="utf-8")
