@@ -50,6 +50,27 @@ def test_splits_are_checked_cleaned_and_corrected(site, new_page):
     expect(page.get_by_role("article", name="Conflicting labels")).to_have_count(0)
 
 
+def test_a_settings_file_adds_rules_and_accepts_findings(site, new_page):
+    settings = b"""
+        columns: {id: {max: 110}}
+        accept: [{check: leakage.exact_overlap, size: 2, reason: <b>The vendor's samples.}]
+    """
+    page = new_page(site.base)
+    log_in(page, "lead", "/check")
+    drop(page, **{"train.csv": as_csv(TRAIN), "test.csv": as_csv(TEST), "quorum.yaml": settings})
+    finding = page.get_by_role("article", name="Ranges")
+    expect(finding).to_contain_text("'id' is not at most 110 in 1 row of test")
+    finding.get_by_text("Accept this finding").click()
+    expect(finding.get_by_text("- {check: rules.range, column: id, splits: [test], size: 1")).to_be_visible()
+    expect(page.get_by_text("<b>The vendor's samples.").first).to_be_visible()
+    expect(page.get_by_role("article", name="Copies across splits")).to_have_count(0)
+
+    page.get_by_text("Splits and columns").click()
+    page.get_by_label("Also remove the rows that break a rule").check()
+    page.get_by_role("button", name="Check with these choices").click()
+    expect(page.get_by_text("Rows removed: 4.")).to_be_visible()
+
+
 def test_wrong_labels_go_to_people_without_probabilities(site, new_page):
     right = tickets(200)
     page = new_page(site.base)

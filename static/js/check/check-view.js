@@ -8,7 +8,7 @@ import { dropZone } from "../ui/drop-zone.js";
 import { showHeadline } from "../ui/headline.js";
 import { deleteIfPresent, withAction } from "../ui/row-action.js";
 import { cleanedSection, doubtedSection } from "./outcomes.js";
-import { guessSplit, setupForm } from "./setup.js";
+import { guessSplit, isSettingsFile, isTable, setupForm } from "./setup.js";
 
 const BUSY_INTERVAL_MS = 500;
 
@@ -17,8 +17,6 @@ export class CheckView {
   #api;
   #notice;
   #id = new URLSearchParams(location.search).get("id");
-  /** @type {any} */
-  #check = null;
   /** @type {import("../report/checks.js").Report | null} */
   #report = null;
   #timer = 0;
@@ -55,7 +53,6 @@ export class CheckView {
   }
 
   async #showStart() {
-    this.#check = null;
     for (const id of ["subject", "outcomes", "setup", "report", "keeping"]) byId(id).hidden = true;
     showHeadline(byId("headline"), t("check.title"));
     renderIfChanged(byId("status"), "start", () => element("p", { class: "lead" }, t("check.purpose")));
@@ -100,7 +97,8 @@ export class CheckView {
     try {
       const isNew = this.#id === null;
       if (isNew) this.#id = String((await this.#api.post("/data-checks")).id);
-      for (const file of files) {
+      // The server takes lists of words only once it has the settings that may name them.
+      for (const file of [...files].sort((a, b) => Number(isSettingsFile(b.name)) - Number(isSettingsFile(a.name)))) {
         const text = t("check.uploading", { name: file.name });
         /** @param {number} share */
         const show = (share) => renderIfChanged(byId("status"), [text, share], () => progressOf(text, share));
@@ -118,13 +116,21 @@ export class CheckView {
       } else if (isNew) {
         history.pushState(null, "", `/check?id=${this.#id}`);
       }
-      const settings = this.#check?.settings ?? { files: [] };
-      if (added.length > 0) await this.#run({ ...settings, files: [...settings.files, ...added] });
+      if (added.length > 0) await this.#runWith(added);
     } catch (error) {
       failures.push(/** @type {Error} */ (error).message);
     }
     if (failures.length > 0) this.#notice.show("bad", failures.join(" "));
     await this.load();
+  }
+
+  /** @param {{name: string, split: string}[]} added the new files. The newest settings file is the one that counts. */
+  async #runWith(added) {
+    const check = await this.#api.get(this.#path);
+    const settings = check.settings ?? { files: [] };
+    const files = [...settings.files, ...added.filter(({ name }) => isTable(name))];
+    const settingsFile = check.files.map((/** @type {any} */ { name }) => name).filter(isSettingsFile).at(-1);
+    if (files.length > 0) await this.#run({ ...settings, files, settings_file: settingsFile });
   }
 
   /** @param {object} settings */
@@ -137,7 +143,6 @@ export class CheckView {
   /** @param {any} check */
   async #show(check) {
     clearTimeout(this.#timer);
-    this.#check = check;
     const { state, outcome, project } = check;
     byId("earlier").hidden = true;
     byId("subject").hidden = false;
@@ -153,7 +158,7 @@ export class CheckView {
       this.#showState(check);
     }
     byId("report").hidden = byId("outcomes").hidden = !report;
-    byId("setup").hidden = state === "checking" || project !== null || check.files.length === 0;
+    byId("setup").hidden = state === "checking" || project !== null || !check.files.some(hasTableName);
     renderIfChanged(byId("setup"), [check.files, check.settings, state], () =>
       setupForm(check, report, (settings) => this.#run(settings)),
     );
@@ -179,6 +184,7 @@ export class CheckView {
     const [report, findings] = await Promise.all(
       ["report.json", "findings.json"].map((name) => this.#api.get(`${results}/${name}`)),
     );
+    report.checks.push(...(report.comparison?.changes ?? []));
     /** @type {(name: string, text: string) => HTMLElement} */
     const link = (name, text) => element("a", { href: this.#api.url(`${results}/${name}`), download: true }, text);
     const files = new Set(report.inputs.flatMap((/** @type {any} */ input) => input.files));
@@ -197,7 +203,8 @@ export class CheckView {
   /** @param {any} check */
   async #showOutcomes(check) {
     const counts = check.project && (await this.#api.get(`/projects/${check.project}/counts`).catch(ignoreMissing));
-    const context = { api: this.#api, path: this.#path, onChange: () => this.load(), failureText };
+    const onChange = () => this.load();
+    const context = { api: this.#api, path: this.#path, onChange, failureText, report: this.#report };
     const hasModel = (verdictsOf(this.#report?.checks ?? [])["labels.errors"] ?? "skipped") !== "skipped";
     renderIfChanged(byId("outcomes"), [check, counts?.tasks], () => [
       cleanedSection(context, check),
@@ -221,6 +228,11 @@ export class CheckView {
       element("p", { class: "muted" }, text),
     ]);
   }
+}
+
+/** @param {{name: string}} file */
+function hasTableName({ name }) {
+  return isTable(name);
 }
 
 /** @param {{name: string}[]} files */

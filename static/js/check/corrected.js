@@ -3,6 +3,7 @@
 import { deleteIfPresent } from "../ui/row-action.js";
 
 const EXTENSION = /(\.[^.]+(\.(gz|zst|bz2|xz))?)?$/i;
+const SPLITS = ["train", "validation", "test"];
 
 /**
  * A file's name with what was done to it, such as `train-cleaned.csv`.
@@ -24,9 +25,10 @@ export function resultURL({ api, path }, file) {
 }
 
 /**
- * Starts a new check of the corrected files, with the same splits and columns, and opens it.
+ * Starts a new check of the corrected files, with the same splits and columns, and opens it. The settings file
+ * names the old files, so it stays behind.
  *
- * @param {{api: any, path: string}} context
+ * @param {{api: any, path: string, report: any}} context
  * @param {any} check
  */
 export async function checkCorrected(context, { corrected, settings }) {
@@ -43,9 +45,11 @@ export async function checkCorrected(context, { corrected, settings }) {
       const name = nameAfter(file.split("/")[1], "corrected");
       const content = await (await api.file(resultURL(context, file))).blob();
       await api.upload(`${path}/files?filename=${encodeURIComponent(name)}`, content, () => {});
-      files.push({ name, split });
+      const used = context.report.inputs.find((/** @type {any} */ input) => input.path === original)?.split;
+      files.push({ name, split: settings.settings_file && SPLITS.includes(used) ? used : split });
     }
-    await api.post(`${path}/runs`, { ...settings, files });
+    const label = settings.settings_file ? context.report.settings.columns.label?.column : settings.label;
+    await api.post(`${path}/runs`, { ...settings, files, label, settings_file: undefined });
   } catch (error) {
     await deleteIfPresent(api, path);
     throw error;

@@ -15,6 +15,7 @@ import { checkCorrected, nameAfter, resultURL } from "./corrected.js";
  * @property {string} path the check's
  * @property {() => Promise<void>} onChange
  * @property {(message: string) => string} failureText
+ * @property {any} report
  */
 
 const CHANGE_LOG = "clean/changes.csv";

@@ -14,6 +14,16 @@ const SPLIT_WORDS = {
 const ROLES = ["label", "text", "id", "group"];
 const RESEMBLANCES = ["duplicates.semantic", "duplicates.pictures"];
 
+/** @param {string} filename */
+export function isSettingsFile(filename) {
+  return /\.ya?ml$/i.test(filename);
+}
+
+/** @param {string} filename */
+export function isTable(filename) {
+  return !isSettingsFile(filename) && !/\.txt$/i.test(filename);
+}
+
 /**
  * The split that a file's name suggests. The last word counts, as in `train_test_split-test.csv`.
  *
@@ -34,7 +44,8 @@ export function guessSplit(filename) {
  */
 export function setupForm(check, report, run) {
   /** @type {string[]} */
-  const names = check.files.map((/** @type {any} */ file) => file.name);
+  const uploads = check.files.map((/** @type {any} */ file) => file.name);
+  const [names, settingsFile] = [uploads.filter(isTable), uploads.filter(isSettingsFile).at(-1)];
   const settings = check.settings ?? { files: names.map((name) => ({ name, split: guessSplit(name) ?? "train" })) };
   const splits = report?.inputs.map(({ split }) => split) ?? [];
   const canCompare = report?.checks.some(({ id, verdict }) => RESEMBLANCES.includes(id) && verdict !== "skipped");
@@ -42,11 +53,13 @@ export function setupForm(check, report, run) {
     splits.length > 1 && splits.includes("test") && "keep_test",
     splits.length === 1 && "divide",
     canCompare && "join_similar",
+    (settings.drop_violations || report?.checks.some(({ id }) => id.startsWith("rules."))) && "drop_violations",
     (settings.accept_loss || check.outcome?.not_cleaned === "nothing_left") && "accept_loss",
   ].flatMap((name) => name || []);
   const form = element(
     "form",
     { class: "stack", novalidate: true },
+    settingsFile && element("p", { class: "hint" }, t("check.settings-hint", { name: settingsFile })),
     names.length > 1 && element("div", { class: "columns" }, names.map((name, at) => splitField(name, at, settings))),
     element("div", { class: "columns" }, ROLES.map((role) => roleField(role, settings[role], report))),
     options.map((name) => {
@@ -64,6 +77,7 @@ export function setupForm(check, report, run) {
     submit: () =>
       run({
         files: chosenFiles(),
+        settings_file: settingsFile,
         ...Object.fromEntries(ROLES.map((role) => [role, form.elements[role].value || undefined])),
         ...Object.fromEntries(options.map((name) => [name, form.elements[name].checked])),
       }),

@@ -1,12 +1,15 @@
 // What the pages say about each check. A check has three messages: `finding.ID.name`, `.meaning` and `.advice`.
+// The checks of rules and changes share the last two with their family.
 
 import { hasMessage, t } from "../i18n/messages.js";
 
 /**
  * @typedef {"pass" | "warn" | "fail" | "skipped"} Verdict
- * @typedef {{id: string, verdict: Verdict, summary: string, cause: string | null, values: any, examples: any[]}} Check
+ * @typedef {{column: string | null, accepted: boolean, reason: string | null, accept: string | null}} Finding
+ * @typedef {{id: string, verdict: Verdict, summary: string, cause: string | null, values: any, examples: any[],
+ *   findings?: Finding[]}} Check
  * @typedef {{split: string, rows: number, columns: string[]}} Input
- * @typedef {{verdict: Verdict, inputs: Input[], settings: any, checks: Check[]}} Report
+ * @typedef {{verdict: Verdict, inputs: Input[], settings: any, checks: Check[], settings_file?: string}} Report
  *
  * @typedef {object} Example
  * @property {string} split
@@ -58,7 +61,17 @@ const NEEDS = [
  * @param {"name" | "meaning" | "advice"} part
  */
 export function describeCheck(id, part) {
-  return t(hasMessage(`finding.${id}.name`) ? `finding.${id}.${part}` : `finding.unknown.${part}`);
+  const keys = [id, id.split(".")[0]].map((name) => `finding.${name}.${part}`);
+  return t(keys.find(hasMessage) ?? `finding.unknown.${part}`);
+}
+
+/**
+ * Whether only a check's own summary can say what it is about, because that depends on a settings file.
+ *
+ * @param {string} id
+ */
+export function isDeclared(id) {
+  return /^(rules|changes)\./.test(id);
 }
 
 /** @param {string | undefined} verdict */

@@ -8,6 +8,7 @@ import {
   MIN_EXAMPLES,
   describeCheck,
   isAlarm,
+  isDeclared,
   isTooSmall,
   leakageGap,
   reasonForSkipping,
@@ -72,6 +73,7 @@ export function reportSummary(report, subject) {
     found.length > 0 && [t(found.length > MAX_NAMED_FINDINGS ? "report.start-with" : "report.found"), " ", links],
     gap && t(gap === "one-split" ? `report.gap.one-split.${subject}` : `report.gap.${gap}`),
     isTooSmall(report) && fitnessOf(report) !== "fail" && t("report.gap.small", { minimum: MIN_EXAMPLES }),
+    report.settings_file && t("report.settings-used", { name: report.settings_file }),
     report.settings.text_is_the_answer && t("report.gap.transcripts"),
   ].flatMap((content) => (content ? [element("p", { class: "lead" }, content)] : []));
 }
@@ -84,7 +86,7 @@ export function reportSummary(report, subject) {
 export function reportBody(report, findings, subject) {
   const sections = alarms(report).map((check) => finding(check, findings.checks[check.id], report, subject));
   for (const [index, section] of sections.entries()) section.id = `finding-${index + 1}`;
-  return [compared(report), ...sections, otherChecks(report)];
+  return [compared(report), ...sections, ...accepted(report), otherChecks(report)];
 }
 
 /**
@@ -149,6 +151,7 @@ function finding(check, rows, report, subject) {
     element("p", {}, verdict(check.verdict, t(`report.mark.${check.verdict}`))),
     element("h2", {}, name),
     element("p", {}, describeCheck(check.id, "meaning")),
+    isDeclared(check.id) && element("p", { lang: "en", dir: "ltr" }, check.summary),
     comparesTranscripts(check, report) && element("p", {}, t("report.transcripts")),
     repeats.length > 0 &&
       element(
@@ -158,10 +161,36 @@ function finding(check, rows, report, subject) {
       ),
     element("p", { class: "advice" }, element("b", {}, t("report.advice")), " ", describeCheck(check.id, "advice")),
     subject.actions(check, rows),
+    report.settings_file && linesToAccept(check),
   );
   const examples = rows && exampleList(rows.examples, subject);
   const figures = element("div", { class: "stack" }, evidence(check, rows, report), examples);
   return element("article", { class: `finding ${check.verdict}`, "aria-label": name }, explanation, figures);
+}
+
+/** @param {Check} check */
+function linesToAccept({ findings = [] }) {
+  const lines = findings.flatMap(({ accept }) => (accept ? [element("code", { dir: "ltr" }, `- ${accept}`)] : []));
+  return element(
+    "details",
+    {},
+    element("summary", {}, t("report.accept")),
+    element("div", { class: "stack tight" }, element("p", {}, t("report.accept-hint")), lines),
+  );
+}
+
+/** @param {Report} report */
+function accepted({ checks }) {
+  const items = checks.flatMap(({ id, findings = [] }) =>
+    findings
+      .filter((each) => each.accepted)
+      .map(({ column, reason }) => {
+        const subject = [describeCheck(id, "name"), column].filter(Boolean).join(" · ");
+        return element("li", {}, element("b", {}, element("bdi", {}, subject)), " ", element("bdi", {}, reason));
+      }),
+  );
+  const heading = element("h2", {}, t("report.accepted"));
+  return items.length > 0 ? [element("section", { class: "stack tight" }, heading, element("ul", {}, items))] : [];
 }
 
 /**
