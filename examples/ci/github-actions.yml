@@ -25,7 +25,7 @@ jobs:
           QUORUM_WHEEL: ${{ vars.QUORUM_WHEEL }}
       - name: Measure the dataset
         run: >-
-          quorum measure --train data/train.csv --test data/test.csv --label label
+          quorum measure --settings quorum.yaml
           --markdown "$GITHUB_STEP_SUMMARY" --html report.html --json report.json
       - name: Upload the report
         if: ${{ !cancelled() }}

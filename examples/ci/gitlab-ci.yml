@@ -6,7 +6,7 @@ measure-data:
   before_script:
     - pip install "${QUORUM_WHEEL:?set this variable to the URL or path of the wheel}"
   script:
-    - quorum measure --train data/train.csv --test data/test.csv --label label --html report.html --json report.json
+    - quorum measure --settings quorum.yaml --html report.html --json report.json
   artifacts:
     when: always
     expose_as: Data report

@@ -5,4 +5,4 @@ repos:
     rev: 1.1.0
     hooks:
       - id: quorum-measure
-        args: [--train, data/train.csv, --test, data/test.csv, --label, label]
+        args: [--settings, quorum.yaml]

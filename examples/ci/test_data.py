@@ -3,4 +3,4 @@ from quorum_data.testing import assert_passes
 
 
 def test_dataset() -> None:
-    assert_passes(quorum_data.measure(train="data/train.csv", test="data/test.csv", label="label"))
+    assert_passes(quorum_data.measure(settings="quorum.yaml"))

@@ -43,6 +43,7 @@ def checkout(tmp_path, monkeypatch):
     monkeypatch.setenv("PYTHONPATH", str(REPOSITORY / "clients" / "python"))
     (tmp_path / "checkout" / "data").mkdir(parents=True)
     monkeypatch.chdir(tmp_path / "checkout")
+    shutil.copy(EXAMPLES / "quorum.yaml", ".")
 
 
 @pytest.fixture(params=[False, True], ids=["clean", "leaking"])
@@ -78,6 +79,12 @@ def test_gitlab_junit(leaks, monkeypatch):
     assert ("leakage.exact_overlap" in case.findtext("failure", "")) == leaks
 
 
+def test_the_example_of_an_acceptance_works(checkout):
+    write_dataset(leaks=True)
+    Path("quorum.yaml").write_text(Path("quorum.yaml").read_text().replace("# - {", "- {").replace("2030", "2999"))
+    assert "1 finding accepted" in shell("quorum measure --settings quorum.yaml")
+
+
 def test_a_baseline_accepts_only_known_flaws(leaks):
     shell("quorum measure data --json baseline.json --fail-on none")
     write_dataset(leaks=True)
@@ -97,7 +104,8 @@ def test_pre_commit_blocks_a_leak(tmp_path, monkeypatch):
     shell(f"cd ../hooks; {commit}; git tag {hooks['rev']}")
     Path(".pre-commit-config.yaml").write_text(yaml.safe_dump(config))
 
-    assert "Skipped" in shell(f"git init; pre-commit install; {commit}")
+    shell("git init; git add quorum.yaml; git commit --message Settings")
+    assert "Skipped" in shell(f"pre-commit install; {commit}")
     write_dataset(leaks=False)
     assert "Passed" in shell(commit)
     write_dataset(leaks=True)
