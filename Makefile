@@ -1,7 +1,7 @@
 # Each target first installs what it needs (scripts/setup.sh).
 .PHONY: help demo test check test-all test-races test-readers test-spark test-install screenshots serve build package
 .PHONY: image generate format lint bench bench-audio bench-export bench-faults bench-limits bench-measures
-.PHONY: bench-pages bench-server bench-spark chaos docs
+.PHONY: bench-pages bench-rules bench-server bench-spark chaos docs
 
 SWIFT_PATHS = Package.swift Sources Tests examples/swift/Package.swift examples/swift/Sources
 
@@ -68,6 +68,13 @@ bench-export: ## Features, tar and Parquet, compared with transformers, webdatas
 	@.venv/bin/pip install --quiet --disable-pip-version-check --requirement Benchmarks/requirements.txt
 	@scripts/build.sh release
 	@.venv/bin/python Benchmarks/export.py --memory-gb $(or $(EXPORT_GB),20)
+
+bench-rules: ## Rules compared with pandera, and baselines on changed and fresh samples of public datasets
+	@scripts/setup.sh
+	@.venv/bin/pip install --quiet --disable-pip-version-check --requirement Benchmarks/requirements.txt
+	@scripts/build.sh release
+	@.venv/bin/python Benchmarks/rules.py
+	@.venv/bin/python Benchmarks/baselines.py
 
 bench-faults: ## Faults planted in public datasets that `quorum measure` names, and its alarms on the sound ones
 	@scripts/setup.sh
