@@ -51,7 +51,7 @@ struct SampleOverlap {
     let compared: Int
     let relabeled: Int
     private let conflicts: Int
-    /// Whether the inputs are many, and nearly all as before.
+    /// Whether the inputs are many, tell most rows apart, and are nearly all as before.
     let isIntact: Bool
 
     /// Nil if a sample is empty.
@@ -65,7 +65,8 @@ struct SampleOverlap {
         let labeled = pairs.filter { $0.hasSameRows(as: $1) && $0.targets != 0 && $1.targets != 0 }
         novelty = 1 - Double(pairs.count) / Double(entries.count)
         (compared, relabeled) = (labeled.count, labeled.count { $0.targets != $1.targets })
-        isIntact = pairs.count >= 30 && 10 * pairs.count { $0.hasSameRows(as: $1) } >= 9 * entries.count
+        let (same, single) = (pairs.count { $0.hasSameRows(as: $1) }, pairs.count { $0.now.rows == 1 })
+        isIntact = pairs.count >= 30 && 10 * same >= 9 * entries.count && 2 * single >= pairs.count
         conflicts = earlier.entries.count { $0.key <= bound && $0.value.hasConflict }
     }
 
