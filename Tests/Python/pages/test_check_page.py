@@ -64,6 +64,7 @@ def test_a_settings_file_adds_rules_and_accepts_findings(site, new_page):
     expect(finding.get_by_text("- {check: rules.range, column: id, splits: [test], size: 1")).to_be_visible()
     expect(page.get_by_text("<b>The vendor's samples.").first).to_be_visible()
     expect(page.get_by_role("article", name="Copies across splits")).to_have_count(0)
+    expect(page.get_by_text("not enough for a warning")).to_have_count(0)
 
     page.get_by_text("Splits and columns").click()
     page.get_by_label("Also remove the rows that break a rule").check()

@@ -190,7 +190,8 @@ function accepted({ checks }) {
       }),
   );
   const heading = element("h2", {}, t("report.accepted"));
-  return items.length > 0 ? [element("section", { class: "stack tight" }, heading, element("ul", {}, items))] : [];
+  const section = element("section", { class: "accepted-findings" }, heading, element("ul", {}, items));
+  return items.length > 0 ? [section] : [];
 }
 
 /**
@@ -209,7 +210,7 @@ function otherChecks(report) {
   const names = (ids) => ids.map((id) => describeCheck(id, "name"));
   const skipped = report.checks.filter((check) => check.verdict === "skipped").map(({ id }) => id);
   const passed = report.checks.filter((check) => check.verdict === "pass").map((check) => {
-    const count = toleratedRows(check);
+    const count = check.findings?.some((each) => each.accepted) ? 0 : toleratedRows(check);
     const found = count > 0 && [" ", element("span", { class: "muted" }, t("report.tolerated", { count }))];
     return element("li", {}, describeCheck(check.id, "name"), found);
   });
