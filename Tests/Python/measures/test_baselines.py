@@ -129,6 +129,17 @@ def test_other_patients_are_no_shift_but_another_unit_is(tmp_path):
     assert "'weight'" in new(write(visits(2, 2.2), tmp_path / "pounds.csv"), old)["changes.distributions"]
 
 
+@pytest.mark.parametrize("leaked, others, has_grown", [(44, 176, False), (41, 159, True), (52, 208, True)])
+def test_a_known_leak_may_grow_only_a_little_and_with_its_split(tmp_path, leaked, others, has_grown):
+    train, unseen = orders(1, 1000), orders(2, 300, 10_000)
+
+    def data(name, leaked, others):
+        return write_splits(tmp_path / name, train=train, test=pandas.concat([train[:leaked], unseen[:others]]))
+
+    old = baseline(data("old", 40, 160))
+    assert ("leakage.exact_overlap" in new(data("new", leaked, others), old)) == has_grown
+
+
 @pytest.mark.parametrize("kind", ["compact", "released"])
 def test_a_known_finding_hides_no_other(tmp_path, kind):
     def data(name, fee=0, mails=1, seeds=(1, 2), rows=1000):
