@@ -3,7 +3,6 @@
     baselines.py [--datasets FILE] [--clones FOLDER] [--only NAME ...] [--seed 0] [--keep FOLDER]
 """
 
-import argparse
 import json
 import subprocess
 import tempfile
@@ -14,9 +13,7 @@ from random import Random
 
 from common import report, require_binary
 from planted_faults.dataset import Dataset, Row
-from planted_faults.public import listed
-
-HERE = Path(__file__).resolve().parent
+from planted_faults.public import listed, parse_arguments
 
 
 def two_samples(data: Dataset, random: Random) -> tuple[Dataset, Dataset]:
@@ -57,13 +54,7 @@ def failures(program: Path, arguments: list[str], *options: str | Path) -> list[
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--datasets", type=Path, default=HERE / "planted_faults/datasets.json")
-    parser.add_argument("--clones", type=Path, default=HERE.parent / ".build/public-datasets")
-    parser.add_argument("--only", nargs="+", metavar="NAME")
-    parser.add_argument("--seed", type=int, default=0)
-    parser.add_argument("--keep", type=Path, help="Where to leave the versions and their baselines.")
-    arguments = parser.parse_args()
+    arguments = parse_arguments(__doc__)
     program, rows = require_binary(), []
     with tempfile.TemporaryDirectory() as scratch:
         for public in listed(arguments.datasets):

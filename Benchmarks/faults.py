@@ -3,7 +3,6 @@
     faults.py [--datasets FILE] [--clones FOLDER] [--only NAME ...] [--seed 0] [--keep FOLDER]
 """
 
-import argparse
 import tempfile
 from collections import Counter, defaultdict
 from pathlib import Path
@@ -12,9 +11,7 @@ from random import Random
 from common import report, require_binary
 from planted_faults.dataset import Dataset
 from planted_faults.injectors import FAULTS, harmless_twin
-from planted_faults.public import listed
-
-HERE = Path(__file__).resolve().parent
+from planted_faults.public import listed, parse_arguments
 
 
 class Tally:
@@ -54,13 +51,7 @@ class Tally:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--datasets", type=Path, default=HERE / "planted_faults/datasets.json")
-    parser.add_argument("--clones", type=Path, default=HERE.parent / ".build/public-datasets")
-    parser.add_argument("--only", nargs="+", metavar="NAME")
-    parser.add_argument("--seed", type=int, default=0)
-    parser.add_argument("--keep", type=Path, help="Where to leave the sound and the faulty files.")
-    arguments = parser.parse_args()
+    arguments = parse_arguments(__doc__)
     with tempfile.TemporaryDirectory() as scratch:
         tally = Tally(require_binary(), arguments.keep or Path(scratch), arguments.seed)
         for public in listed(arguments.datasets):

@@ -1,5 +1,6 @@
 """Makes a small, sound dataset from a public one, as `datasets.json` describes it."""
 
+import argparse
 import bz2
 import csv
 import gzip
@@ -113,3 +114,15 @@ def without_copies(data: Dataset, rows: Iterable[Row]) -> list[Row]:
 
 def listed(path: Path) -> list[PublicDataset]:
     return [PublicDataset(**entry) for entry in json.loads(path.read_text())]
+
+
+def parse_arguments(description: str | None) -> argparse.Namespace:
+    """The options of a benchmark that runs on a list of public datasets."""
+    here = Path(__file__).resolve().parent
+    parser = argparse.ArgumentParser(description=description)
+    parser.add_argument("--datasets", type=Path, default=here / "datasets.json")
+    parser.add_argument("--clones", type=Path, default=here.parents[1] / ".build/public-datasets")
+    parser.add_argument("--only", nargs="+", metavar="NAME")
+    parser.add_argument("--seed", type=int, default=0)
+    parser.add_argument("--keep", type=Path, help="Where to leave the files that are made from the datasets.")
+    return parser.parse_args()
