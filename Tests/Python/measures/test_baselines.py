@@ -202,3 +202,18 @@ def test_a_baseline_is_small_and_quotes_nothing(tmp_path):
     assert len(text) < 25_000 and "secret" not in text and "8642" not in re.sub(r'"samples": .*|\.\d+', "", text)
     path.write_text(text.replace('"counts": [', '"counts": [-1, 1, '))
     assert "damaged" in run(tmp_path / "data.csv", "--checks", "none", "--compare", path, expect=(2,)).stderr
+
+
+def test_a_column_that_crosses_the_threshold_by_chance_is_not_new_but_a_leak_is(tmp_path):
+    def sample(seed, noise):
+        random = numpy.random.default_rng(seed)
+        size = random.uniform(0, 100, 1500)
+        table = pandas.DataFrame({"size": size, "shade": random.random(1500), "price": random.normal(size, noise)})
+        return [write(table, tmp_path / f"{seed}.csv"), "--label", "price", "--checks", "leakage.target"]
+
+    run(*sample(1, 10), "--write-baseline", tmp_path / "old.json")
+    compare = ["--compare", tmp_path / "old.json", "--fail-on", "new"]
+
+    assert measure(*sample(2, 7))["checks"][0]["verdict"] == "warn"
+    assert not outcome(*sample(2, 7), *compare)[1]
+    assert "leakage.target" in outcome(*sample(3, 0.01), *compare)[1]

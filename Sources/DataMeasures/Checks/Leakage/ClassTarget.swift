@@ -38,7 +38,8 @@ struct ClassTarget: TargetModel {
         }
         return .ranked(
             TargetRanking(
-                findings: suspects.map { TargetRanking.finding($0.name, power: $0.power, isLeak: $0.isLeak) },
+                findings: suspects.map { TargetRanking.finding($0.name, power: $0.power, isLeak: $0.isLeak) }
+                    + strong.compactMap { TargetRanking.nearFinding($0.name, power: $0.power, data) },
                 summary: summary(leak ?? suspects.first ?? best, isSuspect: !suspects.isEmpty),
                 features: table.values(ranked.prefix(TargetLeakage.maxListed)),
                 figure: table.figure("Predictive power of each column", ranked.prefix(20)),

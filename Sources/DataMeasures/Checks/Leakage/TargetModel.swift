@@ -29,7 +29,7 @@ struct TargetRanking: Codable {
         static var noColumn: Outcome { .skipped("there is no column that could predict the label") }
     }
 
-    /// The columns that leak the label, or are suspect.
+    /// The columns that leak the label, are suspect, or nearly so.
     let findings: [Finding]
     let summary: String
     let features: ReportValue
@@ -45,5 +45,14 @@ struct TargetRanking: Codable {
     /// A feature's finding. One without a predictive power score, such as a word, counts as certain.
     static func finding(_ column: String, power: Double?, isLeak: Bool) -> Finding {
         Finding(verdict: isLeak ? .fail : .warn, column: column, size: .init(power ?? 1, unit: "predictive power"))
+    }
+
+    /// A passing finding for a column just below the threshold, so that a baseline can tell chance from a new leak.
+    static func nearFinding(_ column: String, power: Double?, _ data: MeasuredData) -> Finding? {
+        let threshold = data[TargetLeakage.warnPower, column]
+        guard let power, power >= 0.75 * threshold, power < threshold else { return nil }
+        var finding = finding(column, power: power, isLeak: false)
+        (finding.verdict, finding.isFallback) = (.pass, true)
+        return finding
     }
 }
