@@ -169,7 +169,8 @@ let package = Package(
         .module(
             "Formats/DatasetReader",
             uses: [
-                "CoreAlgorithms", "FileHashing", "MapReduce", "QuorumCore", "TableIO", "TextSimilarity", .crypto, .yams,
+                "Consensus", "CoreAlgorithms", "FileHashing", "MapReduce", "QuorumCore", "TableIO", "TextSimilarity",
+                .crypto, .yams,
             ]),
         .module("Formats/Transcripts", uses: ["CICU", "Documents", "QuorumCore", "TableIO"], isComputeHeavy: true),
         .module("Formats/Documents", uses: ["CLibXML", "CMarkdown", "CPDFium", "TableIO"], isComputeHeavy: true),
@@ -188,7 +189,8 @@ let package = Package(
             isComputeHeavy: true),
         .module("Algorithms/Diarisation", uses: ["Consensus", "QuorumCore"], isComputeHeavy: true),
         .module("Algorithms/TextAlignment", uses: ["Consensus", "QuorumCore"], isComputeHeavy: true),
-        .module("Algorithms/Scoring", uses: ["Consensus", "QuorumCore", "Statistics"], isComputeHeavy: true),
+        .module(
+            "Algorithms/Scoring", uses: ["Consensus", "Diarisation", "QuorumCore", "Statistics"], isComputeHeavy: true),
         .module(
             "Algorithms/Consensus",
             uses: ["CoreAlgorithms", "QuorumCore", "Statistics", "TextSimilarity"],

@@ -1018,6 +1018,7 @@ CREATE TABLE task (
     answered_at INTEGER,
     extra_agree INTEGER NOT NULL DEFAULT 0,
     second_look INTEGER,
+    reopened_after INTEGER NOT NULL DEFAULT 0,
     UNIQUE (project, chunk),
     CHECK (answers + leases <= max_answers),
     CHECK (state <> 'settled' OR leases = 0)

@@ -22,6 +22,11 @@ extension ExportFormat {
                 .invalidSettings, "tags", "only transcripts have tags, and this is a \(kind.rawValue) project",
                 remedy: "export without --tags")
         }
+        if let style = options.styles?.first(where: { !$0.formats.contains(self) }) {
+            throw ExportError(
+                .invalidSettings, "style \(style.rawValue)", "\(rawValue) has no such style",
+                remedy: "leave it out, or choose " + style.formats.map(\.rawValue).joined(separator: " or "))
+        }
         let suitable = Self.suiting(kind, media: media, isOfForm: options.question != nil).filter {
             ($0.info.storesFeatures || !hasFeatures) && ($0.info.storesExtraColumns || options.columns.isEmpty)
         }

@@ -14,6 +14,8 @@ package struct ExportOptions: Sendable, Hashable, Codable {
     package var metadata: ExportMetadata
     /// The question of a form to export as a project of its kind.
     package var question: String?
+    /// In the order of `ExportStyle.allCases`. Nil rather than empty, so that manifests omit it.
+    package private(set) var styles: [ExportStyle]?
     package var tags: TagHandling { tagRemoval ?? .keep }
 
     /// An array, because a set is encoded in a different order on every run.
@@ -22,7 +24,7 @@ package struct ExportOptions: Sendable, Hashable, Codable {
     private let tagRemoval: TagHandling?
 
     private enum CodingKeys: String, CodingKey {
-        case shardSize, features, filter, metadata, question
+        case shardSize, features, filter, metadata, question, styles
         case sortedColumns = "columns"
         case tagRemoval = "tags"
     }
@@ -37,6 +39,10 @@ package struct ExportOptions: Sendable, Hashable, Codable {
         self.filter = filter
         self.metadata = metadata
         self.columns = columns
+    }
+
+    package mutating func choose(_ chosen: some Collection<ExportStyle>) {
+        styles = chosen.isEmpty ? nil : ExportStyle.allCases.filter(chosen.contains)
     }
 
     package func validate() throws(ExportError) {

@@ -10,7 +10,7 @@ extension ExportRun {
         let implementation = format.implementation
         let readsRecordings = format.info.needsRecordings || options.features != nil
         var survey = ExportSurvey(examples: version.exampleCount)
-        survey.hasFieldFiles = format.info.forms == .wholeWithFiles
+        survey.hasFieldFiles = format.info.forms.holds(.image)
         var planner = ShardPlanner(
             examples: version.exampleCount, sharding: format.info.sharding, shardSize: options.shardSize,
             overhead: implementation.overhead)
@@ -35,7 +35,9 @@ extension ExportRun {
             for example in selected {
                 for tag in example.tagRemoval?.tags ?? [] { survey.removedTags[tag.lowercased(), default: 0] += 1 }
                 let isOmitted = options.tags == .omit && example.answer.isEmpty
-                if let reason = isOmitted ? "only tags" : implementation.skipReason(for: example) {
+                if let reason = isOmitted
+                    ? "only tags" : implementation.skipReason(for: example, styles: options.styles ?? [])
+                {
                     survey.skipped[reason, default: 0] += 1
                     continue
                 }

@@ -44,7 +44,7 @@ struct ExportRun {
         let measures = try await ExportPipeline(
             plan: plan, shards: shardSet, queue: LoadQueue(loader: loader, threads: threads),
             lineage: LineageFile(in: folder, project: project, version: version),
-            measures: ExportMeasures(project, view: view),
+            measures: ExportMeasures(project),
             onProgress: progress
         ).run(
             ExamplePages(

@@ -65,6 +65,7 @@ struct ExportSurvey: Sendable {
     private var agreementSum = 0.0
     /// Each example's split; nil for examples that are not exported.
     private(set) var splitsByOrdinal: [Split?]
+    private(set) var hasFiles = false
     /// The number of examples that the filter left out.
     var filtered = 0
     /// The number of examples that the format cannot hold, by reason.
@@ -103,6 +104,7 @@ struct ExportSurvey: Sendable {
     mutating func add(_ example: Example, mediaSize: Int64) {
         splitsByOrdinal[example.ordinal] = example.split
         if let task = example.form { turnMembers.formUnion(task.turnMembers) }
+        hasFiles = hasFiles || example.form?.files.isEmpty == false
         hasTools = hasTools || example.tools != nil
         if example.chunk.content.metadata != nil { hasMetadata = true }
         switch example.chunk.content {

@@ -58,6 +58,6 @@ function show(result) {
 
 /** @param {{name: string, title?: string, match: string, each?: string}[]} questions */
 function questionField(questions) {
-  const scored = questions.filter(({ match, each }) => match !== "none" && !each);
+  const scored = questions.filter(({ match }) => match !== "none");
   return field(t("export.question"), select("question", scored.map(({ name, title }) => [name, title || name]), null));
 }

@@ -15,5 +15,5 @@ public struct AnswerMatch: Sendable {
     }
 
     /// Returns whether an answer matches a label. Both are passed as keys (see `AnswerKey`).
-    public func matches(_ key: String, label: String) -> Bool { question.matches(key, label: label) }
+    public func matches(_ key: String, label: String) -> Bool { question.supports(key, label: label) }
 }

@@ -82,7 +82,12 @@ extension QuorumOutcome {
         }
     }
 
-    var key: String? {
+    /// How many more answers it takes at least.
+    package var wanted: Int {
+        if case .open(let wanted) = self { wanted } else { 0 }
+    }
+
+    package var key: String? {
         if case .settled(let key, _) = self { key } else { nil }
     }
 }

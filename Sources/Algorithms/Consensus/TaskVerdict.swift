@@ -58,6 +58,7 @@ package struct TaskVerdict: Sendable {
             label = Label(text: gold.answer, key: gold.key, support: 0, votes: 0, method: ConsensusLabel.gold)
         } else if !history.decisions.isEmpty {
             (state, label) = Self.decided(by: experts, history, question)
+            if let form = question as? FormQuestion { complete(by: form, history.answers, policy) }
         } else {
             let (decision, votes) = question.replay(
                 history.answers, policy: policy, openPrefix: history.openPrefixLength)
@@ -74,12 +75,37 @@ package struct TaskVerdict: Sendable {
         if !history.hasContent, state == .open || state == .contested { (state, wanted) = (.discarded, 0) }
     }
 
+    /// Has the annotators answer the questions that were added after the experts decided.
+    private mutating func complete(by form: FormQuestion, _ answers: [KeyedAnswer], _ policy: QuorumPolicy) {
+        guard let decided = label,
+            let rest = form.completing((decided.text, decided.key), with: answers, policy: policy)
+        else { return }
+        (state, wanted) = (rest.outcome.state, rest.outcome.wanted)
+        label = rest.outcome.key.map { key in
+            Label(
+                text: rest.label ?? key, key: key, support: answers.count { form.supports($0.key, label: key) },
+                votes: answers.count, method: decided.method)
+        }
+    }
+
+    /// All decisions, or if some have every question that was added since the first, only the discards and those.
+    private static func currentDecisions(_ history: TaskHistory, _ question: any Question) -> [TaskHistory
+        .ExpertDecision]
+    {
+        guard let form = (question as? FormQuestion)?.form, !form.followUps.isEmpty else { return history.decisions }
+        let missing = history.decisions.map { decision -> Int? in
+            if case .label(let text, _) = decision { form.followUps(missingFrom: FormAnswer(text)).count } else { nil }
+        }
+        let least = missing.compactMap(\.self).min()
+        return zip(history.decisions, missing).filter { $1 == nil || $1 == least }.map(\.0)
+    }
+
     private static func decided(
         by experts: Int, _ history: TaskHistory, _ question: any Question
     ) -> (TaskState, Label?) {
         var keys: [String] = []
         var discards = 0
-        for decision in history.decisions {
+        for decision in currentDecisions(history, question) {
             switch decision {
             case .discard:
                 discards += 1
@@ -88,7 +114,7 @@ package struct TaskVerdict: Sendable {
                 keys.append(key)
                 guard keys.count(where: { question.confirms(key, decision: $0) }) >= experts else { continue }
                 let label = Label(
-                    text: text, key: key, support: history.answers.count { question.matches($0.key, label: key) },
+                    text: text, key: key, support: history.answers.count { question.supports($0.key, label: key) },
                     votes: history.answers.count, method: ConsensusLabel.adjudicated)
                 return (.settled, label)
             }

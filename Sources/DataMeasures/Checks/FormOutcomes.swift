@@ -7,11 +7,12 @@ internal import QuorumCore
 struct FormOutcomes {
     private static let recordingChecks: Set = ["stats.audio", "duplicates.audio", "leakage.audio"]
     private static let transcriptCheck = "labels.transcripts"
+    private static let conflictCheck = "labels.conflicts"
     private static let voteChecks: Set = ["labels.agreement", "labels.workers"]
     /// These only count labels, so they also suit a question with several for each task.
     private static let countingChecks = voteChecks.union(["stats.labels", "drift.labels"])
     private static let labelChecks = countingChecks.union([
-        "labels.conflicts", "labels.errors", "bias.label_rate", "leakage.target",
+        conflictCheck, "labels.errors", "bias.label_rate", "leakage.target",
         "leakage.order", "leakage.index", "leakage.oversampling", "leakage.shortcuts", "labels.alignment",
         "labels.baseline",
     ])
@@ -47,7 +48,11 @@ struct FormOutcomes {
         for question in form.questions where question.isVoted {
             var ids = Self.checks(of: question)
             if input.asking(question).roles.textIsAnswer { ids.insert(Self.transcriptCheck) }
-            for (id, outcome) in run(ids, on: input.facet(asking: question)) {
+            // Equal inputs conflict if their whole answers differ, whatever those consist of.
+            let whole =
+                ids.contains(Self.conflictCheck)
+                ? [] : run([Self.conflictCheck], on: input.facet(asking: question, isWhole: true))
+            for (id, outcome) in run(ids, on: input.facet(asking: question)) + whole {
                 ofQuestions[id, default: []].append((question.name, outcome))
             }
         }

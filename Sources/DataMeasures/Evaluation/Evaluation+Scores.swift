@@ -66,7 +66,7 @@ extension Evaluation {
 
     /// Returns the worst first: by their change, or by their score if there is one model.
     func score(_ slices: [EvaluatedRows.Slice]) -> [SliceScore] {
-        let metric = truth.metrics[0]
+        let metric = truth.decisiveMetric
         var scores = slices.filter { $0.members.count >= Self.minSliceRows }.flatMap { slice in
             let units = evaluated.units(of: slice.members)
             let baseline = models[0].scored[metric].merging(units)

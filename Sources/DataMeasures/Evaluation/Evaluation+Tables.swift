@@ -11,14 +11,15 @@ extension Evaluation {
     /// A sentence for each model with and without the leaked rows, and one about slices.
     var conclusions: [String] {
         let decisive = scores.filter {
-            $0.metric == truth.metrics[0] && $0.subset != .leaked && ($0.change != nil || models.count == 1)
+            $0.metric == truth.decisiveMetric && $0.subset != .leaked && ($0.change != nil || models.count == 1)
         }
         let sentences = decisive.map { score in
             let start = (score.subset == .all ? "" : score.subset.title + ": ") + score.model
-            let value = "\(score.metric.title) \(score.estimate.value.map { Wording.percent($0) } ?? "–")"
+            let value = "\(score.metric.title) \(score.metric.text(score.estimate.value))"
             guard let change = score.change, let outcome = score.outcome else { return "\(start): \(value)" }
             let relation = outcome == .unclear ? "does not clearly differ from" : "is \(outcome.rawValue) than"
-            return "\(start) \(relation) \(models[0].name) (\(value), \(Self.points(change.estimate.value)) points)"
+            return
+                "\(start) \(relation) \(models[0].name) (\(value), \(score.metric.points(change.estimate.value))\(score.metric.isShare ? " points" : ""))"
         }
         guard models.count > 1, !slices.isEmpty else { return sentences }
         return sentences + [
@@ -30,7 +31,7 @@ extension Evaluation {
     var scoreTable: FindingTable<Score> {
         let change: FindingTable<Score> = [
             .number("difference") { $0.change?.estimate.value },
-            .text(heading: "Change") { Self.points($0.change?.estimate.value) },
+            .text(heading: "Change") { $0.metric.points($0.change?.estimate.value) },
             Self.intervalColumn("difference_interval") { $0.change?.estimate },
             .pValue("p", heading: "p") { $0.change?.p },
             .text("outcome") { $0.outcome?.rawValue },
@@ -39,7 +40,7 @@ extension Evaluation {
             .text("subset") { $0.subset.rawValue }, .count("rows") { $0.rows },
             .text("metric") { $0.metric.rawValue }, .text(heading: "Metric") { $0.metric.title },
             .text("model", heading: "Model") { $0.model },
-            .fraction("value", heading: "Score") { $0.estimate.value },
+            .number("value") { $0.estimate.value }, .text(heading: "Score") { $0.metric.text($0.estimate.value) },
             Self.intervalColumn("interval") { $0.estimate },
         ]
         return FindingTable(columns: own.columns + (models.count > 1 ? change.columns : []))
@@ -51,10 +52,11 @@ extension Evaluation {
             .text("slice", heading: "Slice") { Excerpt.of($0.slice.value) },
             .count("rows", heading: "Rows") { $0.slice.members.count },
             .text("model", heading: "Model") { models[$0.model].name },
-            .fraction("value", heading: "Score") { $0.value },
+            .number("value") { $0.value }, .text(heading: "Score") { truth.decisiveMetric.text($0.value) },
         ]
         let change: FindingTable<SliceScore> = [
-            .fraction("baseline", heading: "Baseline") { $0.baseline }, .pValue("p", heading: "p") { $0.p },
+            .number("baseline") { $0.baseline }, .text(heading: "Baseline") { truth.decisiveMetric.text($0.baseline) },
+            .pValue("p", heading: "p") { $0.p },
             .json("worse") { .bool($0.isWorse) },
             .json("examples") {
                 exampleTable($0.model).values($0.isWorse ? worst(of: $0.slice.members, model: $0.model) : [])
@@ -78,22 +80,20 @@ extension Evaluation {
             columns.append(column("text", "Text", texts.text))
         }
         columns.append(column("truth", "Truth", truth.column.text))
-        if model > 0 { columns.append(column("baseline", models[0].name) { models[0].match.answers[$0] }) }
-        columns.append(column("prediction", models[model].name) { models[model].match.answers[$0] })
+        if model > 0 {
+            columns.append(column("baseline", models[0].name) { models[0].match.answers[$0].map(truth.value) })
+        }
+        columns.append(column("prediction", models[model].name) { models[model].match.answers[$0].map(truth.value) })
         return FindingTable(columns: columns)
-    }
-
-    private static func points(_ difference: Double?) -> String {
-        difference.map { ($0 > 0 ? "+" : "") + Wording.decimal($0 * 100, 1) } ?? "–"
     }
 
     private static func intervalColumn(
         _ key: String, _ estimate: @escaping (Score) -> BootstrapEstimate?
     ) -> FindingColumn<Score> {
         .custom(
-            key, heading: "Interval", json: { (ends: [Double]) in .list(ends.map(ReportValue.number)) },
-            cell: { $0.map { Wording.decimal($0 * 100, 1) }.joined(separator: " to ") },
-            { estimate($0)?.interval.map { [$0.low, $0.high] } })
+            key, heading: "Interval", json: { (ends: [Double], _: ScoreMetric) in .list(ends.map(ReportValue.number)) },
+            cell: { ends, metric in ends.map(metric.figure).joined(separator: " to ") },
+            { score in estimate(score)?.interval.map { ([$0.low, $0.high], score.metric) } })
     }
 }
 
@@ -111,9 +111,24 @@ extension Evaluation.Subset {
 extension ScoreMetric {
     var title: String {
         switch self {
-        case .wer, .cer, .f1: rawValue.uppercased()
+        case .wer, .cer, .f1, .mae, .der: rawValue.uppercased()
         case .macroF1: "macro F1"
-        case .accuracy, .precision, .recall: rawValue
+        case .tau: "Kendall's tau"
+        case .topChoice: "top choice"
+        case .accuracy, .precision, .recall, .correct: rawValue
         }
+    }
+
+    /// A value without its unit. Shares are in percent.
+    fileprivate func figure(_ value: Double) -> String {
+        isShare ? Wording.decimal(value * 100, 1) : Wording.decimal(value, 2)
+    }
+
+    fileprivate func text(_ value: Double?) -> String {
+        value.map { isShare ? Wording.percent($0) : figure($0) } ?? "–"
+    }
+
+    fileprivate func points(_ difference: Double?) -> String {
+        difference.map { ($0 > 0 ? "+" : "") + figure($0) } ?? "–"
     }
 }

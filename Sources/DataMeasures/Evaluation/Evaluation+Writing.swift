@@ -31,6 +31,7 @@ extension Evaluation {
             "schema": "quorum.evaluation/1", "quorum_version": .text(QuorumVersion.current),
             "split": .text(evaluated.split.name), "rows": .integer(evaluated.rows.count),
             "target": .text(truth.column.name), "kind": .text(truth.kind.rawValue),
+            "metric": .text(truth.decisiveMetric.rawValue),
             "group": ReportValue(evaluated.groupColumn), "conclusions": .list(conclusions.map(ReportValue.text)),
             "warnings": .list(warnings.map(ReportValue.text)), "notes": .list(notes.map(ReportValue.text)),
             "models": modelTable.values(models.indices), "scores": scoreTable.values(scores),
@@ -98,7 +99,7 @@ extension Evaluation {
             let rows = scores.filter { $0.subset == subset }
             return Section("\(subset.title) (\(Wording.count(rows.first?.rows ?? 0)))", scoreTable, rows)
         }
-        let metric = truth.metrics[0].title
+        let metric = truth.decisiveMetric.title
         let weak =
             models.count > 1
             ? Section("Slices that got worse (\(metric))", sliceTable, slices.filter(\.isWorse))

@@ -30,16 +30,17 @@ package struct Evaluation {
         _ data: Dataset, predictions: [ModelPredictions], options: EvaluationOptions, settings: MeasureSettings
     ) throws {
         let question = try data.scoredQuestion(named: options.question)
+        let form = data.form
         let data = question.map { data.asking($0) } ?? data
         let index = try Self.split(named: options.split, of: data)
         let split = data.splits[index]
-        var truth = try TrueAnswers(split, roles: data.roles, options: options)
+        var truth = try TrueAnswers(
+            split, roles: data.roles, options: options, question: question ?? data.votes?.question, of: form)
         let keys = [data.roles.text?.column, "a", "source", "source_sha256"].compactMap { $0 }
             .filter { $0 != truth.column.name }
         let files = try predictions.map {
             try PredictionTable(
-                $0.translatingIDs(options.details, unlessItHas: keys), target: truth.column.name,
-                isOfForm: question != nil)
+                $0.translatingIDs(options.details, unlessItHas: keys), target: truth.column.name)
         }
         let matches = try files.map { file in
             let match = try PredictionMatch(file, data, splits: [index], areTexts: truth.kind == .text)
@@ -111,7 +112,7 @@ package struct Evaluation {
                 let outcome = options.missing == .skip ? "left out for all models" : "scored as empty answers"
                 warnings.append("\(model.name) has no prediction for \(Wording.count(missing, "row")), \(outcome)")
             }
-            if truth.rows.allSatisfy({ model.match.answers[$0] == "" }) {
+            if truth.rows.allSatisfy({ model.match.answers[$0].map(truth.value) == "" }) {
                 warnings.append("\(model.name) has only empty predictions in '\(model.column)'")
             }
             if let first = model.match.surplus.first {

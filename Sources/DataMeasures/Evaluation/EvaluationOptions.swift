@@ -3,7 +3,7 @@ package import QuorumCore
 /// The choices of `quorum evaluate`. What is nil is detected.
 package struct EvaluationOptions: Sendable {
     package enum Kind: String, CaseIterable, Sendable {
-        case text, `class`, labels, spans, tags
+        case text, `class`, labels, spans, tags, rating, ranking, segments, relations
     }
 
     /// What to do with a row that a model has no prediction for.

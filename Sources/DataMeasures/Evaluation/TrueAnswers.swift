@@ -1,3 +1,4 @@
+internal import Consensus
 internal import DatasetReader
 internal import QuorumCore
 internal import Scoring
@@ -9,21 +10,41 @@ struct TrueAnswers {
     let kind: EvaluationOptions.Kind
     /// The rows that have an answer.
     let rows: [Int]
-    private let split: Dataset.Split
+    let split: Dataset.Split
+    /// The project's question, or else one that suits the column. nil for plain texts, labels, spans and tags.
+    let question: QuestionSettings?
+    let form: Form?
     private let options: EvaluationOptions
     private let classNames: ClassLabels?
     private var classes: [String: Int] = [:]
 
-    /// The first one decides comparisons and slices.
     var metrics: [ScoreMetric] {
-        switch kind {
-        case .text: [.wer, .cer]
-        case .class: [.accuracy, .macroF1]
-        case .labels, .spans, .tags: [.f1, .macroF1, .precision, .recall, .accuracy]
-        }
+        let own: [ScoreMetric] =
+            switch kind {
+            case .text: [.wer, .cer]
+            case .class: [.accuracy, .macroF1]
+            case .rating: [.accuracy, .macroF1, .mae]
+            case .labels, .spans, .tags, .relations: [.f1, .macroF1, .precision, .recall, .accuracy]
+            case .ranking: [.tau, .topChoice, .accuracy]
+            case .segments: question?.hasLabels == true ? [.f1, .precision, .recall] : [.der]
+            }
+        return own + (isLenient ? [.correct] : [])
     }
 
-    init(_ split: Dataset.Split, roles: ColumnRoles, options: EvaluationOptions) throws {
+    /// The metric for conclusions and slices.
+    var decisiveMetric: ScoreMetric { kind == .rating ? .mae : metrics[0] }
+
+    /// Whether the project counts answers as correct that are not equal to the truth.
+    private var isLenient: Bool {
+        guard let question, kind == EvaluationOptions.Kind(question.kind) else { return false }
+        return question.matching.tolerance > 0 || [.path, .frame].contains(question.matching.match)
+    }
+
+    /// - Parameter question: What the project asks, if the data is a project's.
+    init(
+        _ split: Dataset.Split, roles: ColumnRoles, options: EvaluationOptions, question: QuestionSettings?,
+        of form: Form?
+    ) throws {
         let (label, tags) = (roles.label?.column, roles.schema.part(.tags)?.source)
         let texts = [roles.answer?.column, roles.text?.column]
         let spans = split.table["spans"]?.name
@@ -36,22 +57,35 @@ struct TrueAnswers {
                 "'\(split.name)' has no true answers; name their column with --target, or another split with --on")
         }
         let lists = rows.lazy.compactMap { column.text($0).flatMap(Self.list) }
+        let question = question?.name == column.name ? question : nil
         let detected: EvaluationOptions.Kind =
-            if column.name == tags {
+            if let question {
+                .init(question.kind)
+            } else if column.name == tags {
                 .tags
             } else if lists.count * 2 > rows.count {
-                lists.contains { $0.contains { Self.span($0) != nil } } ? .spans : .labels
+                .init(
+                    TaskKind(ofParts: Array(lists.joined()))
+                        ?? (lists.joined().contains { LabeledSpan(part: $0) != nil } ? .span : .multilabel))
+            } else if column.name == label || !column.isUTF8 {
+                column.isNumeric && QuestionAgreement.Metric(ofColumn: column.name, []) == .ordinal ? .rating : .class
             } else {
-                column.name == label || !column.isUTF8 ? .class : .text
+                .text
             }
+
         if options.kind == nil, column.asNumbers()?.contains(where: { $0.isFinite && $0 != $0.rounded() }) == true {
             throw DatasetError(
                 "not_supported", split.path ?? split.name,
                 "'\(column.name)' holds quantities, which have no accuracy; if they are classes, add --kind class")
         }
         kind = options.kind ?? detected
-        self.rows = kind == .class ? rows.filter { column.text($0) != "" } : rows
-        (self.column, self.split, self.options) = (column, split, options)
+        self.rows = [.class, .rating, .ranking].contains(kind) ? rows.filter { column.text($0) != "" } : rows
+        (self.column, self.split, self.options, self.form) = (column, split, options, form)
+        let implied: [EvaluationOptions.Kind: TaskKind] = [
+            .rating: .rating, .segments: .segments, .relations: .relations,
+        ]
+        self.question =
+            question ?? implied[kind].map { QuestionSettings(kind: $0, seenIn: rows.lazy.compactMap(column.text)) }
         let file = split.files.first?.path ?? split.path ?? ""
         let mayHaveNames = file.hasSuffix(".parquet") || file.hasSuffix(".arrow")
         classNames = mayHaveNames ? try? TableBatches(file).next()?.classLabels : nil
@@ -59,10 +93,50 @@ struct TrueAnswers {
 
     /// - Parameter answers: The predictions in the file at `path`, one for each of `rows`.
     mutating func score(_ answers: [String], rows: [Int], path: String) throws -> ScoredAnswers {
-        let truth = rows.map { column.text($0) ?? "" }
-        if kind == .text { return ScoredAnswers(texts: answers, truth: truth, normalisation: options.normalisation) }
-        let expected = try zip(truth, rows).map { try labels($0, row: $1, path: split.path ?? split.name) }
-        let predicted = try zip(answers, rows).map { try labels($0, row: $1, path: path) }
+        let byRow = try zip(answers, rows).map { try self.pairs(of: $0, row: $1, path: path) }
+        let pairs = Array(byRow.joined())
+        var scored = try score(pairs, path: path)
+        if isLenient, let rule = question?.question {
+            let key = { (answer: String) in rule.key(of: Self.list(answer).map { JSONTree.array($0).json } ?? answer) }
+            scored.addShare(of: pairs.map { rule.isCorrect(key($0.predicted), truth: key($0.truth)) }, as: .correct)
+        }
+        guard question?.each != nil else { return scored }
+        var start = 0
+        return scored.merging(
+            byRow.map { own in
+                defer { start += own.count }
+                return Array(start..<start + own.count)
+            })
+    }
+
+    private mutating func score(_ pairs: [AnswerPair], path: String) throws -> ScoredAnswers {
+        let own = split.path ?? split.name
+        switch kind {
+        case .text:
+            return ScoredAnswers(
+                texts: pairs.map(\.predicted), truth: pairs.map(\.truth), normalisation: options.normalisation)
+        case .ranking:
+            let both = try pairs.map { try rankings(of: $0, path: path) }
+            return ScoredAnswers(rankings: both.map(\.predicted), truth: both.map(\.truth))
+        case .segments:
+            return try ScoredAnswers(
+                segments: pairs.map { try segments($0.predicted, row: $0.row, path: path) },
+                truth: pairs.map { try segments($0.truth, row: $0.row, path: own) },
+                haveSpeakers: question?.hasLabels != true)
+        case .rating:
+            func sets(_ ratings: [Int?]) -> [Set<LabeledSpan>] {
+                ratings.map { rating in Set(rating.map { [LabeledSpan(start: 0, end: 0, label: "\($0)")] } ?? []) }
+            }
+            let predicted = try pairs.map { try rating($0.predicted, row: $0.row, path: path) }
+            let expected = try pairs.map { try rating($0.truth, row: $0.row, path: own) ?? 0 }
+            var scored = ScoredAnswers(labels: sets(predicted), truth: sets(expected), classes: &classes)
+            scored.addDistances(of: predicted, truth: expected, on: (question?.scale ?? .default).points)
+            return scored
+        case .class, .labels, .spans, .tags, .relations: break
+        }
+        let expected = try pairs.map { try labels($0.truth, row: $0.row, path: own) }
+        let predicted = try pairs.map { try labels($0.predicted, row: $0.row, path: path).union($0.strayRelations) }
+
         let (known, used) = (Set(expected.joined().map(\.label)), Set(predicted.joined().map(\.label)))
         if known.count > 1, known.isDisjoint(with: used), let own = used.min(), let other = known.min() {
             throw DatasetError(
@@ -73,25 +147,36 @@ struct TrueAnswers {
         return ScoredAnswers(labels: predicted, truth: expected, classes: &classes)
     }
 
+    func invalid(_ cell: String, row: Int, path: String, give form: String) -> DatasetError {
+        DatasetError("invalid", path, "the answer for \(split.place(of: row)) is \"\(Excerpt.of(cell))\"; give \(form)")
+    }
+
     private func labels(_ cell: String, row: Int, path: String) throws -> Set<LabeledSpan> {
-        func invalid(_ form: String) -> DatasetError {
-            DatasetError(
-                "invalid", path, "the answer for \(split.place(of: row)) is \"\(Excerpt.of(cell))\"; give \(form)")
-        }
+        func invalid(_ form: String) -> DatasetError { self.invalid(cell, row: row, path: path, give: form) }
+
         guard !cell.isEmpty else { return [] }
         let elements = (kind == .class ? nil : Self.list(cell)) ?? [.string(cell)]
         let spans: [LabeledSpan]
         switch kind {
         case .spans:
-            spans = elements.compactMap(Self.span)
+            spans = elements.compactMap(LabeledSpan.init(part:))
             guard spans.count == elements.count else { throw invalid("a list of spans with start, end and label") }
+        case .relations:
+            spans =
+                (question?.question as? RelationQuestion)?.relatedPairs(in: JSONTree.array(elements).json)
+                .map { LabeledSpan(start: $0.from, end: $0.to, label: $0.label) } ?? []
+            guard elements.isEmpty || !spans.isEmpty else {
+                throw invalid("a list of relations with from, to and label")
+            }
         case .tags:
             let tags = tags(cell)
             guard tags.count == self.tags(column.text(row) ?? "").count, tags.allSatisfy({ Int($0) == nil }) else {
                 throw invalid("one tag for each token, by a name such as B-PER")
             }
             spans = TagScheme.spans(tags, of: tags.indices.map { $0..<$0 + 1 }, joinsBareTags: false)
-        case .labels where elements.count > 2 && elements.allSatisfy({ $0.integer == 0 || $0.integer == 1 }):
+        case .labels
+        where elements.count > 2 && question?.options.isEmpty != false
+            && elements.allSatisfy({ $0.integer == 0 || $0.integer == 1 }):
             // A set repeats no label, so this has a 0 or 1 for each class.
             spans = elements.indices.filter { elements[$0].integer == 1 }.map {
                 LabeledSpan(start: 0, end: 0, label: name(of: .number("\($0)")))
@@ -111,15 +196,25 @@ struct TrueAnswers {
         return Int(text).flatMap { classNames?.name(of: $0, in: column.name) } ?? text
     }
 
-    private static func list(_ cell: String) -> [JSONTree]? {
+    static func list(_ cell: String) -> [JSONTree]? {
         Array(cell.utf8).withUnsafeBytes { NestedCell($0) }
             .flatMap { JSONTree(String(decoding: $0.json, as: UTF8.self))?.elements }
     }
 
-    /// Reads an object, or a list of start, end and label.
-    private static func span(_ value: JSONTree) -> LabeledSpan? {
-        let fields = value.elements ?? ["start", "end", "label"].compactMap { value[$0] }
-        guard fields.count == 3, let start = fields[0].integer, let end = fields[1].integer else { return nil }
-        return LabeledSpan(start: start, end: end, label: fields[2].text ?? fields[2].json)
+}
+
+extension EvaluationOptions.Kind {
+    fileprivate init(_ kind: TaskKind) {
+        self =
+            switch kind.answerShape {
+            case .text: .text
+            case .label, .form: .class
+            case .labels: .labels
+            case .number: .rating
+            case .spans: .spans
+            case .segments: .segments
+            case .ranking: .ranking
+            case .relations: .relations
+            }
     }
 }

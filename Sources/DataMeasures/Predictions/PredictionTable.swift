@@ -12,15 +12,13 @@ struct PredictionTable {
     let table: Table
     let answers: Column
     let model: String?
-    /// The member to take from predictions that answer a whole form.
-    private let question: String?
 
     init(_ path: String, column: String?, target: String) throws {
         try self.init(ModelPredictions(path: path, column: column), target: target)
     }
 
     /// - Parameter target: The data's column with the true answers. Its name comes late, as the file may repeat them.
-    init(_ given: ModelPredictions, target: String, isOfForm: Bool = false) throws {
+    init(_ given: ModelPredictions, target: String) throws {
         let (path, table, column) = (given.origin, given.table, given.column)
         let similar = table.columns.map { ColumnName.snakeCased($0.name) }.filter(Self.namesPredictions)
         let usual = Self.columnNames + HeardTexts.columnNames + similar + ["label", ColumnName.snakeCased(target)]
@@ -34,7 +32,7 @@ struct PredictionTable {
         }
         let models = table["model"].map { Set((0..<table.rowCount).compactMap($0.text)) } ?? []
         (self.path, self.table, self.answers) = (path, table, answers)
-        question = isOfForm ? target : nil
+
         model = given.model ?? (models.count == 1 ? models.first : nil)
     }
 
@@ -55,11 +53,7 @@ struct PredictionTable {
         return column?.name == answers.name ? nil : column?.name
     }
 
-    func answer(_ row: Int) -> String {
-        let cell = answers.text(row) ?? ""
-        guard let question, let members = JSONTree(cell)?.members else { return cell }
-        return members[question].flatMap { $0 == .null ? nil : $0.text ?? $0.json } ?? ""
-    }
+    func answer(_ row: Int) -> String { answers.text(row) ?? "" }
 
     /// The words of a transcribed chunk with their times in the recording, or nil if the model gave none.
     func timedWords(_ row: Int) -> [(word: String, time: Double)]? {

@@ -1,6 +1,6 @@
 package import DatasetReader
 internal import Foundation
-package import TableIO
+internal import TableIO
 internal import TableScans
 internal import YAMLFiles
 
@@ -188,16 +188,5 @@ package struct SettingsFile {
         guard let field else { return [] }
         guard let elements = field.elements else { throw field.expected("a list of \(things), each after a dash") }
         return elements
-    }
-}
-
-extension TableOptions {
-    /// The separator that a single character or its name stands for.
-    package static func separator(named text: String) -> UInt8? {
-        let named: [String: Character] = [
-            "tab": "\t", "\\t": "\t", "comma": ",", "semicolon": ";", "pipe": "|", "space": " ",
-        ]
-        let byte = (named[text.lowercased()] ?? (text.count == 1 ? text.first : nil))?.asciiValue
-        return byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\n") ? nil : byte
     }
 }

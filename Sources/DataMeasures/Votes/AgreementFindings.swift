@@ -1,4 +1,5 @@
 internal import Consensus
+internal import DatasetReader
 internal import Statistics
 
 /// Inter-annotator agreement: overall coefficients with confidence intervals, and pairwise agreement.
@@ -20,25 +21,24 @@ struct AgreementFindings {
         var applies = true
     }
 
-    let agreement: Agreement
+    /// The figure that suits the answers, and that verdicts follow.
+    let figure: QuestionAgreement
     /// Present only for numeric labels.
-    let metric: MetricAlpha?
-    /// Present only for transcripts.
-    let transcripts: TranscriptAlpha?
-    let intervals: AgreementIntervals
+    private let metric: MetricAlpha?
+    private let intervals: AgreementIntervals
     /// Sorted by descending number of shared tasks, or nil if there are too many pairs to compare.
     let pairs: [Pair]?
     private let coded: CodedVotes
 
-    /// - Parameters:
-    ///   - scale: The value of each label code, if labels are numeric.
-    ///   - texts: The normalised text of each label code, if labels are transcripts.
-    init(_ coded: CodedVotes, scale: [Double]? = nil, texts: [String]? = nil, worker: (Int32) -> String) {
+    var agreement: Agreement { figure.whole }
+
+    /// - Parameter scale: The value of each label code, if labels are numeric.
+    init(_ coded: CodedVotes, _ figure: QuestionAgreement, scale: [Double]? = nil, worker: (Int32) -> String) {
         self.coded = coded
-        agreement = Agreement(coded)
+        self.figure = figure
         metric = scale.map { MetricAlpha(coded, values: $0) }
-        transcripts = texts.map { TranscriptAlpha(coded, texts: $0) }
-        intervals = AgreementIntervals(coded, values: scale)
+        intervals =
+            scale == nil || figure.metric == .ordinal ? figure.intervals : AgreementIntervals(coded, values: scale)
         pairs = PairAgreement.all(coded).map { pairs in
             pairs.map { Pair(a: worker($0.a), b: worker($0.b), agreement: $0) }
                 .sorted { ($1.agreement.items, $0.a, $0.b) < ($0.agreement.items, $1.a, $1.b) }
@@ -54,6 +54,8 @@ struct AgreementFindings {
             .init(name: "compared_items", value: .integer(agreement.comparedItems)),
             .init(name: "repeat_votes", value: .integer(coded.repeatVotes)),
             .init(name: "compared", value: .text(compared)),
+            .init(name: "metric", value: .text(figure.metric.rawValue)),
+            .init(name: "value", value: ReportValue(figure.value)),
         ]
         let bootstrap: [ReportValue.Member] = [
             .init(name: "method", value: "bootstrap over tasks, percentiles"),
@@ -102,10 +104,14 @@ struct AgreementFindings {
             Coefficient(
                 key: "interval", name: "Krippendorff's alpha, interval", value: metric?.interval,
                 interval: intervals.intervalAlpha, applies: metric != nil),
-            Coefficient(
-                key: "word_error", name: "Krippendorff's alpha, word errors", value: transcripts?.value,
-                interval: transcripts?.interval, applies: transcripts != nil),
+            alpha(.wordError), alpha(.similarity),
         ]
+    }
+
+    private func alpha(_ metric: QuestionAgreement.Metric) -> Coefficient {
+        let own = figure.metric == metric ? figure : nil
+        return Coefficient(
+            key: metric.rawValue, name: metric.title, value: own?.value, interval: own?.interval, applies: own != nil)
     }
 
     static var pairTable: FindingTable<Pair> {
@@ -131,5 +137,15 @@ struct AgreementFindings {
 
     private static func value(_ interval: AgreementIntervals.Interval?) -> ReportValue {
         interval.map { [.number($0.low), .number($0.high)] } ?? .null
+    }
+}
+
+extension QuestionAgreement.Metric {
+    /// For plain answers from a file. Numbers may be the codes of classes, so they are a scale only if their column says so.
+    init(ofColumn name: String, _ answers: [String]) {
+        let words = ColumnName.snakeCased(name).split(separator: "_")
+        let scaleWords: Set<Substring> = ["rating", "ratings", "score", "scores", "stars", "grade", "likert", "mos"]
+        let isScale = !scaleWords.isDisjoint(with: words) && answers.allSatisfy { Double($0)?.isFinite == true }
+        self = isScale ? .ordinal : .nominal
     }
 }

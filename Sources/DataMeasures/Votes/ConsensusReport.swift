@@ -87,9 +87,11 @@ package struct ConsensusReport {
     private var agreement: ReportValue {
         if let transcripts {
             let matched = votes.matched(transcripts.matched)
-            return AgreementFindings(matched.votes, texts: matched.texts) { votes.worker($0) }
+            let figure = QuestionAgreement(matched.votes, keys: matched.texts, metric: .wordError)
+            return AgreementFindings(matched.votes, figure) { votes.worker($0) }
                 .value(compared: "normalised transcripts")
         }
-        return AgreementFindings(votes.coded, scale: votes.numericValues) { votes.worker($0) }.value(compared: "labels")
+        return AgreementFindings(votes.coded, votes.agreement, scale: votes.numericValues) { votes.worker($0) }.value(
+            compared: "labels")
     }
 }

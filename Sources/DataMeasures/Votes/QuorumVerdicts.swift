@@ -20,7 +20,8 @@ package struct QuorumVerdicts: Sendable {
         var order = VoteOrder(votes)
         for item in 0..<votes.coded.itemCount {
             let taskVotes = order.labels(of: item).map { (answer: answers[Int($0)], key: keys[Int($0)]) }
-            let (outcome, label) = Self.decide(taskVotes, by: votes.rule, policy: policy)
+            let (outcome, label) = Self.decide(
+                taskVotes, by: votes.structure?.match == policy.match ? votes.rule : nil, policy: policy)
             switch outcome {
             case .settled(let key, _): settled.append((item, label ?? key))
             case .contested: contested.append(item)
@@ -32,7 +33,7 @@ package struct QuorumVerdicts: Sendable {
     private static func decide(
         _ votes: [KeyedAnswer], by rule: (any StructureRule)?, policy: QuorumPolicy
     ) -> (QuorumOutcome, label: String?) {
-        if let rule, policy.match != .answer { return (rule.outcome(of: votes.map(\.key), policy: policy), nil) }
+        if let rule { return (rule.outcome(of: votes.map(\.key), policy: policy), nil) }
         let decision = QuorumDecision(votes, policy: policy)
         return (decision.outcome, decision.label)
     }

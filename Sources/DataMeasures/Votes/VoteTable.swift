@@ -28,10 +28,12 @@ package struct VoteTable: Sendable {
     /// - Parameters:
     ///   - columns: The columns chosen by the user. The others are detected by name.
     ///   - options: Set `exactLabels` for transcripts, which are normalised separately.
+    ///   - detectsLists: Whether lists get the structure that they seem to have, if none is given.
     ///   - ranks: If given, a table with a row for each option is read as rankings.
     package init(
         reading path: String, columns chosen: VoteColumns.Names = VoteColumns.Names(),
-        options: ReadingOptions = ReadingOptions(), structure: VoteStructure? = nil, ranks: RankColumns? = nil
+        options: ReadingOptions = ReadingOptions(), structure: VoteStructure? = nil,
+        detectsLists: Bool = false, ranks: RankColumns? = nil
     ) throws(DatasetError) {
         let source = try DatasetFiles.read(path, options: options)
         var chosen = chosen
@@ -63,12 +65,19 @@ package struct VoteTable: Sendable {
             notes.append("read as rankings of '\(option)', with the lowest '\(rank)' as the best")
         }
         self.sourceColumns = sourceColumns
-        let structure = ranked == nil ? structure : .rankings
+        var structure = ranked == nil ? structure : .rankings
         var voteColumns = [
             try columns.require(names.task).withWholeNumbers, try columns.require(names.worker).withWholeNumbers,
         ]
         // A missing transcript could mean silence or no answer, so the user has to decide.
         var answers = try columns.require(names.label, mayBeEmpty: true, mayBeMissing: !options.exactLabels)
+        if structure == nil, let detected = VoteStructure(detectedIn: answers, tasks: voteColumns[0]) {
+            structure = detectsLists ? detected : nil
+            notes.append(
+                detectsLists
+                    ? "read as \(detected.description), whose parts are voted on; --kind chooses another reading"
+                    : "answers were compared as a whole; the method majority votes on each part of a list")
+        }
         if !options.exactLabels, structure == nil {
             let read = found.labels()
             answers = read.column
@@ -142,6 +151,12 @@ package struct VoteTable: Sendable {
         let votes = CodedVotes(
             items: tasks.codes[0], workers: workers.codes[0], labels: labels.codes[0].map { matched[Int($0)] })
         return (votes, texts)
+    }
+
+    /// The agreement on the answers as they are.
+    var agreement: QuestionAgreement {
+        rule?.agreement(coded, answers: answers)
+            ?? QuestionAgreement(coded, keys: answers, metric: .init(ofColumn: sourceColumns.label ?? "", answers))
     }
 
     /// The numeric value of each label, or nil unless all labels are numbers.

@@ -7,6 +7,8 @@ enum ColumnType: Sendable, Hashable {
     case structure([ColumnField])
     /// An encoded recording. `sampleRate` is nil if the recordings' rates differ.
     case audio(sampleRate: Int?)
+    /// Any JSON value. Only JSON Lines can hold it.
+    case json
     /// An encoded picture.
     case image
     /// A dense array. A nil dimension varies between examples.
@@ -34,6 +36,7 @@ extension ColumnType: CustomStringConvertible {
         case .int64: "int64"
         case .float64: "float64"
         case .bool: "bool"
+        case .json: "JSON"
         case .list(let element): "list of \(element)"
         case .structure(let fields): "{\(fields.map(\.name).joined(separator: ", "))}"
         case .audio: "audio"

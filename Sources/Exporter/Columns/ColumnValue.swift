@@ -10,6 +10,7 @@ enum ColumnValue: Sendable {
     case list([ColumnValue])
     /// The members, in the order of the type's fields.
     case structure([(name: String, value: ColumnValue)])
+    case json(String)
     /// A recording or a picture.
     indirect case file([UInt8], path: String)
     indirect case tensor(FeatureArray)
@@ -32,6 +33,7 @@ enum ColumnValue: Sendable {
         switch (value ?? .null, type) {
         case (.null, _): self = .null
         case (let value, .string): self = .string(value.text ?? value.json)
+        case (let value, .json): self = .json(value.json)
         case (let value, .int64): self = ColumnValue(value.integer)
         case (.array(let values), .list(let element)): self = .list(values.map { ColumnValue(json: $0, as: element) })
         case (.object(let members), .structure(let fields)):
@@ -44,7 +46,7 @@ enum ColumnValue: Sendable {
     var text: String {
         switch self {
         case .null: return ""
-        case .string(let text), .file(_, let text): return text
+        case .string(let text), .json(let text), .file(_, let text): return text
         case .int64(let number): return String(number)
         case .float64(let number): return String(number)
         case .bool, .list, .structure, .tensor: return JSONBuilder.members { $0.value(self) }

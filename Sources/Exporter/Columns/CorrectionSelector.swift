@@ -10,6 +10,7 @@ struct CorrectionSelector: Sendable {
     private let history: ModelHistory
     private let version: DatasetVersion
     private let question: any Question
+    private let whole: FormQuestion
     private let store: LabelStore
     private var newLabels = 0
     private var selected = 0
@@ -24,7 +25,7 @@ struct CorrectionSelector: Sendable {
         do {
             history = try await store.models.modelHistory(of: version.project, until: version.createdAt)
             let project = try await store.versions.project(of: version.id)
-            question = (view?.project ?? project).question
+            (question, whole) = ((view?.project ?? project).question, project.formQuestion)
         } catch {
             throw ExportError(store: error)
         }
@@ -55,18 +56,18 @@ struct CorrectionSelector: Sendable {
 
     private func corrections(among examples: [Example]) async throws(ExportError) -> [Example] {
         let rowsByTask = Dictionary(grouping: examples, by: \.label.task)
-        let drafts: [TaskID: String]
+        let drafts: [TaskID: [String]]
         do {
             drafts = try await store.models.draftKeys(of: rowsByTask.values.map { $0[0].label }, in: version)
         } catch {
             throw ExportError(store: error)
         }
         return rowsByTask.flatMap { task, rows -> [Example] in
-            guard let draft = drafts[task] else { return [] }
+            guard let draft = drafts[task].flatMap(whole.merging) else { return [] }
             let values = rows[0].form?.valuesByRow(in: draft) ?? [draft]
             return rows.filter { row in
                 guard case let value?? = values.dropFirst(row.part?.number ?? 0).first else { return false }
-                return !question.matches(value, label: row.label.key)
+                return question.isChanged(row.label.key, from: value)
             }
         }
     }

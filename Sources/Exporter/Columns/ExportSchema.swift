@@ -27,6 +27,8 @@ struct ExportSchema: Sendable {
     /// The columns that `ExportOptions.columns` adds.
     let extras: [ExportColumn]
     let featureColumn: ExportColumn?
+    /// What people wrote beside their answers to a form, for the formats that hold one of its questions.
+    let comments: [ExportColumn]
     /// The names of the extra columns and of a form's own, whose cells may be null.
     let nullable: Set<String>
 
@@ -52,6 +54,7 @@ struct ExportSchema: Sendable {
         let computed = featureColumn.map { [$0] } ?? []
         let extras = Array((table + standard.sampleRate + computed).appending(extras).suffix(extras.count))
         let position = content.hasAudio ? standard.bounds + standard.sampleRate : standard.byteOffsets
+        comments = form?.comments ?? []
         self.content = content
         self.extras = extras
         self.featureColumn = featureColumn

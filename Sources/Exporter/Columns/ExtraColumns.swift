@@ -65,7 +65,8 @@ struct ExtraColumns {
 
     private func columns(for column: ExtraColumn) -> [ExportColumn] {
         switch column {
-        case .softLabels: project.form?.questions.flatMap(softLabels) ?? SoftLabels(project).columns
+        case .softLabels:
+            project.form.bareQuestion.map { SoftLabels($0).columns } ?? project.questions.flatMap(softLabels)
         case .weight: [weights.column]
         case .annotators: annotatorColumns
         case .normalized:
@@ -78,7 +79,7 @@ struct ExtraColumns {
     /// The soft labels of one question of a form, after its name.
     private func softLabels(of question: QuestionSettings) -> [ExportColumn] {
         guard question.isVoted, question.each == nil else { return [] }
-        return SoftLabels(project.asking(only: question)).columns.map { column in
+        return SoftLabels(question).columns.map { column in
             ExportColumn("\(question.name)_\(column.name)", column.type, column.meaning) { record in
                 let whole = record.example
                 guard let task = whole.form, let label = task.label(of: question) else { return .null }

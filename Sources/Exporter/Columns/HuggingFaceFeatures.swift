@@ -18,6 +18,7 @@ struct HuggingFaceFeatures: Sendable {
             case .int64: self = .value(dtype: "int64")
             case .float64: self = .value(dtype: "float64")
             case .bool: self = .value(dtype: "bool")
+            case .json: self = .value(dtype: "json")
             case .list(.structure(let fields)): self = .structureList(fields)
             case .list(let element): self = .sequence(Feature(element))
             case .structure(let fields): self = .structure(fields)

@@ -15,6 +15,7 @@ extension JSONBuilder {
         case .int64(let value): number(value)
         case .float64(let value): number(value)
         case .bool(let value): bool(value)
+        case .json(let text): members(json: text)
         case .list(let elements):
             array { json in
                 for element in elements { json.value(element) }

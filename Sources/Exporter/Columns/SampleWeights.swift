@@ -4,7 +4,7 @@ internal import QuorumCore
 
 /// Sample weights from agreement and annotator reliability, computed from a version's frozen votes only.
 ///
-/// If `s` is an answer's similarity to the label and `r` is its annotator's reliability, an example's weight is
+/// If `s` is an answer's score against the label and `r` is its annotator's reliability, an example's weight is
 ///
 ///     Σ r s / Σ r  ×  (1 − Π (1 − r s))
 ///
@@ -32,7 +32,7 @@ struct SampleWeights: Sendable {
         guard votes.count > 1 || label.isAuthoritative else { return }
         for vote in votes {
             var accuracy = accuracies[vote.annotator] ?? Accuracy()
-            accuracy.score += question.similarity(vote.key, label: label.key)
+            accuracy.score += question.score(vote.key, truth: label.key)
             accuracy.answers += 1
             accuracies[vote.annotator] = accuracy
         }
@@ -52,7 +52,7 @@ struct SampleWeights: Sendable {
         var (total, supporting, allWrong) = (0.0, 0.0, 1.0)
         for vote in record.votes {
             let reliability = accuracies[vote.annotator, default: Accuracy()].reliability
-            let support = reliability * question.similarity(vote.key, label: label.key)
+            let support = reliability * question.score(vote.key, truth: label.key)
             total += reliability
             supporting += support
             allWrong *= 1 - support

@@ -19,11 +19,11 @@ struct SoftLabels: Sendable {
     private let classes: [String]
     private let classIndices: [String: Int]
 
-    init(_ project: Project) {
-        type = project.question.valueType
-        question = project.soleQuestion
-        hasSpans = project.kind == .span
-        classes = project.classes
+    init(_ question: QuestionSettings) {
+        type = question.question.valueType
+        self.question = question
+        hasSpans = question.kind == .span
+        classes = question.classes
         classIndices = Dictionary(zip(classes, 0...), uniquingKeysWith: { first, _ in first })
     }
 

@@ -10,7 +10,9 @@ struct StandardColumns {
         guard content.hasAudio else { return [] }
         let meaning = ExportSchema.recordingMeaning(sampleRate: content.sampleRate)
         return [
-            ExportColumn(project.form?.fields[0].name ?? "audio", .audio(sampleRate: content.sampleRate), meaning) {
+            ExportColumn(
+                project.form.named.fields.first?.name ?? "audio", .audio(sampleRate: content.sampleRate), meaning
+            ) {
                 record in
                 record.media.map { .file($0.bytes, path: "\(record.example.key).\($0.encoding.rawValue)") } ?? .null
             }
@@ -34,7 +36,7 @@ struct StandardColumns {
 
     var answer: ExportColumn {
         let type = ColumnType(project.question.valueType)
-        return ExportColumn(project.kind.answerColumn, type, project.soleQuestion.meaning) {
+        return ExportColumn(project.kind.answerColumn, type, project.questions[0].meaning) {
             ColumnValue(answer: $0.example.answer, as: type)
         }
     }

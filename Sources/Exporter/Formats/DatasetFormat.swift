@@ -18,6 +18,9 @@ protocol DatasetFormat: Sendable {
     /// Why the format cannot hold an example, such as "tie"; nil if it can. The manifest counts examples by reason.
     static func skipReason(for example: Example) -> String?
 
+    /// The same, for a format that has styles. The default ignores them.
+    static func skipReason(for example: Example, styles: [ExportStyle]) -> String?
+
     /// Why the format cannot hold a question, although it holds others of that kind. The default is nil.
     static func obstacle(to question: QuestionSettings) -> String?
 
@@ -59,6 +62,8 @@ extension DatasetFormat {
     }
 
     static func skipReason(for example: Example) -> String? { nil }
+
+    static func skipReason(for example: Example, styles: [ExportStyle]) -> String? { skipReason(for: example) }
 
     static func skipReason(in task: FormTask) -> String? { task.skipReason }
 

@@ -16,9 +16,15 @@ package struct FormatInfo: Sendable {
         case subject
         /// One question, and all texts.
         case texts
+        case textsAndPictures
         /// All questions, all texts and a main recording.
         case whole
         case wholeWithFiles
+
+        /// Whether it has a place for the files in such fields.
+        func holds(_ type: FormField.Content) -> Bool {
+            self == .wholeWithFiles || self == .textsAndPictures && type == .image
+        }
     }
 
     /// The value of `--format`.

@@ -3,12 +3,20 @@ package import QuorumCore
 extension ExportFormat {
     /// Whether the format can hold all fields and questions of a form.
     package func holds(_ form: Form) -> Bool {
-        info.forms == .wholeWithFiles || info.forms == .whole && form.fileFields.isEmpty
+        guard form.encoding == .object else { return true }
+        return info.forms == .wholeWithFiles || info.forms == .whole && form.fileFields.isEmpty
+    }
+
+    /// Whether the format can hold a project's examples, whole or by question.
+    ///
+    /// - Parameter media: The media of the examples, if known.
+    package func suits(_ form: Form, media: Set<MediaKind> = []) -> Bool {
+        form.encoding == .bare ? info.suits(form.kind, media: media) : holds(form) || !questions(of: form).isEmpty
     }
 
     /// The questions that the format can hold on their own.
     package func questions(of form: Form) -> [QuestionSettings] {
-        form.questions.filter { obstacle(to: $0, of: form) == nil }
+        form.named.questions.filter { obstacle(to: $0, of: form) == nil }
     }
 
     /// The question to export on its own: the named one, or the only one that fits a format of one label.
@@ -21,7 +29,7 @@ extension ExportFormat {
                 .invalidSettings, "question \(JSONBuilder.quoted(name))", "the project does not ask it",
                 remedy: "choose one of " + project.questions.map(\.name).joined(separator: ", "))
         }
-        guard let form = project.form else { return nil }
+        guard case let form = project.form, form.encoding == .object else { return nil }
         guard let obstacle = obstacle(to: question, of: form) else { return question }
         let others = Self.allCases.filter { $0.obstacle(to: question, of: form) == nil }.map(\.rawValue)
         throw ExportError(
@@ -31,7 +39,7 @@ extension ExportFormat {
     }
 
     private func impliedQuestion(of project: Project) throws(ExportError) -> QuestionSettings? {
-        guard let form = project.form, !holds(form) else { return nil }
+        guard case let form = project.form, !holds(form) else { return nil }
         // Segments bring their words along.
         let all = questions(of: form)
         let fitting = all.filter { question in !all.contains { $0.name == question.each } }
@@ -41,7 +49,7 @@ extension ExportFormat {
                 remedy: "choose one with --question: " + fitting.map(\.name).joined(separator: ", "))
         }
         if let only = fitting.first { return only }
-        let others = Self.allCases.filter { $0.holds(form) || !$0.questions(of: form).isEmpty }
+        let others = Self.allCases.filter { $0.suits(form) }
         let kinds = info.kinds.subtracting([.form]).map(\.rawValue).sorted().joined(separator: " or ")
         let problem =
             form.questions.contains { info.kinds.contains($0.kind) }
@@ -69,7 +77,7 @@ extension ExportFormat {
         if let obstacle = implementation.obstacle(to: question) { return obstacle }
         if info.forms == .subject, !question.options.isEmpty { return "\(rawValue) would lose its options" }
         if info.forms == .subject, question.on != nil { return nil }
-        guard medium == form.medium, form.fileFields.isEmpty || info.forms == .wholeWithFiles else {
+        guard medium == form.medium, form.fileFields.allSatisfy({ info.forms.holds($0.type) }) else {
             return "\(rawValue) would lose the pictures or recordings that it is about"
         }
         return nil

@@ -21,6 +21,8 @@ struct FormColumns {
 
     var questions: [ExportColumn] { view.form.questions.flatMap { $0.isVoted ? voted($0) : [comments($0)] } }
 
+    var comments: [ExportColumn] { view.form.questions.filter { !$0.isVoted && $0.each == nil }.map(comments) }
+
     /// What labels imply: the track of a segment's row, and each ranking as one flat list, which Croissant can describe.
     var derived: [ExportColumn] {
         guard view.question?.each == nil else {

@@ -13,8 +13,8 @@ struct FormView: Sendable {
 
     /// Returns nil for a project without a form.
     init?(_ project: Project, asking question: QuestionSettings? = nil, format: ExportFormat? = nil) {
-        guard let form = project.form else { return nil }
-        self.form = form
+        guard project.form.encoding == .object else { return nil }
+        form = project.form
         self.question = question
         whole = project
         splitsRanking = question?.kind == .ranking && format?.info.splitsRankings == true
@@ -23,9 +23,15 @@ struct FormView: Sendable {
     /// The project that the formats see.
     var project: Project {
         guard let question else { return whole }
-        var comparison = QuestionSettings(kind: .pairwise)
-        comparison.agree = question.agree
-        return whole.asking(only: splitsRanking ? comparison : question)
+        let shown = splitsRanking ? QuestionSettings(kind: .pairwise) : question
+        var bare = QuestionSettings(
+            kind: shown.kind, labels: shown.labels, scale: shown.scale, matching: shown.matching)
+        if !shown.kind.hasTextPair { bare.options = shown.options }
+        var project = whole
+        project.form = Form(asking: bare)
+        project.policy = QuorumPolicy(
+            clampingAgree: question.agree ?? whole.policy.agree, max: whole.policy.max, matching: shown.matching)
+        return project
     }
 
     /// The transcript of each segment, if the question asks for segments.
@@ -35,7 +41,7 @@ struct FormView: Sendable {
     }
 
     var questions: [QuestionSettings] { question.map { [$0] } ?? form.questions }
-    var rule: FormQuestion { FormQuestion(form, agree: whole.policy.agree) }
+    var rule: FormQuestion { whole.formQuestion }
 
     /// The fields with words that the question responds to. What it compares or edits is a response itself.
     var context: [FormField] {

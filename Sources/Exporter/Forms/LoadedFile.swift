@@ -9,14 +9,16 @@ struct LoadedFile: Sendable {
     /// Its name in an export.
     let name: String
     /// Where formats that embed nothing write it. A folder holds the files of at most 1,000 examples.
-    let path: String
+    var path: String
+    let fileExtension: String
 
     /// - Parameter index: Its position among the example's files.
     init(_ stored: FieldFile, bytes: [UInt8], at index: Int, of example: Example) {
         self.stored = stored
         self.bytes = bytes
         let subtype = stored.type.split { !$0.isLetter && !$0.isNumber }.last ?? "bin"
-        name = "\(example.key)-\(index).\(subtype == "mpeg" ? "mp3" : subtype)"
+        fileExtension = subtype == "mpeg" ? "mp3" : String(subtype)
+        name = "\(example.key)-\(index).\(fileExtension)"
         path = "files/\((example.ordinal / 1000).zeroPadded(to: 5))/\(name)"
     }
 }

@@ -1,3 +1,4 @@
+internal import Consensus
 package import LabelStore
 package import QuorumCore
 package import TableIO
@@ -50,7 +51,7 @@ package struct VersionTable: Sendable {
         } catch {
             throw ExportError(store: error)
         }
-        let (kind, form) = (project.kind, part ?? project.form)
+        let (kind, form) = (project.kind, part ?? FormView(project)?.form)
         var votesByQuestion: [String: VoteBatch] = [:]
         var fileKeys: Set<String> = []
         var batches: [Split: ExampleBatch] = [:]

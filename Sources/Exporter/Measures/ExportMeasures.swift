@@ -9,31 +9,21 @@ internal import Statistics
 ///
 /// - Complexity: Stores 8 bytes per text and 24 per recording, and the answers of tasks that have several.
 struct ExportMeasures {
-    private let kind: TaskKind
-    private let comparesAnswers: Bool
     private var contents = ContentHashes()
     private var rows = SplitCounts()
     private var labels: [String: SplitCounts] = [:]
     private var seconds: [Split: [Double]] = [:]
     private var levels: [Double] = []
     private var votes: VoteCodes
+    private let form: Form
     /// The questions of a whole form, with the votes on each.
     private var questions: [(settings: QuestionSettings, votes: VoteCodes)]
-    private var similarities: [MeanSimilarity]
-    private let countsLabels: Bool
 
-    init(_ project: Project, view: FormView? = nil) {
-        kind = project.kind
-        comparesAnswers =
-            project.form == nil && project.soleQuestion.isIndependent && !project.soleQuestion.agreesByResemblance
-        countsLabels = project.soleQuestion.hasClasses
-        let asked = view?.splitsRanking == true ? [] : view?.questions ?? []
-        similarities = asked.filter(\.agreesByResemblance).map(MeanSimilarity.init)
-        questions = (project.form?.questions ?? []).filter(\.isIndependent).map {
-            ($0, VoteCodes(storesSingleVotes: false))
-        }
+    init(_ project: Project) {
+        form = project.form
+        questions = form.named.questions.filter(\.isIndependent).map { ($0, VoteCodes(storesSingleVotes: false)) }
         // The ordinal alpha sums in the order of the codes, so omitting a rating could change its last digit.
-        votes = VoteCodes(storesSingleVotes: kind.answerShape == .number)
+        votes = VoteCodes(storesSingleVotes: project.kind.answerShape == .number)
     }
 
     var answers: AnswerCounts {
@@ -48,7 +38,7 @@ struct ExportMeasures {
         } else if let passage = example.passage {
             contents.add(Self.hash([passage.text, passage.pair?.a ?? "", passage.pair?.b ?? ""]), in: split)
         }
-        if countsLabels {
+        if form.bareQuestion?.hasClasses == true {
             labels[example.label.label, default: SplitCounts()][split] += 1
         }
         if let span = example.audio {
@@ -60,7 +50,7 @@ struct ExportMeasures {
 
     private mutating func add(_ task: FormTask, of example: Example) {
         let split = example.split
-        for index in similarities.indices { similarities[index].add(example, of: task) }
+
         // A main recording is added when it is read.
         let form = task.view.form
         if form.medium == .text {
@@ -69,9 +59,7 @@ struct ExportMeasures {
         }
         for index in questions.indices {
             let question = questions[index].settings
-            if !question.agreesByResemblance {
-                for votes in task.votes(on: question) { questions[index].votes.add(votes[...]) }
-            }
+            for votes in task.votes(on: question) { questions[index].votes.add(votes[...]) }
             for case let label? in task.answer[question] where question.hasClasses {
                 labels[question.qualified(label), default: SplitCounts()][split] += 1
             }
@@ -85,7 +73,7 @@ struct ExportMeasures {
         let labelCounts = labels.map { (label: $0.key, counts: $0.value) }
         let mostFrequentFirst = labelCounts.sorted { ($1.counts.total, $0.label) < ($0.counts.total, $1.label) }
         return MeasuredValues(
-            values: agreement + similarities.compactMap(\.value) + repeats + audioStatistics, labels: mostFrequentFirst)
+            values: agreement + repeats + audioStatistics, labels: mostFrequentFirst)
     }
 
     private static func hash(_ texts: [String]) -> UInt64 {
@@ -98,9 +86,9 @@ struct ExportMeasures {
     }
 
     private var agreement: [MeasuredValue] {
-        if comparesAnswers { return Self.agreement(of: votes, kind: kind) }
+        if let sole = form.bareQuestion { return sole.isIndependent ? Self.agreement(of: votes, on: sole) : [] }
         return questions.flatMap { question, votes in
-            Self.agreement(of: votes, kind: question.kind).map {
+            Self.agreement(of: votes, on: question).map {
                 MeasuredValue(
                     name: "\($0.name).\(question.name)", title: "\(question.name): \($0.title)", value: $0.value,
                     kind: $0.kind, interval: $0.interval, method: $0.method)
@@ -108,35 +96,26 @@ struct ExportMeasures {
         }
     }
 
-    private static func agreement(of votes: VoteCodes, kind: TaskKind) -> [MeasuredValue] {
-        let coded = votes.coded
-        let nominal = Agreement(coded)
-        guard nominal.comparedItems > 0 else { return [] }
-        let scale = kind.answerShape == .number ? votes.keys.map { Double($0) ?? .nan } : nil
-        let intervals = AgreementIntervals(coded, values: scale)
-        let method = "\(nominal.comparedItems) tasks with two or more answers; bootstrap interval"
-        let alpha: (name: String, value: Double?, interval: AgreementIntervals.Interval?)
-        if kind.answerShape == .text {
-            let transcripts = TranscriptAlpha(coded, texts: votes.keys)
-            alpha = ("word errors", transcripts.value, transcripts.interval)
-        } else if let scale {
-            alpha = ("ordinal", MetricAlpha(coded, values: scale).ordinal, intervals.ordinalAlpha)
-        } else {
-            alpha = ("nominal", nominal.nominalAlpha, intervals.nominalAlpha)
+    private static func agreement(of votes: VoteCodes, on question: QuestionSettings) -> [MeasuredValue] {
+        let found = QuestionAgreement(votes.coded, keys: votes.keys, to: question)
+        func measured(_ name: String, _ title: String, _ value: Double?, _ interval: AgreementIntervals.Interval?)
+            -> MeasuredValue?
+        {
+            let method =
+                "\(found.whole.comparedItems) tasks with two or more answers"
+                + (interval == nil ? "" : "; bootstrap interval")
+            return value.map {
+                MeasuredValue(
+                    name: "labels.agreement.\(name)", title: title, value: $0, kind: .coefficient,
+                    interval: interval.map { $0.low...$0.high }, method: method)
+            }
         }
+        let name = found.metric == .meanSimilarity ? "similarity" : "krippendorff_alpha"
+        let equal = measured("percent", "Pairwise agreement", found.whole.observed, found.intervals.observed)
         return [
-            alpha.value.map {
-                MeasuredValue(
-                    name: "labels.agreement.krippendorff_alpha", title: "Krippendorff's alpha, \(alpha.name)",
-                    value: $0,
-                    kind: .coefficient, interval: alpha.interval.map { $0.low...$0.high }, method: method)
-            },
-            nominal.observed.map {
-                MeasuredValue(
-                    name: "labels.agreement.percent", title: "Pairwise agreement", value: $0,
-                    kind: .coefficient, interval: intervals.observed.map { $0.low...$0.high }, method: method)
-            },
-        ].compactMap { $0 }
+            measured(name, found.metric.title, found.value, found.interval), question.agreesByResemblance ? nil : equal,
+        ]
+        .compactMap(\.self)
     }
 
     private var duplicateMethod: String { "exact match of " + (seconds.isEmpty ? "texts" : "recordings") }

@@ -48,7 +48,7 @@ struct LineageFile {
             if let part = example.part { line.object("part") { $0.members(of: part) } }
             line.array("annotations") { line in
                 for vote in votes {
-                    let supports = resemblance?.matches(vote.key, label: example.label.key)
+                    let supports = resemblance?.supports(vote.key, label: example.label.key)
                     line.object { $0.members(of: vote, supports: supports ?? (vote.key == example.label.key)) }
                 }
             }

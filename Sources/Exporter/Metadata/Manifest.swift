@@ -117,11 +117,12 @@ package struct Manifest: Sendable, Hashable, Codable {
         files: [File]
     ) {
         let (project, survey) = (context.project, context.survey)
+        let classes = project.form.bareQuestion?.classes ?? []
         schema = Self.currentSchema
         generator = Self.generatorName
         self.project = ProjectInfo(
-            name: project.name, kind: project.kind, classes: project.classes.isEmpty ? nil : project.classes,
-            form: project.form?.json)
+            name: project.name, kind: project.kind, classes: classes.isEmpty ? nil : classes,
+            form: project.form.storedJSON)
         policy = project.policy.description
         version = VersionInfo(context.version)
         self.format = format

@@ -41,7 +41,7 @@ struct RecordLoader: Sendable {
         let chunk = example.chunkDescription
         var remaining = item.slot.mediaSize
         for (index, file) in (example.form?.files ?? []).enumerated()
-        where type(of: format).info.forms == .wholeWithFiles {
+        where type(of: format).info.forms.holds(file.type.hasPrefix("image/") ? .image : .audio) {
             let bytes = try await media.bytes(of: file.storageKey, size: Int64(file.bytes), chunk: chunk)
             item.record.files.append(LoadedFile(file, bytes: bytes, at: index, of: example))
             remaining -= Int64(file.bytes)

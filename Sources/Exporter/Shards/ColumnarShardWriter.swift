@@ -30,7 +30,7 @@ final class ColumnarShardWriter: ShardWriter {
     private func append(_ value: ColumnValue, to node: RowWriter.Node) {
         switch value {
         case .null: writer.appendNull(to: node)
-        case .string(let text): writer.append(text, to: node)
+        case .string(let text), .json(let text): writer.append(text, to: node)
         case .int64(let number): writer.append(number, to: node)
         case .float64(let number): writer.append(number, to: node)
         case .bool(let flag): writer.append(flag, to: node)
@@ -89,7 +89,7 @@ extension ColumnField {
 extension ColumnType {
     fileprivate var rowType: RowField.FieldType {
         switch self {
-        case .string: return .string
+        case .string, .json: return .string
         case .int64: return .int64
         case .float64: return .float64
         case .bool: return .bool

@@ -34,3 +34,14 @@ public struct TableOptions: Hashable, Sendable {
         self.sheet = sheet
     }
 }
+
+extension TableOptions {
+    /// The separator that a single character or its name stands for.
+    package static func separator(named text: String) -> UInt8? {
+        let named: [String: Character] = [
+            "tab": "\t", "\\t": "\t", "comma": ",", "semicolon": ";", "pipe": "|", "space": " ",
+        ]
+        let byte = (named[text.lowercased()] ?? (text.count == 1 ? text.first : nil))?.asciiValue
+        return byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\n") ? nil : byte
+    }
+}

@@ -133,7 +133,7 @@ struct DataCheckService: Sendable {
                 $0.finish()
             }
             _ = try await imports.add(
-                TableImport(filename: "doubted-rows.jsonl", content: .items, tool: nil, model: nil),
+                ImportRequest(filename: "doubted-rows.jsonl"),
                 from: ByteStream(declaredLength: nil, buffers: buffers), to: project.id, by: owner)
             check.project = project.id
         }

@@ -1,3 +1,4 @@
+import Consensus
 import LabelServices
 import LabelStore
 import QuorumCore
@@ -39,18 +40,22 @@ struct DeskJSON: Codable, Sendable, NamedSchema {
     let remarks: [Remark]
 
     init(_ history: DeskHistory, of annotator: UserID) {
-        func json(_ task: LabelingTask, _ chunk: Chunk) -> ServedTaskJSON.Task {
-            ServedTaskJSON.Task(
-                task, kind: history.kind, form: history.form, content: chunk.content, suggestion: nil, for: annotator)
+        func json(_ task: LabelingTask, _ chunk: Chunk, _ answer: String) -> ServedTaskJSON.Task {
+            var json = ServedTaskJSON.Task(
+                task, form: history.form, content: chunk.content, suggestion: nil, for: annotator)
+            json.questions = history.form.questions(coveredBy: answer)
+            return json
         }
         answersToday = history.answerCount
         answers = history.answers.map {
             Answer(
-                assignment: $0.assignment, task: json($0.task, $0.chunk), answer: $0.answer,
+                assignment: $0.assignment, task: json($0.task, $0.chunk, $0.answer), answer: $0.answer,
                 submittedAt: $0.submittedAt.dateTime, counted: $0.isCounted, changeable: $0.isChangeable)
         }
         remarks = history.remarks.map {
-            Remark(id: $0.remark.id, task: json($0.task, $0.chunk), answer: $0.remark.answer, remark: $0.remark.remark)
+            Remark(
+                id: $0.remark.id, task: json($0.task, $0.chunk, $0.remark.answer), answer: $0.remark.answer,
+                remark: $0.remark.remark)
         }
     }
 }

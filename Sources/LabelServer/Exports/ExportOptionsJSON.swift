@@ -23,6 +23,8 @@ struct ExportOptionsJSON: Codable, Sendable, NamedSchema {
         let holdsForm: Bool?
         /// The values for `question` that it can hold. Only for a form.
         let questions: [String]?
+        /// The values for `styles` that it has.
+        let styles: [ExportStyle]
     }
 
     struct Column: Codable, Sendable {
@@ -47,18 +49,18 @@ struct ExportOptionsJSON: Codable, Sendable, NamedSchema {
     init(_ project: Project, media: Set<MediaKind>, models: [String]) {
         self.models = models
         let kind = project.kind
-        let media: Set<MediaKind> = project.form.map { [$0.medium] } ?? media
+        let (form, isForm) = (project.form, kind == .form)
+        let media: Set<MediaKind> = isForm ? [form.medium] : media
         let hasTags = project.questions.contains { $0.kind == .transcription } && !media.contains(.text)
         formats = ExportFormat.allCases.compactMap { format -> Format? in
-            let (info, holdsForm) = (format.info, project.form.map(format.holds))
-            let questions = project.form.map { format.questions(of: $0).map(\.name) }
-            guard questions.map({ !$0.isEmpty || holdsForm == true }) ?? info.suits(kind, media: media) else {
-                return nil
-            }
+            guard format.suits(form, media: media) else { return nil }
+            let info = format.info
             return Format(
                 name: info.name, title: info.title, summary: info.summary, storesFeatures: info.storesFeatures,
                 storesExtraColumns: info.storesExtraColumns, tags: hasTags ? info.suggestedTags : nil,
-                holdsForm: holdsForm, questions: questions)
+                holdsForm: isForm ? format.holds(form) : nil,
+                questions: isForm ? format.questions(of: form).map(\.name) : nil,
+                styles: ExportStyle.allCases.filter { $0.formats.contains(format) })
         }
         features = kind.medium == .text || media.contains(.text) ? [] : FeatureKind.allCases
         dtypes = FeatureDType.allCases

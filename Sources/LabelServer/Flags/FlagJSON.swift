@@ -37,10 +37,10 @@ struct FlagJSON: Codable, Sendable, NamedSchema {
         /// The URL of its waveform. null for text.
         @Nullable var peaks: String?
 
-        init(_ id: TaskID, content: ChunkContent, form: Form?) {
+        init(_ id: TaskID, content: ChunkContent, form: Form) {
             self.id = id
             chunk = ChunkJSON(content)
-            chunk.fields = form?.fieldsJSON(of: id, content)
+            chunk.fields = form.fieldsJSON(of: id, content)
             guard case .audio = content else { return }
             audio = Endpoint.basePath + "tasks/\(id)/audio"
             peaks = Endpoint.basePath + "tasks/\(id)/peaks"
@@ -60,7 +60,7 @@ struct FlagJSON: Codable, Sendable, NamedSchema {
     /// The discussion, oldest first.
     let comments: [Comment]
 
-    init(_ flag: TaskFlag, form: Form?, names: UserNames) {
+    init(_ flag: TaskFlag, form: Form, names: UserNames) {
         id = flag.id
         task = Task(flag.task, content: flag.chunk.content, form: form)
         author = names[flag.author]

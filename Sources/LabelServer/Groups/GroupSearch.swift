@@ -27,7 +27,7 @@ struct GroupSearch: Sendable {
                 "The field \"likeness\" is \(similarity); use 0.5 to 1, where 1 groups only identical texts.")
         }
         let project = try await store.projects.project(id)
-        if basis == .text, project.form?.fields.contains(where: \.type.isFile) == true {
+        if basis == .text, project.form.named.fields.contains(where: \.type.isFile) {
             throw DomainError.invalid(
                 "basis", "Tasks with recordings or pictures can only be grouped by their answers.")
         }
@@ -43,7 +43,7 @@ struct GroupSearch: Sendable {
         let candidates = try await store.review.groupCandidates(in: id, by: basis, limit: Self.maxTasksPerSearch + 1)
         let compared = Array(candidates.prefix(Self.maxTasksPerSearch))
         // Only free text can be similar without being equal.
-        let isText = basis == .text || project.soleQuestion.hasWords
+        let isText = basis == .text || project.kind.answerShape == .text
         let normalisation = project.policy.normalisation
         // Run one search at a time, because each keeps a core busy for seconds.
         let clusters = try await lock.withLock("search") {

@@ -23,9 +23,6 @@ struct ImportService: Sendable {
     private static let transcriptExtensions = [
         "srt", "vtt", "sbv", "textgrid", "eaf", "ctm", "stm", "rttm",
     ]
-    private static let maxFilenameLength = 255
-    private static let maxNameLength = 200
-
     let store: LabelStore
     let data: DataDirectory
     let runner: ChildProcessRunner
@@ -59,7 +56,7 @@ struct ImportService: Sendable {
 
     /// - Throws: `DomainError` that names the invalid row and column. Nothing is imported unless it says otherwise.
     func add(
-        _ table: TableImport, from bytes: ByteStream, to project: ProjectID, by manager: User
+        _ table: ImportRequest, from bytes: ByteStream, to project: ProjectID, by manager: User
     ) async throws -> ImportResult {
         try await withFile(of: table) { file in
             _ = try await ReceivedFile(bytes, at: file.path, limit: limit, durably: false)
@@ -69,14 +66,12 @@ struct ImportService: Sendable {
 
     /// Imports a prefix or an object in S3. The server copies it, so that the child process needs no credentials for it.
     func add(
-        _ table: TableImport, from location: String, to project: ProjectID, by manager: User
+        _ table: ImportRequest, from location: String, to project: ProjectID, by manager: User
     ) async throws -> ImportResult {
         guard let source = try importFolder?.folder(at: location, field: "from") else {
             throw DomainError.invalid(
                 "from", "This server does not import from S3; ask its operator for --import-from.")
         }
-        let filename = try FieldRules.name(table.filename, field: "filename", maxLength: Self.maxFilenameLength)
-        let options = try options(for: table)
         return try await data.withScratchFolder(for: "import") { folder in
             let path: String
             do {
@@ -84,27 +79,27 @@ struct ImportService: Sendable {
             } catch let error as MediaError where [.missing, .refused].contains(error.code) {
                 throw DomainError.invalid("from", error.description)
             }
-            let file = TableFile(name: filename, folder: folder, path: path, options: options)
+            let file = TableFile(request: table, folder: folder, path: path)
             return try await add(file, to: project, by: manager)
         }
     }
 
     /// Imports a file that `preview` kept. After an error it is still there, so that other options can be tried.
     func add(
-        _ table: TableImport, previewedAs id: String, to project: ProjectID, by manager: User
+        _ table: ImportRequest, previewedAs id: String, to project: ProjectID, by manager: User
     ) async throws -> ImportResult {
         let owner = StagedFiles.Owner(project: project, user: manager.id)
         return try await withFile(of: table) { file in
             try await staged.link(id, of: owner, to: file.path)
             let result = try await add(file, to: project, by: manager)
-            try await staged.remove(id, of: owner)
+            if !table.isDryRun { try await staged.remove(id, of: owner) }
             return result
         }
     }
 
     /// Reads the start of a file, and keeps the file under the returned ID.
     func preview(
-        _ table: TableImport, from bytes: ByteStream, in project: ProjectID, by manager: User
+        _ table: ImportRequest, from bytes: ByteStream, in project: ProjectID, by manager: User
     ) async throws -> (TablePreview, id: String) {
         try await withFile(of: table) { file in
             let preview = try await preview(file, from: bytes, in: project)
@@ -113,7 +108,7 @@ struct ImportService: Sendable {
     }
 
     /// Reads the start of a file that has no project yet, and does not keep it.
-    func preview(_ table: TableImport, from bytes: ByteStream) async throws -> TablePreview {
+    func preview(_ table: ImportRequest, from bytes: ByteStream) async throws -> TablePreview {
         try await withFile(of: table) { try await preview($0, from: bytes, in: nil) }
     }
 
@@ -130,42 +125,45 @@ struct ImportService: Sendable {
         try await staged.remove(id, of: .init(project: project, user: manager.id))
     }
 
+    /// The extension of a table, followed by that of its compression if it has one.
+    ///
     /// - Throws: `DomainError` if the file is not a table.
     static func tableExtension(of filename: String, except refused: String? = nil) throws -> String {
-        let fileExtension = filename.split(separator: ".").last.map { $0.lowercased() } ?? ""
-        guard filename.contains("."), extensions.contains(fileExtension), fileExtension != refused else {
+        let fileExtension = TableFormat.extension(of: filename)
+        guard extensions.contains(fileExtension), fileExtension != refused,
+            let start = filename.lowercased().range(of: "." + fileExtension, options: .backwards)
+        else {
             throw DomainError.invalid(
                 "filename",
                 "\"\(filename)\" is not a supported table; its extension must be .csv, .tsv, .json, .jsonl, "
                     + ".parquet, .arrow or .xlsx.")
         }
-        return fileExtension
+        return String(filename.lowercased()[start.lowerBound...].dropFirst())
     }
 
-    private typealias Options = (arguments: [String], environment: [String: String])
-
-    /// A table in a work folder, and the options for reading it.
+    /// A table in a work folder, and how to read it.
     private struct TableFile {
-        let name: String
+        let request: ImportRequest
         let folder: String
         let path: String
-        let options: Options
+
+        var name: String { request.filename }
     }
 
-    /// Validates the options, and calls `body` with a place for the file.
+    /// Calls `body` with a place for the file.
     private func withFile<Value>(
-        of table: TableImport, _ body: (TableFile) async throws -> Value
+        of table: ImportRequest, _ body: (TableFile) async throws -> Value
     ) async throws -> Value {
-        let filename = try FieldRules.name(table.filename, field: "filename", maxLength: Self.maxFilenameLength)
+        let filename = table.filename
         let fileExtension =
             try (Self.tokenExtensions + Self.transcriptExtensions + FileKind.commonExtensions).first {
                 filename.lowercased().hasSuffix(".\($0)")
             }
             ?? Archive.fileExtension(of: filename) ?? Self.tableExtension(of: filename)
-        let options = try options(for: table)
+
         return try await data.withScratchFolder(for: "import") { folder in
             try await body(
-                TableFile(name: filename, folder: folder, path: "\(folder)/rows.\(fileExtension)", options: options)
+                TableFile(request: table, folder: folder, path: "\(folder)/rows.\(fileExtension)")
             )
         }
     }
@@ -180,48 +178,6 @@ struct ImportService: Sendable {
         }
     }
 
-    private func options(for table: TableImport) throws -> Options {
-        let upload = try UploadMetadata(
-            filename: table.filename, group: table.group, language: table.language, licence: table.licence,
-            consent: table.consent, cut: table.cut, channels: table.channels, content: nil, model: nil, author: nil)
-        let file = try ImportedFileOptions(filename: upload.filename, details: upload.details, cutting: upload.cutting)
-        var arguments = ["--as=\(table.content.rawValue)"] + file.arguments
-        if table.keepsTable { arguments.append("--keep-table") }
-        if let tool = table.tool { arguments.append("--format=\(tool.rawValue)") }
-        if let model = try FieldRules.optionalName(table.model, field: "model", maxLength: Self.maxNameLength) {
-            arguments.append("--model=\(model)")
-        }
-        if let cut = upload.companion.cut { arguments.append("--cut=\(cut)") }
-        if table.takesTranslation { arguments.append("--translation") }
-        let names = [("recording", table.recording), ("author", table.author)] + table.tiers.map { ("tier", $0) }
-        for (field, name) in names {
-            if let name = try FieldRules.optionalName(name, field: field, maxLength: Self.maxFilenameLength) {
-                arguments.append("--\(field)=\(name)")
-            }
-        }
-        for column in TableImport.Column.allCases {
-            let name = table.columnNames[column]
-            if let name = try FieldRules.optionalName(name, field: column.field, maxLength: Self.maxNameLength) {
-                arguments.append("\(column.option)=\(name)")
-            }
-        }
-        if let json = table.formColumns { arguments += try Self.columnArguments(json) }
-        return (arguments + table.ignoredRoles.map { "--ignore=\($0.rawValue)" }, file.environment)
-    }
-
-    private static func columnArguments(_ json: String) throws -> [String] {
-        let field = "form_columns"
-        guard let columns = try? JSONDecoder().decode([String: String].self, from: Data(json.utf8)) else {
-            throw DomainError.invalid(field, "Give a JSON object with the name of a column for each field or question.")
-        }
-        return try columns.map { pair in
-            let sides = try [pair.key, pair.value].map {
-                try FieldRules.name($0, field: field, maxLength: maxNameLength)
-            }
-            return "--column=" + sides.joined(separator: "=")
-        }
-    }
-
     /// - Parameter crashAdvice: What to do if the command ends without reporting why. It is also logged.
     private func run<Output: Decodable>(
         _ options: [String], on file: TableFile, in project: ProjectID?, as _: Output.Type, crashAdvice: String
@@ -231,8 +187,8 @@ struct ImportService: Sendable {
             "--limit-cpu=\(maxCPUSeconds)", "--json",
         ]
         if let project { command.append("--project=\(project)") }
-        let secrets = secrets.merging(file.options.environment) { $1 }
-        let result = try await runner.run(command + options + file.options.arguments, in: file.folder, secrets: secrets)
+        let secrets = secrets.merging([ChildEnvironment.filename: file.name]) { $1 }
+        let result = try await runner.run(command + options + file.request.arguments, in: file.folder, secrets: secrets)
         let output = Data((result.output.split(separator: "\n").last ?? "").utf8)
         let decoder = APIDecoder.decoder(for: output)
         if result.isSuccess, let value = try? decoder.decode(Output.self, from: output) { return value }
@@ -243,6 +199,7 @@ struct ImportService: Sendable {
             throw DomainError(.invalid, "\(file.name): it expands beyond \(limit); split it into smaller files.\(kept)")
         }
         // A crash or a database error is the server's failure. Any other error is a problem with the file.
+
         guard let reported, reported.code != "store" else {
             logger.error("An import failed", metadata: result.metadata(hiding: file.name))
             let cause = result.endedBySignal ? "Reading the file was stopped or crashed." : "The server failed."

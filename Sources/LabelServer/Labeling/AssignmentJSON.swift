@@ -53,20 +53,22 @@ struct ServedTaskJSON: Codable, Sendable {
         var language: String?
         /// For each question that is verified, the texts written so far, shuffled. With `each`, a list for each element.
         var drafts: [String: JSONValue]?
+        /// The names of the questions to answer. Omitted unless questions were added or retired after the first answers.
+        var questions: [String]?
 
         init(
-            _ task: LabelingTask, kind: TaskKind, form: Form?, content: ChunkContent, suggestion: Suggestion?,
+            _ task: LabelingTask, form: Form, content: ChunkContent, suggestion: Suggestion?,
             for annotator: UserID
         ) {
-            swapped = form?.hasSides ?? kind.hasTextPair ? ShownOrder.areSwapped(in: task.id, for: annotator) : nil
-            order = form.flatMap { ShownOrder.rankings(of: $0, content, in: task.id, for: annotator) }
+            swapped = form.hasSides ? ShownOrder.areSwapped(in: task.id, for: annotator) : nil
+            order = ShownOrder.rankings(of: form, content, in: task.id, for: annotator)
             self.suggestion = suggestion?.label
             suggestionWords = suggestion?.wordsIfAny
             id = task.id
-            self.kind = kind
+            kind = form.kind
             answerShape = kind.answerShape
             chunk = ChunkJSON(content)
-            chunk.fields = form?.fieldsJSON(of: task.id, content)
+            chunk.fields = form.fieldsJSON(of: task.id, content)
             if case .audio = content {
                 audio = Endpoint.basePath + "tasks/\(id)/audio"
                 peaks = Endpoint.basePath + "tasks/\(id)/peaks"
@@ -84,11 +86,12 @@ struct ServedTaskJSON: Codable, Sendable {
         assignment = AssignmentJSON(served.assignment)
         returned = served.returned.map { Returned(answer: $0.answer, remark: $0.remark) }
         var task = Task(
-            served.task, kind: served.kind, form: served.form, content: served.chunk.content,
+            served.task, form: served.form, content: served.chunk.content,
             suggestion: served.suggestion,
             for: served.assignment.annotator)
         // Gold texts may have a source of their own, which its language would give away.
         if task.audio != nil { task.language = served.source.details.language }
+        task.questions = served.questions
         if served.mayGetSuggestion { task.mayGetSuggestion = true }
         task.drafts = served.drafts?.reduce(into: [:]) { drafts, entry in
             let lists = entry.value.map {
@@ -96,7 +99,7 @@ struct ServedTaskJSON: Codable, Sendable {
                     ShownOrder.shuffled($0, in: served.task.id, for: served.assignment.annotator).map(JSONValue.string))
             }
             drafts[entry.key] =
-                served.form?[question: entry.key]?.each == nil ? lists.first ?? .array([]) : .array(lists)
+                served.form[question: entry.key]?.each == nil ? lists.first ?? .array([]) : .array(lists)
         }
         self.task = task
     }

@@ -87,8 +87,8 @@ struct TaskController: Controller {
     private func fieldFile(_ context: MemberContext) async throws -> FieldFile {
         let content = try await visibleContent(context)
         let name = try context.pathParameter("field")
-        guard let form = try await store.projects.project(context.project).form,
-            let files = form[field: name]?.storedFiles(in: TaskFields(of: form, in: content).values[name]),
+        let form = try await store.projects.project(context.project).form
+        guard let files = form[field: name]?.storedFiles(in: TaskFields(of: form, in: content).values[name]),
             let position = Int(try context.pathParameter("position")), files.indices.contains(position)
         else { throw DomainError.notFound("There is no such file.") }
         return files[position]

@@ -5,7 +5,10 @@ import QuorumCore
 
 extension Form {
     /// A task's fields by name, with the URL of each file in its place. Its other imported columns stay hidden.
-    func fieldsJSON(of task: TaskID, _ content: ChunkContent) -> [String: JSONValue] {
+    /// Nil for a project of one kind, whose chunk says it all.
+    func fieldsJSON(of task: TaskID, _ content: ChunkContent) -> [String: JSONValue]? {
+        guard encoding == .object else { return nil }
+
         let values = TaskFields(of: self, in: content).values
         var json = values.mapValues(JSONValue.init)
         for field in fields where field.type.isFile && values[field.name] != nil {

@@ -165,9 +165,9 @@ extension TaskJSON.Chunk {
 
 extension TaskJSON.Chunk {
     /// A form's fields are taken out of the imported columns.
-    init(of detail: TaskDetail, form: Form?) {
+    init(of detail: TaskDetail, form: Form) {
         self.init(detail.chunk, of: detail.source)
-        guard let form else { return }
+        guard form.encoding == .object else { return }
         fields = form.fieldsJSON(of: detail.task.id, detail.chunk.content)
         let others = metadata?.members?.filter { form[field: $0.key] == nil } ?? [:]
         metadata = others.isEmpty ? nil : .object(others)

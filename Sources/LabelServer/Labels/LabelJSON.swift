@@ -24,10 +24,10 @@ struct LabelListJSON: Codable, Sendable {
     /// Whether a rename or a merge is still being applied to the stored answers.
     let applying: Bool
 
-    init(_ usage: LabelUsage, of form: Form?) {
+    init(_ usage: LabelUsage, of form: Form) {
         let formerNames = Dictionary(grouping: usage.labels.successors, by: \.value)
         labels = usage.labels.all.map { name in
-            let question = form?.questions.first { $0.unqualified(name) != nil }
+            let question = form.named.questions.first { $0.unqualified(name) != nil }
             func plain(_ label: String) -> String { question?.unqualified(label) ?? label }
             return Label(
                 name: plain(name), question: question?.name, retired: usage.labels.retired[name] != nil,

@@ -7,7 +7,7 @@ struct DraftAccuracy: Sendable {
     private var words = ErrorRate()
 
     mutating func add(_ comparison: LabelComparison) {
-        matches.add(comparison.isMatch)
+        matches.add(comparison.isCorrect)
         if let counts = comparison.words { words.add(errors: counts.errors, words: counts.total) }
     }
 

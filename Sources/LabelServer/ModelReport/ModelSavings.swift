@@ -63,10 +63,10 @@ struct ProjectSavings: Sendable {
 
     let hasWords: Bool
     private let question: any Question
-    private let form: Form?
+    private let form: Form
 
     init(_ project: Project) {
-        hasWords = project.soleQuestion.hasWords
+        hasWords = project.hasWords
         form = project.form
         question = project.question
     }
@@ -96,7 +96,7 @@ struct ProjectSavings: Sendable {
 
     private func comparison(of prediction: Prediction, on task: PredictedTask) -> LabelComparison? {
         LabelComparison(
-            prediction: prediction.key, label: task.label, isGold: task.isGold, by: question, hasWords: hasWords)
+            prediction.key, label: task.label, isGold: task.isGold, by: question, hasWords: hasWords)
     }
 
     private func addAccuracy(of prediction: Prediction, on task: PredictedTask, to model: inout ModelSavings) {
@@ -112,7 +112,7 @@ struct ProjectSavings: Sendable {
         model.languages.add(comparison, to: task.language)
         model.speakers.add(comparison, to: task.speaker)
         // Comparing only some questions would understate the errors of accepted labels.
-        guard let score = prediction.score, isWhole, form == nil || !task.isGold else { return }
+        guard let score = prediction.score, isWhole, form.questions.count == 1 || !task.isGold else { return }
         var evidence = [ModelEvidence.all]
         if task.answers.allSatisfy({ $0.shown == nil }) {
             evidence.append(.noDraft)
@@ -121,7 +121,7 @@ struct ProjectSavings: Sendable {
             }
         }
         for basis in evidence {
-            model.labeledScores[basis, default: ScoreHistogram()].add(score, isError: !comparison.isMatch)
+            model.labeledScores[basis, default: ScoreHistogram()].add(score, isError: !comparison.isCorrect)
         }
     }
 
@@ -129,11 +129,11 @@ struct ProjectSavings: Sendable {
         var drafted: [PredictedTask.Answer] = []
         for answer in task.answers {
             guard let draft = predictions.first(where: { $0.id == answer.shown }) else { continue }
-            // Answering what a draft left out is no edit.
-            let isKept = form?.differences(draft.key, answer.key, skippingOmitted: true).isEmpty ?? false
-            model.edits.add(
-                draft: draft.key, answer: isKept ? draft.key : answer.key, audioSeconds: task.audioSeconds,
-                hasWords: hasWords)
+            let isKept = !question.isChanged(answer.key, from: draft.key)
+            let texts = [draft.key, isKept ? draft.key : answer.key].map {
+                hasWords ? form.mainValue(in: $0) ?? "" : $0
+            }
+            model.edits.add(draft: texts[0], answer: texts[1], audioSeconds: task.audioSeconds, hasWords: hasWords)
             drafted.append(answer)
         }
         model.times.add(drafted, to: task)
@@ -145,7 +145,7 @@ struct ProjectSavings: Sendable {
             arm.tasks += 1
             arm.times.add(task.answers, to: task)
             if let comparison = comparison(of: prediction, on: task) { arm.accuracy.add(comparison) }
-            if task.answers.count > 1 { arm.agreement.add(question.matches(task.answers[1].key, label: first.key)) }
+            if task.answers.count > 1 { arm.agreement.add(question.supports(task.answers[1].key, label: first.key)) }
         }
         if first.withheld == nil {
             add(to: &model.experiments[share, default: .init()].suggested)

@@ -64,7 +64,7 @@ extension ModelDraft {
         }
         settings.version = try FieldRules.optionalName(version, field: "version", maxLength: 60)
         settings.prompt = try Self.text(prompt, field: "prompt")
-        if api == .labelStudio { settings.labelConfig = try validatedLabelConfig(for: question.backendSchema) }
+        if api == .labelStudio { settings.labelConfig = try validatedLabelConfig(for: question.form) }
         settings.limits = try limits?.validated() ?? ModelLimits()
         settings.prices = try prices?.validated() ?? ModelPrices()
         if settings.limits.spending != nil, settings.prices.isFree {
@@ -73,10 +73,10 @@ extension ModelDraft {
         return settings
     }
 
-    private func validatedLabelConfig(for schema: AnswerSchema) throws -> String? {
+    private func validatedLabelConfig(for form: Form) throws -> String? {
         guard let xml = try Self.text(labelConfig, field: "label_config") else { return nil }
         do {
-            try LabelConfig.validate(xml, for: schema)
+            try LabelConfig.validate(xml, for: form)
         } catch {
             throw DomainError.invalid("label_config", error.message)
         }

@@ -36,15 +36,14 @@ struct ModelTrial {
     }
 
     private var sample: ModelItem.Content {
-        let fields = question.form.map { form in
-            JSONTree.object(Dictionary(uniqueKeysWithValues: form.fields.map { ($0.name, Self.value(of: $0)) })).json
-        }
+        let named = question.form.named.fields.map { ($0.name, Self.value(of: $0)) }
+        let fields = named.isEmpty ? nil : JSONTree.object(Dictionary(uniqueKeysWithValues: named)).json
         guard medium == .text else {
             var span = Silence.span
             span.metadata = fields
             return .audio(span, recording: 1)
         }
-        let pair = question.schema.kind.hasTextPair ? TextPair(a: "You are welcome, Maria.", b: "No.") : nil
+        let pair = question.form.kind.hasTextPair ? TextPair(a: "You are welcome, Maria.", b: "No.") : nil
         let text = Self.sampleText
         return .text(TextSpan(startByte: 0, endByte: Int64(text.utf8.count), text: text, pair: pair, metadata: fields))
     }

@@ -25,7 +25,7 @@ struct Disagreements {
     func pairs(in votes: [RecentWork.Vote]) -> [Pair] {
         // Texts that are verified are written freely, so their words are no alternatives to each other.
         var blind = project
-        blind.form?.questions.removeAll { $0.matching.match == .verify }
+        blind.form.questions.removeAll { $0.matching.match == .verify }
         let question = blind.question
         var answers: [TaskID: [String]] = [:]
         for vote in votes where answers[vote.task]?.contains(vote.key) != true {

@@ -8,7 +8,7 @@ struct WorkProfile: Sendable {
     /// nil if they are not a member.
     let role: ProjectRole?
     let pause: Pause?
-    /// Their latest answers, compared with the labels of the tasks that are settled.
+    /// The scores of their latest answers against the labels of the tasks that are settled.
     let agreement: MatchCounts
     let gold: MatchCounts
     /// The time that each of their latest answers took.
@@ -20,13 +20,12 @@ struct WorkProfile: Sendable {
     var lastAnswerAt: Timestamp? { person.latest.last?.evaluated.submittedAt }
 
     init(_ person: RecentWork.Person, role: ProjectRole?, pause: Pause?, question: any Question) {
-        var (credits, hasty, seconds) = ([Double](), MatchCounts(), [Double]())
+        var (agreement, hasty, seconds) = (MatchCounts(), MatchCounts(), [Double]())
         var timer = AnswerTimer()
         for answer in person.latest {
-            if let label = answer.evaluated.label, let credit = question.credit(for: answer.evaluated.key, label: label)
-            {
-                credits.append(credit)
-            }
+            agreement.add(
+                score: LabelComparison(
+                    answer.evaluated.key, label: answer.evaluated.label, by: question, hasWords: false)?.score)
             guard let elapsed = timer.seconds(for: answer.evaluated) else { continue }
             seconds.append(elapsed)
             if let length = answer.recordingSeconds { hasty.add(elapsed < length) }
@@ -34,7 +33,7 @@ struct WorkProfile: Sendable {
         self.person = person
         self.role = role
         self.pause = pause
-        self.agreement = MatchCounts(credits: credits)
+        self.agreement = agreement
         self.gold = MatchCounts(person.gold)
         self.seconds = seconds
         self.medianSeconds = seconds.median

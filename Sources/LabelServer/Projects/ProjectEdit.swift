@@ -5,6 +5,12 @@ import QuorumCore
 
 /// The result of applying a JSON Merge Patch to a project's settings.
 struct ProjectEdit {
+    /// What a project of one kind says outside its form.
+    private static let questionFields = [
+        "kind", "question", "labels", "label_descriptions", "scale", "scale_ends", "match", "tolerance", "overlap",
+        "similarity",
+        "normalisation",
+    ]
     private static let requiredFields = ["name", "policy"]
     /// The audit log holds no free text, so it only says that these changed.
     private static let freeTextFields = ["name", "question", "guidelines", "label_descriptions", "scale_ends", "form"]
@@ -17,34 +23,39 @@ struct ProjectEdit {
 
     /// - Throws: `DomainError` that names an unknown or invalid field.
     init(of before: Project, wording: QuestionWording, by patch: JSONValue) throws {
-        let document = try Self.document(of: before, wording)
-        let patch = try Self.droppingImpliedForm(from: patch, of: before, wording)
+        guard var changes = patch.members else { throw DomainError.bodyIsNotAnObject }
+        let current = try Self.document(of: before, wording)
+        var settings = current.members ?? [:]
+        // A project of one kind shows the form that its kind implies. Changing that makes it a project with a form.
+        if before.kind != .form {
+            let isKept = changes["form"] == nil || changes["form"] == settings["form"]
+            for field in isKept ? ["form"] : Self.questionFields {
+                if changes[field] == settings[field] { changes[field] = nil }
+                settings[field] = nil
+            }
+        }
+        let (document, patch) = (JSONValue.object(settings), JSONValue.object(changes))
         try Self.check(patch, of: document)
         let merged = Self.droppingDescriptions(in: document, ofLabelsRemovedBy: patch).merged(with: patch)
         let draft = try APIDecoder.decodeStrictly(ProjectDraft.self, from: Self.settings(merged, before).json)
-        let settings = try draft.validated()
-        after = Project(settings, in: before)
-        self.wording = (wording, settings.wording)
-        auditDetail = try Self.difference(from: document, to: Self.document(of: after, settings.wording))
+        let new = try draft.validated()
+        guard [before.kind, .form].contains(new.kind) else { throw Self.changedKind }
+        after = Project(new, in: before)
+        self.wording = (wording, new.wording)
+        var documents = [current.members ?? [:], try Self.document(of: after, new.wording).members ?? [:]]
+        for index in 0..<2 where after.kind != .form { documents[index]["form"] = nil }
+        auditDetail = try Self.difference(from: .object(documents[0]), to: .object(documents[1]))
     }
 
     /// The project's JSON without its read-only fields.
     private static func document(of project: Project, _ wording: QuestionWording) throws -> JSONValue {
-        var settings = try JSONSchema(of: ProjectDraft.self).fields ?? [:]
-        if project.form == nil { settings["form"] = nil }
+        let settings = try JSONSchema(of: ProjectDraft.self).fields ?? [:]
         let json = try JSONValue(parsing: JSONEncoder.api.encode(ProjectJSON(project, wording: wording, for: .owner)))
         return .object((json.members ?? [:]).filter { settings[$0.key] != nil })
     }
 
-    /// A client may send back the settings as it got them, with the form that the project's kind implies.
-    private static func droppingImpliedForm(
-        from patch: JSONValue, of project: Project, _ wording: QuestionWording
-    ) throws -> JSONValue {
-        guard project.form == nil, var changes = patch.members, let form = changes.removeValue(forKey: "form") else {
-            return patch
-        }
-        let json = try JSONValue(parsing: JSONEncoder.api.encode(ProjectJSON(project, wording: wording, for: .owner)))
-        return form == json.members?["form"] ? .object(changes) : patch
+    private static var changedKind: DomainError {
+        .invalid("kind", "The kind of a project cannot be changed; create another project.")
     }
 
     private static func check(_ patch: JSONValue, of document: JSONValue) throws {
@@ -56,7 +67,7 @@ struct ProjectEdit {
                 "A project has no editable setting \"\(unknown.prefix(100))\"; see docs/api.md for the settings.")
         }
         if let kind = changes["kind"], kind != document.members?["kind"] {
-            throw DomainError.invalid("kind", "The kind of a project cannot be changed; create another project.")
+            throw changedKind
         }
         for field in requiredFields where changes[field] == .null {
             throw DomainError.invalid(field, "A project's \(field) cannot be removed; set a new one instead.")

@@ -9,6 +9,7 @@ struct AnnotatorStatistics: Sendable {
 
     private(set) var answerCount = 0
     private(set) var labelMatches = MatchCounts()
+    private(set) var scores = MatchCounts()
     /// Matches with adjudicated labels.
     private(set) var expertMatches = MatchCounts()
     private(set) var wordErrorRate = ErrorRate()
@@ -23,11 +24,13 @@ struct AnnotatorStatistics: Sendable {
         answerCount += 1
         if let seconds = timer.seconds(for: answer) { secondsPerAnswer.append(Float(seconds)) }
         if let isCorrect = answer.isCorrect { goldMatches.add(isCorrect) }
-        guard let label = answer.label else { return }
-        let comparison = LabelComparison(answer.key, label: label, by: question, hasWords: hasWords)
+        guard let comparison = LabelComparison(answer.key, label: answer.label, by: question, hasWords: hasWords) else {
+            return
+        }
+        scores.add(score: comparison.score)
         if let words = comparison.words { wordErrorRate.add(errors: words.errors, words: words.total) }
-        labelMatches.add(comparison.isMatch)
-        if answer.isAdjudicated { expertMatches.add(comparison.isMatch) }
+        labelMatches.add(comparison.isCorrect)
+        if answer.isAdjudicated { expertMatches.add(comparison.isCorrect) }
         recent.append(comparison)
         // Trim in batches, because removing from the front shifts the whole array.
         if recent.count > 2 * Self.recentCount { recent.removeFirst(Self.recentCount) }
@@ -40,7 +43,7 @@ struct AnnotatorStatistics: Sendable {
     var recentAccuracy: (matches: MatchCounts, words: ErrorRate) {
         var (matches, words) = (MatchCounts(), ErrorRate())
         for comparison in recent.suffix(Self.recentCount) {
-            matches.add(comparison.isMatch)
+            matches.add(comparison.isCorrect)
             words.add(errors: comparison.words?.errors ?? 0, words: comparison.words?.total ?? 0)
         }
         return (matches, words)

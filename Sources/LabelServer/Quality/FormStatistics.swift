@@ -15,6 +15,7 @@ struct FormStatistics: Sendable {
         var settled = MatchCounts()
         var accepted = MatchCounts()
         var labels: [UserID: MatchCounts] = [:]
+        var scores: [UserID: MatchCounts] = [:]
         var gold: [UserID: MatchCounts] = [:]
         var models: [String: MatchCounts] = [:]
     }
@@ -34,9 +35,10 @@ struct FormStatistics: Sendable {
 
     mutating func add(_ prediction: EvaluatedPrediction) {
         guard let label = prediction.label else { return }
-        for compared in question.scored(prediction.key, label: label, isGold: prediction.isGold) {
+        for compared in question.comparisons(prediction.key, truth: label)
+        where !prediction.isGold || compared.countsForGold {
             counts[compared.settings.name, default: Counts()].models[prediction.model, default: MatchCounts()].add(
-                compared.isMatch)
+                compared.isCorrect)
         }
     }
 
@@ -45,10 +47,14 @@ struct FormStatistics: Sendable {
         if let label = task.label {
             let accuracy: WritableKeyPath<Counts, [UserID: MatchCounts]> = isGold ? \.gold : \.labels
             for answer in task.answers {
-                for compared in question.scored(answer.key, label: label.key, isGold: isGold) {
+                for compared in question.comparisons(answer.key, truth: label.key)
+                where !isGold || compared.countsForGold {
                     counts[compared.settings.name, default: Counts()][keyPath: accuracy][
                         answer.annotator, default: MatchCounts()
-                    ].add(compared.isMatch)
+                    ].add(compared.isCorrect)
+                    guard !isGold else { continue }
+                    counts[compared.settings.name, default: Counts()].scores[answer.annotator, default: MatchCounts()]
+                        .add(score: compared.score)
                 }
             }
         }

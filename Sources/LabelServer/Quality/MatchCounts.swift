@@ -14,6 +14,13 @@ struct MatchCounts: Sendable, Equatable {
         if isMatch { credit += 1 }
     }
 
+    /// Counts a partial match, from 0 to 1.
+    mutating func add(score: Double?) {
+        guard let score else { return }
+        compared += 1
+        credit += score
+    }
+
     /// The fraction that match, or nil if nothing was compared.
     var share: Double? { compared == 0 ? nil : credit / Double(compared) }
     var interval: ProportionInterval? { ProportionInterval(successes: credit, trials: compared) }
@@ -22,11 +29,6 @@ struct MatchCounts: Sendable, Equatable {
 extension MatchCounts {
     init(compared: Int, matched: Int) {
         self.init(compared: compared, credit: Double(matched))
-    }
-
-    /// Counts partial matches, each from 0 to 1.
-    init(credits: [Double]) {
-        self.init(compared: credits.count, credit: credits.reduce(0, +))
     }
 
     init(_ matches: [Bool]) {

@@ -15,7 +15,7 @@ struct ModelStatistics: Sendable {
     /// - Parameter hasWords: Whether answers are text, so that word errors are counted.
     mutating func add(_ prediction: EvaluatedPrediction, by question: any Question, hasWords: Bool) {
         let comparison = LabelComparison(
-            prediction: prediction.key, label: prediction.label, isGold: prediction.isGold, by: question,
+            prediction.key, label: prediction.label, isGold: prediction.isGold, by: question,
             hasWords: hasWords)
         let day = prediction.createdAt.milliseconds / Self.millisecondsPerDay
         // Label distributions show drift between days, so the total needs none. Free text has none either.

@@ -17,7 +17,7 @@ struct PredictionBatch: Sendable {
         if let score = prediction.score { scores = (scores.sum + score, scores.count + 1) }
         if tracksDistribution { answerCounts[prediction.key, default: 0] += 1 }
         guard let comparison else { return }
-        labelMatches.add(comparison.isMatch)
+        labelMatches.add(comparison.isCorrect)
         if let wordCounts = comparison.words { wordErrorRate.add(errors: wordCounts.errors, words: wordCounts.total) }
     }
 

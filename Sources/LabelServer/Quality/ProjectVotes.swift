@@ -8,10 +8,14 @@ struct ProjectVotes: Sendable {
     private(set) var coder = VoteCoder<TaskID>()
     private let hasWords: Bool
     private let question: any Question
+    private let form: Form
+    /// The only question that is voted on, or nil if the votes are on whole answers.
+    let subject: QuestionSettings?
 
     init(_ project: Project) {
-        hasWords = project.soleQuestion.hasWords
-        question = project.question
+        hasWords = project.hasWords
+        (question, form) = (project.question, project.form)
+        subject = form.mainQuestion.flatMap { $0.isIndependent ? $0 : nil }
     }
 
     /// Uses each person's latest answers for their statistics, and the votes on the latest tasks for agreement.
@@ -20,7 +24,7 @@ struct ProjectVotes: Sendable {
         for person in sample.people {
             annotatorStatistics[person.id] = AnnotatorStatistics(person, by: question, hasWords: hasWords)
         }
-        for vote in sample.votes { coder.add(vote.key, by: vote.annotator, on: vote.task) }
+        for vote in sample.votes { add(vote.key, by: vote.annotator, on: vote.task) }
     }
 
     mutating func add(_ answer: EvaluatedAnswer) {
@@ -29,6 +33,11 @@ struct ProjectVotes: Sendable {
         // Answers to gold tasks and answers of paused annotators are not votes.
         let isGold = answer.isCorrect != nil
         guard !isGold, !answer.isSetAside else { return }
-        coder.add(answer.key, by: answer.annotator, on: answer.task)
+        add(answer.key, by: answer.annotator, on: answer.task)
+    }
+
+    private mutating func add(_ key: String, by annotator: UserID, on task: TaskID) {
+        guard let value = subject == nil ? key : form.mainValue(in: key) else { return }
+        coder.add(value, by: annotator, on: task)
     }
 }

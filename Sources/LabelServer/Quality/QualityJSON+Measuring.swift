@@ -8,15 +8,19 @@ extension QualityJSON {
     private static let maxRecentDays = 30
 
     /// Leaves out the annotators' names and pauses, which may change while the result is cached.
-    init(_ votes: ProjectVotes, models: [String: ModelStatistics], type: ValueType) {
-        let coded = votes.coder.coded
-        agreement = Agreement(coded, answerKeys: votes.coder.answerKeys, type: type)
+    init(_ votes: ProjectVotes, models: [String: ModelStatistics]) {
+        let (coded, keys) = (votes.coder.coded, votes.coder.answerKeys)
+        let type = votes.subject?.question.valueType ?? .record([])
+        agreement = Agreement(
+            votes.subject.map { QuestionAgreement(coded, keys: keys, to: $0) }
+                ?? QuestionAgreement(coded, keys: keys, metric: .nominal))
         let scores = Self.spammerScores(coded, annotators: votes.coder.annotators, type: type)
         let hasWords = type.hasWords
         annotators = votes.annotatorStatistics.sorted { $0.key < $1.key }.map { id, statistics in
             let recent = statistics.recentAccuracy
             return Annotator(
                 id: id, answers: statistics.answerCount, labels: Share(statistics.labelMatches),
+                score: Share(statistics.scores).share,
                 experts: Share(statistics.expertMatches), gold: Share(statistics.goldMatches),
                 recent: Annotator.Recent(
                     labels: Share(recent.matches), wordErrorRate: hasWords ? Estimate(recent.words) : nil),
@@ -58,19 +62,19 @@ extension QualityJSON {
 }
 
 extension QualityJSON.Agreement {
-    init(_ votes: CodedVotes, answerKeys: [String], type: ValueType) {
+    init(_ found: QuestionAgreement) {
         typealias Estimate = QualityJSON.Estimate
-        let numbers = type.isOrdinal ? answerKeys.map { Double($0) ?? 0 } : nil
-        let agreement = Consensus.Agreement(votes)
-        let intervals = AgreementIntervals(votes, values: numbers)
-        tasks = agreement.comparedItems
-        answers = agreement.comparedVotes
-        percent = Estimate(agreement.observed, within: intervals.observed)
-        fleissKappa = Estimate(agreement.fleissKappa, within: intervals.fleissKappa)
-        nominalAlpha = Estimate(agreement.nominalAlpha, within: intervals.nominalAlpha)
-        let transcriptAlpha = type.hasWords ? TranscriptAlpha(votes, texts: answerKeys) : nil
-        wordErrorAlpha = transcriptAlpha.map { Estimate($0.value, within: $0.interval) }
-        ordinalAlpha = numbers.map { Estimate(MetricAlpha(votes, values: $0).ordinal, within: intervals.ordinalAlpha) }
+        let (whole, intervals) = (found.whole, found.intervals)
+        (metric, overall) = (found.metric, Estimate(found.value, within: found.interval))
+        tasks = whole.comparedItems
+        answers = whole.comparedVotes
+        percent = Estimate(whole.observed, within: intervals.observed)
+        fleissKappa = Estimate(whole.fleissKappa, within: intervals.fleissKappa)
+        nominalAlpha = Estimate(whole.nominalAlpha, within: intervals.nominalAlpha)
+        wordErrorAlpha = metric == .wordError ? overall : nil
+        ordinalAlpha = metric == .ordinal ? overall : nil
+        similarityAlpha = metric == .similarity ? overall : nil
+        meanSimilarity = found.meanSimilarity
     }
 }
 

@@ -1,3 +1,4 @@
+import Consensus
 import LabelServices
 import LabelStore
 import QuorumCore
@@ -36,6 +37,10 @@ struct QualityJSON: Codable, Sendable, NamedSchema {
     }
 
     struct Agreement: Codable, Sendable {
+        /// How `overall` is computed. It follows from the kind of question.
+        let metric: QuestionAgreement.Metric
+        /// The agreement that suits the question. Reports and dataset cards give the same figure.
+        let overall: Estimate
         /// The number of tasks with at least two answers.
         let tasks: Int
         /// The number of answers to them.
@@ -50,7 +55,7 @@ struct QualityJSON: Codable, Sendable, NamedSchema {
         @Nullable var wordErrorAlpha: Estimate?
         /// Krippendorff's alpha with ordinal distance. Only for numeric answers.
         @Nullable var ordinalAlpha: Estimate?
-        /// Krippendorff's alpha with partial credit. Only for a form's spans, rankings, relations and trees.
+        /// Krippendorff's alpha with partial credit. Only for sets of labels, spans, rankings, relations and trees.
         var similarityAlpha: Estimate?
         /// The mean similarity of two answers to a task. Only for those, and for segments.
         var meanSimilarity: Double?
@@ -69,8 +74,11 @@ struct QualityJSON: Codable, Sendable, NamedSchema {
         var name = ""
         /// The number of their answers.
         let answers: Int
-        /// How many of their answers match the final label.
+        /// How many of their answers are correct by the final label.
         let labels: Share
+        /// Their reliability from 0 to 1: the mean score of their answers against the final labels. A near miss gets
+        /// partial credit, and each question counts equally.
+        let score: Estimate
         /// The same on the tasks that an expert decided.
         let experts: Share
         /// The same on gold tasks.

@@ -51,7 +51,7 @@ struct QualityService: Sendable {
             form, adding: Set(work.votes.map(\.task) + gold.map(\.task)), of: project)
         return try await blocking { [models] in
             var quality = QualityJSON(
-                ProjectVotes(project, sample: work), models: models, type: project.question.valueType)
+                ProjectVotes(project, sample: work), models: models)
             quality.questions = questions
             quality.sample = QualityJSON.Sample(
                 tasks: Set(work.votes.map(\.task)).count,
@@ -64,7 +64,7 @@ struct QualityService: Sendable {
         _ predictions: [EvaluatedPrediction], of project: Project, to models: inout [String: ModelStatistics],
         _ form: inout FormStatistics?
     ) {
-        let (question, hasWords) = (project.question, project.soleQuestion.hasWords)
+        let (question, hasWords) = (project.question, project.hasWords)
         for prediction in predictions {
             models[prediction.model, default: ModelStatistics()].add(
                 prediction, by: question, hasWords: hasWords)
@@ -88,7 +88,7 @@ struct QualityService: Sendable {
         }
         let models = try await models(of: project, &form)
         var quality = try await blocking { [votes] in
-            QualityJSON(votes, models: models, type: project.question.valueType)
+            QualityJSON(votes, models: models)
         }
         quality.questions = try await questions(form, adding: tasks, of: project)
         return quality

@@ -10,7 +10,9 @@ struct QuestionQualityJSON: Codable, Sendable, NamedSchema {
         let id: UserID
         /// How many of their values match the final label.
         let labels: QualityJSON.Share
-        /// The same on gold tasks.
+        /// The mean score of those values, from 0 to 1.
+        let score: QualityJSON.Estimate
+        /// How many of their values are right on gold tasks.
         let gold: QualityJSON.Share
     }
 
@@ -39,18 +41,16 @@ struct QuestionQualityJSON: Codable, Sendable, NamedSchema {
         name = settings.name
         settled = share(counts.settled)
         annotators = Set(counts.labels.keys).union(counts.gold.keys).sorted().map {
-            Annotator(id: $0, labels: share(counts.labels[$0]), gold: share(counts.gold[$0]))
+            Annotator(
+                id: $0, labels: share(counts.labels[$0]), score: share(counts.scores[$0]).share,
+                gold: share(counts.gold[$0]))
         }
         models = counts.models.keys.sorted().map { Model(model: $0, labels: share(counts.models[$0])) }
         if settings.matching.match == .verify {
             accepted = share(counts.accepted)
         } else {
             agreement = QualityJSON.Agreement(
-                counts.votes.coded, answerKeys: counts.votes.answerKeys, type: settings.question.valueType)
-            guard settings.matching.givesPartialCredit else { return }
-            let found = SimilarityAgreement(counts.votes.coded, keys: counts.votes.answerKeys, to: settings)
-            agreement?.similarityAlpha = found.alpha.map { QualityJSON.Estimate($0.value, within: $0.interval) }
-            agreement?.meanSimilarity = found.tasks.isEmpty ? nil : found.mean
+                QuestionAgreement(counts.votes.coded, keys: counts.votes.answerKeys, to: settings))
         }
     }
 }

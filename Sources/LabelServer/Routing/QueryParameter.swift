@@ -74,6 +74,17 @@ extension QueryParameter<Int64> {
 }
 
 extension QueryParameter<String?> {
+    /// An option of an import, which the request validates.
+    init(_ option: ImportRequest.Option) {
+        let schema: JSONSchema =
+            switch option.value {
+            case .choice(let choices): .enumeration(choices)
+            case .flag, .invertibleFlag: .enumeration(["true", "false"])
+            case .text, .list, .pairs: .string()
+            }
+        self = Self(parameter: Parameter(name: option.name, schema: schema)) { $0 }.ignoringEmptyValue
+    }
+
     /// Optional text. An empty value counts as absent.
     static func string(_ name: String) -> Self {
         Self(parameter: Parameter(name: name, schema: .string())) { $0 }.ignoringEmptyValue

@@ -10,24 +10,21 @@ struct LabeledTable: Sendable {
     private let ownNames: [String]
     private let headers: [SourceID: [HeaderColumn]]
     private let labelNames: [String]
-    private let form: Form?
 
     var names: [String] { ownNames + labelNames }
 
     /// - Parameter imported: The names in the metadata of the project's items.
     init(_ sources: [SourceHeader], imported: [String], of project: Project) {
-        let fields = project.form?.fields.map(\.name)
-        let texts = fields ?? (project.kind.hasTextPair ? ["text", "a", "b"] : ["text"])
+        let (fields, texts) = (project.form.named.fields.map(\.name), project.form.fields.map(\.name))
         var known: Set<String> = []
         ownNames = sources.flatMap { source -> [String] in
             guard source.columns.isEmpty else { return source.columns.map(\.name) }
-            if source.kind == .audio { return ["file", "start", "end"] + (fields ?? []) }
+            if source.kind == .audio { return ["file", "start", "end"] + fields }
             return ["file", "item"] + texts + imported
         }.filter { known.insert($0).inserted }
         headers = Dictionary(uniqueKeysWithValues: sources.map { ($0.source, $0.columns) })
-        form = project.form
-        let questions = project.form?.questions.filter(\.isVoted).map(\.name)
-        labelNames = (questions ?? [project.soleQuestion.hasWords ? "transcript" : "label"]).map { wanted in
+        let sole = project.form.bareQuestion.map { [$0.hasWords ? "transcript" : "label"] }
+        labelNames = (sole ?? project.form.columnQuestions.map(\.name)).map { wanted in
             var name = wanted
             while known.contains(where: { $0.lowercased() == name.lowercased() }) { name = "new_" + name }
             known.insert(name)
@@ -36,7 +33,10 @@ struct LabeledTable: Sendable {
     }
 
     /// - Parameter standard: The task's values under the names of the usual download.
-    func cells(of row: TaskRowJSON, from source: SourceID, standard: [String: JSONValue]) -> [JSONValue] {
+    /// - Parameter labels: Empty for a project of one kind.
+    func cells(of row: TaskRowJSON, from source: SourceID, standard: [String: JSONValue], labels: [JSONValue])
+        -> [JSONValue]
+    {
         var values = row.chunk.metadata?.members ?? [:]
         if let header = headers[source], !header.isEmpty {
             for column in header { if let role = column.role { values[column.name] = standard[role.rawValue] } }
@@ -46,7 +46,6 @@ struct LabeledTable: Sendable {
             }
         }
         values.merge(row.chunk.fields ?? [:]) { $1 }
-        let labels: [JSONValue] = form.map { row.labels(in: $0) } ?? [standard["label"] ?? .null]
-        return ownNames.map { values[$0] ?? .null } + labels
+        return ownNames.map { values[$0] ?? .null } + (labels.isEmpty ? [standard["label"] ?? .null] : labels)
     }
 }

@@ -9,7 +9,7 @@ import QuorumCore
 struct LookupService: Sendable {
     struct Result: Sendable {
         let output: LookupOutput
-        let form: Form?
+        let form: Form
         let tasks: [FoundTask]
         let placements: [TaskID: [VersionPlacement]]
     }

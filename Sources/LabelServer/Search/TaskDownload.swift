@@ -19,7 +19,7 @@ struct TaskDownload: Sendable {
 
     let format: Format
     let separator: Separator
-    let form: Form?
+    let form: Form
     /// The imported columns, which follow the others in a CSV file.
     let columns: [String]
     let table: LabeledTable
@@ -33,10 +33,10 @@ struct TaskDownload: Sendable {
     private static let content = 7..<11
 
     private var ownNames: [String] {
-        guard let form else { return Self.names }
+        guard form.encoding == .object else { return Self.names }
         var names = Self.names
         names.removeSubrange(Self.content)
-        let wanted = form.fields.map(\.name) + form.questions.filter(\.isVoted).map(\.name)
+        let wanted = form.fields.map(\.name) + form.columnQuestions.map(\.name)
         let distinct = wanted.map { names.contains($0) ? "form.\($0)" : $0 }
         names.insert(contentsOf: distinct, at: Self.content.lowerBound)
         return names
@@ -66,9 +66,10 @@ struct TaskDownload: Sendable {
             let row = TaskRowJSON(task, of: form, names: names)
             let values = Self.values(of: row) + [Self.answers(to: task, names: names)]
             var own = values
-            if let form {
+            let labels = row.labels(in: form, of: task)
+            if !labels.isEmpty {
                 let fields: [JSONValue] = form.fields.map { row.chunk.fields?[$0.name] ?? .null }
-                own.replaceSubrange(Self.content, with: fields + row.labels(in: form))
+                own.replaceSubrange(Self.content, with: fields + labels)
             }
             switch format {
             case .csv:
@@ -76,7 +77,7 @@ struct TaskDownload: Sendable {
                 bytes += try line(own + columns.map { metadata[$0] ?? .null })
             case .table:
                 let standard = Dictionary(uniqueKeysWithValues: zip(Self.names, values))
-                bytes += try line(table.cells(of: row, from: task.detail.source.id, standard: standard))
+                bytes += try line(table.cells(of: row, from: task.detail.source.id, standard: standard, labels: labels))
             case .jsonl:
                 var members = Dictionary(zip(ownNames, own)) { first, _ in first }
                 members["metadata"] = row.chunk.metadata ?? .null

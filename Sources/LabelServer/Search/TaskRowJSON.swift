@@ -72,7 +72,7 @@ struct TaskRowJSON: Codable, Sendable, NamedSchema {
     var questions: [String: QuestionStandingJSON]?
 
     init(
-        _ found: FoundTask, of form: Form?, names: UserNames, for reader: UserID? = nil,
+        _ found: FoundTask, of form: Form, names: UserNames, for reader: UserID? = nil,
         showing annotator: UserID? = nil
     ) {
         let detail = found.detail
@@ -95,7 +95,7 @@ struct TaskRowJSON: Codable, Sendable, NamedSchema {
         secondLook = found.awaitsSecondLook
         func compared(_ answer: String, key: String, isPartial: Bool = false) -> Compared {
             guard let label = detail.consensus else { return Compared(answer: answer, differs: false) }
-            guard let form else { return Compared(answer: answer, differs: label.key != key) }
+            guard form.encoding == .object else { return Compared(answer: answer, differs: label.key != key) }
             let names = form.differences(
                 key, label.key, skippingOmitted: isPartial || label.method == ConsensusLabel.gold)
             return Compared(answer: answer, differs: !names.isEmpty, questions: names)
@@ -158,8 +158,20 @@ extension TaskRowJSON {
     }
 
     /// The label's value for each question that is voted on.
-    func labels(in form: Form) -> [JSONValue] {
-        let label = consensus.flatMap { JSONTree($0.label) }
-        return form.questions.filter(\.isVoted).map { JSONValue(label?[$0.name] ?? JSONTree.null) }
+    func labels(in form: Form, of task: FoundTask) -> [JSONValue] {
+        let label = consensus.map { form.values(in: $0.label) }
+        let given = hidden ? [] : task.detail.annotations.filter { !$0.isSetAside }
+        return form.columnQuestions.map { question in
+            guard !question.isVoted else { return JSONValue(label?.members[question.name] ?? .null) }
+            let comments = given.flatMap { form.values(in: $0.answer)[question] }.compactMap(\.self)
+            return comments.isEmpty ? .null : .string(comments.joined(separator: "\n\n"))
+        }
+    }
+}
+
+extension Form {
+    /// The questions that have a column in a download. What people wrote as comments follows the labels.
+    var columnQuestions: [QuestionSettings] {
+        named.questions.filter(\.isVoted) + named.questions.filter { !$0.isVoted }
     }
 }

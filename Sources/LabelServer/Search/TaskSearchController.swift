@@ -109,7 +109,7 @@ struct TaskSearchController: Controller {
         let project = try await store.projects.project(context.project)
         try filter.subject(in: project)
         let columns = try await store.review.filterChoices(in: project.id).columns.filter {
-            project.form?[field: $0] == nil
+            !project.form.named.fields.map(\.name).contains($0)
         }
         let table = try await LabeledTable(store.sources.headers(in: project.id), imported: columns, of: project)
         let download = try TaskDownload(

@@ -18,7 +18,7 @@ struct SourceController: Controller {
     private let cut = QueryParameter.choice("cut", of: UploadMetadata.Cut.self)
     private let channels = QueryParameter.choice("channels", of: UploadMetadata.Channels.self)
     /// These three are for transcripts and archives.
-    private let content = QueryParameter.choice("as", of: TableImport.Content.self).ignoringEmptyValue
+    private let content = QueryParameter.choice("as", of: UploadMetadata.Content.self).ignoringEmptyValue
     private let model = QueryParameter.string("model")
     private let author = QueryParameter.string("author")
     private let text = QueryParameter.string("q")

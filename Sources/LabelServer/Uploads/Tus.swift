@@ -71,7 +71,7 @@ enum Tus {
             channels: values["channels"].map {
                 try FieldRules.choice($0, field: "channels", of: UploadMetadata.Channels.self)
             },
-            content: values["as"].map { try FieldRules.choice($0, field: "as", of: TableImport.Content.self) },
+            content: values["as"].map { try FieldRules.choice($0, field: "as", of: UploadMetadata.Content.self) },
             model: values["model"], author: values["author"])
         return (metadata, values["sha256"])
     }

@@ -20,6 +20,11 @@ struct UploadMetadata: Sendable {
         }
     }
 
+    /// The values of `as`.
+    enum Content: String, CaseIterable {
+        case items, predictions, annotations, gold
+    }
+
     /// The values of `channels`.
     enum Channels: String, CaseIterable, Codable, Sendable {
         case mix, split
@@ -35,7 +40,7 @@ struct UploadMetadata: Sendable {
     /// - Throws: `DomainError` that names the invalid field.
     init(
         filename: String, group: String?, language: String?, licence: String?, consent: String?, cut: Cut?,
-        channels: Channels?, content: TableImport.Content?, model: String?, author: String?
+        channels: Channels?, content: Content?, model: String?, author: String?
     ) throws {
         self.filename = try FieldRules.name(filename, field: "filename", maxLength: Self.maxFilenameLength)
         func detail(_ value: String?, _ field: String) throws -> String? {

@@ -1,3 +1,4 @@
+internal import Consensus
 package import QuorumCore
 
 /// What a model is asked about each item.
@@ -6,59 +7,48 @@ package struct ModelQuestion: Sendable, Hashable {
     package let project: Int64
     /// When the project was created, which tells it apart from other installations' projects with the same ID.
     package let createdAt: Timestamp?
-    package let schema: AnswerSchema
-    package let form: Form?
+    package let form: Form
     /// The guidelines that annotators follow, as Markdown.
     package let guidelines: String
 
-    package init(
-        project: Int64, createdAt: Timestamp? = nil, schema: AnswerSchema, form: Form? = nil, guidelines: String
-    ) {
+    package init(project: Int64, createdAt: Timestamp? = nil, form: Form, guidelines: String) {
         self.project = project
         self.createdAt = createdAt
-        self.schema = schema
         self.form = form
         self.guidelines = guidelines
     }
 
     package init(of project: Project, guidelines: String = "") {
-        self.init(
-            project: project.id.value, createdAt: project.createdAt, schema: project.answers, form: project.form,
-            guidelines: guidelines)
+        self.init(project: project.id.value, createdAt: project.createdAt, form: project.form, guidelines: guidelines)
     }
 
     /// The only medium that its items can have; nil if both work.
-    package var medium: MediaKind? { form?.medium ?? schema.kind.medium }
+    package var medium: MediaKind? { form.soleMedium }
 
     /// The protocols that can answer it. The first is the default.
     package var protocols: [ModelAPI] {
-        guard let form else { return ModelAPI.allCases.filter { $0.supports(schema.kind) } }
-        let hasOtherRecordings = form.fields.dropFirst(form.medium == .audio ? 1 : 0).contains { $0.type == .audio }
         var protocols: [ModelAPI] = []
         if form.mainTranscription != nil || recogniserDraft != nil { protocols.append(.transcriptions) }
-        if !hasOtherRecordings, !form.chatQuestions.isEmpty { protocols.append(.chat) }
-        if backendDraft != nil { protocols.append(.labelStudio) }
+        let hasOtherRecordings = form.otherFiles.contains { $0.type == .audio }
+        if !hasOtherRecordings, !form.chatQuestions.isEmpty, form.kind != .transcription { protocols.append(.chat) }
+        if !form.backendQuestions.isEmpty { protocols.append(.labelStudio) }
         return protocols
     }
 
-    /// What a Label Studio backend is asked.
-    package var backendSchema: AnswerSchema { backendDraft?.question.schema ?? schema }
-
-    var backendDraft: SegmentDraft? { SegmentDraft.all(of: form).first }
-
     var recogniserDraft: SegmentDraft? { SegmentDraft.all(of: form).first(where: \.suitsRecogniser) }
 
-    /// Why a protocol cannot answer the form. nil if it can, or if there is no form.
+    /// Why a protocol cannot answer the form, or nil if it can.
     package func objection(to api: ModelAPI) -> String? {
-        guard form != nil, !protocols.contains(api) else { return nil }
+        guard form.kind == .form, !protocols.contains(api) else { return nil }
         return switch api {
-        case .transcriptions where backendDraft != nil:
+        case .transcriptions where !SegmentDraft.all(of: form).isEmpty:
             "A recogniser cannot choose the labels of segments; choose a Label Studio backend."
-        case .chat where form?.chatQuestions.isEmpty == true:
-            "A chat model cannot mark segments; choose another protocol."
+        case .chat where form.chatQuestions.isEmpty: "A chat model cannot mark segments; choose another protocol."
         case .transcriptions: "This form asks for no transcript of its first field; choose a chat model."
         case .chat: "A chat model hears only a form's first field, but this form has other recordings."
-        case .labelStudio: "A Label Studio backend cannot answer a form without segments; choose another protocol."
+        case .labelStudio:
+            "A Label Studio backend gets no pictures or further recordings, and answers no rankings or questions about "
+                + "each turn or item; choose another protocol."
         }
     }
 }
@@ -71,17 +61,28 @@ extension Form {
             let parents = [question.each, question.on].compactMap { $0 } + question.when.keys
             if question.kind == .segments || !timed.isDisjoint(with: parents) { timed.insert(question.name) }
         }
-        return questions.filter { $0.isVoted && !timed.contains($0.name) }
+        return questions.filter { $0.isVoted && !$0.isRetired && !timed.contains($0.name) }
+    }
+
+    /// The pictures and recordings besides a main recording.
+    var otherFiles: [FormField] { fields.dropFirst(medium == .audio ? 1 : 0).filter(\.type.isFile) }
+
+    /// What a Label Studio backend is asked: the segments if there are any, or else all that a control can answer.
+    var backendQuestions: [QuestionSettings] {
+        if let draft = SegmentDraft.all(of: self).first { return [draft.question] }
+        var asked: [QuestionSettings] = []
+        for question in questions where otherFiles.isEmpty && question.isVoted && !question.isRetired {
+            let isAboutParts = question.each != nil || question.kind == .relations
+            guard ControlType.of(question.kind) != nil, question.options.count == question.kind.pairColumns.count,
+                !isAboutParts || regions(of: question) != nil, parents(of: question).allSatisfy(asked.contains)
+            else { continue }
+            asked.append(question)
+        }
+        return asked
     }
 
     /// The question that a recogniser answers.
     var mainTranscription: QuestionSettings? {
         questions.first { $0.kind == .transcription && $0.each == nil && $0.on == fields.first?.name }
     }
-}
-
-extension AnswerSchema {
-    var hasSpeakers: Bool { kind == .segments && labels.isEmpty }
-
-    var settings: QuestionSettings { QuestionSettings(kind: kind, labels: labels, scale: scale) }
 }

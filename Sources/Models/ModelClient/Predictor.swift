@@ -53,8 +53,8 @@ extension ModelSettings {
     ) -> any Predictor {
         let draft = question.recogniserDraft
         func answering(with recogniser: any Predictor) -> any Predictor {
-            guard draft == nil, let transcription = question.form?.mainTranscription else { return recogniser }
-            return FormRecogniser(recogniser: recogniser, question: transcription)
+            guard draft == nil, let transcription = question.form.mainTranscription else { return recogniser }
+            return FormRecogniser(recogniser: recogniser, question: transcription, form: question.form)
         }
         if let localModel {
             return answering(

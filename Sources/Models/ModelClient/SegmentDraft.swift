@@ -12,9 +12,8 @@ struct SegmentDraft: Hashable {
     let words: QuestionSettings?
     private let form: Form
 
-    static func all(of form: Form?) -> [SegmentDraft] {
-        guard let form else { return [] }
-        return form.questions.filter { $0.kind == .segments }.map { segments in
+    static func all(of form: Form) -> [SegmentDraft] {
+        form.questions.filter { $0.kind == .segments }.map { segments in
             let words = form.questions.first {
                 $0.kind == .transcription && $0.each == segments.name && $0.on == segments.on
             }

@@ -31,9 +31,10 @@ struct AnswerSpelling {
     func label(_ name: String) -> String? {
         if exactLabels.contains(name) { return name }
         let key = LabelSpellings.key(name)
-        // The tags of tokens have underscores for spaces.
+        // The tags of tokens have underscores for spaces, and a nested choice of Label Studio comes with its parents.
         return labels[key] ?? labels[key.replacing("_", with: " ")]
             ?? (question.matching.match == .path ? path(name) : nil)
+            ?? name.split(separator: " / ").dropFirst().last.flatMap { labels[LabelSpellings.key(String($0))] }
     }
 
     /// Finds Label Studio's `A / B`, and `A > B`.
@@ -60,6 +61,31 @@ struct AnswerSpelling {
         return value.tiers
     }
 
+    /// Whether a value is a list of texts with their starts, or an object of two such lists.
+    static func isSQuAD(_ value: JSONTree) -> Bool { (value.elements?.first ?? value)["answer_start"] != nil }
+
+    /// SQuAD lists alternatives. One that overlaps or repeats an earlier one is no further span.
+    private func spans(ofSQuAD value: JSONTree) throws(CellError) -> JSONTree {
+        func all(_ name: String) -> [JSONTree] {
+            value.elements?.compactMap { $0[name] } ?? value[name]?.elements ?? []
+        }
+        let (texts, starts) = (
+            all("text").compactMap(\.name), all("answer_start").compactMap { $0.integer.flatMap(Int32.init(exactly:)) }
+        )
+        guard question.labels.count == 1, texts.count == starts.count, texts.count == all("text").count else {
+            throw CellError("SQuAD's answers need a start for each text, and a question with one label")
+        }
+        var kept: [(text: String, range: Range<Int>)] = []
+        for (text, start) in zip(texts, starts) {
+            let range = Int(start)..<Int(start) + text.unicodeScalars.count
+            if !kept.contains(where: { $0.text == text || $0.range.overlaps(range) }) { kept.append((text, range)) }
+        }
+        let spans = kept.map {
+            LabeledSpan(start: $0.range.lowerBound, end: $0.range.upperBound, label: question.labels[0])
+        }
+        return JSONTree(CanonicalAnswer.text(spans: spans)) ?? .null
+    }
+
     func corrected(_ value: JSONTree) throws(CellError) -> JSONTree { try corrected(value, as: type) }
 
     private func corrected(_ value: JSONTree, as type: ValueType) throws(CellError) -> JSONTree {
@@ -69,6 +95,8 @@ struct AnswerSpelling {
         case .text, .integer(nil): return value
         case .list where question.kind == .ranking && type == question.question.valueType:
             return tiers(value.decoded).map { .array($0.map { .array($0.map(option)) }) } ?? value
+        case .list where question.kind == .span && type == question.question.valueType && Self.isSQuAD(value.decoded):
+            return try spans(ofSQuAD: value.decoded)
         case .optional(let type): return try corrected(value, as: type)
         // pandas writes whole numbers as 1.0 once a column has had a gap.
         case .integer: return Int(LabelSpellings.key(value.cell)).map { .number("\($0)") } ?? value

@@ -17,12 +17,14 @@ struct ItemFields {
     let settings: ImportSettings
     /// One for each question.
     private let spellings: [AnswerSpelling]
+    private let mainSpelling: AnswerSpelling?
 
     init(path: String, project: Project, settings: ImportSettings) {
         self.path = path
         self.project = project
         self.settings = settings
         spellings = project.questions.map { AnswerSpelling($0) }
+        mainSpelling = project.form.mainQuestion.map(AnswerSpelling.init)
     }
 
     /// - Parameters:
@@ -90,10 +92,16 @@ struct ItemFields {
         let confidence = try score.flatMap { (text) throws(ImportError) in try self.score(text, row) }
         let uncertainty =
             probabilities.map { PredictionUncertainty(scores: $0.values.sorted()) }
-            ?? confidence.map { PredictionUncertainty(score: $0, among: project.question.valueType.choiceCount) }
+            ?? confidence.map(self.uncertainty)
+        let own = probabilities.flatMap { scores in project.form.mainValue(in: answer).flatMap { scores[$0] } }
         return NewPrediction(
-            model: model, label: answer, score: confidence ?? probabilities?[answer], uncertainty: uncertainty,
+            model: model, label: answer, score: confidence ?? own, uncertainty: uncertainty,
             words: words)
+    }
+
+    func uncertainty(ofScore score: Double) -> PredictionUncertainty {
+        PredictionUncertainty(
+            score: score, among: (mainSpelling?.question.question ?? project.question).valueType.choiceCount)
     }
 
     func modelName(_ cell: String?, _ row: Int) throws(ImportError) -> String {
@@ -126,8 +134,13 @@ struct ItemFields {
         guard answer.utf8.count <= Self.maxAnswerLength || project.asksForSegments else {
             throw error(row, field, "the answer has \(answer.utf8.count) bytes; give at most \(Self.maxAnswerLength)")
         }
-        guard project.form != nil else { return try corrected(.string(answer), by: spellings[0], row, field).cell }
-        guard var members = JSONTree.string(answer).decoded.members else { return answer }
+        let whole = project.form.named.questions.isEmpty ? nil : JSONTree.string(answer).decoded.members
+        if let mainSpelling, whole == nil || whole?["answer_start"] != nil {
+            let value = try corrected(.string(answer), by: mainSpelling, row, field)
+            return project.form.answer(ofMain: value) ?? answer
+        }
+        guard var members = whole else { return answer }
+
         for spelling in spellings {
             let name = spelling.question.name
             guard let value = members[name] else { continue }
@@ -167,7 +180,7 @@ struct ItemFields {
             guard case .number(let number) = value, let score = Double(number), (0...1).contains(score) else {
                 throw error(row, settings.columns.scores, "the score of \"\(label)\" is not a number from 0 to 1")
             }
-            scores[spellings[0].label(label) ?? label] = score
+            scores[mainSpelling?.label(label) ?? label] = score
         }
         guard scores.values.contains(where: { $0 > 0 }) else {
             throw error(row, settings.columns.scores, "no score is above 0; give one for each label")

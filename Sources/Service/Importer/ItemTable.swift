@@ -9,12 +9,11 @@ package final class ItemTable {
     package let sha256: String
     private let reader: any SynchronousItemReader
 
-    package init(_ path: String, schema: AnswerSchema, form: Form?, columns: ImportColumns, tables: TableOptions) throws
-    {
+    package init(_ path: String, form: Form, columns: ImportColumns, tables: TableOptions) throws {
         var columns = columns
         columns.ignored.formUnion([.label, .prediction, .scores])
         var project = Project(
-            id: ProjectID(0), name: "", kind: schema.kind, guidelines: "", labels: schema.labels, scale: schema.scale,
+            id: ProjectID(0), name: "", kind: form.kind, guidelines: "", labels: [],
             policy: try QuorumPolicy(agree: 1, max: 1), chunking: .default, createdAt: Timestamp(milliseconds: 0))
         project.form = form
         let input = ImportInput(path, options: tables, columns: columns)

@@ -1,4 +1,5 @@
 import DatasetReader
+import ModelClient
 import QuorumCore
 import TextAlignment
 
@@ -30,7 +31,8 @@ struct PredictedChunk {
     }
 
     private init?(_ row: JSONTree) {
-        guard let subject = PredictionSubject(row: row), subject.isRecording, let label = row["label"]?.text,
+        guard let subject = PredictionSubject(row: row, form: ModelQuestion.transcription.form), subject.isRecording,
+            let label = row["label"]?.text,
             let start = subject.start, let end = subject.end, start <= end,
             [start, end].allSatisfy(Self.seconds.contains)
         else { return nil }

@@ -142,6 +142,7 @@ struct ExportCommand: AsyncParsableCommand {
                 shardSize: shardSize, features: features.options, columns: content.columns, filter: content.filter(),
                 metadata: content.metadata(), tags: content.tags)
             options.question = content.question
+            options.choose(content.style)
             try options.validate()
             return options
         } catch {

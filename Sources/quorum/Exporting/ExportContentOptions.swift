@@ -16,6 +16,12 @@ struct ExportContentOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Export one question of a form, as a project of its kind.", valueName: "name"))
     var question: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "Another way to write chat, preference or squad. Can be repeated.",
+            discussion: ExportStyle.allCases.map { "\($0.rawValue): \($0.summary)" }.joined(separator: "\n")))
+    var style: [ExportStyle] = []
+
     @Option(help: ArgumentHelp("Keep examples with at least this many matching answers.", valueName: "count"))
     var minSupport: Int?
 
@@ -70,6 +76,7 @@ struct ExportContentOptions: ParsableArguments {
 }
 
 extension TagHandling: ExpressibleByArgument {}
+extension ExportStyle: ExpressibleByArgument {}
 
 /// Reports an `ExportError` as a usage error.
 private func validating<Value>(_ body: () throws -> Value) throws -> Value {

@@ -35,11 +35,12 @@ extension MeasureInput {
             groups: [ColumnRoles.Role("group")], textIsAnswer: isTranscription)
         roles.schema = ExampleSchema(text == nil || isTranscription ? .recording : .text)
         roles.schema.replaced = version.inputSources
+        var votes = Votes(
+            table: version.votes, origin: "the version's votes, normalised as the project's quorum does",
+            areTranscripts: isTranscription)
+        votes.question = version.project.questions[0]
         self.init(
-            splits: splits,
-            votes: Votes(
-                table: version.votes, origin: "the version's votes, normalised as the project's quorum does",
-                areTranscripts: isTranscription),
+            splits: splits, votes: votes,
             roles: roles, source: source, recordingsNote: note,
             comparisonNote: text == nil ? MeasureInput.rowsAreRecordings : nil,
             bookkeeping: VersionTable.bookkeepingColumns)

@@ -22,5 +22,5 @@ extension PredictionRun {
 
 extension ModelQuestion {
     static let transcription = ModelQuestion(
-        project: 1, schema: AnswerSchema(kind: .transcription, labels: [], scale: nil), guidelines: "")
+        project: 1, form: Form(asking: QuestionSettings(kind: .transcription)), guidelines: "")
 }

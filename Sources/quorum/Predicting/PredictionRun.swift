@@ -21,11 +21,11 @@ struct PredictionRun: Sendable {
     /// What the question applies to.
     var media: Set<MediaKind> { question.medium.map { [$0] } ?? [.audio, .text] }
 
-    var finder: InputFinder { InputFinder(kind: question.schema.kind, media: media, out: out, status: status) }
+    var finder: InputFinder { InputFinder(kind: question.form.kind, media: media, out: out, status: status) }
 
     /// - Throws: `CommandFailure` if the model cannot take the item.
     func check(_ item: InputItem, of input: String) throws {
-        guard media.contains(item.medium), !question.schema.kind.hasTextPair || item.subject.pair != nil else {
+        guard media.contains(item.medium), !question.form.kind.hasTextPair || item.subject.pair != nil else {
             throw finder.unsuitable(input)
         }
         guard item.medium == .audio, settings.api == .labelStudio, !settings.isOnThisMachine else { return }
@@ -37,7 +37,8 @@ struct PredictionRun: Sendable {
 
     /// A chat model needs all fields of a form. A file fills only the main one, and a table has no stored pictures.
     private func checkFields(of input: PredictionInput) throws {
-        guard settings.api == .chat, let fields = question.form?.fields else { return }
+        guard settings.api == .chat else { return }
+        let fields = question.form.named.fields
         var missing = fields.filter { $0.type == .image || $0.hasElements || $0 != fields[0] }
         if case .table = input { missing = fields.filter(\.type.isFile) }
         guard let field = missing.first else { return }
@@ -115,13 +116,13 @@ struct PredictionRun: Sendable {
 
     /// The address, the limits and the inputs may change between the runs that write one file.
     private func header(_ model: String) -> PredictionJournal.Header {
-        let schema = question.schema
+        let schema = question.form.questions[0]
         let asked = [schema.kind.rawValue, schema.scale.map { "\($0.points)" } ?? ""] + schema.labels
         return PredictionJournal.Header(
             model: model,
             settings: [
                 "protocol": [settings.api.rawValue],
-                "question": question.form.map { [$0.json] } ?? asked,
+                "question": question.form.storedJSON.map { [$0] } ?? asked,
                 // Only a chat model sees the guidelines.
                 "guidelines": [settings.api == .chat ? question.guidelines : ""],
                 "prompt": [settings.prompt ?? ""], "labeling configuration": [settings.labelConfig ?? ""],

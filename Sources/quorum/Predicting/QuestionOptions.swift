@@ -26,11 +26,11 @@ struct QuestionOptions: ParsableArguments {
     /// - Parameter instructions: The project's, to use instead of its guidelines alone.
     func question(of project: Project?, instructions: String?) throws -> ModelQuestion {
         ModelQuestion(
-            project: project?.id.value ?? 1, schema: try project?.answers ?? schema(), form: project?.form,
+            project: project?.id.value ?? 1, form: try project?.form ?? Form(asking: settings()),
             guidelines: try guidelines.map(String.init(textOfFile:)) ?? instructions ?? project?.guidelines ?? "")
     }
 
-    private func schema() throws -> AnswerSchema {
+    private func settings() throws -> QuestionSettings {
         let kind = kind ?? (labels != nil ? .classification : scale != nil ? .rating : .transcription)
         guard kind.hasLabels || labels == nil, kind == .rating || scale == nil else {
             let option = labels != nil && !kind.hasLabels ? "--labels" : "--scale"
@@ -43,7 +43,7 @@ struct QuestionOptions: ParsableArguments {
                 "--labels: the kind \(kind.rawValue) needs at least \(kind.minLabels), each listed once, "
                     + "as in --labels good,bad")
         }
-        return AnswerSchema(kind: kind, labels: labels, scale: kind == .rating ? scale ?? .default : nil)
+        return QuestionSettings(kind: kind, labels: labels, scale: kind == .rating ? scale ?? .default : nil)
     }
 
     private static func scale(_ text: String) throws -> RatingScale {

@@ -73,9 +73,9 @@ struct ImportColumnOptions: ParsableArguments {
         let known = Self.columnTargets(in: project)
         guard let name = try Set(names().ofForm.keys).subtracting(known).min() else { return }
         let advice =
-            if project.form == nil {
+            if known.isEmpty {
                 "the project has no form; use an option such as --text or --label"
-            } else if project.form?[field: name] != nil {
+            } else if project.form[field: name] != nil {
                 "use --audio for the main recording"
             } else {
                 "the form has no such field or question; choose one of " + known.joined(separator: ", ")
@@ -92,8 +92,8 @@ struct ImportColumnOptions: ParsableArguments {
     }
 
     private static func columnTargets(in project: Project) -> [String] {
-        guard let form = project.form else { return [] }
-        return form.fieldsOfCells.map(\.name) + form.questions.map(\.name)
+        let named = project.form.named
+        return named.fields.filter(project.form.fieldsOfCells.contains).map(\.name) + named.questions.map(\.name)
     }
 }
 

@@ -49,6 +49,7 @@ struct ImportCommand: AsyncParsableCommand {
     @OptionGroup(title: "Recordings") var audio: ImportRecordingOptions
 
     @OptionGroup(title: "Files") var tables: FileOptions
+    @OptionGroup(title: "For everything in the file that states none") var details: SourceDetailOptions
 
     @OptionGroup(title: "Timed transcripts") var transcripts: TranscriptOptions
 
@@ -117,7 +118,7 @@ struct ImportCommand: AsyncParsableCommand {
             let name = name ?? CurrentProcess.filename
             var settings = ImportSettings(
                 subject, columns: try columns.names(), model: model, users: try users(), tables: tables.tables)
-            settings.details = CurrentProcess.sourceDetails
+            settings.details = try details.validated()
             settings.keepsTable = keepTable
             settings.transcripts = transcripts.settings
             // An archive is imported only once, and a dry run does not add the recordings that its transcripts are for.
@@ -169,7 +170,7 @@ struct ImportCommand: AsyncParsableCommand {
                     return ImportReport(file: file, try await importer.check(filesAt: path, format, name: name))
                 }
                 let outcome = try await importer.add(
-                    filesAt: path, format, name: name, details: CurrentProcess.sourceDetails,
+                    filesAt: path, format, name: name, details: try details.validated(),
                     by: actor.map(UserID.init), now: { .now },
                     progress: progressLine.show)
                 return ImportReport(file: file, outcome)

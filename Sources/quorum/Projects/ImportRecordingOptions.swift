@@ -1,4 +1,5 @@
 import ArgumentParser
+import LabelServices
 import QuorumCore
 
 /// How `quorum import` cuts the recordings and documents that it is given.
@@ -18,4 +19,28 @@ struct ImportRecordingOptions: ParsableArguments {
 
     var cutting: Cutting { Cutting(whole ? .whole : .pauses, splitsChannels: channels == .split) }
     var documentCutting: Cutting { Cutting(whole ? .whole : lines ? .lines : .pauses) }
+}
+
+/// What `quorum import` records about a file.
+struct SourceDetailOptions: ParsableArguments {
+    @Option(help: ArgumentHelp("The speaker or other group that must stay in one split.", valueName: "name"))
+    var fileGroup: String?
+
+    @Option(help: "The language, such as en or German.")
+    var language: String?
+
+    @Option(name: [.long, .customLong("license")], help: "The licence, such as CC-BY-4.0.")
+    var licence: String?
+
+    @Option(help: ArgumentHelp("Where the consent of the people in it is recorded.", valueName: "reference"))
+    var consent: String?
+
+    func validated() throws -> SourceDetails {
+        func detail(_ value: String?, _ field: String) throws -> String? {
+            try FieldRules.optionalName(value, field: field, maxLength: 200)
+        }
+        return try SourceDetails(
+            group: detail(fileGroup, "file-group"), language: detail(language, "language"),
+            licence: detail(licence, "licence"), consent: detail(consent, "consent"))
+    }
 }

@@ -11,9 +11,4 @@ enum CurrentProcess {
     /// The original name of the input file, if a server started this process as a job.
     static var filename: String? { ProcessInfo.processInfo.environment[ChildEnvironment.filename] }
 
-    /// What the uploader stated about that file.
-    static var sourceDetails: SourceDetails {
-        let json = ProcessInfo.processInfo.environment[ChildEnvironment.sourceDetails] ?? ""
-        return (try? JSONDecoder().decode(SourceDetails.self, from: Data(json.utf8))) ?? SourceDetails()
-    }
 }

@@ -11,13 +11,15 @@ extension ConsensusCommand {
         let match = try parsedMatch()
         try checkOptions()
         let start = ContinuousClock.now
-        let mayBeRankings = method == .copeland || chosenMethod == nil && match == nil && columns.label == nil
+        let mayBeRankings =
+            method == .copeland || chosenMethod == nil && match == nil && columns.label == nil && kind == nil
         let votes = try VoteTable(
             reading: inputs[0], columns: columns.names,
             options: ReadingOptions(tables: files.tables, exactLabels: columns.exactLabels || method.isForTranscripts),
-            structure: method == .copeland ? .rankings : match == .path ? .paths : nil,
+            structure: method == .copeland ? .rankings : match == .path ? .paths : kind?.structure,
+            detectsLists: kind == nil && match == nil && method == .voting(.majority),
             ranks: mayBeRankings ? columns.ranks : nil)
-        let usualMatch: QuorumMatch = votes.structure == .rankings ? .pair : method.isForTranscripts ? .word : .answer
+        let usualMatch: QuorumMatch = votes.structure?.match ?? (method.isForTranscripts ? .word : .answer)
         let policy = try parsedPolicy(match: match ?? usualMatch, normalisation: normalisation)
         let gold = try gold.map { try GoldLabels(reading: $0, for: votes, ranks: columns.ranks) }
         let readingEnd = ContinuousClock.now
@@ -112,6 +114,12 @@ extension ConsensusCommand {
 
     /// Validates the options that apply only to some methods.
     private func checkOptions() throws {
+        guard kind?.structure == nil || method == .voting(.majority) else {
+            throw CommandFailure("usage", "--kind works only with the method majority; leave out --method")
+        }
+        guard tolerance == nil || kind == .rating && policy != nil else {
+            throw CommandFailure("usage", "--tolerance requires --kind rating and --policy; add them, or leave it out")
+        }
         guard method == .copeland || !columns.ranks.areSpecified else {
             throw CommandFailure("usage", "--option and --rank are for rankings; leave them out, or leave out --method")
         }

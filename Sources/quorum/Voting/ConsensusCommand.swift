@@ -36,6 +36,9 @@ struct ConsensusCommand: ParsableCommand {
               classic-rover      ROVER as published
               wer-medoid         the answer closest to all the others
 
+            Sets of labels, spans, segments and relations are lists in JSON. As in a project, each of their parts is \
+            voted on. Their kind is detected, or given with --kind.
+
             Like a project, --policy settles transcripts word by word, unless you pass --match answer.
 
             Rankings have a row for each option with its rank, or cells such as "a > b = c" with --method copeland. \
@@ -73,6 +76,12 @@ struct ConsensusCommand: ParsableCommand {
                 + "or each node of a path (default: word for transcripts, pair for rankings, otherwise answer).",
             valueName: "answer|word|pair|path"))
     var match: String?
+
+    @Option(help: "What the answers are (default: detected). each is a list with an answer for each turn or item.")
+    var kind: VoteKind?
+
+    @Option(help: ArgumentHelp("How far apart ratings may be and still match for --policy.", valueName: "points"))
+    var tolerance: Int?
 
     @Option(name: .customLong("method"), help: "The aggregation method (default: majority, or copeland for rankings).")
     var chosenMethod: ConsensusMethod?
@@ -128,7 +137,8 @@ struct ConsensusCommand: ParsableCommand {
             return try policy.map { policy in
                 try QuorumPolicy(
                     parsing: policy, match: match,
-                    normalisation: normalisation ?? (match == .word ? .defaultForWords : .default))
+                    normalisation: normalisation ?? (match == .word ? .defaultForWords : .default),
+                    tolerance: tolerance ?? 0)
             }
         } catch {
             throw CommandFailure("usage", "--policy: \(error)")

@@ -1,5 +1,7 @@
 import ArgumentParser
 import Consensus
+import DataMeasures
+import QuorumCore
 
 /// The aggregation method of `quorum consensus`.
 enum ConsensusMethod: Equatable, ExpressibleByArgument {
@@ -33,4 +35,13 @@ enum ConsensusMethod: Equatable, ExpressibleByArgument {
 
     var defaultValueDescription: String { name }
     static var allValueStrings: [String] { all.map(\.name) }
+}
+
+/// What `quorum consensus` takes the answers for.
+enum VoteKind: String, CaseIterable, ExpressibleByArgument {
+    case classification, multilabel, rating, span, segments, relations, each
+
+    var structure: VoteStructure? {
+        self == .classification ? nil : TaskKind(rawValue: rawValue).map(VoteStructure.answers) ?? .elements
+    }
 }

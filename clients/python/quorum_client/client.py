@@ -302,14 +302,8 @@ class Client:
         """
         return self.api.measure_version(project, version)
 
-    def export(
-        self, project: int, version: str, format: str, *, reason: str | None = None, fail_on: str | None = None,
-        features: str | None = None, dtype: str | None = None, columns: list[str] | None = None,
-        min_support: int | None = None, min_agreement: float | None = None, languages: list[str] | None = None,
-        groups: list[str] | None = None, since_model: str | None = None, corrected: bool | None = None,
-        tags: str | None = None,
-    ) -> Job:
-        """Starts a job that checks a version and exports it. The options are those of `quorum export`.
+    def export(self, project: int, version: str, format: str, **options: Any) -> Job:
+        """Starts a job that checks a version and exports it. `options` are the fields of `ExportVersionRequest`.
 
         A failed leakage check fails the job, unless you accept it with a `reason`. `fail_on` chooses other checks.
 
@@ -318,12 +312,7 @@ class Client:
         >>> client.download_export(project, "v1", job, "weighted")["rows"]
         2
         """
-        request = {
-            "format": format, "reason": reason, "fail_on": fail_on, "features": features, "dtype": dtype,
-            "columns": columns, "min_support": min_support, "min_agreement": min_agreement, "languages": languages,
-            "groups": groups, "since_model": since_model, "corrected": corrected, "tags": tags,
-        }
-        given = {name: value for name, value in request.items() if value is not None}
+        given = {name: value for name, value in {"format": format, **options}.items() if value is not None}
         return self.api.export_version(project, version, unchecked(given))
 
     def report(self, project: int, version: str) -> dict[str, Any]:

@@ -89,7 +89,9 @@ def evaluate(
     predictions: object,
     *,
     on: str | None = None,
-    kind: Literal["text", "class", "labels", "spans", "tags"] | None = None,
+    question: str | None = None,
+    kind: Literal["text", "class", "labels", "spans", "tags", "rating", "ranking", "segments", "relations"]
+    | None = None,
     prediction: str | None = None,
     missing: Literal["refuse", "empty", "skip"] = "refuse",
     slice: Columns | None = None,
@@ -118,6 +120,7 @@ def evaluate(
         predictions: A table, a path, or one answer for each row in order. For several models, a mapping of their
             names to these, with the baseline first.
         on: The split to score. The default is test, or else validation.
+        question: The question to score, if the data is the export of a form.
         kind: What the answers are. By default it is detected.
         prediction: The column with the predictions. By default it is found by name.
         missing: Whether to refuse rows without a prediction, score them as empty answers, or skip them.
@@ -141,6 +144,7 @@ def evaluate(
         command.add_operands([_file(command, f"model-{number}", each) for number, each in enumerate(models.values())])
         command.add_options(name=list(models), on=on, kind=kind, prediction=prediction, missing=missing, config=config)
         command.add_options(slice=list(map(column_name, column_list(slice))), normalise=comma_separated(normalise))
+        command.add_options(question=question)
         command.add_flags(ignore_groups=ignore_groups, exact_labels=exact_labels, thorough=thorough)
         html = command.folder / "evaluation.html"
         command.add_options(examples=examples, json="-", html=html)

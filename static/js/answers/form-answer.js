@@ -7,7 +7,9 @@ import { FormVotes } from "../review/form-votes.js";
 import { SegmentQuestions } from "../segments/segment-questions.js";
 import { FormCursor } from "./form-cursor.js";
 import { FormSlot } from "./form-slot.js";
-import { commonPart, isAsked, markedField, partsOf, partTitle, questionAsProject, readValues, valueAt, writeValues } from "./forms.js";
+import {
+  commonPart, formAsAsked, isAsked, markedField, partTitle, partsOf, questionAsProject, readValues, valueAt, writeValues,
+} from "./forms.js";
 import { answerText, shapeOf } from "./shapes.js";
 
 /**
@@ -123,7 +125,9 @@ export class FormAnswer {
       this.#fieldPane.scrollTop = 0;
     }
     this.#task = task;
-    this.#form = formAsShown(this.#project.form, task);
+    // The form has grown since this page was loaded.
+    if (task.questions?.some((name) => !this.#project.form.questions.some((each) => each.name === name))) location.reload();
+    this.#form = formAsShown(formAsAsked(this.#project.form, task, this.#options.isLabel), task);
     this.#votes = this.#options.showsVotes ? new FormVotes(this.#project, task) : null;
     for (const { used } of this.#pools.values()) used.clear();
     this.#update(value || this.#votes?.settled);

@@ -209,3 +209,19 @@ export function commonPart(form, question, fields, values) {
 export function partTitle({ question, subject }) {
   return subject ? t("answers.form.about", { question: titleOf(question), subject }) : titleOf(question);
 }
+
+/**
+ * A form with only the questions that a task asks. A label may leave out those that were retired or added too late for it.
+ *
+ * @param {any} form
+ * @param {{questions?: any}} task
+ * @param {boolean} isLabel
+ */
+export function formAsAsked(form, task, isLabel) {
+  const mayLack = (/** @type {any} */ question) => question.retired || question.earlier_tasks === "blank";
+  const names = isLabel || !Array.isArray(task.questions) ? null : task.questions;
+  const questions = form.questions
+    .filter((/** @type {any} */ { name, retired }) => names?.includes(name) ?? (isLabel || !retired))
+    .map((/** @type {any} */ question) => (isLabel && mayLack(question) ? { ...question, optional: true } : question));
+  return { ...form, questions };
+}

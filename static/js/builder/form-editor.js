@@ -19,8 +19,8 @@ export class FormEditor {
   outline = new Outline({ fields: [], questions: [] });
   /** @type {Field[] | null} the columns that fields can show, or null if there is no table */
   columns = null;
-  /** If so, only the wording, the labels and the quorum can change. */
-  isLocked = false;
+  /** @type {Set<object>} The parts that answers depend on. Others can still be added. */
+  locked = new Set();
   #onChange;
   #heading;
   /** @type {Map<object, HTMLDetailsElement>} */
@@ -40,7 +40,7 @@ export class FormEditor {
   show(outline) {
     this.outline = outline;
     this.element.replaceChildren(this.#section("fields"), this.#section("questions"));
-    if (this.isLocked) this.element.prepend(element("p", { class: "notice" }, t("builder.locked")));
+    if (this.locked.size > 0) this.element.prepend(element("p", { class: "notice" }, t("builder.locked")));
   }
 
   /**
@@ -59,7 +59,7 @@ export class FormEditor {
   #section(section) {
     const parts = this.outline[section];
     const add = { class: "button", type: "button", name: `add-${section}`, on: { click: () => this.#add(section) } };
-    const mayAdd = !this.isLocked && parts.length < MAX_PARTS;
+    const mayAdd = parts.length < MAX_PARTS;
     return element(
       "div",
       { class: "stack" },
@@ -72,19 +72,34 @@ export class FormEditor {
   /** @type {(section: Section, part: any) => HTMLDetailsElement} */
   #entry(section, part) {
     const path = `form.${section}.${this.outline[section].indexOf(part)}`;
-    const inputs = new PartInputs(part, path, this.isLocked);
+    const inputs = new PartInputs(part, path, this.locked.has(part));
     const settings =
       section === "fields"
         ? this.#fieldInputs(part, inputs)
         : questionInputs(part, this.outline.candidates(part), inputs);
+    const growth = section === "questions" && this.locked.size > 0 && this.#growthInput(part, path);
+    const actions = !this.locked.has(part) && this.#actions(section, part, path);
     const entry = element(
       "details",
       { open: Boolean(this.#entries.get(part)?.open) || !part.name || part.labels?.length === 0 },
       summary(section, part),
-      element("div", { class: "stack" }, settings, !this.isLocked && this.#actions(section, part, path)),
+      element("div", { class: "stack" }, settings, growth, actions),
     );
     this.#entries.set(part, entry);
     return entry;
+  }
+
+  /**
+   * A question that has answers can be retired. For a new one, the lead says what becomes of the answered tasks.
+   *
+   * @param {any} question
+   * @param {string} path
+   */
+  #growthInput(question, path) {
+    const inputs = new PartInputs(question, path, false);
+    if (this.locked.has(question)) return inputs.toggle("retired", t("builder.retire"));
+    const choices = ["blank", "ask"].map((value) => [value, t(`builder.earlier.${value}`)]);
+    return inputs.choice("earlier_tasks", t("builder.earlier"), choices, { value: question.earlier_tasks ?? "blank" });
   }
 
   /** @type {(field: Field, inputs: PartInputs) => HTMLElement[]} */
@@ -191,6 +206,7 @@ function summary(section, part) {
     part.each && repetitionText(part.each),
     part.when?.size > 0 && t("builder.conditional"),
     part.optional && t("builder.optional"),
+    part.retired && t("builder.retired"),
   ];
   const note = element("span", { class: "hint" }, facts.filter(Boolean).join(" · "));
   return element("summary", {}, element("bdi", {}, titleOf(part)), " ", note);

@@ -31,6 +31,7 @@ const PURPOSES = [
   { name: "tagger", kinds: ["span"], request: { format: "conll" } },
   { name: "answers", kinds: ["span"], request: { format: "squad" } },
   { name: "preference", kinds: ["pairwise", "ranking"], request: { format: "preference" } },
+  { name: "chat-preference", kinds: ["pairwise", "ranking"], request: { format: "preference", styles: ["messages"] } },
   { name: "chat", kinds: ["classification", "multilabel", "rating", "span", "text"], request: { format: "chat" } },
 ];
 /** @type {Purpose} */

@@ -12,16 +12,27 @@ import { table } from "../ui/table.js";
  *   difference?: number, difference_interval?: number[], outcome?: "better" | "worse" | "unclear"}} Score
  * @typedef {{column: string, slice: string, rows: number, model: string, value: number, baseline?: number,
  *   worse?: boolean, examples: Example[]}} Slice
- * @typedef {{scores: Score[], slices: Slice[], warnings: string[], models: {name: string, examples: Example[]}[],
- *   leakage: {verdict: string}[]}} Evaluation
+ * @typedef {{metric?: string, scores: Score[], slices: Slice[], warnings: string[],
+ *   models: {name: string, examples: Example[]}[], leakage: {verdict: string}[]}} Evaluation
  */
 
 const TONES = { better: "pass", worse: "fail", unclear: "skipped" };
 const MAX_WORSE_SLICES = 20;
 const MAX_SLICES = 200;
 
-const rate = (/** @type {number | undefined} */ value) => (typeof value === "number" ? formatRate(value) : "–");
-const points = (/** @type {number} */ value) => (value > 0 ? "+" : "") + formatDecimal(value * 100, 1);
+/** The metrics that are not shares, and so are not shown as percentages. */
+const DECIMAL_METRICS = ["mae", "kendall_tau"];
+
+/** @type {(metric: string, value: number | undefined) => string} */
+const figure = (metric, value) => {
+  if (typeof value !== "number") return "–";
+  return DECIMAL_METRICS.includes(metric) ? formatDecimal(value, 2) : formatRate(value);
+};
+/** @type {(metric: string, value: number) => string} */
+const change = (metric, value) =>
+  (value > 0 ? "+" : "") + (DECIMAL_METRICS.includes(metric) ? formatDecimal(value, 2) : formatDecimal(value * 100, 1));
+/** The metric that decides which model is better. An evaluation that does not name it lists it first. */
+const decisiveMetric = (/** @type {Evaluation} */ result) => result.metric ?? result.scores[0].metric;
 const remark = (/** @type {string} */ text) => element("p", { class: "muted" }, text);
 
 /** @type {(title: string, ...content: unknown[]) => HTMLElement} */
@@ -32,13 +43,14 @@ const section = (title, ...content) => element("section", { class: "stack tight"
  *
  * @param {Evaluation} result
  */
-export function conclusion({ scores, models }) {
+export function conclusion(result) {
+  const { scores, models } = result;
   const subset = scores.some((score) => score.subset === "not_leaked") ? "not_leaked" : "all";
-  const decisive = scores.filter((score) => score.subset === subset && score.metric === scores[0].metric);
+  const decisive = scores.filter((score) => score.subset === subset && score.metric === decisiveMetric(result));
   const sentences = decisive.slice(models.length > 1 ? 1 : 0).map(({ model, outcome, metric, value }) =>
     outcome
       ? t(`evaluation.is.${outcome}`, { model, baseline: models[0].name })
-      : t("evaluation.single", { model, metric: t(`evaluation.metric.${metric}`), value: rate(value) }),
+      : t("evaluation.single", { model, metric: t(`evaluation.metric.${metric}`), value: figure(metric, value) }),
   );
   return [sentences.join(" "), ...(subset === "all" ? [] : [" ", element("span", {}, t("evaluation.leaks-aside"))])];
 }
@@ -77,8 +89,8 @@ function scoreSection(scores, isCompared) {
     [
       t(`evaluation.metric.${metric}`),
       [element("bdi", {}, model), outcome ? element("div", {}, outcomeMark(outcome)) : ""],
-      estimate(value, interval, rate),
-      estimate(difference, range, points),
+      estimate(value, interval, (end) => figure(metric, end)),
+      estimate(difference, range, (end) => change(metric, end)),
     ].slice(0, headers.length),
   );
   return section(title, table(title, headers.map((key) => t(`evaluation.heading.${key}`)), rows, [2, 3]));
@@ -102,9 +114,10 @@ function estimate(value, interval, format) {
 
 /** @param {Evaluation} result */
 function sliceSection(result) {
-  const { slices, models, scores } = result;
+  const { slices, models } = result;
   const isCompared = models.length > 1;
-  const metric = t(`evaluation.metric.${scores[0].metric}`);
+  const metric = t(`evaluation.metric.${decisiveMetric(result)}`);
+  const rate = (/** @type {number | undefined} */ value) => figure(decisiveMetric(result), value);
   const worse = slices.filter((slice) => slice.worse);
   const findings = worse.slice(0, MAX_WORSE_SLICES).map((slice) => {
     const values = { model: slice.model, metric, value: rate(slice.value), baseline: rate(slice.baseline) };

@@ -18,9 +18,12 @@ export function protocolsOf({ kind, form }) {
   const isAllTimed = questions.every((question) =>
     segments.some(({ name }) => [question.name, question.each, question.on].includes(name)),
   );
+  const hasOtherFiles = form.fields.some(({ type }, index) => type === "image" || (type === "audio" && index > 0));
+  const hasControl = ({ kind, each, match, options }) =>
+    match !== "none" && !each && !["ranking", "relations"].includes(kind) && (kind === "pairwise" || !options);
   return [
     ...(transcribes(null) || hasTurns ? ["transcriptions"] : []),
     ...(isAllTimed ? [] : ["chat"]),
-    ...(segments.length > 0 ? ["label-studio"] : []),
+    ...(segments.length > 0 || (!hasOtherFiles && questions.some(hasControl)) ? ["label-studio"] : []),
   ];
 }

@@ -12,14 +12,14 @@ import { formatCoefficient, formatInterval, matchRateCell } from "./rate-cells.j
  */
 
 /**
- * The alpha whose distance suits the answers. Segments have none, and their mean similarity stands in.
+ * The agreement that the server found to suit the question. Segments have no alpha, but a mean similarity.
  *
  * @param {any} agreement
  */
 export function alphaOf(agreement) {
-  const { similarity_alpha: alpha, mean_similarity: value } = agreement;
-  if (!alpha && value !== undefined) return { value, interval: { low: value, high: value }, isSimilarity: true };
-  return alpha ?? agreement.word_error_alpha ?? agreement.ordinal_alpha ?? agreement.nominal_alpha;
+  const { metric, overall } = agreement;
+  if (metric !== "mean_similarity" || overall.value === null) return overall;
+  return { value: overall.value, interval: { low: overall.value, high: overall.value }, isSimilarity: true };
 }
 
 /**

@@ -12,6 +12,9 @@ export class FormSection {
   #input = element("input", { type: "hidden", name: "form", on: { change: () => this.show(this.value) } });
   #page;
   #preview;
+  #hasAnswers = false;
+  /** @type {any} */
+  #saved = null;
 
   /** @param {{api: import("../api.js").API, path: string, project: Record<string, any>}} page */
   constructor(page) {
@@ -36,12 +39,23 @@ export class FormSection {
 
   async loadLocks() {
     const { annotations, tasks } = await this.#page.api.get(`${this.#page.path}/progress`);
-    this.editor.isLocked = annotations > 0 || tasks.settled > 0;
+    this.#hasAnswers = annotations > 0 || tasks.settled > 0;
+  }
+
+  /** @param {any} form as the server has it */
+  showSaved(form) {
+    this.#saved = form;
+    this.show(form);
   }
 
   /** @param {import("../builder/outline.js").FormJSON} form */
   show(form) {
-    this.editor.show(new Outline(form));
+    const outline = new Outline(form);
+    // The main field of a project of one kind may have to become a recording.
+    const saved = [...this.#saved.questions, ...(this.#page.project.answer_shape === "form" ? this.#saved.fields : [])];
+    const isSaved = (/** @type {any} */ { name }) => saved.some((part) => part.name === name);
+    this.editor.locked = new Set(this.#hasAnswers ? outline.parts.filter(isSaved) : []);
+    this.editor.show(outline);
     this.#update();
   }
 

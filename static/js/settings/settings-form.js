@@ -1,5 +1,5 @@
 import { kindOf } from "../answers/kinds.js";
-import { byId } from "../dom.js";
+import { byId, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { Form } from "../ui/form.js";
 import { Notice } from "../ui/notice.js";
@@ -33,7 +33,8 @@ export class SettingsForm {
     this.#api = api;
     this.#path = path;
     this.#onChange = onChange;
-    this.#formSection = project.answer_shape === "form" ? new FormSection({ api, path, project }) : null;
+    const editsForm = project.answer_shape === "form" || new URLSearchParams(location.search).has("form");
+    this.#formSection = editsForm ? new FormSection({ api, path, project }) : null;
     byId("settings-fields").append(...sections(project, this.#formSection));
     byId("settings-fields").disabled = byId("settings-save").disabled = Boolean(project.archived_at);
     this.#form = new Form(this.#element, {
@@ -62,7 +63,7 @@ export class SettingsForm {
     this.#form.clear();
     fields.showSettings(this.#inputs, project);
     this.#inputs.error_kinds.value = project.adjudication.error_kinds.join("\n");
-    if (this.#formSection) this.#formSection.show(project.form);
+    if (this.#formSection) this.#formSection.showSaved(project.form);
     else this.#inputs.question.value = project.question;
     for (const [end, text] of Object.entries(project.scale_ends ?? {})) this.#inputs[`scale_ends.${end}`].value = text;
     if (this.#inputs.similarity) this.#inputs.similarity.value = project.similarity;
@@ -132,8 +133,10 @@ function sections(project, formSection) {
   const guidelines = fields.guidelinesField(8, isSilentForm ? t("settings.guidelines-hint-form") : undefined);
   chunking.hidden = isSilentForm || kindOf(project).medium === "text";
   const similarity = project.match === "overlap" && fields.similarityField();
+  // The two texts of a comparison are stored in a way that a form cannot take over.
+  const grow = !formSection && !kindOf(project).hasTextPair && element("p", {}, element("a", { href: "?form" }, t("settings.grow")));
   return [
-    section(t("settings.about"), t("settings.about-text"), name, question, guidelines),
+    section(t("settings.about"), t("settings.about-text"), name, question, guidelines, grow),
     ...(formSection ? [formSection.element] : []),
     section(t("settings.quorum"), t("settings.quorum-text"), fields.quorumFields(), similarity),
     section(t("settings.dispatch"), t("settings.dispatch-text"), fields.dispatchFields(), errorKinds),

@@ -5,12 +5,20 @@ package import QuorumCore
 /// The value of a question with `each` is a list, with null for the elements that have none.
 package struct FormAnswer: Sendable, Equatable {
     package var members: [String: JSONTree] = [:]
+    /// The questions that were asked and have no value. They are stored as null, and only in a form that has grown.
+    var blanks: Set<String> = []
 
     package init() {}
 
-    package init(_ text: String) { members = JSONTree(text)?.members ?? [:] }
+    package init(_ text: String) {
+        members = JSONTree(text)?.members ?? [:]
+        for (name, value) in members where value == .null {
+            members[name] = nil
+            blanks.insert(name)
+        }
+    }
 
-    package var json: String { JSONTree.object(members).json }
+    package var json: String { JSONTree.object(members.merging(blanks.map { ($0, .null) }) { own, _ in own }).json }
 
     /// The stored answers to a question: one for each element, or else a single one. Empty if it has none.
     package subscript(question: QuestionSettings) -> [String?] {
@@ -58,6 +66,34 @@ package struct FormAnswer: Sendable, Equatable {
 }
 
 extension Form {
+    /// Nil for a project of one kind, for which files have other columns.
+    package var unlessBare: Form? { encoding == .bare ? nil : self }
+
+    /// Reads a stored answer, label or key.
+    package func values(in stored: String) -> FormAnswer {
+        guard let question = bareQuestion else { return FormAnswer(stored) }
+        var answer = FormAnswer()
+        answer[question] = [stored]
+        return answer
+    }
+
+    /// The inverse of `values(in:)`. The result is not validated yet.
+    package func answer(of values: FormAnswer) -> String {
+        bareQuestion.map { values[$0, 0] ?? "" } ?? values.json
+    }
+
+    /// What a stored answer says to `mainQuestion`.
+    package func mainValue(in stored: String) -> String? {
+        encoding == .bare ? stored : mainQuestion.flatMap { FormAnswer(stored)[$0, 0] }
+    }
+
+    /// The answer that consists of a value for `mainQuestion`, or nil if the form has none.
+    package func answer(ofMain value: JSONTree) -> String? {
+        guard let question = mainQuestion else { return nil }
+        var values = FormAnswer()
+        values.members[question.name] = value
+        return answer(of: values)
+    }
     /// The earlier question about each of whose regions this one is asked, or whose regions it links.
     package func regions(of question: QuestionSettings) -> (settings: QuestionSettings, question: any RegionQuestion)? {
         guard let parent = (question.each ?? question.on).flatMap({ self[question: $0] }),

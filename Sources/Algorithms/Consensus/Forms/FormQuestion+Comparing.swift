@@ -1,73 +1,59 @@
 package import QuorumCore
 
 extension FormQuestion {
-    /// What an answer and a label say to one question, or one of its elements. nil stands for a blank.
-    package struct Comparison: Sendable {
-        package let settings: QuestionSettings
-        package let key: String?
-        package let label: String?
+    package func supports(_ key: String, label: String) -> Bool { holds(\.isSupport, key, label) }
 
-        package var isMatch: Bool {
-            guard let key, let label else { return key == nil && label == nil }
-            return settings.question.matches(key, label: label)
-        }
+    package func isCorrect(_ key: String, truth: String) -> Bool { holds(\.isCorrect, key, truth) }
 
-        package var similarity: Double {
-            guard let key, let label else { return isMatch ? 1 : 0 }
-            return settings.question.similarity(key, label: label)
-        }
+    /// Answering what a draft left out is no change.
+    package func isChanged(_ key: String, from draft: String) -> Bool {
+        key != draft && comparisons(draft, truth: key).contains { $0.key != nil && $0.isChange }
     }
 
-    package func matches(_ key: String, label: String) -> Bool {
-        if key == label { return true }
-        let compared = comparisons(key, label: label)
-        return !compared.isEmpty && compared.allSatisfy(\.isMatch)
-    }
-
-    /// Only the questions that the gold answers count, and never a text that is verified.
-    package func matches(_ key: String, gold: String) -> Bool {
-        aligned(FormAnswer(key), with: FormAnswer(gold)).allSatisfy {
-            $0.comparison.label == nil || $0.comparison.settings.matching.match == .verify || $0.comparison.isMatch
+    /// Whether an answer to a gold task is right. Unlike in `isCorrect`, it must have all that the gold has and is still asked.
+    package func passes(_ key: String, gold: String) -> Bool {
+        aligned(key, with: gold).allSatisfy { compared, _ in
+            !compared.countsForGold || compared.settings.isRetired || compared.isCorrect
         }
     }
 
     package func confirms(_ key: String, decision: String) -> Bool {
-        key == decision
-            || aligned(FormAnswer(key), with: FormAnswer(decision)).allSatisfy { compared, _ in
-                guard let key = compared.key, let label = compared.label else { return compared.isMatch }
-                return compared.settings.question.confirms(key, decision: label)
-            }
+        key == decision || aligned(key, with: decision).allSatisfy(\.comparison.isConfirmation)
     }
 
-    /// The mean over the questions.
-    package func similarity(_ key: String, label: String) -> Double {
-        if key == label { return 1 }
-        func mean(_ values: [Double]) -> Double { values.reduce(0, +) / Double(max(values.count, 1)) }
-        let compared = Dictionary(grouping: comparisons(key, label: label), by: \.settings.name)
-        return mean(form.questions.compactMap { compared[$0.name].map { mean($0.map(\.similarity)) } })
+    package func score(_ key: String, truth: String) -> Double {
+        key == truth ? 1 : comparisons(key, truth: truth).score ?? 0
     }
 
     package func confusions(_ key: String, _ other: String) -> [(String, String)] {
-        comparisons(key, label: other).flatMap { compared -> [(String, String)] in
+        comparisons(key, truth: other).flatMap { compared -> [(String, String)] in
             let settings = compared.settings
-            guard let key = compared.key, let other = compared.label else { return [] }
+            guard let key = compared.key, let other = compared.truth else { return [] }
             return settings.question.confusions(key, other).map { (settings.qualified($0), settings.qualified($1)) }
         }
     }
 
     /// Compares the voted questions that both were asked. A required one that either leaves out is not compared.
-    package func comparisons(_ key: String, label: String) -> [Comparison] {
-        aligned(FormAnswer(key), with: FormAnswer(label)).filter { compared, isAskedOfBoth in
-            compared.key != nil && compared.label != nil || compared.settings.isOptional && isAskedOfBoth
+    package func comparisons(_ key: String, truth: String) -> [AnswerComparison] {
+        aligned(key, with: truth).filter { compared, isAskedOfBoth in
+            compared.key != nil && compared.truth != nil || compared.settings.isOptional && isAskedOfBoth
         }.map(\.comparison)
     }
 
-    private func aligned(_ key: FormAnswer, with label: FormAnswer) -> [(comparison: Comparison, isAskedOfBoth: Bool)] {
-        form.questions.filter(\.isVoted).flatMap { settings in
-            values(of: settings, in: key, along: label).enumerated().map { element, own in
-                let compared = Comparison(settings: settings, key: own?.value, label: label[settings, element])
+    private func holds(_ test: (AnswerComparison) -> Bool, _ key: String, _ truth: String) -> Bool {
+        if key == truth { return true }
+        let compared = comparisons(key, truth: truth)
+        return !compared.isEmpty && compared.allSatisfy(test)
+    }
+
+    private func aligned(_ key: String, with truth: String) -> [(comparison: AnswerComparison, isAskedOfBoth: Bool)] {
+        let (key, truth) = (form.values(in: key), form.values(in: truth))
+        return form.questions.filter(\.isVoted).flatMap { settings in
+            values(of: settings, in: key, along: truth).enumerated().map { element, own in
+                let compared = AnswerComparison(settings: settings, key: own?.value, truth: truth[settings, element])
                 let isAsked = own.map { key.asks(settings, about: $0.position, of: form) } ?? false
-                return (compared, isAsked && label.asks(settings, about: element, of: form))
+                let isOpen = key.covers(settings, of: form) && (!settings.isRetired || compared.truth != nil)
+                return (compared, isAsked && isOpen && truth.asks(settings, about: element, of: form))
             }
         }
     }

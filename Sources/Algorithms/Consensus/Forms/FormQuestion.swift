@@ -27,6 +27,9 @@ package struct FormQuestion: Question {
         for settings in form.questions where settings.isVoted {
             key[settings] = answer[settings].map { $0.map(settings.question.key) }
         }
+        if form.hasGrown {
+            key.mark(asked: form.questions.filter { $0.isVoted && answer.covers($0, of: form) }, of: form)
+        }
         return key.json
     }
 
@@ -79,6 +82,28 @@ package struct FormQuestion: Question {
         return new.json
     }
 
+    /// One suggestion from the predictions of several models, the latest first. An earlier one only adds the questions
+    /// that are still missing, and only where they fit what is there.
+    package func merging(_ drafts: [String]) -> String? {
+        guard drafts.count > 1, form.questions.count > 1 else { return drafts.first }
+        var merged = FormAnswer(drafts[0])
+        for draft in drafts.dropFirst().map(FormAnswer.init) {
+            for settings in form.questions where merged.members[settings.name] == nil {
+                let parent = form.regions(of: settings)?.settings.name
+                guard parent.map({ merged.members[$0] == draft.members[$0] }) ?? true else { continue }
+                var extended = merged
+                extended.members[settings.name] = draft.members[settings.name]
+                let isConsistent = form.questions.allSatisfy { question in
+                    extended[question].enumerated().allSatisfy {
+                        $1 == nil || extended.asks(question, about: $0, of: form, isPartial: true)
+                    }
+                }
+                if isConsistent { merged = extended }
+            }
+        }
+        return merged.json
+    }
+
     /// The distinct texts in these answers, for each question that is verified and each of its elements.
     package func drafts(in answers: [String]) -> [String: [[String]]] {
         let answers = answers.map(FormAnswer.init)
@@ -98,7 +123,8 @@ extension QuestionSettings {
     /// The type of its member in a `FormAnswer`.
     package var memberType: ValueType {
         let type =
-            isOptional || !when.isEmpty || kind == .relations ? .optional(question.valueType) : question.valueType
+            isOptional || !when.isEmpty || kind == .relations || earlierTasks != nil || isRetired
+            ? .optional(question.valueType) : question.valueType
         return self.each == nil ? type : .optional(.list(type))
     }
 

@@ -6,29 +6,43 @@ internal import QuorumCore
 /// while an active question is, then contested if one is, and otherwise settled. It wants as many answers as the neediest
 /// active question, so none is surplus.
 struct FormQuorum {
+    private typealias Vote = (answer: FormAnswer, key: FormAnswer)
     /// Those of the active questions, in the form's order.
     private(set) var ballots: [Ballot] = []
     /// The values that have settled.
     private(set) var label = FormAnswer()
     private(set) var key = FormAnswer()
     private let form: Form
-    private let answers: [(answer: FormAnswer, key: FormAnswer)]
+    private let answers: [Vote]
 
-    init(_ question: FormQuestion, answers: [KeyedAnswer], policy: QuorumPolicy) {
-        form = question.form
+    /// - Parameter decided: An expert's label. Only the follow-ups that it lacks are voted on.
+    init(_ question: FormQuestion, answers: [KeyedAnswer], policy: QuorumPolicy, decided: KeyedAnswer? = nil) {
+        let form = question.form
+        self.form = form
         self.answers = answers.prefix(policy.max).map {
-            let answer = FormAnswer($0.answer)
-            return (answer, $0.key == $0.answer ? answer : FormAnswer($0.key))
+            let answer = form.values(in: $0.answer)
+            return (answer, $0.key == $0.answer ? answer : form.values(in: $0.key))
         }
-        for var settings in form.questions where settings.isVoted {
+        var (asked, limit) = (form.questions, policy.max)
+        if form.hasGrown {
+            asked = form.neededQuestions(after: self.answers.first?.answer) + form.questions.filter(\.isRetired)
+            limit -= form.extraSlots(after: self.answers.map(\.answer))
+        }
+        if let decided {
+            (label, key) = (FormAnswer(decided.answer), FormAnswer(decided.key))
+            asked = form.followUps(missingFrom: label)
+        }
+        for var settings in asked where settings.isVoted {
             let name = settings.name
             settings.matching.hasDependents = form.questions.contains { $0.each == name || $0.on == name }
             let agree = max((settings.agree ?? question.agree) + policy.agree - question.agree, 1)
-            let own = votes(on: settings).enumerated().map { element, values -> Ballot? in
+            let voters = form.hasGrown ? self.answers.filter { $0.answer.covers(settings, of: form) } : self.answers
+            let own = votes(on: settings, of: voters).enumerated().map { element, values -> Ballot? in
                 guard label.asks(settings, about: element, of: form) else { return nil }
-                return Ballot(
-                    settings, element: element, values: values, agree: agree,
-                    remaining: policy.max - self.answers.count)
+                let ballot = Ballot(
+                    settings, element: element, values: values, agree: agree, remaining: max(limit - voters.count, 0))
+                // A retired question keeps what it has settled on, and holds no task back.
+                return settings.isRetired && ballot.label == nil ? nil : ballot
             }
             label[settings] = own.map { $0?.label?.answer }
             key[settings] = own.map { $0?.label?.key }
@@ -65,8 +79,10 @@ struct FormQuorum {
     }
 
     /// For each element of a question, what those who were asked about it said.
-    private func votes(on settings: QuestionSettings) -> [[KeyedAnswer?]] {
-        if let (parent, regions) = form.regions(of: settings) { return votes(on: settings, about: parent, regions) }
+    private func votes(on settings: QuestionSettings, of answers: [Vote]) -> [[KeyedAnswer?]] {
+        if let (parent, regions) = form.regions(of: settings) {
+            return votes(on: settings, of: answers, about: parent, regions)
+        }
         // While no answer has a value for any element, one ballot stands for them all.
         let siblings = form.questions.filter { $0.each != nil && ($0.each, $0.role) == (settings.each, settings.role) }
         let counts = siblings.flatMap { sibling in
@@ -80,7 +96,7 @@ struct FormQuorum {
     }
 
     private func votes(
-        on settings: QuestionSettings, about parent: QuestionSettings, _ regions: any RegionQuestion
+        on settings: QuestionSettings, of answers: [Vote], about parent: QuestionSettings, _ regions: any RegionQuestion
     ) -> [[KeyedAnswer?]] {
         guard let ballot = ballots.first(where: { $0.settings.name == parent.name }), let settled = ballot.label?.key,
             let policy = ballot.policy

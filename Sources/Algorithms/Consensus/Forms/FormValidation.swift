@@ -16,13 +16,15 @@ struct FormValidation {
     private let fields: TaskFields
     private let duration: Int?
     private let purpose: AnswerContext.Purpose
+    /// The questions that must have an answer, unless they are optional or their conditions do not hold.
+    private var asked: [QuestionSettings]
 
     private var isPartial: Bool { purpose == .prediction || purpose == .gold }
 
     init(of answer: String, to form: Form, in context: AnswerContext) throws(AnswerError) {
         self.form = form
         fields = TaskFields(of: form, text: context.text, metadata: context.metadata)
-        (duration, purpose) = (context.duration, context.purpose)
+        (duration, purpose, asked) = (context.duration, context.purpose, form.questions)
         var names: String { form.questions.map(\.name).joined(separator: ", ") }
         guard let members = JSONTree(answer)?.members else {
             throw AnswerError("answer", "The answer to a form is a JSON object; send one with the members \(names).")
@@ -31,13 +33,25 @@ struct FormValidation {
             throw AnswerError("answer.\(name)", "The form has no question \"\(name)\"; its questions are \(names).")
         }
         submitted.members = members.filter { $0.value != .null }
+        if form.hasGrown {
+            let given = FormAnswer(answer)
+            asked.removeAll { question in
+                guard let names = context.asked else { return !given.covers(question, of: form) }
+                // Whoever answers one of the original questions answers them all.
+                let peers = question.earlierTasks == nil ? form.questions.filter { $0.earlierTasks == nil } : [question]
+                return !names.contains(question.name) && peers.allSatisfy { given.members[$0.name] == nil }
+            }
+        }
         for question in form.questions {
             let values = try elements(of: question).enumerated().map { (index, element) throws(AnswerError) in
                 try value(of: question, at: index, element)
             }
             canonical[question] = values
         }
-        guard isPartial else { return }
+        guard isPartial else {
+            if form.hasGrown { canonical.mark(asked: asked, of: form) }
+            return
+        }
         let scored = form.questions.filter { $0.isVoted && (purpose != .gold || $0.matching.match != .verify) }
         guard scored.contains(where: { canonical.members[$0.name] != nil }) else {
             throw AnswerError(
@@ -95,7 +109,9 @@ struct FormValidation {
             !question.key(of: answer).isEmpty
         else {
             let isRequired = !settings.isOptional && !isPartial && (settings.isVoted || purpose == .vote)
-            guard isAsked, isRequired else { return nil }
+            guard isAsked, isRequired, !settings.isRetired, asked.contains(where: { $0.name == settings.name }) else {
+                return nil
+            }
             throw AnswerError(path, "The question \"\(settings.name)\" has no answer; answer it.")
         }
         guard isAsked else {

@@ -32,8 +32,8 @@ extension FormQuestion {
         guard let label else {
             return quorum.ballots.map { QuestionStanding($0, element: $0.element, label: $0.label?.answer) }
         }
-        let (values, keys) = (FormAnswer(label.label), FormAnswer(label.key))
-        let given = answers.map { FormAnswer($0.key) }
+        let (values, keys) = (form.values(in: label.label), form.values(in: label.key))
+        let given = answers.map { form.values(in: $0.key) }
         var standings: [QuestionStanding] = []
         for settings in form.questions where settings.isVoted {
             let ballots = Dictionary(
@@ -50,16 +50,17 @@ extension FormQuestion {
                     standings.append(QuestionStanding(ballot, element: element, label: values[settings, element]))
                     continue
                 }
-                let votes = zip(given, aligned).compactMap { answer, values -> Comparison? in
+                let votes = zip(given, aligned).compactMap { answer, values -> AnswerComparison? in
                     guard let own = values.dropFirst(element).first ?? AlignedValue(position: element, value: nil),
-                        answer.asks(settings, about: own.position, of: form)
+                        answer.covers(settings, of: form), answer.asks(settings, about: own.position, of: form)
                     else { return nil }
-                    return Comparison(settings: settings, key: own.value, label: key)
+                    return AnswerComparison(settings: settings, key: own.value, truth: key)
                 }
                 standings.append(
                     QuestionStanding(
                         name: settings.name, element: element, state: .settled, label: values[settings, element],
-                        support: votes.count(where: \.isMatch), votes: votes.count, method: label.method, ballot: nil))
+                        support: votes.count(where: \.isSupport), votes: votes.count, method: label.method, ballot: nil)
+                )
             }
         }
         return standings

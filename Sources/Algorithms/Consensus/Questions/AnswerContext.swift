@@ -17,6 +17,8 @@ package struct AnswerContext: Sendable {
     /// The milliseconds of the chunk's recording, if they are known.
     package var duration: Int?
     package var purpose: Purpose
+    /// The questions that a grown form asked. With nil, the answer itself says which of the added ones it covers.
+    package var asked: Set<String>?
     /// How many options the task has, or how many parts relations can link.
     package var elementCount = 0
 

@@ -1,7 +1,7 @@
 internal import QuorumCore
 
 /// Exactly one label.
-struct ChoiceQuestion: Question {
+struct ChoiceQuestion: SingleQuestion {
     let settings: QuestionSettings
 
     var valueType: ValueType { .choice(settings.labels) }

@@ -1,7 +1,7 @@
 internal import QuorumCore
 
 /// Any number of labels.
-struct LabelSetQuestion: Question {
+struct LabelSetQuestion: SingleQuestion {
     let settings: QuestionSettings
 
     var valueType: ValueType { .list(.choice(settings.labels)) }
@@ -20,7 +20,7 @@ struct LabelSetQuestion: Question {
         return LabelQuorum.decide(answers.map(\.answer), policy: policy).reason
     }
 
-    func similarity(_ key: String, label: String) -> Double { Self.f1(labels(in: key), labels(in: label)) }
+    func score(_ key: String, truth: String) -> Double { Self.f1(labels(in: key), labels(in: truth)) }
 
     func confusions(_ key: String, _ other: String) -> [(String, String)] {
         Self.soleDifference(labels(in: key), labels(in: other))

@@ -1,7 +1,7 @@
 internal import QuorumCore
 
 /// One or several of the options that each task brings, by their positions.
-struct OptionQuestion: Question {
+struct OptionQuestion: SingleQuestion {
     let settings: QuestionSettings
 
     private var takesSeveral: Bool { settings.kind == .multilabel }
@@ -31,7 +31,7 @@ struct OptionQuestion: Question {
         return quorum(answers, policy).reason(noun: "label") { "#\($0 + 1)" }
     }
 
-    func similarity(_ key: String, label: String) -> Double { Self.f1(positions(in: key), positions(in: label)) }
+    func score(_ key: String, truth: String) -> Double { Self.f1(positions(in: key), positions(in: truth)) }
 
     /// Positions mean something else in each task.
     func confusions(_ key: String, _ other: String) -> [(String, String)] { [] }

@@ -35,18 +35,23 @@ package protocol Question: Sendable {
     /// What an expert needs beside the answers to see where they differ.
     func details(of answers: [KeyedAnswer], policy: QuorumPolicy) -> JSONTree?
 
-    /// Whether an answer agrees with a label. Both are keys, here and below.
-    func matches(_ key: String, label: String) -> Bool
-
-    /// Whether an answer to a gold task is right.
-    func matches(_ key: String, gold: String) -> Bool
+    /// Whether an answer is close enough to a label to count as a vote for it. Both are keys, here and below.
+    func supports(_ key: String, label: String) -> Bool
 
     /// Whether one expert's label confirms another's.
     func confirms(_ key: String, decision: String) -> Bool
 
-    /// From 0 to 1, with partial credit for answers that have several parts.
-    func similarity(_ key: String, label: String) -> Double
+    /// Whether an answer has no error of substance. Gold, the accuracy of models and the acceptance of predictions ask this.
+    func isCorrect(_ key: String, truth: String) -> Bool
 
+    /// Whether people have altered a draft in any way that the key records.
+    func isChanged(_ key: String, from draft: String) -> Bool
+
+    /// How close an answer is to another, from 0 to 1.
+    func score(_ key: String, truth: String) -> Double
+
+    /// What an answer and the truth say to each question that both have.
+    func comparisons(_ key: String, truth: String) -> [AnswerComparison]
     /// The pairs of labels or words of which each answer has one in place of the other.
     func confusions(_ key: String, _ other: String) -> [(String, String)]
 
@@ -55,6 +60,17 @@ package protocol Question: Sendable {
 
     /// Renames labels. Parts that become equal are kept once.
     func replacingLabels(in answer: String, by successors: [String: String]) -> String
+}
+
+/// Any question but a whole form.
+package protocol SingleQuestion: Question {
+    var settings: QuestionSettings { get }
+}
+
+extension SingleQuestion {
+    package func comparisons(_ key: String, truth: String) -> [AnswerComparison] {
+        [AnswerComparison(settings: settings, key: key, truth: truth)]
+    }
 }
 
 extension Question {
@@ -72,14 +88,16 @@ extension Question {
 
     package func confirms(_ key: String, decision: String) -> Bool { key == decision }
 
-    package func matches(_ key: String, label: String) -> Bool { key == label }
+    package func supports(_ key: String, label: String) -> Bool { key == label }
 
-    package func matches(_ key: String, gold: String) -> Bool { matches(key, label: gold) }
+    package func isCorrect(_ key: String, truth: String) -> Bool { key == truth }
 
-    package func similarity(_ key: String, label: String) -> Double { matches(key, label: label) ? 1 : 0 }
+    package func isChanged(_ key: String, from draft: String) -> Bool { key != draft }
+
+    package func score(_ key: String, truth: String) -> Double { key == truth ? 1 : 0 }
 
     package func confusions(_ key: String, _ other: String) -> [(String, String)] {
-        matches(key, label: other) ? [] : [(key, other)]
+        supports(key, label: other) ? [] : [(key, other)]
     }
 
     package func labels(in answer: String) -> Set<String> { [] }
@@ -118,8 +136,16 @@ extension QuestionSettings {
     }
 }
 
+extension Form {
+    /// How its stored answers are validated and decided. Those of a project of one kind need no parsing as a form.
+    package func question(agree: Int) -> any Question { bareQuestion?.question ?? FormQuestion(self, agree: agree) }
+}
+
 extension Project {
-    package var question: any Question { form.map { FormQuestion($0, agree: policy.agree) } ?? soleQuestion.question }
+    package var question: any Question { form.question(agree: policy.agree) }
+
+    /// Compares answers question by question, however they are stored.
+    package var formQuestion: FormQuestion { FormQuestion(form, agree: policy.agree) }
 }
 
 extension QuorumPolicy {

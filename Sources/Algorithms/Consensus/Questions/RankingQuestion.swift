@@ -2,8 +2,8 @@ package import QuorumCore
 
 /// An order of a task's options or of the question's labels, as tiers. A comparison is a ranking of two, which is spelled
 /// `a`, `b` or `tie`.
-package struct RankingQuestion: Question {
-    let settings: QuestionSettings
+package struct RankingQuestion: SingleQuestion {
+    package let settings: QuestionSettings
 
     private var isComparison: Bool { settings.kind == .pairwise }
 
@@ -74,13 +74,14 @@ package struct RankingQuestion: Question {
         return .object(["draft": valueType.value(of: answer(of: order)), "undecided": .array(undecided)])
     }
 
-    package func matches(_ key: String, label: String) -> Bool {
-        similarity(key, label: label) >= settings.matching.minSimilarity
+    package func supports(_ key: String, label: String) -> Bool {
+        score(key, truth: label) >= settings.matching.minSimilarity
     }
 
-    package func similarity(_ key: String, label: String) -> Double {
-        guard key != label else { return 1 }
-        guard let given = ranking(in: key), let correct = ranking(in: label) else { return 0 }
+    /// The share of the pairs that both order alike: Kendall's rank correlation, moved to the range from 0 to 1.
+    package func score(_ key: String, truth: String) -> Double {
+        guard key != truth else { return 1 }
+        guard let given = ranking(in: key), let correct = ranking(in: truth) else { return 0 }
         return given.similarity(to: correct)
     }
 

@@ -1,7 +1,7 @@
 package import QuorumCore
 
 /// A question whose answer is a list of regions, spans or segments. Later questions can be asked about each of them.
-package protocol RegionQuestion: Question {
+package protocol RegionQuestion: SingleQuestion {
     /// For each region of `label`, the position of the matching region in `answer`.
     func positions(of label: String, in answer: String) -> [Int?]
 

@@ -1,10 +1,10 @@
 internal import CoreAlgorithms
-internal import QuorumCore
+package import QuorumCore
 
 /// Links between spans, segments, turns or items, which are named by their positions.
 ///
 /// Transitive links, as in coreference, form groups. A group is stored as a chain, and votes for all its pairs.
-struct RelationQuestion: Question {
+package struct RelationQuestion: SingleQuestion {
     private struct Link: Hashable, Comparable {
         let from: Int
         let to: Int
@@ -20,16 +20,16 @@ struct RelationQuestion: Question {
     /// The pairs in a group of 500.
     private static let maxPairs = 125_000
 
-    let settings: QuestionSettings
+    package let settings: QuestionSettings
 
-    var valueType: ValueType {
+    package var valueType: ValueType {
         let label: [ValueType.Member] = settings.hasLabels ? [.init("label", .choice(settings.labels))] : []
         return .list(.record([.init("from", .integer(nil)), .init("to", .integer(nil))] + label))
     }
 
-    var needsContent: Bool { true }
+    package var needsContent: Bool { true }
 
-    func canonical(_ answer: String, in context: AnswerContext) throws(AnswerError) -> String {
+    package func canonical(_ answer: String, in context: AnswerContext) throws(AnswerError) -> String {
         guard let given = links(in: answer) else {
             let example = stored([Link(from: 0, to: 1, label: settings.labels.first ?? "")])
             throw AnswerError("answer", "The answer is not a list of relations; send a JSON list such as \(example).")
@@ -56,11 +56,11 @@ struct RelationQuestion: Question {
         return stored(links)
     }
 
-    func decide(_ answers: [KeyedAnswer], policy: QuorumPolicy) -> QuorumDecision {
+    package func decide(_ answers: [KeyedAnswer], policy: QuorumPolicy) -> QuorumDecision {
         QuorumDecision(vote(answers, policy).test.outcome, by: .relationQuorum)
     }
 
-    func reason(for answers: [KeyedAnswer], policy: QuorumPolicy) -> String {
+    package func reason(for answers: [KeyedAnswer], policy: QuorumPolicy) -> String {
         let (quorum, test) = vote(answers, policy)
         return test.objection
             ?? quorum.reason(noun: "relation") {
@@ -68,29 +68,34 @@ struct RelationQuestion: Question {
             }
     }
 
-    func matches(_ key: String, label: String) -> Bool {
-        similarity(key, label: label) >= settings.matching.minSimilarity
+    package func supports(_ key: String, label: String) -> Bool {
+        score(key, truth: label) >= settings.matching.minSimilarity
     }
 
-    func similarity(_ key: String, label: String) -> Double {
-        key == label ? 1 : Self.f1(pairs(in: key), pairs(in: label))
+    package func score(_ key: String, truth: String) -> Double {
+        key == truth ? 1 : Self.f1(pairs(in: key), pairs(in: truth))
     }
 
-    func confusions(_ key: String, _ other: String) -> [(String, String)] {
+    package func confusions(_ key: String, _ other: String) -> [(String, String)] {
         let (first, second) = (Set(links(in: key) ?? []), Set(links(in: other) ?? []))
         let others = Dictionary(second.subtracting(first).map { ([$0.from, $0.to], $0.label) }, uniquingKeysWith: min)
         return first.subtracting(second).compactMap { link in others[[link.from, link.to]].map { (link.label, $0) } }
     }
 
-    func labels(in answer: String) -> Set<String> {
+    package func labels(in answer: String) -> Set<String> {
         settings.hasLabels ? Set(links(in: answer)?.map(\.label) ?? []) : []
     }
 
-    func replacingLabels(in answer: String, by successors: [String: String]) -> String {
+    package func replacingLabels(in answer: String, by successors: [String: String]) -> String {
         guard let links = links(in: answer), links.contains(where: { successors[$0.label] != nil }) else {
             return answer
         }
         return stored(links.map { Link(from: $0.from, to: $0.to, label: successors[$0.label] ?? $0.label) })
+    }
+
+    /// The pairs that an answer relates, for scoring.
+    package func relatedPairs(in answer: String) -> [(from: Int, to: Int, label: String)] {
+        pairs(in: answer).sorted().map { ($0.from, $0.to, $0.label) }
     }
 
     /// Moves the ends of all links. One that loses an end goes, but the rest of a group stays together.

@@ -8,7 +8,7 @@ package struct SegmentQuestion: RegionQuestion {
     /// A thousand hours. It keeps sums of times far from overflow.
     private static let maxTime = 3_600_000_000
 
-    let settings: QuestionSettings
+    package let settings: QuestionSettings
 
     package var hasSpeakers: Bool { !settings.hasLabels }
     private var trackMember: String { hasSpeakers ? "speaker" : "label" }
@@ -101,16 +101,32 @@ package struct SegmentQuestion: RegionQuestion {
         ])
     }
 
-    package func matches(_ key: String, label: String) -> Bool {
-        similarity(key, label: label) >= settings.matching.minSimilarity
+    package func supports(_ key: String, label: String) -> Bool {
+        score(key, truth: label) >= settings.matching.minSimilarity
     }
 
     /// No two people set every edge to the same millisecond.
-    package func confirms(_ key: String, decision: String) -> Bool { matches(key, label: decision) }
+    package func confirms(_ key: String, decision: String) -> Bool { supports(key, label: decision) }
 
-    package func similarity(_ key: String, label: String) -> Double {
-        guard key != label else { return 1 }
-        return TrackVotes(reference: segments(in: label), hasSpeakers: hasSpeakers)
+    package func isCorrect(_ key: String, truth: String) -> Bool {
+        differOnlyAtEdges(key, truth, by: settings.matching.collar)
+    }
+
+    /// A vote rounds the edges to frames, which is no change.
+    package func isChanged(_ key: String, from draft: String) -> Bool { !differOnlyAtEdges(key, draft, by: 0) }
+
+    /// Whether all that only one of them marks is a short stretch beside one that both mark, on the same track.
+    private func differOnlyAtEdges(_ key: String, _ other: String, by collar: Int) -> Bool {
+        guard key != other else { return true }
+        var votes = TrackVotes(hasSpeakers: hasSpeakers, agree: 2)
+        for answer in [other, key] { votes.add(MarkedFrames.tracks(of: segments(in: answer))) }
+        return votes.tracks.allSatisfy { $0.verdict(collar: collar / MarkedFrames.milliseconds).undecided.isEmpty }
+    }
+
+    /// The F1 score of the frames, with the speakers matched optimally.
+    package func score(_ key: String, truth: String) -> Double {
+        guard key != truth else { return 1 }
+        return TrackVotes(reference: segments(in: truth), hasSpeakers: hasSpeakers)
             .similarity(of: MarkedFrames.tracks(of: segments(in: key)))
     }
 

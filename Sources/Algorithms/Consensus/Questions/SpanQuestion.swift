@@ -29,7 +29,7 @@ struct SpanQuestion: RegionQuestion {
         return Resemblance(of: answers, to: quorum.outcome, by: self, policy: policy).objection ?? quorum.reason
     }
 
-    func matches(_ key: String, label: String) -> Bool {
+    func supports(_ key: String, label: String) -> Bool {
         if key == label { return true }
         guard settings.matching.match == .overlap, let marked = CanonicalAnswer.spans(key),
             let correct = CanonicalAnswer.spans(label), marked.count == correct.count
@@ -37,9 +37,11 @@ struct SpanQuestion: RegionQuestion {
         return pairs(marked, correct).count == marked.count
     }
 
-    func similarity(_ key: String, label: String) -> Double {
-        if key == label { return 1 }
-        let (marked, correct) = (spans(key), spans(label))
+    func isCorrect(_ key: String, truth: String) -> Bool { supports(key, label: truth) }
+
+    func score(_ key: String, truth: String) -> Double {
+        if key == truth { return 1 }
+        let (marked, correct) = (spans(key), spans(truth))
         return Self.f1(matches: pairs(marked, correct).count, total: marked.count + correct.count)
     }
 

@@ -1,7 +1,7 @@
 internal import QuorumCore
 
 /// One or several labels of a tree. An answer also votes for their ancestors, and the deepest nodes with a quorum win.
-struct TaxonomyQuestion: Question {
+struct TaxonomyQuestion: SingleQuestion {
     let settings: QuestionSettings
 
     private var takesSeveral: Bool { settings.kind == .multilabel }
@@ -31,13 +31,15 @@ struct TaxonomyQuestion: Question {
     func reason(for answers: [KeyedAnswer], policy: QuorumPolicy) -> String { vote(answers, policy).reason }
 
     /// An answer may be more specific than the label.
-    func matches(_ key: String, label: String) -> Bool {
+    func supports(_ key: String, label: String) -> Bool {
         let correct = labels(in: label)
         return correct.isSubset(of: nodes(in: key))
             && labels(in: key).allSatisfy { !correct.isDisjoint(with: LabelPath.nodes(to: $0)) }
     }
 
-    func similarity(_ key: String, label: String) -> Double { Self.f1(nodes(in: key), nodes(in: label)) }
+    func isCorrect(_ key: String, truth: String) -> Bool { supports(key, label: truth) }
+
+    func score(_ key: String, truth: String) -> Double { Self.f1(nodes(in: key), nodes(in: truth)) }
 
     func confusions(_ key: String, _ other: String) -> [(String, String)] { flat.confusions(key, other) }
 

@@ -1,7 +1,7 @@
 internal import QuorumCore
 
 /// A transcript, or a written text.
-struct TextQuestion: Question {
+struct TextQuestion: SingleQuestion {
     private static let maxWrittenLength = 50_000
 
     let settings: QuestionSettings
@@ -64,8 +64,8 @@ struct TextQuestion: Question {
     }
 
     /// 1 minus the word error rate.
-    func similarity(_ key: String, label: String) -> Double {
-        key == label ? 1 : max(0, 1 - (WordErrors(wordsOf: label, hypothesis: key).rate ?? 1))
+    func score(_ key: String, truth: String) -> Double {
+        key == truth ? 1 : max(0, 1 - (WordErrors(wordsOf: truth, hypothesis: key).rate ?? 1))
     }
 
     func confusions(_ key: String, _ other: String) -> [(String, String)] {

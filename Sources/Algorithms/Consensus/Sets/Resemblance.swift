@@ -13,7 +13,7 @@ struct Resemblance {
         outcome = voted
         guard policy.similarity > 0, let label = voted.key else { return }
         let answers = answers.prefix(policy.max)
-        let resembling = answers.count { question.similarity($0.key, label: label) >= policy.similarity }
+        let resembling = answers.count { question.score($0.key, truth: label) >= policy.similarity }
         let wanted = policy.agree - resembling
         guard wanted > 0 else { return }
         outcome = wanted <= policy.max - answers.count ? .open(wanted: wanted) : .contested

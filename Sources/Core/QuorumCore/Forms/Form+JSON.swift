@@ -4,6 +4,9 @@ extension Form {
         JSONTree.object(["fields": .array(fields.map(\.tree)), "questions": .array(questions.map(\.tree))]).json
     }
 
+    /// What the store and an export's manifest keep. A project of one kind has columns of its own instead.
+    package var storedJSON: String? { encoding == .bare ? nil : json }
+
     /// Reads what `json` wrote.
     package init?(json: String) {
         guard let tree = JSONTree(json), let fields = tree["fields"]?.elements,
@@ -13,11 +16,13 @@ extension Form {
         guard self.fields.count == fields.count, self.questions.count == questions.count else { return nil }
     }
 
-    /// The form without its titles and descriptions, which only explain.
+    /// The form without its titles, descriptions and dates, which only explain.
     package var withoutWording: Form {
         var form = self
         for index in fields.indices { form.fields[index].title = "" }
-        for index in questions.indices { form.questions[index].wording = QuestionWording() }
+        for index in questions.indices {
+            (form.questions[index].wording, form.questions[index].addedAt) = (QuestionWording(), nil)
+        }
         return form
     }
 }
@@ -58,6 +63,9 @@ extension QuestionSettings {
         if matching.match == .overlap { members["overlap"] = .number("\(matching.overlap)") }
         if matching.similarity > 0 { members["similarity"] = .number("\(matching.similarity)") }
         if matching.match == .frame { members["collar"] = JSONTree(integer: matching.collar) }
+        members["earlier_tasks"] = earlierTasks.map { .string($0.rawValue) }
+        members["added_at"] = addedAt.map { JSONTree(integer: Int($0.milliseconds)) }
+        members["retired"] = .bool(isRetired)
         members["leaves"] = .bool(matching.needsLeaves)
         members["symmetric"] = .bool(matching.isSymmetric)
         members["transitive"] = .bool(matching.isTransitive)
@@ -99,6 +107,9 @@ extension QuestionSettings {
         isOptional = tree["optional"] == .bool(true)
         self.each = tree["each"]?.text
         role = tree["role"]?.text
+        earlierTasks = tree["earlier_tasks"]?.text.flatMap(EarlierTasks.init)
+        addedAt = tree["added_at"]?.integer.map { Timestamp(milliseconds: Int64($0)) }
+        isRetired = tree["retired"] == .bool(true)
     }
 }
 

@@ -1,5 +1,13 @@
 /// The fields that a task shows, and the questions that it asks about them.
 package struct Form: Sendable, Hashable {
+    /// How answers and fields are stored, sent and exported. Nothing else should depend on it.
+    package enum Encoding: Sendable {
+        /// A project of one kind. An answer is the value of its question, such as `positive`, and the fields are the chunk.
+        case bare
+        /// An answer is a JSON object with a member for each question.
+        case object
+    }
+
     package static let maxFields = 50
     package static let maxQuestions = 50
     /// The most items of a list, or turns of a chat, that a question can be asked about.
@@ -10,16 +18,39 @@ package struct Form: Sendable, Hashable {
     /// A question refers only to earlier ones.
     package var questions: [QuestionSettings]
 
+    package let encoding: Encoding
+
     package init(fields: [FormField], questions: [QuestionSettings]) {
         self.fields = fields
         self.questions = questions
+        encoding = .object
+        for index in questions.indices { self.questions[index].qualifiesLabels = true }
     }
 
     /// The form of a project of one kind. Its names are those of the exported columns.
     package init(asking question: QuestionSettings) {
         let kind = question.kind
         let main = kind.medium == .audio ? FormField("audio", .audio) : FormField("text", .text)
-        self.init(fields: [main] + kind.pairColumns.map { FormField($0, .text) }, questions: [question])
+        fields = [main] + kind.pairColumns.map { FormField($0, .text) }
+        questions = [question]
+        encoding = .bare
+        questions[0].qualifiesLabels = false
+    }
+
+    /// The question whose values are stored as they are, in a project of one kind.
+    package var bareQuestion: QuestionSettings? { encoding == .bare ? questions[0] : nil }
+
+    package var kind: TaskKind { encoding == .bare ? questions[0].kind : .form }
+
+    /// The fields and questions whose values are stored and sent under their names. A project of one kind has none.
+    package var named: (fields: [FormField], questions: [QuestionSettings]) {
+        encoding == .bare ? ([], []) : (fields, questions)
+    }
+
+    /// The only question that is voted on, if it has one value for each task. Comments may stand beside it.
+    package var mainQuestion: QuestionSettings? {
+        let voted = questions.filter(\.isVoted)
+        return voted.count == 1 && voted[0].each == nil ? voted[0] : nil
     }
 
     package subscript(field name: String) -> FormField? { fields.first { $0.name == name } }
@@ -28,8 +59,14 @@ package struct Form: Sendable, Hashable {
     /// Whether a task's chunk is a recording or a text.
     package var medium: MediaKind { fields.first.map { $0.type == .audio && !$0.isList } == true ? .audio : .text }
 
+    /// Like `medium`, but nil for the kinds of project that take both recordings and texts.
+    package var soleMedium: MediaKind? { encoding == .bare ? kind.medium : medium }
+
     /// Whether it compares two things, which half of the people see swapped.
     package var hasSides: Bool { questions.contains { $0.kind.hasTextPair } }
+
+    /// The questions that were added after the first answers, and that the tasks of that time are asked too.
+    package var followUps: [QuestionSettings] { questions.filter(\.isFollowUp) }
 
     /// Whether annotators see the texts that others have written.
     package var showsDrafts: Bool { questions.contains { $0.matching.match == .verify } }

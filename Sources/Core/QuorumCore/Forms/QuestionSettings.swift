@@ -1,5 +1,12 @@
 /// What a question asks. `Consensus.Question` adds how it is answered and decided.
 package struct QuestionSettings: Sendable, Hashable {
+    /// What becomes of the tasks that were answered before a question was added.
+    package enum EarlierTasks: String, Sendable, CaseIterable {
+        /// They are not asked it.
+        case blank
+        /// They are served again, for this question alone.
+        case ask
+    }
     package var name: String
     package let kind: TaskKind
     package var labels: [String]
@@ -21,6 +28,12 @@ package struct QuestionSettings: Sendable, Hashable {
     package var each: String?
     /// Limits `each` to the turns of this role.
     package var role: String?
+    /// nil unless it was added to a project that had answers.
+    package var earlierTasks: EarlierTasks?
+    package var addedAt: Timestamp?
+    /// Whether it is no longer asked. The values that it has got remain.
+    package var isRetired = false
+    var qualifiesLabels = true
 
     package init(name: String, kind: TaskKind, labels: [String], scale: RatingScale?, matching: Matching) {
         self.name = name
@@ -40,13 +53,19 @@ package struct QuestionSettings: Sendable, Hashable {
     /// False for a comment.
     package var isVoted: Bool { matching.match != .unvoted }
 
+    package var isFollowUp: Bool { earlierTasks == .ask && !isRetired }
+
+    /// Whether its answers are free text.
+    package var hasWords: Bool { kind.answerShape == .text }
+
     /// Whether it has labels that can be added to, renamed and counted. Those of a ranking are fixed.
     package var hasLabels: Bool { kind.hasLabels && !labels.isEmpty }
 
     package var schema: AnswerSchema { AnswerSchema(kind: kind, labels: labels, scale: scale) }
 
     /// The name of a label among those of the whole form, such as `safe/yes`. No question has a slash in its name.
-    package func qualified(_ label: String) -> String { "\(name)/\(label)" }
+    /// In a project of one kind, it is the label itself.
+    package func qualified(_ label: String) -> String { qualifiesLabels ? "\(name)/\(label)" : label }
 
     /// The inverse of `qualified`, or nil for another question's label.
     package func unqualified(_ label: String) -> String? {

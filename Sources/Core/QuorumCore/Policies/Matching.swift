@@ -20,9 +20,6 @@ package struct Matching: Sendable, Hashable {
 
     package var hasSimilarity: Bool { [.overlap, .frame, .pair, .link].contains(match) }
 
-    /// Whether agreement is measured by similarity, because whole answers are rarely equal.
-    package var givesPartialCredit: Bool { hasSimilarity || match == .path }
-
     /// The similarity from which segments, rankings and relations count as agreeing with a label.
     package var minSimilarity: Double { similarity > 0 ? similarity : Self.defaultSimilarity }
 

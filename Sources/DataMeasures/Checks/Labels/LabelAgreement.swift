@@ -29,83 +29,81 @@ struct LabelAgreement: InMemoryCheck {
         }
         let (coded, tasks, workers, labels) = (columns.votes, columns.tasks, columns.workers, columns.labels)
         guard Agreement(coded).comparedItems > 0 else { return .skipped("no task has two votes") }
-        if let question = votes.question, question.matching.givesPartialCredit {
-            let found = SimilarityAgreement(
-                coded, keys: (0..<Int32(labels.count)).map { labels.value($0) }, to: question)
-            return .measured(measurement(found, coded, tasks, data.settings.exampleLimit))
+        let answers = (0..<Int32(labels.count)).map { labels.value($0) }
+        let figure = Self.agreement(of: votes, coded, answers: answers)
+        if figure.metric.givesPartialCredit {
+            return .measured(measurement(figure, coded, tasks, data.settings.exampleLimit))
         }
-        let scale = (0..<Int32(labels.count)).map { Double(labels.value($0)) }
-        let isScale =
-            !votes.areTranscripts && (votes.question?.options ?? []).isEmpty
-            && scale.allSatisfy { $0?.isFinite == true }
-        let findings = AgreementFindings(
-            coded, scale: isScale ? scale.map { $0! } : nil,
-            texts: votes.areTranscripts ? (0..<Int32(labels.count)).map { labels.value($0) } : nil
-        ) { workers.value($0) }
+        let scale = answers.compactMap { Double($0) }.filter(\.isFinite)
+        let isNumeric = !votes.areTranscripts && (votes.question?.options ?? []).isEmpty && scale.count == answers.count
+        let findings = AgreementFindings(coded, figure, scale: isNumeric ? scale : nil) { workers.value($0) }
+        let verdict = figure.value.map(verdict) ?? Verdict(warns: figure.whole.observed != 1)
         return .measured(
             Measurement(
-                verdict: verdict(findings), summary: summary(findings, coded, votes),
-                advice: Self.advice,
+                verdict: verdict, summary: summary(figure, coded), advice: Self.advice,
                 values: findings.value(compared: votes.areTranscripts ? "normalised transcripts" : "labels"),
                 examples: examples(coded, tasks, labels, data.settings.exampleLimit),
                 figures: figures(findings, coded),
-                findings: [
-                    Finding(
-                        verdict: verdict(findings),
-                        size: .init(
-                            1 - (findings.transcripts?.value ?? findings.agreement.nominalAlpha ?? 1), unit: "1 - alpha"
-                        ))
-                ]))
+                findings: [Finding(verdict: verdict, size: .init(1 - (figure.value ?? 1), unit: "1 - alpha"))]))
     }
 
-    private func verdict(_ findings: AgreementFindings) -> Verdict {
-        guard let alpha = findings.transcripts?.value ?? findings.agreement.nominalAlpha else {
-            return findings.agreement.observed == 1 ? .pass : .warn
+    private static func agreement(of votes: Dataset.Votes, _ coded: CodedVotes, answers: [String]) -> QuestionAgreement
+    {
+        if let question = votes.question { return QuestionAgreement(coded, keys: answers, to: question) }
+        if votes.areTranscripts { return QuestionAgreement(coded, keys: answers, metric: .wordError) }
+        if let cells = votes.table[votes.label], let tasks = votes.table[votes.task],
+            let rule = VoteStructure(detectedIn: cells, tasks: tasks)?.rule(for: cells),
+            case let read = answers.compactMap({ rule.answer(in: $0) { $0 } }), read.count == answers.count
+        {
+            return rule.agreement(coded, answers: read)
         }
-        return verdict(of: alpha)
+        return QuestionAgreement(coded, keys: answers, metric: .init(ofColumn: votes.label, answers))
     }
 
     private func verdict(of coefficient: Double) -> Verdict {
         coefficient >= Self.reliableAlpha ? .pass : coefficient >= Self.tentativeAlpha ? .warn : .fail
     }
 
-    private func measurement(_ found: SimilarityAgreement, _ coded: CodedVotes, _ tasks: ValueCodes, _ limit: Int)
+    private func measurement(_ found: QuestionAgreement, _ coded: CodedVotes, _ tasks: ValueCodes, _ limit: Int)
         -> Measurement
     {
-        let alpha = found.alpha?.value
+        let (alpha, mean) = (found.metric == .similarity ? found.value : nil, found.meanSimilarity ?? 1)
         let lead = alpha.map { "alpha \(Wording.decimal($0)) by similarity; " } ?? ""
         let worst = found.tasks.filter { $0.similarity < 1 }.sorted { $0.similarity < $1.similarity }.prefix(limit)
         return Measurement(
-            verdict: verdict(of: alpha ?? found.mean),
-            summary: "\(lead)two answers have a mean similarity of \(Wording.decimal(found.mean)) "
+            verdict: verdict(of: alpha ?? mean),
+            summary: "\(lead)two answers have a mean similarity of \(Wording.decimal(mean)) "
                 + "(\(Wording.count(coded.voteCount, "vote")) on \(Wording.count(coded.itemCount, "task")))",
             advice: Self.advice,
             values: [
                 "items": .integer(coded.itemCount), "annotations": .integer(coded.voteCount),
-                "workers": .integer(coded.workerCount), "compared": "similarity", "similarity": .number(found.mean),
+                "workers": .integer(coded.workerCount), "compared": "similarity", "similarity": .number(mean),
+                "metric": .text(found.metric.rawValue), "value": ReportValue(found.value),
                 "krippendorff_alpha": ["similarity": ReportValue(alpha)],
             ],
             examples: worst.map { ["task": .text(tasks.value(Int32($0.item))), "similarity": .number($0.similarity)] },
             figures: [],
             findings: [
                 Finding(
-                    verdict: verdict(of: alpha ?? found.mean), size: .init(1 - (alpha ?? found.mean), unit: "1 - alpha")
+                    verdict: verdict(of: alpha ?? mean), size: .init(1 - (alpha ?? mean), unit: "1 - alpha")
                 )
             ])
     }
 
-    private func summary(_ findings: AgreementFindings, _ coded: CodedVotes, _ votes: Dataset.Votes) -> String {
-        let agreement = findings.agreement
-        let value = findings.transcripts.map(\.value) ?? agreement.nominalAlpha
-        let interval = (findings.transcripts.map(\.interval) ?? findings.intervals.nominalAlpha).map {
+    private func summary(_ figure: QuestionAgreement, _ coded: CodedVotes) -> String {
+        let interval = figure.interval.map {
             " (95 % interval \(Wording.decimal($0.low)) to \(Wording.decimal($0.high)))"
         }
         let alpha =
-            value.map { "alpha \(Wording.decimal($0))\(interval ?? "")" }
-            ?? "alpha undefined, one label only"
-        return "\(alpha); pairwise agreement \(Wording.percent(agreement.observed ?? 0)) "
-            + "(\(Wording.count(coded.voteCount, "vote")) on \(Wording.count(coded.itemCount, "task")))"
-            + (votes.areTranscripts ? "; alpha uses word errors, pairwise agreement uses whole transcripts" : "")
+            figure.value.map { "alpha \(Wording.decimal($0))\(interval ?? "")" } ?? "alpha undefined, one label only"
+        let method =
+            switch figure.metric {
+            case .wordError: "; alpha uses word errors, pairwise agreement uses whole transcripts"
+            case .ordinal: "; alpha uses the order of the scale, pairwise agreement uses equal ratings"
+            default: ""
+            }
+        return "\(alpha); pairwise agreement \(Wording.percent(figure.whole.observed ?? 0)) "
+            + "(\(Wording.count(coded.voteCount, "vote")) on \(Wording.count(coded.itemCount, "task")))" + method
     }
 
     private func figures(_ findings: AgreementFindings, _ coded: CodedVotes) -> [Figure] {

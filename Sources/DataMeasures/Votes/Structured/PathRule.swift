@@ -16,19 +16,21 @@ struct PathRule: StructureRule {
         question = QuestionSettings(kind: takesSeveral ? .multilabel : .classification, matching: matching).question
     }
 
-    func names(in cell: String) -> [[String]]? {
+    func answer(in cell: String, spelling: (String) -> String) -> String? {
+        names(in: cell).flatMap { answer(of: $0.map { $0.map(spelling) }) }
+    }
+
+    private func names(in cell: String) -> [[String]]? {
         let labels = (Self.list(in: cell)?.map { $0.name ?? "" } ?? [cell]).map { label in
             LabelPath.components(of: PathNotation.path(label)).map { Self.trimmed($0) }.joined(separator: "/")
         }
         return labels.allSatisfy(LabelPath.isWellFormed) ? labels.map(LabelPath.nodes) : nil
     }
 
-    func answer(of names: [[String]]) -> String? {
+    private func answer(of names: [[String]]) -> String? {
         let labels = names.map { $0.compactMap { LabelPath.components(of: $0).last }.joined(separator: "/") }
         return takesSeveral || labels.count == 1 ? text(of: Set(labels)) : nil
     }
-
-    func mismatch(_ answer: String, _ other: String) -> String? { nil }
 
     func label(of answers: [String]) -> (text: String, support: Int, isTied: Bool) {
         var votes: [String: Int] = [:]
@@ -50,7 +52,7 @@ struct PathRule: StructureRule {
         question.decide(answers.map { (answer: $0, key: $0) }, policy: policy).outcome
     }
 
-    func similarity(_ answer: String, label: String) -> Double { question.similarity(answer, label: label) }
+    func similarity(_ answer: String, label: String) -> Double { question.score(answer, truth: label) }
 
     private func text(of nodes: Set<String>) -> String {
         let deepest = Array(LabelPath.deepest(of: nodes))

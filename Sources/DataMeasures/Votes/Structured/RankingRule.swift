@@ -10,7 +10,11 @@ struct RankingRule: StructureRule {
     let advice =
         "a ranking of 2 to \(RankingRule.optionCounts.upperBound) options, each once and the best first, such as a > b = c"
 
-    func names(in cell: String) -> [[String]]? {
+    func answer(in cell: String, spelling: (String) -> String) -> String? {
+        names(in: cell).flatMap { answer(of: $0.map { $0.map(spelling) }) }
+    }
+
+    private func names(in cell: String) -> [[String]]? {
         if let tiers = Self.list(in: cell) {
             return tiers.map { ($0.elements ?? [$0]).map { Self.trimmed($0.name ?? "") } }
         }
@@ -21,7 +25,7 @@ struct RankingRule: StructureRule {
         }
     }
 
-    func answer(of names: [[String]]) -> String? {
+    private func answer(of names: [[String]]) -> String? {
         let options = Set(names.joined())
         let isValid = options.count == names.joined().count && Self.optionCounts.contains(options.count)
         return isValid && !options.contains("") ? Self.json(names.filter { !$0.isEmpty }) : nil
@@ -69,7 +73,7 @@ struct RankingRule: StructureRule {
         JSONTree(answer)?.elements?.map { $0.elements?.compactMap(\.name) ?? [] } ?? []
     }
 
-    private static func numbered(_ answers: [String]) -> (options: [String], rankings: [Ranking]) {
+    static func numbered(_ answers: [String]) -> (options: [String], rankings: [Ranking]) {
         let answers = answers.map(tiers)
         let options = Array(answers[0].joined())
         let numbers = Dictionary(zip(options, 0...), uniquingKeysWith: min)

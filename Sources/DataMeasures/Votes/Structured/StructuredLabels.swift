@@ -1,7 +1,7 @@
 internal import Consensus
 package import DatasetReader
 
-/// The label of each task whose votes are rankings or paths.
+/// The label of each task whose votes have parts.
 package struct StructuredLabels {
     struct Label {
         let text: String
@@ -29,8 +29,8 @@ package struct StructuredLabels {
                 throw DatasetError(
                     "malformed", votes.path,
                     "in task '\(Excerpt.prefix(of: votes.task(item)))', only one of '\(votes.worker(workers[0]))' and "
-                        + "'\(votes.worker(worker))' ranks '\(Excerpt.prefix(of: option))'; give every ranking of a "
-                        + "task the same options")
+                        + "'\(votes.worker(worker))' \(votes.structure == .rankings ? "ranks" : "has") '\(Excerpt.prefix(of: option))'; give every "
+                        + "\(votes.structure == .rankings ? "ranking" : "answer") of a task the same options")
             }
             let (text, support, isTied) = rule.label(of: answers)
             let scores = answers.map { rule.similarity($0, label: text) }

@@ -1,73 +1,108 @@
 internal import Consensus
 internal import DatasetReader
-internal import QuorumCore
+package import QuorumCore
 internal import TableIO
 
 /// Answers whose parts are voted on.
-package enum VoteStructure: Sendable {
+package enum VoteStructure: Sendable, Equatable {
     case rankings
     case paths
+    /// Answers that are voted on as a project of this kind does.
+    case answers(TaskKind)
+    /// Lists with an answer for each turn, item or span.
+    case elements
+
+    /// Recognises lists among the answers. nil if there are none, or if they seem to be rankings.
+    ///
+    /// - Parameter tasks: The task of each answer.
+    init?(detectedIn answers: Column, tasks: Column) {
+        var lists: [String: [[JSONTree]]] = [:]
+        for row in 0..<answers.count where answers.isUTF8 {
+            guard let cell = answers.text(row), cell.utf8.first == UInt8(ascii: "["),
+                let list = QuestionRule.list(in: cell)
+            else { continue }
+            lists[tasks.text(row) ?? "", default: []].append(list)
+        }
+        let parts = Array(lists.values.joined().joined())
+        guard !parts.isEmpty else { return nil }
+        if let kind = TaskKind(ofParts: parts), kind != .ranking {
+            self = .answers(kind)
+            return
+        }
+        guard parts.allSatisfy({ $0.name != nil || $0 == .null }) else { return nil }
+        let byTask = lists.values.map { $0.map { $0.map(\.json) } }
+        let haveEqualLengths = byTask.allSatisfy { Set($0.map(\.count)).count == 1 }
+        let repeats = byTask.joined().contains { Set($0).count < $0.count || $0.contains("null") }
+        let areSentences = 2 * parts.count { $0.text?.split(separator: " ").count ?? 0 > 3 } > parts.count
+        if haveEqualLengths, repeats || areSentences && Set(parts.map(\.json)).count > byTask.count {
+            self = .elements
+        } else if byTask.allSatisfy({ Set($0.map(Set.init)).count == 1 }),
+            byTask.contains(where: { Set($0).count > 1 }),
+            ColumnName.snakeCased(answers.name).contains(/rank|order/)
+        {
+            return nil
+        } else {
+            self = .answers(.multilabel)
+        }
+    }
+
+    /// What has to match in a project that asks for such answers.
+    package var match: QuorumMatch {
+        switch self {
+        case .rankings: .pair
+        case .paths: .path
+        case .answers(let kind): kind.matches[0]
+        case .elements: .answer
+        }
+    }
+
+    var description: String {
+        switch self {
+        case .rankings, .answers(.ranking): "rankings"
+        case .paths: "paths"
+        case .answers(.multilabel): "sets of labels"
+        case .answers(let kind): kind.answerShape.rawValue
+        case .elements: "lists with an answer for each position"
+        }
+    }
 
     func rule(for answers: Column) -> any StructureRule {
-        self == .rankings ? RankingRule() : PathRule(for: answers)
-    }
-}
-
-/// How such answers are read, combined and compared. Except for cells, they are in the form that `answer(of:)` gives.
-protocol StructureRule: Sendable {
-    /// What a cell should hold, to complete "write".
-    var advice: String { get }
-
-    /// The tiers of a ranking, or the nodes on the way to each label. nil if the cell is malformed.
-    func names(in cell: String) -> [[String]]?
-
-    func answer(of names: [[String]]) -> String?
-
-    /// What one of two answers to a task has, and the other should have too.
-    func mismatch(_ answer: String, _ other: String) -> String?
-
-    /// `support` is the number of votes for the label's weakest part.
-    func label(of answers: [String]) -> (text: String, support: Int, isTied: Bool)
-
-    /// A project's decision. The key of a settled outcome is its label.
-    func outcome(of answers: [String], policy: QuorumPolicy) -> QuorumOutcome
-
-    func similarity(_ answer: String, label: String) -> Double
-}
-
-extension StructureRule {
-    /// Writes equal answers alike, and notes which spellings it has merged.
-    ///
-    /// - Parameter place: Tells the user where a row is.
-    func canonical(
-        _ cells: Column, path: String, isExact: Bool, place: (Int) -> String
-    ) throws(DatasetError) -> (column: Column, notes: [String]) {
-        let parsed = (0..<cells.count).map { names(in: cells.text($0) ?? "") }
-        let all = Column(name: cells.name, texts: parsed.flatMap { ($0 ?? []).joined() })
-        let spellings = LabelSpellings([all])
-        let merged = isExact ? [] : spellings.merged
-        let usual = Dictionary(
-            merged.flatMap { group in group.others.map { ($0, group.label) } }, uniquingKeysWith: min)
-        var answers: [String] = []
-        for (row, names) in parsed.enumerated() {
-            guard let names, let answer = answer(of: names.map { $0.map { usual[$0] ?? $0 } }) else {
-                throw DatasetError(
-                    "malformed", path,
-                    "\(place(row)) has '\(Excerpt.prefix(of: cells.text(row) ?? ""))'; write \(advice)")
-            }
-            answers.append(answer)
+        switch self {
+        case .rankings: RankingRule()
+        case .paths: PathRule(for: answers)
+        case .answers(let kind): QuestionRule(kind, for: answers)
+        case .elements: ElementRule()
         }
-        return (Column(name: cells.name, texts: answers), merged.isEmpty ? [] : [spellings.note(column: cells.name)])
     }
-
-    static func trimmed(_ name: some StringProtocol) -> String {
-        String(name.drop(while: \.isWhitespace).reversed().drop(while: \.isWhitespace).reversed())
-    }
-
-    /// The elements of a list that is written as JSON or as Python prints it.
-    static func list(in cell: String) -> [JSONTree]? { JSONTree.string(trimmed(cell)).decoded.elements }
 }
 
-extension Column {
-    init(name: String, texts: [String]) { self.init(name: name, storage: .utf8(UTF8Column(texts))) }
+extension TaskKind {
+    /// The kind whose answers are lists of such parts. nil for plain values.
+    init?(ofParts parts: [JSONTree]) {
+        func all(_ names: String...) -> Bool { parts.allSatisfy { part in names.allSatisfy { part[$0] != nil } } }
+        if parts.isEmpty {
+            return nil
+        } else if all("from", "to") {
+            self = .relations
+        } else if all("start", "end", "speaker") {
+            self = .segments
+        } else if parts.allSatisfy({ LabeledSpan(part: $0) != nil }) {
+            self = .span
+        } else if parts.allSatisfy({ $0.elements?.allSatisfy { $0.name != nil } == true }) {
+            self = .ranking
+        } else {
+            return nil
+        }
+    }
+}
+
+extension LabeledSpan {
+    /// Reads an object, or a list of start, end and label.
+    init?(part: JSONTree) {
+        let fields = part.elements ?? ["start", "end", "label"].compactMap { part[$0] }
+        guard fields.count == 3, let start = fields[0].integer, let end = fields[1].integer,
+            part.elements == nil || fields[2].text != nil
+        else { return nil }
+        self.init(start: start, end: end, label: fields[2].text ?? fields[2].json)
+    }
 }

@@ -93,7 +93,7 @@ private struct MDSColumn {
         case .string: ("str", nil)
         case .int64: ("int", 8)
         case .float64: ("float64", 8)
-        case .bool, .list, .structure: ("json", nil)
+        case .bool, .list, .structure, .json: ("json", nil)
         case .audio, .image: ("bytes", nil)
         case .tensor(let dtype, _): ("ndarray:\(dtype.rawValue)", nil)
         }
@@ -112,7 +112,7 @@ private struct MDSColumn {
             var bytes = [UInt8(array.shape.count << 2 | 2)]
             bytes += littleEndianBytes(array.shape.map { UInt32($0) })
             return bytes + array.bytes
-        case .null, .bool, .list, .structure: return Self.json(value)
+        case .null, .bool, .list, .structure, .json: return Self.json(value)
         }
     }
 

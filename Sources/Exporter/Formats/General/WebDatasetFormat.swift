@@ -1,10 +1,11 @@
+internal import LabelStore
 internal import QuorumCore
 
 /// Tar files in which each example is a run of members named `KEY.EXT`, sorted by extension.
 struct WebDatasetFormat: DatasetFormat {
     static let info = FormatInfo(
         name: "webdataset", title: "WebDataset", summary: "train-000000.tar and so on, for webdataset.WebDataset.",
-        storesFeatures: true, forms: .whole)
+        storesFeatures: true, forms: .wholeWithFiles)
 
     static let overhead = TarFile.endLength
     /// An upper bound on the bytes that the default keys and numbers take in `KEY.json`.
@@ -20,7 +21,9 @@ struct WebDatasetFormat: DatasetFormat {
         var strings = JSONBuilder()
         for case let text? in example.strings { strings.string(text) }
         var total = TarFile.footprint(of: Int64(strings.bytes.count + jsonOverhead) + extraSize)
-        if example.audio != nil { total += TarFile.footprint(of: mediaSize) }
+        let files = example.form?.files.map { Int64($0.bytes) } ?? []
+        total += files.reduce(0) { $0 + TarFile.footprint(of: $1) }
+        if example.audio != nil { total += TarFile.footprint(of: mediaSize - files.reduce(0, +)) }
         if let text = kind.textMember(of: example) { total += TarFile.footprint(of: Int64(text.utf8.count)) }
         // Any class index fits in one tar block, so its exact length does not matter.
         if kind.hasClassIndex { total += TarFile.footprint(of: 1) }
@@ -31,9 +34,12 @@ struct WebDatasetFormat: DatasetFormat {
         let members = self.members
         return FormatLayout(
             mediaType: "application/x-tar", columns: context.schema.jsonColumns,
-            files: members.map { ("KEY.\($0.field.name)", $0.meaning) },
+            files: members.map { ("KEY.\($0.field.name)", $0.meaning) }
+                + (context.survey.hasFiles ? [("KEY.FIELD.EXT", "a file of a field; `KEY.json` has its name")] : []),
             dataFilesPattern: { "\($0.rawValue)-*.tar" },
-            loadedFields: members.map(\.field) + [ColumnField("__key__", .string), ColumnField("__url__", .string)],
+            // The names of the files depend on their formats, so `datasets` has to infer them.
+            loadedFields: context.survey.hasFiles
+                ? nil : members.map(\.field) + [ColumnField("__key__", .string), ColumnField("__url__", .string)],
             usage: """
                 import glob
                 import webdataset
@@ -85,9 +91,18 @@ private final class WebDatasetWriter: ShardWriter {
 
     func write(_ record: ExportRecord) throws(ExportError) {
         let example = record.example
+        var record = record
+        let fields = example.form.map { task in
+            task.view.form.fileFields.flatMap { field in
+                task.fields.files(in: field).indices.map { field.name.lowercased() + (field.isList ? ".\($0)" : "") }
+            }
+        }
+        let suffixes = zip(fields ?? [], record.files).map { "\($0).\($1.fileExtension)" }
+        for index in suffixes.indices { record.files[index].path = "\(example.key).\(suffixes[index])" }
         var json = JSONBuilder()
         json.object { $0.members(of: record, columns: columns) }
         var members: [(suffix: String, content: [UInt8])] = [("json", json.bytes)]
+        members += zip(suffixes, record.files).map { ($0, $1.bytes) }
         if let media = record.media { members.append((media.encoding.rawValue, media.bytes)) }
         if let features = record.features { members.append(("npy", features.npy)) }
         if let text = kind.textMember(of: example) { members.append(("txt", Array(text.utf8))) }

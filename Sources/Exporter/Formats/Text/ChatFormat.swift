@@ -7,7 +7,7 @@ struct ChatFormat: FineTuningFormat {
         summary: "data/train.jsonl with messages, for supervised fine-tuning in TRL and Axolotl.",
         kinds: [.classification, .multilabel, .rating, .span, .pairwise, .ranking, .text], media: [.text],
         sharding: .perSplit,
-        forms: .texts)
+        forms: .textsAndPictures)
 
     let columns: [ExportColumn]
 
@@ -19,6 +19,11 @@ struct ChatFormat: FineTuningFormat {
     }
 
     static func caveat(for example: Example) -> String? {
+        if example.form?.dialogue.contains(where: { $0.others["weight"]?.integer == 0 }) == true {
+            return
+                "a turn has the weight 0. OpenAI's fine-tuning does not learn it, but TRL does; with TRL, train on the "
+                + "last reply only"
+        }
         guard example.form?.isTextAboutChat == true else { return nil }
         return "the chat already ends with the assistant, so the question follows as a user message. If the written "
             + "text should replace the last reply, import the chat without that reply"
@@ -27,16 +32,21 @@ struct ChatFormat: FineTuningFormat {
     init(_ context: ExportContext) {
         let project = context.project
         let meaning =
-            project.soleQuestion.ordersOptions
+            project.questions[0].ordersOptions
             ? "the prompt and the preferred response"
             : project.kind == .text
                 ? "the dialogue and the text that was agreed on"
                 : "the guidelines (`system`), the text (`user`) and its label (`assistant`)"
-        let type = ChatMessage.listType(with: context.schema.content.turnMembers)
+        let type = ChatMessage.trainingType(context)
         let messages = ExportColumn("messages", type, meaning) {
             ColumnValue(messages: Self.messages(of: $0.example, guidelines: project.guidelines), as: type)
         }
-        columns = [messages].appending(Self.details(context))
+        let images = ExportColumn(
+            "images", .list(of: .string), "the pictures of the first user message, relative to this folder"
+        ) {
+            .list($0.files.map { .string($0.path) })
+        }
+        columns = ([messages] + (context.survey.hasFiles ? [images] : [])).appending(Self.details(context))
     }
 
     /// The texts of the options that the label lists by position, one a line.
@@ -52,9 +62,15 @@ struct ChatFormat: FineTuningFormat {
         if let pair = PreferencePair(example) { return pair.conversation(endingIn: pair.chosen) }
         let reply = ChatMessage(role: "assistant", content: chosenOptions(of: example) ?? example.answer)
         let question = example.form?.view.question
-        if let task = example.form, task.isWrittenReply { return task.dialogue + [reply] }
+
         let instruction = [guidelines, question?.wording.question ?? ""].filter { !$0.isEmpty }.joined(
             separator: "\n\n")
+        if let task = example.form, task.isWrittenReply {
+            // A picture without a text needs a request.
+            return (task.view.context.isEmpty ? [ChatMessage(role: "user", content: instruction)] : task.dialogue) + [
+                reply
+            ]
+        }
         if let task = example.form, let question, task.isTextAboutChat {
             let request = ChatMessage(role: "user", content: instruction.isEmpty ? question.name : instruction)
             return task.dialogue + [request, reply]

@@ -16,7 +16,18 @@ struct ChatMessage: Equatable {
     /// The type of a chat whose turns may have these further members.
     static func listType(with others: Set<String>) -> ColumnType {
         let names = ["role", "content"] + others.sorted()
-        return .list(of: .structure(names.map { ColumnField($0, $0 == "tool_calls" ? .list(of: toolCall) : .string) }))
+        let types: [String: ColumnType] = ["tool_calls": .list(of: toolCall), "weight": .int64]
+        return .list(of: .structure(names.map { ColumnField($0, types[$0] ?? .string) }))
+    }
+
+    /// The type of the chats that a trainer gets.
+    ///
+    /// Chat templates want the arguments of a call as an object, and take a member that is null for one that is there. So
+    /// with tool calls, each message is a JSON value with no fixed members.
+    static func trainingType(_ context: ExportContext) -> ColumnType {
+        let members = context.schema.content.turnMembers
+        let isPlain = !members.contains("tool_calls") || context.options.styles?.contains(.stringArguments) == true
+        return isPlain ? listType(with: members) : .list(of: .json)
     }
 
     /// Returns nil unless the text is a JSON array of messages, which is how an imported conversation is stored.
@@ -43,11 +54,50 @@ extension ChatMessage {
             others: (turn.members ?? [:]).filter { $0.key != "role" && $0.key != "content" && $0.value != .null })
     }
 
+    /// The arguments keep the order in which they were written. Any that are no JSON object stay text.
+    fileprivate var jsonWithArgumentObjects: String {
+        JSONBuilder.object { message in
+            message.member("role", role)
+            message.member("content", content)
+            for (name, value) in others.sorted(by: { $0.key < $1.key }) where name != "tool_calls" {
+                message.member(name, json: value.json)
+            }
+            guard let calls = others["tool_calls"]?.elements else { return }
+            message.member("tool_calls", json: "[" + calls.map(Self.json(ofCall:)).joined(separator: ",") + "]")
+        }
+    }
+
+    private static func json(ofCall call: JSONTree) -> String {
+        let arguments = call["function"]?["arguments"]?.text ?? ""
+        guard let name = call["function"]?["name"]?.text, arguments.isEmpty || JSONTree(arguments)?.members != nil
+        else {
+            return call.json
+        }
+        return JSONBuilder.object { json in
+            if let id = call["id"]?.text { json.member("id", id) }
+            json.member("type", "function")
+            json.object("function") {
+                $0.member("name", name)
+                // Valid JSON has line breaks only between its tokens.
+                $0.member(
+                    "arguments",
+                    json: arguments.isEmpty
+                        ? "{}" : String(decoding: arguments.utf8.filter { $0 != 10 && $0 != 13 }, as: UTF8.self))
+            }
+        }
+    }
+
     fileprivate var turn: JSONTree {
         .object(others.merging(["role": .string(role), "content": .string(content)]) { $1 })
     }
 }
 
 extension ColumnValue {
-    init(messages: [ChatMessage], as type: ColumnType) { self.init(json: .array(messages.map(\.turn)), as: type) }
+    init(messages: [ChatMessage], as type: ColumnType) {
+        guard type == .list(of: .json) else {
+            self.init(json: .array(messages.map(\.turn)), as: type)
+            return
+        }
+        self = .list(messages.map { .json($0.jsonWithArgumentObjects) })
+    }
 }

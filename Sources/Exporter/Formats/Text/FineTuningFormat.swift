@@ -15,7 +15,8 @@ extension FineTuningFormat {
     func path(of shard: PlannedShard) -> String { filePath(of: shard.split) }
 
     func makeWriter(for shard: PlannedShard, in folder: OutputFolder) throws(ExportError) -> any ShardWriter {
-        JSONLinesWriter(columns: columns, file: try folder.create(path(of: shard)))
+        let rows = JSONLinesWriter(columns: columns, file: try folder.create(path(of: shard)))
+        return ExampleFileWriter(index: rows, folder: folder) { $0.files.map { (path: $0.path, content: $0.bytes) } }
     }
 
     /// The columns that follow the messages: their tools, and others under names that trainers ignore.
@@ -30,7 +31,7 @@ extension FineTuningFormat {
         var columns = context.survey.hasTools ? [tools] : []
         if context.project.kind.hasTextPair { columns.append(winner) }
         columns += ["id", "group", "agreement", "support", "votes"].compactMap { context.schema[$0] }
-        columns += context.schema.extras.map {
+        columns += (context.schema.comments + context.schema.extras).map {
             reservedNames.contains($0.name) ? $0.renamed("imported_" + $0.name) : $0
         }
         return columns

@@ -2,7 +2,8 @@ internal import QuorumCore
 
 /// Comparisons as `prompt`, `chosen` and `rejected`, for DPO and reward models.
 ///
-/// The three are strings, unless a comparison was imported as messages. Then all rows use lists of messages.
+/// The three are strings, unless a comparison was imported as messages or the style `messages` is chosen. Then
+/// all rows use lists of messages.
 struct PreferenceFormat: FineTuningFormat {
     static let info = FormatInfo(
         name: "preference", title: "Preference pairs",
@@ -12,15 +13,20 @@ struct PreferenceFormat: FineTuningFormat {
 
     let columns: [ExportColumn]
 
-    static func skipReason(for example: Example) -> String? { PreferencePair(example) == nil ? "tie" : nil }
+    static func skipReason(for example: Example, styles: [ExportStyle]) -> String? {
+        guard let pair = PreferencePair(example) else { return "tie" }
+        guard !styles.contains(.emptyPrompts), pair.isConversational || styles.contains(.messages) else { return nil }
+        return pair.messages.prompt.contains { !$0.content.isEmpty } ? nil : "no prompt"
+    }
 
     static func obstacle(to question: QuestionSettings) -> String? {
         question.ordersOptions ? nil : "it ranks labels, which are no responses"
     }
 
     init(_ context: ExportContext) {
-        let type = ChatMessage.listType(with: context.schema.content.turnMembers)
-        let isConversational = context.survey.hasConversationalPairs
+        let type = ChatMessage.trainingType(context)
+        let isConversational =
+            context.survey.hasConversationalPairs || context.options.styles?.contains(.messages) == true
         func column(
             _ name: String, _ meaning: String, text: @escaping @Sendable (PreferencePair) -> String,
             messages: @escaping @Sendable (PreferencePair) -> [ChatMessage]

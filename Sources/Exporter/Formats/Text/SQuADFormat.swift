@@ -29,6 +29,11 @@ struct SQuADFormat: FineTuningFormat {
         columns = own.appending(Self.details(context))
     }
 
+    static func skipReason(for example: Example, styles: [ExportStyle]) -> String? {
+        let hasSeveral = CanonicalAnswer.spans(example.answer)?.count ?? 0 > 1
+        return hasSeveral && !styles.contains(.alternativeAnswers) ? "several spans" : nil
+    }
+
     /// A task without a span stays, as an unanswerable question.
     static func skipReason(in task: FormTask) -> String? { question(of: task).isEmpty ? "no prompt" : nil }
 

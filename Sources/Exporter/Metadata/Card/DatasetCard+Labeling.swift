@@ -7,7 +7,9 @@ extension DatasetCard {
         if survey.deciders[.quorum] != nil {
             paragraphs.append(
                 "Each task received up to \(counted(project.policy.max, "answer")) (quorum policy \(project.policy)). "
-                    + (export.view == nil ? settlementRule(of: project) : "Each question was voted on separately."))
+                    + (export.view == nil
+                        ? settlementRule(of: project.questions[0], under: project.policy)
+                        : "Each question was voted on separately."))
         }
         if let view = export.view { paragraphs += questions(of: view) + parts(of: view) }
         if export.answers.count > 0, survey.answered > 0 { paragraphs += [annotators, agreement] }
@@ -35,8 +37,10 @@ extension DatasetCard {
             }
             return [
                 Markdown.code(question.name), Markdown.escaped(question.wording.question),
-                (conditions.isEmpty ? "always" : listed(conditions)) + (question.isOptional ? "; optional" : ""),
-                question.isVoted ? settlementRule(of: view.whole.asking(only: question)) : "Nobody voted on it.",
+                (conditions.isEmpty ? "always" : listed(conditions)) + (question.isOptional ? "; optional" : "")
+                    + (question.earlierTasks == .blank ? "; added later, and blank in earlier tasks" : "")
+                    + (question.isRetired ? "; retired, and blank in later tasks" : ""),
+                question.isVoted ? settlementRule(of: question, under: view.whole.policy) : "Nobody voted on it.",
             ]
         }
         let table = Markdown.table(["question", "wording", "asked", "rule"], rows)
@@ -77,7 +81,7 @@ extension DatasetCard {
             case .label: "its least supported label"
             case .median: "its rating"
             case .overlap: "its least supported span"
-            default: project.form == nil ? "its label" : "its least supported question"
+            default: project.kind == .form ? "its least supported question" : "its label"
             }
         let unanimous = percent(Double(survey.unanimous) / Double(survey.answered))
         let examples = survey.answered == survey.rows ? "the examples" : "the examples that have answers"
@@ -85,18 +89,17 @@ extension DatasetCard {
             + "Agreement is unanimous for \(unanimous) of \(examples)."
     }
 
-    private func settlementRule(of project: Project) -> String {
-        let normalisation = normalisation(of: project)
-        let policy = project.policy
+    private func settlementRule(of question: QuestionSettings, under whole: QuorumPolicy) -> String {
+        let (matching, normalisation) = (question.matching, normalisation(of: question))
+        let policy = QuorumPolicy(clampingAgree: question.agree ?? whole.agree, max: whole.max, matching: matching)
         let votes = counted(policy.agree, "vote")
-        let matching = project.soleQuestion.matching
         let resemblance =
             matching.similarity > 0
             ? " The result also needed a similarity (F1) of \(matching.similarity) to \(counted(policy.agree, "answer"))."
             : ""
         return switch policy.match {
         case .frame:
-            (project.labels.isEmpty ? "Speakers were matched between answers. " : "")
+            (question.labels.isEmpty ? "Speakers were matched between answers. " : "")
                 + "It was settled once every 10 ms of every track had \(votes) for or against it, except for up to "
                 + "\(matching.collar) ms at an edge.\(resemblance)"
         case .pair:
@@ -118,16 +121,16 @@ extension DatasetCard {
     }
 
     /// A sentence with a leading space; empty unless answers are transcripts.
-    private func normalisation(of project: Project) -> String {
-        guard project.kind.answerShape == .text else { return "" }
+    private func normalisation(of question: QuestionSettings) -> String {
+        guard question.hasWords else { return "" }
         let rules: [(TextNormalisation, String)] = [
             (.ignoresCase, "case"), (.ignoresPunctuation, "punctuation"), (.foldsWhiteSpace, "white space"),
             (.foldsSpelling, "spelling variants"), (.foldsCompatibility, "Unicode compatibility forms"),
             (.foldsHomoglyphs, "homoglyphs"), (.spellsNumerals, "how numbers are written"),
             (.ignoresFillers, "filler words"),
         ]
-        let ignored = rules.filter { project.policy.normalisation.contains($0.0) }.map(\.1)
-        let noun = project.kind == .transcription ? "Transcripts" : "Texts"
+        let ignored = rules.filter { question.matching.normalisation.contains($0.0) }.map(\.1)
+        let noun = question.kind == .transcription ? "Transcripts" : "Texts"
         return " \(noun) were compared \(ignored.isEmpty ? "exactly" : "ignoring \(listed(ignored))")."
     }
 }

@@ -32,6 +32,4 @@ extension QuestionSettings {
     /// Whether answers that agree are rarely equal.
     var agreesByResemblance: Bool { [.frame, .pair, .link, .path].contains(matching.match) }
 
-    /// Whether people answer it without seeing each other's answers, so that their agreement means something.
-    var isIndependent: Bool { isVoted && matching.match != .verify }
 }

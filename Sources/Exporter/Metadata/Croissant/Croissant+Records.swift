@@ -77,7 +77,7 @@ extension Croissant {
 
         private func appendContent(of type: ColumnType, to json: inout JSONBuilder) {
             switch type {
-            case .string: appendSource("sc:Text", to: &json)
+            case .string, .json: appendSource("sc:Text", to: &json)
             case .int64: appendSource("sc:Integer", to: &json)
             case .float64, .tensor: appendSource("sc:Float", to: &json)
             case .bool: appendSource("sc:Boolean", to: &json)

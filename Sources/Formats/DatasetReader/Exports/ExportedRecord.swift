@@ -10,6 +10,14 @@ package struct ExportedRecord: Sendable {
     package let name: String
     package let data: [String: JSONTree]
     package internal(set) var responses: [ExportedResponse]
+
+    /// A member of the data. As in a labeling configuration, it may be a path such as `replies[0].text`.
+    package func value(named name: String) -> JSONTree? {
+        data[name]
+            ?? name.split { ".[]".contains($0) }.reduce(JSONTree?.some(.object(data))) { value, step in
+                value?[String(step)] ?? Int(step).flatMap { $0 < 0 ? nil : value?.elements?.dropFirst($0).first }
+            }
+    }
 }
 
 /// What one person or model said about an item, to any number of questions.
@@ -21,6 +29,13 @@ package struct ExportedResponse: Sendable {
         case model(String?, score: Double?)
         /// The known correct answer.
         case gold
+    }
+
+    /// A relation between two spans, as the file writes those.
+    struct Link {
+        let from: JSONTree?
+        let to: JSONTree?
+        let label: String?
     }
 
     package let row: Int
@@ -42,6 +57,9 @@ package struct ExportedResponse: Sendable {
     package internal(set) var values: [String: JSONTree] = [:]
     package internal(set) var regions: [JSONTree] = []
 
+    /// Nil unless the tool asked for relations and has no regions.
+    var links: [Link]?
+
     init(row: Int, _ author: Author, omission: String? = nil) {
         self.row = row
         self.author = author
@@ -57,6 +75,12 @@ package struct ExportedResponse: Sendable {
         } catch {
             unreadable[question] = error.reason
         }
+    }
+
+    /// Only a form can take them, so they also count as an answer that a project of one kind leaves out.
+    mutating func add(_ links: [Link]) {
+        self.links = links
+        if !links.isEmpty { unreadable["relations"] = "relations need a form that asks for them" }
     }
 
     mutating func add(_ result: LabelStudioResult) {

@@ -31,3 +31,15 @@ extension JSONTree {
         return json.flatMap { JSONTree(String(decoding: $0, as: UTF8.self)) } ?? self
     }
 }
+
+extension JSONTree {
+    /// The value as a table's cell would hold it.
+    package var cell: String { self == .null ? "" : text ?? json }
+}
+
+/// Why a value cannot be taken, and what to do.
+package struct CellError: Error {
+    package let message: String
+
+    package init(_ message: String) { self.message = message }
+}

@@ -55,32 +55,41 @@ package struct LabelStudioResult {
 
     private mutating func add(_ value: JSONTree, of type: String, control: String, _ text: SpanLocator?) {
         switch type {
-        case "choices":
-            let labels = Self.strings(value["choices"])
+        case "choices", "taxonomy":
+            guard let labels = Self.names(value[type]) else { return refuse(control, type) }
+
             if value["start"] == nil {
                 answers[control] = .labels(self.labels(control) + labels)
             } else if let spans = spans(value, labels, of: control, in: text) {
                 labelsOfRegions[control, default: []] += spans
             }
-        case "taxonomy":
-            // Each choice is a path in the taxonomy.
-            let labels = (value["taxonomy"]?.elements ?? []).map { Self.strings($0).joined(separator: " / ") }
-            answers[control] = .labels(self.labels(control) + labels)
         case "rating", "number":
-            if let number = value[type]?.numeral { answers[control] = .number(number) }
+            guard let number = value[type], number != .null else { return }
+            guard let numeral = number.numeral ?? number.text.flatMap({ Double($0) == nil ? nil : $0 }) else {
+                return refuse(control, type)
+            }
+            answers[control] = .number(numeral)
         case "textarea":
             let (start, end) = (value["start"]?.lenientNumber, value["end"]?.lenientNumber)
-            segments[control, default: []] += Self.strings(value["text"]).map {
+            guard let texts = Self.names(value["text"]) else { return refuse(control, type) }
+            segments[control, default: []] += texts.map {
                 Segment(start: start ?? 0, end: end, text: $0)
             }
         case "pairwise":
             switch value["selected"]?.text {
             case "left": answers[control] = .side(.a)
             case "right": answers[control] = .side(.b)
-            default: break
+            case "none", nil: break
+            default: refuse(control, type)
             }
         case "labels", "hypertextlabels", "paragraphlabels":
-            guard let spans = spans(value, Self.strings(value[type]), of: control, in: text) else { return }
+            // Predictions often have `labels`, whatever the type.
+            let labels = Self.names(value[type] ?? value["labels"]) ?? []
+            guard let spans = spans(value, labels, of: control, in: text) else { return }
+            guard !spans.isEmpty else {
+                unreadable[control] = "a region has no label"
+                return
+            }
             if case .spans(let earlier) = answers[control] {
                 answers[control] = .spans(earlier + spans)
             } else {
@@ -114,8 +123,18 @@ package struct LabelStudioResult {
         return labels.map { LabeledSpan(start: range.lowerBound, end: range.upperBound, label: $0) }
     }
 
-    private static func strings(_ value: JSONTree?) -> [String] {
-        if let text = value?.text { return [text] }
-        return value?.elements?.compactMap { $0.text ?? $0.numeral } ?? []
+    private mutating func refuse(_ control: String, _ type: String) {
+        unreadable[control] = "a result of the type \(type) has a value that cannot be read"
+    }
+
+    /// One name or several. Those of a taxonomy or of nested choices are paths. Nil for anything else.
+    package static func names(_ value: JSONTree?) -> [String]? {
+        guard let value, value != .null else { return nil }
+        let given = value.elements ?? [value]
+        let names = given.compactMap { name -> String? in
+            let levels = (name.elements ?? [name]).map { $0.text ?? $0.numeral }
+            return levels.isEmpty || levels.contains(nil) ? nil : levels.compactMap(\.self).joined(separator: " / ")
+        }
+        return names.count == given.count ? names : nil
     }
 }

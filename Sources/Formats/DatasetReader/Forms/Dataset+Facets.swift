@@ -13,11 +13,14 @@ extension Dataset {
     package func asking(_ question: QuestionSettings) -> Dataset { asking(question, in: splits) }
 
     /// A row for each label of the question, or nil if it has none.
-    package func facet(asking question: QuestionSettings) -> Facet? {
+    ///
+    /// - Parameter isWhole: Whether a task's answer is one label, even if it has parts or elements.
+    package func facet(asking question: QuestionSettings, isWhole: Bool = false) -> Facet? {
         let (parts, origins) = expanding { split -> [[String]] in
             let column = split.table[question.name]
             return (0..<split.rowCount).map { row -> [String] in
                 guard let cell = column?.text(row), !cell.isEmpty else { return [] }
+                if isWhole { return [cell] }
                 if question.labelsParts {
                     let parts = (JSONTree(cell)?.elements ?? []).flatMap { $0.elements ?? [$0] }
                     return parts.compactMap { $0["label"]?.text }

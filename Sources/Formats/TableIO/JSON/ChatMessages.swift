@@ -52,6 +52,8 @@ package struct ChatTurn {
     package internal(set) var name: String?
     /// The call that this message answers.
     package internal(set) var callID: String?
+    /// In OpenAI's fine-tuning files, 0 marks a reply that is not to be learned.
+    package internal(set) var weight: Double?
     /// Whether the message has a member for its text, even if that is null.
     package internal(set) var hasContent = false
 

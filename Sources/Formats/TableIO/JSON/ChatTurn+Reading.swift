@@ -32,6 +32,7 @@ extension ChatTurn {
         }
         hasContent = message.all.contains { Self.contentKeys.contains($0.key) }
         (name, callID) = (try message.string(["name"]), try message.string(["tool_call_id", "call_id"]))
+        weight = try message.string(["weight"]).flatMap(Double.init)
         if let reasoning = message[Self.reasoningKeys + (type == "reasoning" ? ["summary"] : [])] {
             let text = reasoning.isList ? reasoning.text(separator: "\n") : try reasoning.cell()
             if !text.isEmpty { parts.append(.reasoning(text)) }

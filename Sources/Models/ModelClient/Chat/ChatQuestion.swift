@@ -39,8 +39,8 @@ extension ChatQuestion {
 extension ModelQuestion {
     /// - Parameter prompt: Instructions in addition to the guidelines.
     func forChat(prompt: String?) -> any ChatQuestion {
-        guard let form else { return SoleChatQuestion(self, prompt: prompt) }
-        return ChatForm(form, of: self, prompt: prompt)
+        guard let question = form.bareQuestion else { return ChatForm(form, of: self, prompt: prompt) }
+        return SoleChatQuestion(question, of: self, prompt: prompt)
     }
 
     /// - Parameter details: Headings with their texts, which follow the task.

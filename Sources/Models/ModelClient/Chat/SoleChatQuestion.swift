@@ -7,8 +7,8 @@ struct SoleChatQuestion: ChatQuestion {
     let field: String
     private let settings: QuestionSettings
 
-    init(_ question: ModelQuestion, prompt: String?) {
-        settings = question.schema.settings
+    init(_ settings: QuestionSettings, of question: ModelQuestion, prompt: String?) {
+        self.settings = settings
         let wording = ChatWording(settings)
         field = wording.field
         instructions = question.instructions(

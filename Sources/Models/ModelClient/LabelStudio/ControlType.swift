@@ -11,6 +11,8 @@ struct ControlType {
         .span: .init(tags: ["Labels"], name: "label"),
         .segments: .init(tags: ["Labels"], name: "labels"),
         .pairwise: .init(tags: ["Pairwise"], name: "pw"),
+        .text: .init(tags: ["TextArea"], attributes: #" maxSubmissions="1""#),
+        .relations: .init(tags: ["Relations"]),
     ]
 
     /// A derived configuration has the first.
@@ -19,10 +21,5 @@ struct ControlType {
     var name: String?
     var attributes = ""
 
-    static func of(_ kind: TaskKind) throws(LabelConfigError) -> ControlType {
-        guard let type = byKind[kind] else {
-            throw LabelConfigError("A Label Studio backend cannot answer a \(kind.rawValue); choose another protocol.")
-        }
-        return type
-    }
+    static func of(_ kind: TaskKind) -> ControlType? { byKind[kind] }
 }

@@ -4,12 +4,12 @@ import QuorumCore
 
 extension LabelConfig {
     /// Converts the predictions for one item. Of several, the usable one with the highest score counts.
-    func outcome(of predictions: [JSONTree], for item: ModelItem, draft: SegmentDraft? = nil) -> ModelOutcome {
+    func outcome(of predictions: [JSONTree], for item: ModelItem) -> ModelOutcome {
         var best: (answer: ModelAnswer, score: Double)?
         var problem: ModelProblem?
         for prediction in predictions {
             do {
-                guard let label = try answer(in: prediction, about: item, draft: draft) else { continue }
+                guard let label = try answer(in: prediction, about: item) else { continue }
                 let score = (prediction["score"]?.numeral ?? prediction["score"]?.text).flatMap(Double.init)
                 // Scores can use any scale, but only probabilities are comparable.
                 let answer = ModelAnswer(label: label, score: score.flatMap { (0...1).contains($0) ? $0 : nil })
@@ -23,64 +23,104 @@ extension LabelConfig {
     }
 
     /// - Returns: The answer in its stored form, or nil if the prediction suggests nothing.
-    private func answer(in prediction: JSONTree, about item: ModelItem, draft: SegmentDraft?) throws(ModelError)
-        -> String?
-    {
-        guard let allRegions = prediction["result"]?.elements else { throw unusable("it has no list \"result\"") }
-        if let draft, let chunk = item.audio { return try draft.answer(of: segments(in: allRegions), for: chunk) }
-        let text = item.text?.text
-        let regions = allRegions.filter { !otherControls.contains($0["from_name"]?.text ?? "") }
-        let question = schema.settings.question
-        guard !regions.isEmpty else {
-            // To have found nothing is an answer only if answers are lists.
-            return if case .list = question.valueType { "[]" } else { nil }
+    private func answer(in prediction: JSONTree, about item: ModelItem) throws(ModelError) -> String? {
+        guard let all = prediction["result"]?.elements else { throw unusable("it has no list \"result\"") }
+        if let draft = SegmentDraft.all(of: form).first, let chunk = item.audio {
+            return try draft.answer(of: segments(in: all), for: chunk)
         }
-        let exported = try selectedAnswer(in: regions, about: text)
-        guard let converted = inProjectTerms(exported, isStars: regions.contains { $0["type"]?.text == "rating" })
-        else { return nil }
-        guard let answer = converted.answer(of: schema.kind) else {
-            throw unusable("\(converted.vote) does not answer a \(schema.kind.rawValue) question")
+        let regions = all.filter { !otherControls.contains($0["from_name"]?.text ?? "") }
+        let fields = item.fields(of: form)
+        let owners = try owners(of: regions, about: fields)
+        let renamed = regions.compactMap { region in
+            region["type"]?.text == "relation" ? region : owners[Self.name(of: region)]?.inTermsOfQuestion(region)
         }
+        var values: FormAnswer
         do {
-            return try question.canonical(answer, in: AnswerContext(text: text, purpose: .prediction))
+            values = try FormResponse(regions: renamed, to: form, about: fields).answer
+        } catch {
+            throw unusable(error.message)
+        }
+        // To have found nothing is an answer only if answers are lists.
+        if controls.count == 1, values.members.isEmpty, case .list = controls[0].question.question.valueType {
+            values[controls[0].question] = ["[]"]
+        }
+        // A backend knows nothing of conditions.
+        for question in form.questions {
+            values[question] = values[question].enumerated().map {
+                values.asks(question, about: $0, of: form, isPartial: true) ? $1 : nil
+            }
+        }
+        guard !values.members.isEmpty else { return nil }
+        do {
+            let context = AnswerContext(text: item.text?.text, metadata: item.content.metadata, purpose: .prediction)
+            return try form.question(agree: 1).canonical(form.answer(of: values), in: context)
         } catch {
             throw unusable(error.message)
         }
     }
 
-    /// The control's answer. Many backends ignore the configuration and write a fixed name, so that counts too.
-    private func selectedAnswer(in regions: [JSONTree], about text: String?) throws(ModelError) -> ExportedAnswer {
-        let result = LabelStudioResult(regions, of: schema.kind == .span ? text.map(SpanLocator.init) : nil)
-        guard result.misplaced == 0 else { throw unusable("a span does not match the text") }
-        if let answer = result.answers[control] { return answer }
-        let fitting = result.answers.filter { $0.value.answer(of: schema.kind) != nil }
-        guard fitting.count < 2 else {
-            throw unusable("it answers \(fitting.keys.sorted().joined(separator: " and ")), but not \(control)")
-        }
-        guard let answer = (fitting.first ?? result.answers.min { $0.key < $1.key })?.value else {
-            throw unusable("it has no answer for \(control), but \(regions[0].json)")
-        }
-        return answer
-    }
+    private static func name(of region: JSONTree) -> String { region["from_name"]?.text ?? region["type"]?.text ?? "" }
 
-    /// - Returns: nil for a blank transcript, or a rating without a star.
-    private func inProjectTerms(_ answer: ExportedAnswer, isStars: Bool) -> ExportedAnswer? {
-        switch answer {
-        case .labels(let names):
-            return names.isEmpty && schema.kind != .multilabel ? nil : .labels(names.map { labels[$0] ?? $0 })
-        case .spans(let spans):
-            return .spans(spans.map { LabeledSpan(start: $0.start, end: $0.end, label: labels[$0.label] ?? $0.label) })
-        case .text(let text):
-            let words = text.split { $0.isWhitespace || $0 == "\0" }
-            return words.isEmpty ? nil : .text(words.joined(separator: " "))
-        case .number(let numeral):
-            // A regression model gives fractions.
-            guard let number = Double(numeral).flatMap({ Int32(exactly: $0.rounded()) }) else { return answer }
-            let point = Int(number) + (isStars ? starOffset : 0)
-            return isStars && number == 0 && schema.scale?.points.contains(point) != true ? nil : .number("\(point)")
-        case .side, .untyped, .decisions: return answer
+    /// The control for each name in the regions. Many backends ignore the configuration and write a fixed name, so that
+    /// counts too if only one unanswered control fits.
+    private func owners(of regions: [JSONTree], about fields: TaskFields) throws(ModelError) -> [String: Control] {
+        let names = Set(regions.map(Self.name))
+        var owners = Dictionary(controls.filter { names.contains($0.name) }.map { ($0.name, $0) }) { first, _ in first }
+        let strays = regions.filter { owners[Self.name(of: $0)] == nil && $0["type"]?.text != "relation" }
+        let open = controls.filter {
+            owners[$0.name] == nil && $0.question.each == nil && $0.question.kind != .relations
         }
+        var unfit: (answer: ExportedAnswer, kind: TaskKind)?
+        for control in open
+        where !strays.isEmpty && open.count(where: { $0.question.kind == control.question.kind }) == 1 {
+            let kind = control.question.kind
+            let text = kind == .span ? TaskFields.text(of: control.question.on.flatMap { fields.values[$0] }) : nil
+            let result = LabelStudioResult(strays, of: text.map(SpanLocator.init))
+            guard result.misplaced == 0 else { throw unusable("a span does not match the text") }
+            let fitting = result.answers.filter {
+                owners[$0] == nil && ($1.answer(of: kind) != nil || $1 == .labels([]))
+            }.keys
+            guard fitting.count < 2 else {
+                throw unusable("it answers \(fitting.sorted().joined(separator: " and ")), but not \(control.name)")
+            }
+            if let name = fitting.first { owners[name] = control }
+            unfit = unfit ?? result.answers.min { $0.key < $1.key }.map { ($0.value, kind) }
+        }
+        guard owners.isEmpty, let first = regions.first else { return owners }
+        throw unusable(
+            unfit.map { "\($0.answer.vote) does not answer a \($0.kind.rawValue) question" }
+                ?? "it has no answer for \(controls.map(\.name).joined(separator: " or ")), but \(first.json)")
     }
 
     func unusable(_ reason: String) -> ModelError { ModelError(.invalidResponse, detail: reason) }
+}
+
+extension LabelConfig.Control {
+    /// A region with the name, labels and scale of the question. Nil for a blank text, or a rating without a star.
+    fileprivate func inTermsOfQuestion(_ region: JSONTree) -> JSONTree? {
+        var (members, value) = (region.members ?? [:], region["value"]?.members ?? [:])
+        for key in ["choices", "taxonomy", "labels"] {
+            guard let names = LabelStudioResult.names(value[key]) else { continue }
+            value[key] = .array(
+                names.map {
+                    .string(labels[$0] ?? (question.matching.match == .path ? $0.replacing(" / ", with: "/") : $0))
+                })
+        }
+        for key in ["rating", "number"] {
+            // A regression model gives fractions.
+            guard let number = value[key]?.numeral.flatMap(Double.init).flatMap({ Int32(exactly: $0.rounded()) }) else {
+                continue
+            }
+            let point = Int(number) + (key == "rating" ? starOffset : 0)
+            if key == "rating", number == 0, question.scale?.points.contains(point) != true { return nil }
+            value[key] = JSONTree(integer: point)
+        }
+        if region["type"]?.text == "textarea", let texts = LabelStudioResult.names(value["text"]) {
+            let words = texts.flatMap { $0.split { $0.isWhitespace || $0 == "\0" } }
+            if words.isEmpty { return nil }
+            if question.kind == .transcription { value["text"] = .string(words.joined(separator: " ")) }
+        }
+        (members["from_name"], members["value"]) = (.string(question.name), .object(value))
+        return .object(members)
+    }
 }

@@ -19,9 +19,11 @@ extension LabelConfig {
             }
             let own = strings("labels", in: parts.filter { !otherControls.contains($0["from_name"]?.text ?? "") })
             let text = strings("text", in: parts).joined(separator: " ")
-            var tracks: [String?] = own.map { labels[$0] ?? $0 }
+            var tracks: [String?] = own.map { controls[0].labels[$0] ?? $0 }
             if !text.isEmpty, strings("labels", in: parts).isEmpty {
-                guard schema.labels.count < 2 else { throw unusable("the region at \(times[0]) s has no label") }
+                guard controls[0].question.labels.count < 2 else {
+                    throw unusable("the region at \(times[0]) s has no label")
+                }
                 tracks = [nil]
             }
             segments += tracks.map { TimedTranscript.Segment(start: times[0], end: times[1], text: text, speaker: $0) }

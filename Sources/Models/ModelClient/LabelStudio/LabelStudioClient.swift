@@ -11,7 +11,7 @@ final class LabelStudioClient: Predictor {
 
     let isPaid: Bool
     private let settings: ModelSettings
-    private let draft: SegmentDraft?
+
     private let project: Int64
     private let backend: LabelStudioBackend
     private let audio: any ModelAudio
@@ -25,13 +25,13 @@ final class LabelStudioClient: Predictor {
         isPaid = settings.isPaid(hasKey: server.key != nil)
         project = question.project
         backend = LabelStudioBackend(server, question: question)
-        draft = question.backendDraft
-        let (schema, hasWords) = (question.backendSchema, draft?.words != nil)
         configs = Result { () throws(LabelConfigError) in
-            if let xml = settings.labelConfig { return [try LabelConfig(parsing: xml, for: schema)] }
-            let media = schema.kind.medium.map { [$0] } ?? [.text, .audio]
-            let type = try ControlType.of(schema.kind)
-            return media.map { LabelConfig(for: schema, type: type, medium: $0, transcribesRegions: hasWords) }
+            if let xml = settings.labelConfig { return [try LabelConfig(parsing: xml, for: question.form)] }
+            guard !question.form.backendQuestions.isEmpty else {
+                throw LabelConfigError(
+                    "A Label Studio backend can answer none of the questions; choose another protocol.")
+            }
+            return (question.medium.map { [$0] } ?? [.text, .audio]).map { LabelConfig(for: question.form, medium: $0) }
         }
     }
 
@@ -74,7 +74,7 @@ final class LabelStudioClient: Predictor {
                 .incompleteResponse,
                 detail: "it has results for \(predictions.count) of \(items.count) tasks; set the batch size to 1")
         }
-        return ModelResponse(outcomes: zip(predictions, items).map { config.outcome(of: $0, for: $1, draft: draft) })
+        return ModelResponse(outcomes: zip(predictions, items).map { config.outcome(of: $0, for: $1) })
     }
 
     /// Sets the backend up with the first configuration that it accepts. One for audio may refuse that for texts.

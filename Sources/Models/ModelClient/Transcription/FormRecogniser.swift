@@ -5,6 +5,7 @@ import QuorumCore
 struct FormRecogniser: Predictor {
     let recogniser: any Predictor
     let question: QuestionSettings
+    let form: Form
 
     var isPaid: Bool { recogniser.isPaid }
 
@@ -21,7 +22,7 @@ struct FormRecogniser: Predictor {
 
     /// The words' confidences are lost, because their offsets refer to a whole answer.
     private func inForm(_ outcome: ModelOutcome) -> ModelOutcome {
-        guard case .answer(let transcript) = outcome else { return outcome }
+        guard case .answer(let transcript) = outcome, form.encoding == .object else { return outcome }
         guard !question.question.key(of: transcript.label).isEmpty else { return .empty }
         var answer = FormAnswer()
         answer[question] = [transcript.label]

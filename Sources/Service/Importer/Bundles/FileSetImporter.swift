@@ -23,7 +23,7 @@ struct FileSetImporter {
 
     init(_ contents: SetContents, _ format: ImportFormat?, with importer: Importer) async throws {
         var importer = importer
-        if importer.project.form != nil { importer.settings.neighbours = NeighbourFiles(contents.set) }
+        importer.settings.neighbours = NeighbourFiles(contents.set, for: importer.project)
         (self.importer, self.contents, self.format, account) = (importer, contents, format, contents.account)
         account.format = contents.corpus.map { .set(name: $0.layout.rawValue, title: $0.layout.title) } ?? .files
         if let found = contents.corpus {

@@ -155,7 +155,8 @@ struct CorpusImporter {
 
     /// Leaves out the rows whose recording already has a task with other fields, which their answers are not about.
     private mutating func withoutOtherFields(_ tasks: [TaskID?], of entry: CorpusPlan.Entry) async throws -> [TaskID?] {
-        guard let form = importer.project.form, form.fields.count > 1 else { return tasks }
+        let form = importer.project.form
+        guard form.named.fields.count > 1 else { return tasks }
         var tasks = tasks
         for (index, example) in zip(tasks.indices, entry.examples) {
             guard let task = tasks[index] else { continue }

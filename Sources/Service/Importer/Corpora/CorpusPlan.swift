@@ -1,3 +1,4 @@
+internal import Consensus
 internal import DatasetReader
 internal import LabelStore
 internal import QuorumCore
@@ -71,7 +72,7 @@ struct CorpusPlan {
             if example == entries[entry].examples.count {
                 exampleIndices[key] = example
                 entries[entry].examples.append(Example(clip: clip))
-            } else if let form = fields.project.form,
+            } else if let form = fields.project.form.unlessBare,
                 form.identity(text: nil, metadata: clip.otherFields)
                     != form.identity(text: nil, metadata: entries[entry].examples[example].clip.otherFields)
             {

@@ -39,7 +39,7 @@ final class CorpusReader {
         self.settings = settings
         self.extractsRecordings = extractsRecordings
         var settings = settings
-        if project?.form != nil { settings.neighbours = NeighbourFiles(set) }
+        settings.neighbours = NeighbourFiles(set, for: project)
         answers = project.map { ItemFields(path: set.origin, project: $0, settings: settings) }
     }
 
@@ -63,7 +63,7 @@ final class CorpusReader {
         }
         let isTranscription = project.kind == .transcription
         let unanswered = clips.count { (isTranscription ? $0.transcript ?? $0.hypothesis : $0.label) == nil }
-        guard unanswered > 0, project.form == nil else { return }
+        guard unanswered > 0, form == nil else { return }
         let advice = unanswered < clips.count ? "" : "; if one of their columns holds it, choose that (\(known))"
         account.note("\(unanswered) of the rows have no \(isTranscription ? "transcript" : "label")\(advice)")
     }
@@ -133,7 +133,7 @@ final class CorpusReader {
         )
         (clip.language, clip.split) = (take(.language) ?? clip.id.flatMap { languages[$0] }, take(.split))
         clip.split = fixedSplit ?? clip.split ?? split(of: manifest)
-        if let form = project?.form {
+        if let form {
             do {
                 try fill(&clip, of: form, from: record, rest: rest, fields)
             } catch {
@@ -149,7 +149,7 @@ final class CorpusReader {
             clip.transcript = peek(.transcript)?.nonEmptyCell
             if case .text(let text) = content { clip.transcript = take(.transcript) ?? text }
         }
-        if project?.form == nil { clip.otherFields = json(of: rest) }
+        if form == nil { clip.otherFields = json(of: rest) }
         account.records += 1
         clips.append(clip)
     }
@@ -192,7 +192,7 @@ final class CorpusReader {
             (.speaker, "speakers"), (.group, "groups"), (.language, "languages"), (.split, "splits"),
         ]
         // A form accounts for its own texts and answers.
-        for (role, meaning) in roles where project?.form == nil || ![.transcript, .label].contains(role) {
+        for (role, meaning) in roles where form == nil || ![.transcript, .label].contains(role) {
             if let name = fields.names[role] { account.take(name, as: meaning) }
         }
         for name in fields.otherLabels { account.take(name, as: "metadata") }
@@ -234,4 +234,9 @@ extension ItemFields {
             throw self.error(row, field, error.message)
         }
     }
+}
+
+extension CorpusReader {
+    /// The form whose fields and questions the columns fill. Nil if they fill the roles of a project of one kind.
+    var form: Form? { project?.form.unlessBare }
 }

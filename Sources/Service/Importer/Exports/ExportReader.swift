@@ -1,3 +1,4 @@
+internal import Consensus
 internal import DatasetReader
 internal import LabelStore
 internal import QuorumCore
@@ -11,6 +12,8 @@ final class ExportReader: SynchronousItemReader {
     private let format: String
     private let store: LabelStore?
     private let fields: ItemFields
+    /// Nil for a project of one kind, whose text and question are found by what they hold.
+    private let form: Form?
     private let recordings: RecordingIndex
     private let isWhole: Bool
     private let encodingNotes: [String]
@@ -37,15 +40,16 @@ final class ExportReader: SynchronousItemReader {
         }
         let (columns, format) = (settings.columns, format ?? tool.rawValue)
         let fields = ItemFields(path: input.path, project: context.project, settings: settings)
+        let form = context.project.form.unlessBare
         var question: ExportedQuestion?
         let export: ToolExport
         do {
             var choices = ToolExport.Choices(
                 id: columns.specified(.id), text: columns.specified(.text), annotator: columns.specified(.annotator),
                 question: columns.specified(.label))
-            choices.keepsOriginals = context.project.form != nil
+            choices.keepsOriginals = form != nil
             export = try ToolExport(table, of: tool, choices)
-            if !context.isPreview, !columns.ignored.contains(.label), context.project.form == nil {
+            if !context.isPreview, !columns.ignored.contains(.label), form == nil {
                 question = try export.question(for: context.project.answers)
             }
         } catch {
@@ -53,6 +57,7 @@ final class ExportReader: SynchronousItemReader {
         }
         let fileAnnotator = tool == .doccano ? DoccanoLayout.annotator(ofFile: input.name) : nil
         converter = RecordConverter(export, question, fields, annotator: fileAnnotator ?? format, model: format)
+        self.form = form
         self.export = export
         self.format = format
         self.fields = fields
@@ -70,14 +75,20 @@ final class ExportReader: SynchronousItemReader {
 
     /// Fails at once instead of leaving out every record.
     private func checkTextField() throws(ImportError) {
-        if let form = fields.project.form {
-            if let question = form.questions.first(where: { fields.settings.columns.ofForm[$0.name] != nil }) {
+        if let form {
+            let known = export.questions.map(\.name)
+            if let question = form.questions.first(where: {
+                fields.settings.columns.ofForm[$0.name].map(known.contains) == false
+            }) {
                 throw ImportError(
-                    "usage", fields.path, field: question.name,
-                    "the answers in \(export.tool.title) are no columns; name the form's questions after its own")
+                    "missing_column", fields.path, field: question.name,
+                    "nobody answered a question of that name; the file has answers from "
+                        + known.joined(separator: ", "))
             }
             let names = areRecordings ? [] : form.fields.map { fields.settings.columns.column(of: $0, in: form) }
-            guard let missing = names.first(where: { name in export.records.allSatisfy { $0.data[name] == nil } })
+
+            guard
+                let missing = names.first(where: { name in export.records.allSatisfy { $0.value(named: name) == nil } })
             else { return }
             throw ImportError(
                 "missing_column", fields.path, field: missing,
@@ -145,7 +156,7 @@ final class ExportReader: SynchronousItemReader {
         for record in remaining.prefix(Importer.batchSize) {
             guard let recording = recording(of: record) else { continue }
             var shown: ImportedContent?
-            if let form = fields.project.form, case let cells = cells(of: record, in: form), cells.count > 1 {
+            if let form, case let cells = cells(of: record, in: form), cells.count > 1 {
                 // Without them, only the answers that need no field are valid.
                 shown = try? fields.content(of: form, cells: cells, group: nil, metadata: nil, row: record.row)
             }
@@ -168,7 +179,7 @@ final class ExportReader: SynchronousItemReader {
     private func cells(of record: ExportedRecord, in form: Form) -> [String: JSONTree] {
         var cells: [String: JSONTree] = [:]
         for field in form.fields {
-            cells[field.name] = record.data[fields.settings.columns.column(of: field, in: form)]
+            cells[field.name] = record.value(named: fields.settings.columns.column(of: field, in: form))
         }
         if let chat = form.firstChat { cells[chat] = record.continuing(cells[chat]) }
         return export.tool == .labelStudio ? LabelStudioItem.shown(cells, in: form) : cells
@@ -178,7 +189,6 @@ final class ExportReader: SynchronousItemReader {
         let columns = fields.settings.columns
         var data = record.data
         func take(_ name: String?) -> String? { name.flatMap { data.removeValue(forKey: $0) }.map(\.cell) }
-        let form = fields.project.form
         let cells = form.map { self.cells(of: record, in: $0) } ?? [:]
         if let form {
             for field in form.fields { data[columns.column(of: field, in: form)] = nil }
@@ -214,9 +224,4 @@ final class ExportReader: SynchronousItemReader {
             return nil
         }
     }
-}
-
-extension JSONTree {
-    /// The value as a table's cell would hold it.
-    var cell: String { self == .null ? "" : text ?? json }
 }

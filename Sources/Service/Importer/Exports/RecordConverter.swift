@@ -17,6 +17,10 @@ struct RecordConverter {
     /// For responses that do not name their author.
     private let annotator: String
     private let model: String
+    /// Nil for a project of one kind.
+    private let form: Form?
+    /// What the export calls the form's questions.
+    private let controls: [String: String]
     private var leftOut = Omissions()
     /// What the question's answers became.
     private var uses: Set<String> = []
@@ -28,6 +32,12 @@ struct RecordConverter {
         self.fields = fields
         self.annotator = annotator
         self.model = fields.settings.model ?? model
+        form = fields.project.form.unlessBare
+        var chosen = fields.settings.columns.ofForm
+        if let main = form?.mainQuestion, chosen[main.name] == nil {
+            chosen[main.name] = fields.settings.columns.specified(.label)
+        }
+        controls = form.map { export.controls(of: $0, chosen: chosen) } ?? [:]
     }
 
     private var kind: TaskKind { fields.project.kind }
@@ -36,7 +46,7 @@ struct RecordConverter {
         var account = ImportAccount()
         account.leftOut = leftOut
         let names = export.fields
-        if let form = fields.project.form, !isAboutRecordings {
+        if let form, !isAboutRecordings {
             for field in form.fields { account.take(field.name, as: "a field") }
         } else if let contentUse, let name = contentUse == "texts" ? names.text : names.recordings.first {
             account.take(name, as: contentUse)
@@ -49,7 +59,7 @@ struct RecordConverter {
             }
         }
         let others = names.all.filter { name in
-            fields.project.form?[field: name] == nil && !account.fields.contains { $0.name == name }
+            form?[field: name] == nil && !account.fields.contains { $0.name == name }
         }
         if isAboutRecordings, !others.isEmpty {
             account.note("the tasks of uploaded recordings do not keep the fields \(others.joined(separator: ", "))")
@@ -60,19 +70,20 @@ struct RecordConverter {
     private var isAboutRecordings: Bool { contentUse != nil && contentUse != "texts" }
 
     private func isAsked(_ other: ExportedQuestion) -> Bool {
-        other.name == question?.name || fields.project.form?.question(ofControl: other.name) != nil
-            || other.name == "relation" && fields.project.questions.contains { $0.kind == .relations }
+        other.name == question?.name || controls.values.contains(other.name)
     }
 
     private func reason(forLeavingOut other: ExportedQuestion) -> String {
-        if other.name == "relation", fields.project.form != nil, !isAsked(other) {
+        if ["relation", "relations"].contains(other.name), form != nil, !isAsked(other) {
             return "the form asks for no relations"
         }
-        if other.answers == 0, fields.project.form == nil || !isAsked(other), let problem = other.problem {
+        if other.answers == 0, form == nil || !isAsked(other), let problem = other.problem {
             return problem
         }
         if isAsked(other) { return "none of its answers could be taken" }
-        if fields.project.form != nil { return "the form has no question of this name" }
+        if form != nil {
+            return "the form has no question of this name; choose one with --column QUESTION=\(other.name)"
+        }
         if other.isUncertain, !isAboutRecordings {
             return "it is kept as metadata; if it holds answers, take them with --label"
         }
@@ -92,9 +103,7 @@ struct RecordConverter {
             case .gold: item.gold = answer
             case .draft(let model):
                 let score = reading.probability
-                let uncertainty = score.map {
-                    PredictionUncertainty(score: $0, among: fields.project.question.valueType.choiceCount)
-                }
+                let uncertainty = score.map(fields.uncertainty)
                 item.predictions.append(
                     NewPrediction(model: model, label: answer, score: score, uncertainty: uncertainty))
             }
@@ -106,7 +115,7 @@ struct RecordConverter {
         -> [RecordingAnswer]
     {
         contentUse = "names of recordings"
-        let identity = shown.flatMap { fields.project.form?.identity(text: nil, metadata: $0.metadata) }
+        let identity = shown.flatMap { form?.identity(text: nil, metadata: $0.metadata) }
         return readings(of: record, about: shown).compactMap { role, reading in
             content(of: reading, about: shown, role).map {
                 RecordingAnswer(
@@ -118,7 +127,7 @@ struct RecordConverter {
     private mutating func content(
         of reading: ResponseReading, about shown: ImportedContent?, _ role: RecordingAnswer.Role
     ) -> RecordingAnswer.Content? {
-        if let form = fields.project.form, fields.project.asksForSegments {
+        if let form, fields.project.asksForSegments {
             uses.insert(role.use)
             let answer = FormAnswer(reading.answer?.vote ?? "")
             return .timeline(RecordingTimeline(answer, to: form, row: reading.response.row, score: reading.probability))
@@ -143,10 +152,10 @@ struct RecordConverter {
     )] {
         guard !fields.settings.columns.ignored.contains(.label) else { return [] }
         let readings =
-            fields.project.form.map {
+            form.map {
                 record.readings(
                     as: $0, about: TaskFields(of: $0, text: content?.text, metadata: content?.metadata),
-                    items: items(of: record, in: $0))
+                    items: items(of: record, in: $0), controls: controls)
             } ?? export.readings(of: record, for: question, as: kind, labels: fields.project.labels)
         return readings.compactMap { reading in
             let response = reading.response
@@ -166,7 +175,7 @@ struct RecordConverter {
         var items: [String: [LabelStudioItem]] = [:]
         for field in form.fields where field.isList && export.tool == .labelStudio {
             items[field.name] = LabelStudioItem.all(
-                in: record.data[fields.settings.columns.column(of: field, in: form)])
+                in: record.value(named: fields.settings.columns.column(of: field, in: form)))
         }
         return items
     }
@@ -189,7 +198,7 @@ struct RecordConverter {
     ) -> String? {
         let row = reading.response.row
         do {
-            let given = fields.project.form == nil ? reading.answer?.answer(of: kind) : reading.answer?.vote
+            let given = form == nil ? reading.answer?.answer(of: kind) : reading.answer?.vote
             let context = AnswerContext(text: content?.text, metadata: content?.metadata, purpose: role.purpose)
             let canonical = try fields.project.question.canonical(fields.answer(given, row, "answer"), in: context)
             uses.insert(role.use)

@@ -13,7 +13,9 @@ struct FormColumns {
     /// The names of the files that a field's column embeds.
     private var fileNames: [String: Column] = [:]
 
-    init(_ table: Table, _ form: Form, _ names: ImportColumns) {
+    /// Nil for a project of one kind, whose columns are found by their roles.
+    init?(_ table: Table, _ form: Form, _ names: ImportColumns) {
+        guard form.encoding == .object else { return nil }
         self.form = form
         let own = Set(form.fields.map(\.name) + form.questions.map(\.name))
         func column(_ name: String) -> Column? {
@@ -37,6 +39,16 @@ struct FormColumns {
         for question in form.questions where question.isVoted || !isExport {
             questions[question.name] = column(names.ofForm[question.name] ?? question.name)
         }
+        if let main = form.mainQuestion, main.kind == .span, questions[main.name] == nil, names.ofForm[main.name] == nil
+        {
+            questions[main.name] = column("answers").flatMap { Self.holdsSQuAD($0) ? $0 : nil }
+        }
+    }
+
+    private static func holdsSQuAD(_ column: Column) -> Bool {
+        (0..<min(column.count, 100)).contains {
+            column.cell($0).map { AnswerSpelling.isSQuAD(JSONTree.string($0).decoded) } == true
+        }
     }
 
     var missingField: String? { form.fieldsOfCells.first { fields[$0.name] == nil }?.name }
@@ -54,7 +66,7 @@ struct FormColumns {
     /// The roles of the remaining columns, so that a field may be called `model`, and a question `score`.
     func roles(in table: Table, _ names: ImportColumns) -> ItemColumns {
         var names = names
-        names.ignored.formUnion([.text, .a, .b, .scores, .words])
+        names.ignored.formUnion([.text, .a, .b, .words] + (form.mainQuestion == nil ? [.scores] : []))
         if !questions.isEmpty, names.specified(.label).map({ questions[$0] != nil }) ?? true {
             names.ignored.insert(.label)
         }
@@ -99,6 +111,9 @@ struct FormColumns {
         for column in form.questions.compactMap({ questions[$0.name] }) {
             if let use {
                 account.take(column.name, as: use)
+                if Self.holdsSQuAD(column) {
+                    account.note("of SQuAD's answers that overlap or repeat each other, the first is taken")
+                }
             } else {
                 account.leaveOut(
                     field: column.name,

@@ -1,12 +1,6 @@
+internal import DatasetReader
 internal import QuorumCore
 internal import TableIO
-
-/// Why a cell cannot fill its field, and what to do.
-struct CellError: Error {
-    let message: String
-
-    init(_ message: String) { self.message = message }
-}
 
 extension FormField {
     /// A cell in the form in which tasks store it, or nil if it is empty.

@@ -7,7 +7,8 @@ extension ImportFormat {
     static let picture = ImportFormat(name: "picture", title: "a picture", kind: .form) { input, subject in
         subject == .items && MediaPath.isPicture(input.name)
     } open: { input, context in
-        guard let form = context.project.form, form.showsOnlyPicture else {
+        let form = context.project.form
+        guard form.showsOnlyPicture else {
             throw ImportError(
                 "invalid", input.path, "a picture alone cannot fill the project's fields; import a table that names it")
         }

@@ -1,4 +1,5 @@
 internal import Foundation
+internal import QuorumCore
 
 /// The files that came with a table, which its cells may name.
 struct NeighbourFiles: Sendable {
@@ -40,4 +41,12 @@ struct NeighbourFiles: Sendable {
     }
 
     private static func standardised(_ path: String) -> String { URL(filePath: path).absoluteURL.standardized.path }
+}
+
+extension NeighbourFiles {
+    /// Empty unless a field of the project can name a file.
+    init(_ set: FileSet, for project: Project?) {
+        self =
+            project?.form.named.fields.contains(where: \.type.isFile) == true ? NeighbourFiles(set) : NeighbourFiles()
+    }
 }

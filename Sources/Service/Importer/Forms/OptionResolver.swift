@@ -1,3 +1,5 @@
+internal import Consensus
+internal import DatasetReader
 internal import LabelStore
 internal import QuorumCore
 
@@ -11,7 +13,7 @@ struct OptionResolver {
 
     /// Returns nil if no question chooses among or ranks a task's own options.
     init?(_ fields: ItemFields, store: LabelStore?) {
-        guard let form = fields.project.form, let store else { return nil }
+        guard let form = fields.project.form.unlessBare, let store else { return nil }
         (self.fields, self.form, self.store) = (fields, form, store)
         questions = form.questions.filter { !$0.options.isEmpty && ($0.kind.isChoice || $0.kind == .ranking) }
         if questions.isEmpty { return nil }

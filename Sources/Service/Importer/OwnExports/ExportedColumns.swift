@@ -46,7 +46,7 @@ struct ExportedColumns {
             let kind = questions.isEmpty ? single : TaskKind.form
         else { return nil }
         (self.table, self.kind, answer) = (table, kind, kind == .form ? nil : table[kind.answerColumn])
-        let columns = form.map { FormColumns(table, $0, chosen) }
+        let columns = form.flatMap { FormColumns(table, $0, chosen) }
         self.form = columns
         let taken = columns?.names(withAnswers: true) ?? Set(kind.pairColumns + ["text", kind.answerColumn])
         let counts = Set(questions.flatMap { Array(Form.columns(ofQuestion: $0).dropFirst()) + [$0 + "_ranks"] })

@@ -102,7 +102,7 @@ final class TextExportReader: ItemReader {
                     current?.rows += table.rowCount
                     guard
                         let columns = ExportedColumns(
-                            table, for: context.project.form, chosen: context.settings.columns)
+                            table, for: context.project.form.unlessBare, chosen: context.settings.columns)
                     else { break }
                     return (columns, file)
                 }
@@ -126,7 +126,7 @@ final class TextExportReader: ItemReader {
             "columns that describe the exported version are not kept: " + columns.unused.joined(separator: ", "))
         let (chosen, project) = (context.settings.columns, context.project)
         let own = chosen.label == ImportColumns().label ? nil : columns.table[chosen.label]
-        guard project.form == nil else { return nil }
+        guard project.kind != .form else { return nil }
         guard let column = own ?? columns.answer else {
             account.note("the answers to its form are kept as metadata; --label takes those to one question")
             return nil

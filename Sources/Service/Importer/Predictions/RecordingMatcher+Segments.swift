@@ -13,7 +13,8 @@ extension RecordingMatcher {
         var items: [Int: ImportedItem] = [:]
         let fields = ItemFields(path: file.name, project: project, settings: context.settings)
         for contribution in contributions {
-            guard let form = project.form, let (firstRow, timeline) = contribution.timeline else { continue }
+            let form = project.form
+            guard let (firstRow, timeline) = contribution.timeline else { continue }
             guard !tasks.chunks.isEmpty else {
                 leaveOut(contribution, firstRow, "its file has no tasks; wait until it is cut")
                 continue

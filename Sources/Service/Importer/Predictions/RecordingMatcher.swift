@@ -115,7 +115,7 @@ struct RecordingMatcher {
     private mutating func contribution(_ answer: RecordingAnswer) -> Contribution? {
         var contribution = Contribution(role: answer.role, utterances: [], mayBePartial: false)
         contribution.mayBePartial = !contribution.isDraft
-        if let fields = answer.fields, let form = project.form,
+        if let fields = answer.fields, case let form = project.form,
             tasks.chunks.contains(where: { form.identity(text: nil, metadata: $0.audio?.metadata) != fields })
         {
             leaveOut(contribution, answer.row, CorpusPlan.otherFieldsReason)
@@ -182,7 +182,7 @@ struct RecordingMatcher {
         do {
             answer = try project.question.canonical(text, in: about)
         } catch {
-            guard project.form == nil else {
+            guard project.kind != .form else {
                 about.purpose = .gold
                 let isPartial = (try? project.question.canonical(text, in: about)) != nil
                 let partial = "\(error.message.prefix { $0 != ";" }); import the file as drafts or gold"

@@ -29,7 +29,7 @@ private final class RecordingReader: ItemReader {
     }
 
     nonisolated(nonsending) func next() async throws -> [ImportedItem]? {
-        if let objection = context.project.form?.objectionToCutting { throw refusal(objection) }
+        if let objection = context.project.form.objectionToCutting { throw refusal(objection) }
         guard context.project.medium != .text, let recordings = context.recordings else {
             throw refusal("it is a recording, and this project labels texts; add it to another project")
         }

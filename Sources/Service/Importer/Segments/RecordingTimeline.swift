@@ -1,4 +1,5 @@
 internal import Consensus
+internal import DatasetReader
 internal import QuorumCore
 internal import Transcripts
 
@@ -23,9 +24,9 @@ struct RecordingTimeline: Sendable {
 
     var utterances: [Utterance] { marks.values.joined().map(\.utterance) }
 
-    func namesSpeakers(in form: Form?) -> Bool {
+    func namesSpeakers(in form: Form) -> Bool {
         marks.contains { name, marks in
-            form?[question: name]?.hasLabels == false
+            form[question: name]?.hasLabels == false
                 && marks.contains { !$0.track.hasPrefix(TimedTranscript.unnamedSpeaker) }
         }
     }
@@ -63,5 +64,5 @@ extension Form {
 }
 
 extension Project {
-    var asksForSegments: Bool { form?.questions.contains { $0.kind == .segments } ?? false }
+    var asksForSegments: Bool { questions.contains { $0.kind == .segments } }
 }

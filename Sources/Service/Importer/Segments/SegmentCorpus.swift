@@ -23,7 +23,8 @@ struct SegmentCorpus: Sendable {
 
     /// Returns nil if the rows are tasks.
     init?(_ corpus: Corpus, in set: FileSet, with importer: Importer) throws {
-        guard let form = importer.project.form, corpus.listsSegments(of: form) else { return nil }
+        let form = importer.project.form
+        guard corpus.listsSegments(of: form) else { return nil }
         let names = Set(corpus.clips.flatMap { [$0.event, $0.speaker] }.compactMap { $0 })
         guard let target = SegmentTarget(in: form, names: names) else { return nil }
         (self.importer, account, question) = (importer, corpus.account, target.question.name)
@@ -59,7 +60,7 @@ struct SegmentCorpus: Sendable {
         switch clip.content {
         case .named(let name), .text(let name): return Entry(row: clip.row, name: name.trimmed)
         case .file(let path, let name):
-            if let objection = fields.project.form?.objectionToCutting {
+            if let objection = fields.project.form.objectionToCutting {
                 throw fields.error(clip.row, "audio", objection)
             }
             var details = fields.settings.details
@@ -89,7 +90,7 @@ struct SegmentCorpus: Sendable {
         let said = Utterance(
             row: clip.row, time: part.start..<end, text: text.trimmed, speaker: clip.speaker, channel: part.channel)
         var mark = target.mark(said, label: clip.event, &account)
-        mark.values = values.filter { fields.project.form?[question: $0.key]?.each == question }
+        mark.values = values.filter { fields.project.form[question: $0.key]?.each == question }
         let others = clip.otherFields.flatMap { JSONTree($0)?.members } ?? [:]
         for name in (Array(values.keys) + others.keys).sorted()
         where mark.values[name] == nil && name != question && !Self.usedColumns.contains(name.lowercased()) {

@@ -12,15 +12,15 @@ struct SegmentTarget {
     /// Chooses the first question that has one of the file's names as a label, or else the one about speakers.
     ///
     /// - Parameter names: The speakers, labels and texts of the file.
-    init?(in form: Form?, names: Set<String>) {
-        let candidates = (form?.questions ?? []).filter { $0.kind == .segments }.map { AnswerSpelling($0) }
+    init?(in form: Form, names: Set<String>) {
+        let candidates = form.questions.filter { $0.kind == .segments }.map { AnswerSpelling($0) }
         let named = candidates.first { each in each.question.hasLabels && names.contains { each.label($0) != nil } }
         guard let chosen = named ?? candidates.first(where: { !$0.question.hasLabels }) ?? candidates.first else {
             return nil
         }
         spelling = chosen
         question = chosen.question
-        transcription = form?.transcription(of: chosen.question)
+        transcription = form.transcription(of: chosen.question)
         if named == nil { speech = chosen.label("speech") }
     }
 

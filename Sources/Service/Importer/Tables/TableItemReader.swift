@@ -15,7 +15,8 @@ final class TableItemReader: SynchronousItemReader {
         var rows: Range<Int>
 
         func answer(_ index: Int) -> String? {
-            columns.label?.cell(index) ?? form.map { JSONTree.object($0.answers(index)).json }
+            if let label = columns.label?.cell(index) { return label }
+            return form.flatMap { $0.questions.isEmpty ? nil : JSONTree.object($0.answers(index)).json }
         }
     }
 
@@ -159,7 +160,7 @@ final class TableItemReader: SynchronousItemReader {
         if let batch, !batch.rows.isEmpty { return batch }
         guard let table = try nextTable() else { return nil }
         let (names, subject) = (fields.settings.columns, fields.settings.subject)
-        let form = fields.project.form.map { FormColumns(table, $0, names) }
+        let form = FormColumns(table, fields.project.form, names)
         let columns = form?.roles(in: table, names) ?? ItemColumns(table, names)
         if row == 0 {
             fillsForm = form?.form.medium == .text && form?.missingField == nil

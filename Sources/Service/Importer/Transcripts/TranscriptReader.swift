@@ -113,7 +113,7 @@ final class TranscriptReader: ItemReader {
         if target != nil, settings.cut != nil {
             throw refusal("its segments answer this project's form, and do not cut the recording; leave --cut out")
         }
-        if target == nil, let objection = context.project.form?.objectionToCutting {
+        if target == nil, let objection = context.project.form.objectionToCutting {
             throw ImportError("invalid", input.path, objection)
         }
         guard context.project.medium != .text else {

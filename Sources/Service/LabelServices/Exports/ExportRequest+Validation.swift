@@ -5,15 +5,14 @@ package import QuorumCore
 extension ExportRequest {
     private static let maxTextLength = 1000
     private static let maxFilterValues = 200
+    private static let minShardSize: Int64 = 1_000_000
 
     /// Returns the request with sorted lists and without defaults, so that equivalent requests are equal.
     ///
     /// - Throws: `DomainError` that names the invalid field.
     package func validated(for project: Project, parseGate: GateRules.Parser?) throws -> ExportRequest {
-        let suitable = ExportFormat.allCases.filter { format in
-            project.form.map { format.holds($0) || !format.questions(of: $0).isEmpty }
-                ?? format.info.suits(project.kind)
-        }
+        let suitable = ExportFormat.allCases.filter { $0.suits(project.form) }
+
         let chosen = try FieldRules.choice(
             ExportFormat(rawValue: format)?.rawValue ?? format, field: "format", from: suitable
         )
@@ -35,6 +34,20 @@ extension ExportRequest {
         request.tags = try validatedTags(kind: kind)
         request.languages = try Self.filterValues(languages, field: "languages")
         request.groups = try Self.filterValues(groups, field: "groups")
+        request.styles = try validatedStyles(of: chosen)
+        do {
+
+            _ = try ExportMetadata(url: url, creator: creator, licence: licence)
+        } catch {
+            throw DomainError.invalid("url", "\(error).")
+        }
+        for (field, text) in [("url", url), ("creator", creator), ("licence", licence)] {
+            _ = try FieldRules.optionalName(text, field: field, maxLength: Self.maxTextLength)
+        }
+        // Each shard is a file on the server.
+        guard shardSize ?? Self.minShardSize >= Self.minShardSize else {
+            throw DomainError.invalid("shard_size", "\"shard_size\" must be at least \(Self.minShardSize) bytes.")
+        }
         if dtype == FeatureDType.float32.rawValue { request.dtype = nil }
         if minSupport == 0 { request.minSupport = nil }
         if minAgreement == 0 { request.minAgreement = nil }
@@ -66,7 +79,8 @@ extension ExportRequest {
         do {
             return try format.question(named: question, of: project)
         } catch {
-            let names = (project.form.map(format.questions) ?? project.questions).map(\.name).joined(separator: ", ")
+            let names = (project.form.bareQuestion.map { [$0] } ?? format.questions(of: project.form)).map(\.name)
+                .joined(separator: ", ")
             guard names.isEmpty else {
                 throw DomainError.invalid("question", "Choose one of the questions that fit this format: \(names).")
             }
@@ -110,6 +124,15 @@ extension ExportRequest {
             throw DomainError.invalid("reason", "There is nothing to accept if \"fail_on\" is none; omit one of them.")
         }
         return GateResult.notChecked.failOn
+    }
+
+    private func validatedStyles(of format: ExportFormat) throws -> [String]? {
+        guard let styles, !styles.isEmpty else { return nil }
+        for name in styles
+        where try !FieldRules.choice(name, field: "styles", of: ExportStyle.self).formats.contains(format) {
+            throw DomainError.invalid("styles", "The format \(format.rawValue) has no style \(name); omit it.")
+        }
+        return Set(styles).sorted()
     }
 
     private func validatedTags(kind: TaskKind) throws -> String? {

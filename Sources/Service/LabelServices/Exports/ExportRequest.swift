@@ -1,4 +1,5 @@
 package import Exporter
+internal import QuorumCore
 
 /// The format and options of an export. They have the same meaning as in `quorum export`.
 package struct ExportRequest: Codable, Sendable, Equatable, NamedSchema, ConstrainedSchema {
@@ -11,6 +12,7 @@ package struct ExportRequest: Codable, Sendable, Equatable, NamedSchema, Constra
         "columns": .array(.enumeration(ExtraColumn.allCases.map(\.rawValue) + [allColumns])),
         "tags": .cases(of: TagHandling.self),
         "min_support": .integer(minimum: 0),
+        "styles": .array(.cases(of: ExportStyle.self)),
     ]
 
     /// The format of the files.
@@ -42,23 +44,29 @@ package struct ExportRequest: Codable, Sendable, Equatable, NamedSchema, Constra
     var tags: String?
     /// The question of a form to export as a project of its kind. A format of one label needs it if several fit.
     var question: String?
+    /// Other ways to write `chat`, `preference` or `squad`, such as `messages` for the preferences of a chat model.
+    var styles: [String]?
+    /// The size of a shard in bytes.
+    var shardSize: Int64?
+    /// Where the dataset will be published, for its card.
+    var url: String?
+    /// The organisation that made the dataset.
+    var creator: String?
+    /// The licence of the sources that have none recorded.
+    var licence: String?
 
     package init(format: String) { self.format = format }
 
     var hasOptions: Bool { self != ExportRequest(format: format) }
 
-    /// The same request as arguments of `quorum export`.
-    package var arguments: [String] {
-        var options: [(name: String, value: String?)] = [
-            ("format", format), ("accept", reason), ("fail-on", failOn), ("features", features), ("dtype", dtype),
-            ("columns", columns?.joined(separator: ",")),
-            ("min-support", minSupport?.description), ("min-agreement", minAgreement?.description),
-            ("since-model", sinceModel), ("tags", tags), ("question", question),
-        ]
-        for language in languages ?? [] { options.append(("language", language)) }
-        for group in groups ?? [] { options.append(("group", group)) }
-        return options.compactMap { name, value in value.map { "--\(name)=\($0)" } }
-            + (corrected == true ? ["--corrected"] : [])
+    /// The same request as arguments of `quorum export`. Each field is the option of that name, and a list repeats it.
+    package func arguments() throws -> [String] {
+        let renamed = ["reason": "accept", "languages": "language", "groups": "group", "styles": "style"]
+        return (JSONTree(try storedJSON())?.members ?? [:]).sorted { $0.key < $1.key }.flatMap { field, value in
+            let option = "--" + (renamed[field] ?? field.replacing("_", with: "-"))
+            if case .bool(let isSet) = value { return isSet ? [option] : [] }
+            return (value.elements ?? [value]).map { "\(option)=\($0.text ?? $0.json)" }
+        }
     }
 
     /// Whether an existing export's gate result fits this request: the rules are the same, and any failures were

@@ -42,7 +42,10 @@ extension ProjectDraft {
         guard let draft = form else { return (question, policy, nil) }
         let form = try draft.validated(policy: policy)
         let sole = draft.questions.first.flatMap { try? $0.settings(policy: self.policy, isInForm: false) }
-            .flatMap { Form(asking: $0.question) == form ? $0 : nil }
+            .flatMap { sole in
+                let bare = Form(asking: sole.question)
+                return Form(fields: bare.fields, questions: bare.questions) == form ? sole : nil
+            }
         if let sole, kind == nil { return (sole.question, sole.policy, nil) }
         // A client may send back a project as it got it, with the form that its kind implies.
         if sole?.question.kind == question.kind { return (question, policy, nil) }

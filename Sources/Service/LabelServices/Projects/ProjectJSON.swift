@@ -116,9 +116,7 @@ package struct ProjectJSON: Codable, Sendable {
         name = project.name
         kind = project.kind
         answerShape = project.kind.answerShape
-        var soleQuestion = project.soleQuestion
-        soleQuestion.wording = wording
-        form = FormJSON(project.form ?? Form(asking: soleQuestion))
+        form = FormJSON(project.form.described(by: wording))
         question = wording.question
         guidelines = project.guidelines
         guidelinesHTML = Markdown.html(project.guidelines)
@@ -129,7 +127,7 @@ package struct ProjectJSON: Codable, Sendable {
         match = project.policy.match
         tolerance = project.policy.tolerance
         overlap = project.policy.overlap
-        similarity = soleQuestion.matching.hasSimilarity ? project.policy.similarity : nil
+        similarity = Matching(project.policy).hasSimilarity ? project.policy.similarity : nil
         normalisation = project.policy.normalisation.names
         chunking = Chunking(
             min: project.chunking.minimum, max: project.chunking.maximum, pause: project.chunking.pause)

@@ -22,7 +22,7 @@ extension VersionService {
 extension SplitPreview {
     /// With a form, the texts that its report compares.
     private var inputs: [String] {
-        guard let form, !fields.isEmpty else { return texts }
+        guard form.encoding == .object, !fields.isEmpty else { return texts }
         var batch = FormBatch(form)
         for task in fields { batch.append(task) }
         let all = Dataset(form: form, splits: [.init(name: "all", table: Table(columns: batch.columns))], folder: nil)

@@ -10,8 +10,6 @@ package enum ChildEnvironment {
     package static let parent = "QUORUM_PARENT"
     /// The upload's file name.
     package static let filename = "QUORUM_FILENAME"
-    /// The upload's `SourceDetails`, as JSON.
-    package static let sourceDetails = "QUORUM_SOURCE_DETAILS"
 }
 
 /// Hands a child process its arguments in a file. They may name people, and a command line is visible to all users of

@@ -43,17 +43,21 @@ struct CompanionJobHandler: Sendable {
                 try FileManager.default.createSymbolicLink(atPath: input, withDestinationPath: URL(filePath: blob).path)
             }
             let uploader = try await store.sources.uploader(of: source.id)
-            let file = try ImportedFileOptions(
-                filename: source.filename, details: source.details, cutting: source.cutting)
+            let (details, cutting) = (source.details, source.cutting)
             let values = [
                 "as": options.subject, "cut": options.cut, "model": options.model, "author": options.author,
-                "actor": uploader.map { "\($0)" },
+                "channels": cutting.splitsChannels ? "split" : nil, "group": details.group,
+                "language": details.language,
+                "licence": details.licence, "consent": details.consent,
             ]
+            let request = try ImportRequest(filename: source.filename, values.compactMapValues(\.self))
             let arguments =
                 ["import", input, "--data=\(data.path)", "--project=\(source.project)", "--json", "--for-upload"]
-                + values.compactMap { name, value in value.map { "--\(name)=\($0)" } }.sorted() + settings.childLimits
+                + (cutting.kind == .whole ? ["--whole"] : cutting.kind == .lines ? ["--lines"] : [])
+                + (uploader.map { ["--actor=\($0)"] } ?? []) + request.arguments + settings.childLimits
             let result = try await runner.run(
-                arguments + file.arguments, in: folder, secrets: settings.secrets.merging(file.environment) { $1 })
+                arguments, in: folder,
+                secrets: settings.secrets.merging([ChildEnvironment.filename: source.filename]) { $1 })
             let output = Data((result.output.split(separator: "\n").last ?? "").utf8)
             guard result.isSuccess, let outcome = try? JSONDecoder().decode(Outcome.self, from: output) else {
                 logger.warning("An import failed", metadata: result.metadata(hiding: source.filename))

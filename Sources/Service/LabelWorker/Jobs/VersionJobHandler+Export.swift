@@ -49,8 +49,8 @@ extension VersionJobHandler {
             // A killed attempt may have finished writing, and the command does not overwrite a folder.
             try? await blocking { try FileManager.default.removeItem(atPath: output) }
             let arguments =
-                ["export", "--out=\(output)", "--record-as=\(prefix)", "--json", "--progress"]
-                + versionArguments(project, version) + request.arguments
+                try ["export", "--out=\(output)", "--record-as=\(prefix)", "--json", "--progress"]
+                + versionArguments(project, version) + request.arguments()
             let result = try await data.withScratchFolder(for: "job-\(job.id)") { logs in
                 try await runner.run(arguments, in: logs, secrets: secrets) { onProgress(.writing, $0) }
             }
@@ -85,6 +85,9 @@ extension VersionJobHandler {
         guard let manifest = try? Manifest(json: json), (manifest.version.erased ?? 0) == version.erasedCount else {
             return nil
         }
+        // The usual way to write a format with styles has changed between releases.
+        let hasStyles = ExportStyle.allCases.contains { $0.formats.contains(manifest.format) }
+        if hasStyles, manifest.generator != Manifest.generatorName { return nil }
         if let options = manifest.options, options.tags != .keep {
             let tags = try await store.projects.transcriptionAids(of: version.project).allTags
             guard manifest.projectTags == tags else { return nil }

@@ -43,7 +43,7 @@ enum Eligibility {
         """
         (EXISTS (SELECT 1 FROM answer_reader r WHERE r.account = \(account) AND r.task = t.id)
          OR EXISTS (SELECT 1 FROM version_reader r JOIN version_example e ON e.version = r.version AND e.task = t.id
-                    WHERE r.account = \(account)))
+                    WHERE r.account = \(account) AND r.version > t.reopened_after))
         """
     }
 

@@ -23,18 +23,14 @@ extension LabelingStore {
             var lockedAnnotator = try db.lockAnnotator(annotator, ofAssignment: id)
             let locked = try db.lockAssignment(id, of: annotator, task: task)
             let project = try db.project(locked.task.project)
-            let answer = try db.canonicalAnswer(answer, to: locked.task.id, in: project)
+            let answer = try db.canonicalAnswer(
+                answer, to: locked.task.id, in: project, asked: db.requiredQuestions(of: locked, in: project))
             if locked.state != .answered {
                 try db.requireAnswerable(locked, by: lockedAnnotator, at: at)
                 try db.rejectRepeat(ofReturned: answer, to: locked)
                 try db.recordSides(isSwapped: isSwapped, of: id, in: project)
             }
-            let (annotation, state) =
-                try locked.state == .answered
-                ? db.replay(answer, to: locked)
-                : locked.isSecondLook
-                    ? db.addSecondAnswer(answer, to: locked, in: project, at: at)
-                    : db.add(answer, to: locked, in: project, submittedAt: at, at: at)
+            let (annotation, state) = try db.store(answer, to: locked, in: project, at: at)
             var served: [ServedTask] = []
             // A wrong answer to a gold task may have paused the annotator.
             if locked.task.isGold { lockedAnnotator = try db.lockAnnotator(annotator, ofAssignment: id) }
@@ -85,10 +81,12 @@ extension TaskDeciding {
     ///
     /// - Throws: `.invalid` with the offending field of `answer`.
     func canonicalAnswer(
-        _ answer: String, as purpose: AnswerContext.Purpose = .vote, to task: TaskID, in project: Project
+        _ answer: String, as purpose: AnswerContext.Purpose = .vote, to task: TaskID, in project: Project,
+        asked: Set<String>? = nil
     ) throws(StoreError) -> String {
         let question = project.question
-        let context = try answerContext(of: task, for: question, as: purpose)
+        var context = try answerContext(of: task, for: question, as: purpose)
+        context.asked = asked ?? context.asked
         let canonical: String
         if let valid = try? question.canonical(answer, in: context) {
             canonical = valid
@@ -100,9 +98,20 @@ extension TaskDeciding {
 }
 
 extension LabelingStore.Transaction {
+    fileprivate func store(
+        _ answer: String, to locked: LockedAssignment, in project: Project, at: Timestamp
+    ) throws(StoreError) -> (Annotation, TaskState) {
+        if locked.state == .answered { return try replay(answer, to: locked, in: project.form) }
+        if locked.isSecondLook { return try addSecondAnswer(answer, to: locked, in: project, at: at) }
+        if project.form.hasGrown, let earlier = try annotation(of: locked.assignment.id) {
+            return try amend(earlier, by: answer, to: locked, in: project, at: at)
+        }
+        return try add(answer, to: locked, in: project, submittedAt: at, at: at)
+    }
+
     /// Returns the original result for a repeated submission.
-    fileprivate func replay(
-        _ answer: String, to locked: LockedAssignment
+    private func replay(
+        _ answer: String, to locked: LockedAssignment, in form: Form
     ) throws(StoreError) -> (Annotation, TaskState) {
         let row = try one(
             "SELECT \(Annotation.columns) FROM annotation a WHERE a.assignment = $1", locked.assignment.id)
@@ -110,7 +119,9 @@ extension LabelingStore.Transaction {
         if try secondAnswer(to: locked.task, by: annotation.annotator)?.answer == answer {
             return (annotation.saying(answer), locked.task.state)
         }
-        guard annotation.answer == answer else {
+        // A follow-up has become a part of the answer.
+        var isPart: Bool { FormAnswer(answer).members.allSatisfy { FormAnswer(annotation.answer).members[$0] == $1 } }
+        guard annotation.answer == answer || form.hasGrown && isPart else {
             throw StoreError(
                 .conflict, "You already have a different answer to this task, so this one is kept but does not count.")
         }
@@ -169,7 +180,7 @@ extension LabelingStore.Transaction {
         _ locked: LockedAssignment, in project: Project, with annotation: Annotation, at: Timestamp
     ) throws(StoreError) -> TaskState {
         let task = locked.task
-        guard task.state == .open, task.secondLook == nil else {
+        guard task.state == .open, task.secondLook == nil, !project.form.hasGrown else {
             if locked.state == .live { try endLease(of: task.id) }
             return try decide([task], in: project, at: at)[task.id] ?? task.state
         }

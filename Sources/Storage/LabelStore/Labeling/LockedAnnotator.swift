@@ -6,8 +6,8 @@ internal import QuorumCore
 struct LockedAnnotator {
     let id: UserID
     let project: ProjectID
-    let kind: TaskKind
-    let form: Form?
+    /// That of a project of one kind has no more than its kind.
+    let form: Form
     /// Whether the project bars users from labeling their own uploads.
     let hasBarredTasks: Bool
     /// Whether answers are prefilled with model predictions.
@@ -21,22 +21,23 @@ struct LockedAnnotator {
     let isArchived: Bool
 
     /// Enough of the project's question to find the labels in an answer.
-    var question: any Question { form.map { FormQuestion($0, agree: 1) } ?? QuestionSettings(kind: kind).question }
+    var question: any Question { form.question(agree: 1) }
 
     /// Whether the project's answers may name labels.
-    var hasLabels: Bool { kind.hasLabels || form != nil }
+    var hasLabels: Bool { form.questions.contains(where: \.kind.hasLabels) }
 }
 
 extension LockedAnnotator {
     /// Columns of `project p`, for annotator `$2`.
     static let columns: ColumnList = """
-        p.id, p.kind, p.form, p.own_uploads, p.prefill, p.holdout, p.gold_rate, p.gold_secret, \
+        p.id, p.form, p.kind, p.own_uploads, p.prefill, p.holdout, p.gold_rate, p.gold_secret, \
         (SELECT COUNT(*) FROM pause z WHERE z.project = p.id AND z.annotator = $2 AND z.lifted_at IS NULL), p.archived_at
         """
 
     fileprivate init(row: inout Row, id: UserID) throws(StoreError) {
+        let (project, json, kind): (ProjectID, String?, TaskKind) = try (row.next(), row.next(), row.next())
         try self.init(
-            id: id, project: row.next(), kind: row.next(), form: Form.stored(row.next()),
+            id: id, project: project, form: Form.stored(json) ?? Form(asking: QuestionSettings(kind: kind)),
             hasBarredTasks: !row.next(Bool.self),
             seesPredictions: row.next(), holdout: row.next(), gold: GoldPolicy(rate: row.next()),
             goldSecret: row.next(), isPaused: row.next(), isArchived: row.next(Timestamp?.self) != nil)

@@ -3,8 +3,7 @@ package import QuorumCore
 /// A task as it is served to an annotator.
 package struct ServedTask: Sendable, Hashable {
     package let assignment: Assignment
-    package let kind: TaskKind
-    package let form: Form?
+    package let form: Form
     package let task: LabelingTask
     package let chunk: Chunk
     package let source: Source
@@ -16,6 +15,8 @@ package struct ServedTask: Sendable, Hashable {
     package let returned: AnswerReturn?
     /// The texts to verify, by question and element. nil unless the form has such questions.
     package let drafts: [String: [[String]]]?
+    /// The questions to answer. nil unless the form has grown.
+    package let questions: [String]?
 }
 
 /// The result of submitting an answer.

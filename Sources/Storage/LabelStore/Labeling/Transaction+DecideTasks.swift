@@ -47,7 +47,10 @@ extension TaskDeciding {
         if !task.isGold { counters.answers = record.history.answers.count }
         // `retainedState` is set for a task that is already settled or discarded, and stays so.
         if record.history.retainedState == nil {
-            let allowed = min(project.policy.max + record.extraAnswers, QuorumPolicy.answerLimit)
+            let followUps =
+                project.form.hasGrown
+                ? project.form.extraSlots(after: record.history.answers.map { FormAnswer($0.answer) }) : 0
+            let allowed = min(project.policy.max + record.extraAnswers + followUps, QuorumPolicy.answerLimit)
             // Leave room for all existing answers and active leases.
             counters.maxAnswers = max(allowed, counters.answers + counters.leases)
         }
@@ -66,6 +69,9 @@ extension TaskDeciding {
             } else {
                 counters.leases = max(counters.leases - (try endSecondLook(at: task.id)), 0)
             }
+        } else if project.form.hasGrown, !task.isGold {
+            let ended = try offerFollowUps(of: task.id, isOpen: verdict.state == .open, in: project.form)
+            counters.leases = max(counters.leases - ended, 0)
         }
         try endLeases(of: task.id, &counters)
         try set(task, to: counters, requeues: true)

@@ -69,23 +69,23 @@ extension LabelingStore.Transaction {
         _ task: LockedTask, to annotator: LockedAnnotator, slot: Int, until expiresAt: Timestamp, at: Timestamp
     ) throws(StoreError) -> Assignment {
         let id =
-            if let id = try reassign(task, to: annotator.id, slot: slot, until: expiresAt) { id } else {
+            if let id = try reassign(task, to: annotator, slot: slot, until: expiresAt) { id } else {
                 try insertAssignment(task, to: annotator, slot: slot, until: expiresAt, at: at)
             }
         try addLease(to: task)
         return Assignment(id: id, task: task.id, annotator: annotator.id, expiresAt: expiresAt)
     }
 
-    /// Leases an answered task for a second look. The assignment keeps the time and suggestion of the first answer.
+    /// Leases an answered task for a second look or a follow-up. The assignment keeps the time and suggestion of the first answer.
     private func reassign(
-        _ task: LockedTask, to annotator: UserID, slot: Int, until expiresAt: Timestamp
+        _ task: LockedTask, to annotator: LockedAnnotator, slot: Int, until expiresAt: Timestamp
     ) throws(StoreError) -> AssignmentID? {
-        guard task.secondLook == annotator else { return nil }
+        guard task.secondLook == annotator.id || annotator.form.hasGrown else { return nil }
         return try first(
             """
             UPDATE assignment SET state = 'live', expires_at = $3, place = $4
             WHERE id = (SELECT a.assignment FROM annotation a WHERE a.task = $1 AND a.annotator = $2) RETURNING id
-            """, task.id, annotator, expiresAt, slot
+            """, task.id, annotator.id, expiresAt, slot
         )?.decode(AssignmentID.self)
     }
 
@@ -115,27 +115,27 @@ extension LabelingStore.Transaction {
             FROM task t JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source WHERE t.id = $1
             """, assignment.task)
         let (task, chunk, source) = try row.decode(LabelingTask.self, Chunk.self, Source.self)
-        let suggestion = try annotator.seesPredictions ? self.suggestion(with: assignment.id) : nil
+        let suggestion = try annotator.seesPredictions ? self.suggestion(with: assignment.id, in: annotator.form) : nil
         let isWithoutSuggestion = annotator.seesPredictions && suggestion == nil
         return ServedTask(
-            assignment: assignment, kind: annotator.kind, form: annotator.form, task: task, chunk: chunk,
+            assignment: assignment, form: annotator.form, task: task, chunk: chunk,
             source: source,
             suggestion: suggestion, mayGetSuggestion: try isWithoutSuggestion ? mayGetSuggestion(assignment.id) : false,
-            returned: returned, drafts: try drafts(of: task.id, for: annotator, suggestion: suggestion))
+            returned: returned, drafts: try drafts(of: task.id, for: annotator, suggestion: suggestion),
+            questions: try annotator.form.hasGrown
+                ? questions(for: assignment, in: project(annotator.project)).map(\.name) : nil)
     }
 
     /// Answers to a gold task are never offered, because their number would give it away.
     private func drafts(
         of task: TaskID, for annotator: LockedAnnotator, suggestion: Suggestion?
     ) throws(StoreError) -> [String: [[String]]]? {
-        guard annotator.form?.showsDrafts == true, let question = annotator.question as? FormQuestion else {
-            return nil
-        }
+        guard annotator.form.showsDrafts else { return nil }
         let answers: [String] = try fetchAll(
             """
             SELECT a.answer FROM annotation a JOIN task t ON t.id = a.task
             WHERE a.task = $1 AND a.pause IS NULL AND t.gold = 0 ORDER BY a.id
             """, task)
-        return question.drafts(in: answers + (suggestion.map { [$0.label] } ?? []))
+        return FormQuestion(annotator.form, agree: 1).drafts(in: answers + (suggestion.map { [$0.label] } ?? []))
     }
 }

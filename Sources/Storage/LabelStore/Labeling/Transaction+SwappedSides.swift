@@ -5,7 +5,7 @@ extension LabelingStore.Transaction {
     ///
     /// - Throws: `.invalid` if another kind of task is said to be swapped.
     func recordSides(isSwapped: Bool, of assignment: AssignmentID, in project: Project) throws(StoreError) {
-        if project.form?.hasSides ?? project.kind.hasTextPair {
+        if project.form.hasSides {
             try run("UPDATE assignment SET swapped = $2 WHERE id = $1", assignment, isSwapped)
         } else if isSwapped {
             throw StoreError(.invalid, "Only a comparison has sides to swap; omit \"swapped\".", field: "swapped")

@@ -19,7 +19,7 @@ extension Schema {
             matching.normalisation = TextNormalisation(rawValue: try row.next())
             matching.match = try row.next()
             questions[id] =
-                form.map { FormQuestion($0, agree: 1) } ?? QuestionSettings(kind: kind, matching: matching).question
+                (form ?? Form(asking: QuestionSettings(kind: kind, matching: matching))).question(agree: 1)
         }
         try recomputeUnsettledKeys(db, by: questions) { answer in
             answer.unicodeScalars.contains {

@@ -29,6 +29,7 @@ enum Schema {
         sql(v60FieldFiles),
         sql(v61ChunkProfiles), sql(v62Similarity), sql(v63TextIndex),
         Migration { (db) throws(StoreError) in try v64ToneLetters(db) },
+        sql(v65FollowUps),
     ]
 
     /// A migration that only runs statements.

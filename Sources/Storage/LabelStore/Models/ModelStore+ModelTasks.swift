@@ -76,7 +76,8 @@ extension ModelStore {
             // Lock order: project, tasks, run. Predictions among outdated labels would be paid for in vain.
             let asked = claim.project
             guard try db.isValid(claim), case let current = try db.lockProjectSettings(claim.run.project),
-                current.answers == asked.answers, current.form?.withoutWording == asked.form?.withoutWording
+                current.answers == asked.answers,
+                current.form.withoutWording.storedJSON == asked.form.withoutWording.storedJSON
             else { throw StoreError(.stale, "Run \(claim.run.id) has been stopped.") }
             let waiting = try db.query(tasks) {
                 "SELECT t.id FROM task t WHERE t.id IN \($0) AND \(LabelingTask.awaitsAnswers) \(db.dialect.forKeyShare)"

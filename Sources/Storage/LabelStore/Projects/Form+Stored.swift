@@ -21,6 +21,15 @@ extension Form {
     /// The labels of all its questions, by their qualified names.
     var labels: [String] { questions.flatMap { $0.labels.map($0.qualified) } }
 
+    /// The form for a project that has no answers yet.
+    var withoutHistory: Form {
+        var form = self
+        for index in questions.indices {
+            (form.questions[index].earlierTasks, form.questions[index].addedAt) = (nil, nil)
+        }
+        return form
+    }
+
     /// The form with these qualified labels in place of its own.
     func withLabels(_ labels: [String]) -> Form {
         var form = self

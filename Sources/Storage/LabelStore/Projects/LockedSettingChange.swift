@@ -8,23 +8,30 @@ struct LockedSettingChange {
     var message: String { "\"\(field)\" cannot change any more because \(reason)." }
 
     /// Returns the first change that affects which answers are valid or how they are compared.
-    static func first(from old: Project, to new: Project) -> LockedSettingChange? {
-        guard let before = old.form, let after = new.form else {
-            return first(from: old.soleQuestion, to: new.soleQuestion)
-        }
-        guard after.withoutWording.fields == before.withoutWording.fields else {
-            return comparisonSetting("form.fields")
-        }
-        guard after.questions.count == before.questions.count else { return comparisonSetting("form.questions") }
-        for (index, (old, new)) in zip(before.questions, after.questions).enumerated() {
-            let path = "form.questions.\(index)"
-            if let change = first(from: old, to: new) {
-                return LockedSettingChange("\(path).\(change.field)", change.reason)
+    ///
+    /// Fields and questions can be added, and questions can be moved and retired.
+    static func first(from before: Form, to after: Form) -> LockedSettingChange? {
+        let isKept = before.fields.allSatisfy { old in after[field: old.name]?.holdsValues(of: old) == true }
+        guard isKept || before.soleMedium == nil else { return comparisonSetting("form.fields") }
+        for old in before.questions {
+            guard let index = after.questions.firstIndex(where: { $0.name == old.name }) else {
+                return LockedSettingChange(
+                    "form.questions", "existing answers have \"\(old.name)\"; keep that question, and retire it instead"
+                )
             }
-            var rest = new
-            (rest.labels, rest.wording, rest.agree) = (old.labels, old.wording, old.agree)
-            (rest.matching.similarity, rest.matching.collar) = (old.matching.similarity, old.matching.collar)
-            if rest != old { return comparisonSetting(path) }
+            let (new, path) = (after.questions[index], after.bareQuestion == nil ? ["form.questions.\(index)"] : [])
+            if let change = first(from: old, to: new) {
+                return LockedSettingChange((path + [change.field]).joined(separator: "."), change.reason)
+            }
+            func structure(_ question: QuestionSettings) -> [AnyHashable] {
+                var matching = question.matching
+                (matching.similarity, matching.collar) = (0, 0)
+                return [
+                    question.kind, matching, question.on, question.options, question.prefill, question.when,
+                    question.isOptional, question.each, question.role,
+                ]
+            }
+            if structure(new) != structure(old) { return comparisonSetting(path.first ?? "form") }
         }
         return nil
     }

@@ -15,7 +15,7 @@ package struct NewProject: Sendable {
     package let adjudication: AdjudicationPolicy
     package let gold: GoldPolicy
     package let wording: QuestionWording
-    package let form: Form?
+    package let form: Form
 
     package init(
         name: String, kind: TaskKind, guidelines: String, labels: [String],
@@ -32,7 +32,9 @@ package struct NewProject: Sendable {
         self.policy = policy
         self.chunking = chunking
         self.dispatch = dispatch
-        self.form = form
+        self.form =
+            form
+            ?? Form(asking: QuestionSettings(kind: kind, labels: labels, scale: self.scale, matching: Matching(policy)))
         self.gold = gold
         self.wording = wording
         self.adjudication = adjudication ?? .default(for: kind)

@@ -16,7 +16,7 @@ extension Project {
     }
 
     /// The label that an answer stands for.
-    func label(from answer: String) -> String { form?.withoutComments(answer) ?? answer }
+    func label(from answer: String) -> String { form.withoutComments(answer) }
 }
 
 extension Form {
@@ -34,7 +34,7 @@ extension Form {
     /// - Parameter skippingOmitted: Whether to compare only those that both have.
     package func differences(_ key: String, _ other: String, skippingOmitted: Bool = false) -> [String] {
         let (first, second) = (FormAnswer(key).members, FormAnswer(other).members)
-        return questions.map(\.name).filter { name in
+        return named.questions.map(\.name).filter { name in
             let isShared = first[name] != nil && second[name] != nil
             return first[name] != second[name] && (isShared || !skippingOmitted)
         }
@@ -58,12 +58,20 @@ extension ProjectReading {
         {
             (context.text, context.metadata, context.duration) = try row.decode(String?.self, String?.self, Int?.self)
         }
+        if purpose == .label, let form = (question as? FormQuestion)?.form, form.hasGrown {
+            let first: String? = try fetchOne(
+                """
+                SELECT COALESCE((SELECT answer FROM annotation WHERE task = $1 AND pause IS NULL ORDER BY id LIMIT 1),
+                    (SELECT label FROM consensus WHERE task = $1))
+                """, task)
+            context.asked = Set(form.neededQuestions(after: first.map(FormAnswer.init)).map(\.name))
+        }
         return context
     }
 
     /// Whether a prediction or a gold answer has every question that the task's label needs.
     func isWholeLabel(_ answer: String, of task: TaskID, in project: Project) throws(StoreError) -> Bool {
-        guard project.form != nil else { return true }
+        guard project.questions.count > 1 || project.questions[0].each != nil else { return true }
         let context = try answerContext(of: task, for: project.question, as: .label)
         return (try? project.question.canonical(answer, in: context)) != nil
     }

@@ -4,6 +4,7 @@ extension ProjectStore {
     /// Changes a project's settings and applies them to its undecided tasks.
     ///
     /// Changing the quorum or the number of experts decides unlabeled tasks again; settled tasks are not affected.
+    /// A question that is added for the earlier tasks too reopens those that people have settled.
     /// Changing the order repositions unstarted tasks.
     ///
     /// - Parameters:
@@ -21,8 +22,12 @@ extension ProjectStore {
             let stored = try db.wording(of: before.id)
             let wording = wording ?? (stored, stored)
             guard try db.project(before.id) == before, stored == wording.before else { throw .staleSettings }
+            var after = after
+            let hasAnswers = try after.form == before.form ? false : db.hasLabelingData(before.id)
+            after.form = try db.form(after.form, growing: before.form, hasAnswers: hasAnswers, at: at)
             guard after != before || wording.after != stored else { return before }
-            try db.checkEdit(from: before, to: after)
+            try db.checkEdit(from: before, to: after, hasAnswers: hasAnswers)
+            if after.form.encoding != before.form.encoding { try db.convertAnswers(of: before, to: after) }
             try db.write(after, over: before)
             try db.write(wording.after, over: stored, of: after.id)
             db.audit("project.changed", "project \(after.id)", detail: detail, by: manager, at: at)
@@ -41,23 +46,25 @@ extension ProjectReading {
 }
 
 extension ProjectStore.Transaction {
-    fileprivate func checkEdit(from before: Project, to after: Project) throws(StoreError) {
+    fileprivate func checkEdit(from before: Project, to after: Project, hasAnswers: Bool) throws(StoreError) {
         if after.name != before.name,
             try exists("SELECT 1 FROM project WHERE name = $1 AND id <> $2", after.name, after.id)
         {
             throw StoreError(
                 .conflict, "A project named \"\(after.name)\" already exists; choose another name.", field: "name")
         }
-        if after.labels != before.labels || after.form != before.form { try requireNoRelabeling(in: after.id) }
-        if let change = LockedSettingChange.first(from: before, to: after), try hasLabelingData(after.id) {
+        if after.labels != before.labels || after.form.storedJSON != before.form.storedJSON {
+            try requireNoRelabeling(in: after.id)
+        }
+        if hasAnswers, let change = LockedSettingChange.first(from: before.form, to: after.form) {
             throw StoreError(.invalid, change.message, field: change.field)
         }
-        if let old = before.form, let new = after.form { try checkTasks(of: after.id, fill: new, after: old) }
+        try checkTasks(of: after.id, fill: after.form, after: before.form)
     }
 
     /// Whether the project has data whose stored form depends on its settings: answers, predictions, gold or
     /// adjudications.
-    private func hasLabelingData(_ project: ProjectID) throws(StoreError) -> Bool {
+    fileprivate func hasLabelingData(_ project: ProjectID) throws(StoreError) -> Bool {
         for table in ["annotation", "prediction", "gold", "adjudication"] {
             let isFound = try exists(
                 "SELECT 1 FROM \(table) x JOIN task t ON t.id = x.task WHERE t.project = $1 LIMIT 1", project)
@@ -73,7 +80,7 @@ extension ProjectStore.Transaction {
                 min_chunk = $7, max_chunk = $8, pause = $9, task_order = $10, order_seed = $11, own_uploads = $12,
                 experts = $13, match_rule = $14, scale_lowest = $15, scale_highest = $16, tolerance = $17,
                 overlap = $18, prefill = $19, gold_rate = $20, gold_feedback = $21, gold_accuracy = $22,
-                gold_answers = $23, holdout = $24, form = $25, similarity = $26
+                gold_answers = $23, holdout = $24, form = $25, similarity = $26, kind = $27
             WHERE id = $1
             """,
             new.id, new.name, new.guidelines, new.policy.agree, new.policy.max, new.policy.normalisation.rawValue,
@@ -81,10 +88,11 @@ extension ProjectStore.Transaction {
             String(new.dispatch.seed), new.dispatch.servesOwnUploads, new.adjudication.experts,
             new.policy.match.rawValue, new.scale?.lowest, new.scale?.highest, new.policy.tolerance,
             new.policy.overlap, new.dispatch.showsPredictions, new.gold.rate, new.gold.givesFeedback,
-            new.gold.minAccuracy, new.gold.minAnswers, new.dispatch.holdout, new.form?.json, new.policy.similarity)
+            new.gold.minAccuracy, new.gold.minAnswers, new.dispatch.holdout, new.form.storedJSON, new.policy.similarity,
+            new.kind.rawValue)
         if new.labels != old.labels { try setLabels(new.labels, of: new.id) }
         // A former name that a form uses again is a new label.
-        for label in Set(new.form?.labels ?? []).subtracting(old.form?.labels ?? []) {
+        for label in Set(new.form.labels).subtracting(old.form.labels) {
             try run("DELETE FROM former_label WHERE project = $1 AND label = $2", new.id, label)
         }
         if new.adjudication.errorKinds != old.adjudication.errorKinds {
@@ -94,13 +102,17 @@ extension ProjectStore.Transaction {
 
     /// Applies changed settings to the tasks. All tasks are locked before the turn counter (see `nextTurn`).
     fileprivate func apply(_ new: Project, after old: Project, at: Timestamp) throws(StoreError) {
-        let quorumChanged = new.policy != old.policy || new.form?.withoutWording != old.form?.withoutWording
+        let quorumChanged =
+            new.policy != old.policy || new.form.withoutWording.storedJSON != old.form.withoutWording.storedJSON
         let needsDeciding = quorumChanged || new.adjudication.experts != old.adjudication.experts
         let ownUploadsChanged = new.dispatch.servesOwnUploads != old.dispatch.servesOwnUploads
         if (new.dispatch.order, new.dispatch.seed) != (old.dispatch.order, old.dispatch.seed) { try reorder(new) }
         if quorumChanged { try setQuorumOfFreshTasks(of: new) }
         guard needsDeciding || ownUploadsChanged else { return }
-        let undecided = try lockUndecidedTasks(of: new.id)
+        var undecided = try lockUndecidedTasks(of: new.id)
+        if new.form.followUps.contains(where: { old.form[question: $0.name] == nil }) {
+            undecided.merge(try reopenSettledTasks(of: new.id)) { $1 }
+        }
         let unrestricted = ownUploadsChanged ? try updateUploaderExclusions(new) : []
         if needsDeciding {
             try decide(undecided.values, in: new, at: at)

@@ -55,7 +55,7 @@ extension ProjectStore.Transaction {
             new.adjudication.experts, new.policy.match.rawValue, new.scale?.lowest, new.scale?.highest,
             new.policy.tolerance, new.policy.overlap, new.dispatch.showsPredictions,
             new.gold.rate, new.gold.givesFeedback, new.gold.minAccuracy, new.gold.minAnswers,
-            goldSecret, new.dispatch.holdout, new.form?.json, new.policy.similarity)
+            goldSecret, new.dispatch.holdout, new.form.withoutHistory.storedJSON, new.policy.similarity)
         try run("INSERT INTO dispatch (project, turn) VALUES ($1, 0)", id)
         try addMember(admin, to: id, as: .owner, by: admin, at: at)
         try setErrorKinds(new.adjudication.errorKinds, of: id)
@@ -138,7 +138,7 @@ extension Project {
                 gold: GoldPolicy(
                     rate: row.next(), givesFeedback: row.next(), minAccuracy: row.next(), minAnswers: row.next()),
                 createdAt: row.next())
-            form = try Form.stored(row.next())
+            form = try Form.stored(row.next()) ?? form
         } catch {
             throw StoreError(.corrupt, "The stored settings of project \(id) are invalid: \(error)")
         }

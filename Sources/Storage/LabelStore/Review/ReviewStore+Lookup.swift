@@ -17,29 +17,19 @@ extension ReviewStore {
         try await read { (db) throws(StoreError) in
             var query = try TaskQuery(filter, in: project, db: db)
             query.require("t.id > \(query.bind(after?.value ?? 0))", joining: .chunk)
-            var fields = query.textColumns()
-            if project.form != nil {
-                fields += ["c.metadata", "d.label"]
-                query.join(.consensus)
-            }
+            query.join(.consensus)
             var texts: [(task: TaskID, text: String)] = []
             var last: TaskID?
             for var row in try db.queryOnce(
-                "SELECT t.id, \(fields.joined(separator: ", ")) \(query.clauses) ORDER BY t.id LIMIT \(limit)",
+                "SELECT t.id, d.label, c.text, c.metadata, \(TextPair.columns) \(query.clauses) ORDER BY t.id LIMIT \(limit)",
                 query.arguments)
             {
-                let task: TaskID = try row.next()
+                let (task, label): (TaskID, String?) = try (row.next(), row.next())
                 last = task
-                if let form = project.form {
-                    let (text, metadata, label) = try row.decode(String?.self, String?.self, String?.self)
-                    let shown: [String] = form.texts(of: text, metadata: metadata).flatMap { $0 }
-                    for part in shown + form.writtenTexts(in: label ?? "") { texts.append((task, part)) }
-                    continue
-                }
-                for _ in fields {
-                    if let text = try row.next(String?.self) { texts.append((task, text)) }
-                }
+                let shown = try project.form.texts(of: row.next(), metadata: row.next(), pair: row.next()).joined()
+                for part in shown + (label.map(project.form.writtenTexts) ?? []) { texts.append((task, part)) }
             }
+
             return last.map { (texts, $0) }
         }
     }

@@ -177,10 +177,3 @@ extension TaskInserting {
             ["project", "chunk", "state", "answers", "leases", "wanted", "max_answers", "position", "barred", "item"])
     }
 }
-
-extension QuorumOutcome {
-    /// The number of leases that may be active at once.
-    var wanted: Int {
-        if case .open(let wanted) = self { wanted } else { 0 }
-    }
-}

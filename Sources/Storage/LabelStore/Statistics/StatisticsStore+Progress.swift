@@ -83,7 +83,9 @@ extension StatisticsStore.Transaction {
     fileprivate func annotators(
         of project: Project
     ) throws(StoreError) -> [AnnotatorProgress] {
-        let allowsInexactMatches = project.questions.contains { ![.answer, .word, .label].contains($0.matching.match) }
+        let allowsInexactMatches =
+            project.form.hasGrown
+            || project.questions.contains { ![.answer, .word, .label].contains($0.matching.match) }
         let nearMatchCounts = try allowsInexactMatches ? nearMatches(in: project.id, by: project.question) : [:]
         return try all(
             """
@@ -111,7 +113,7 @@ extension StatisticsStore.Transaction {
             """, project)
         {
             let (annotator, answer, label, count) = try row.decode(UserID.self, String.self, String.self, Int.self)
-            if question.matches(answer, label: label) { matches[annotator, default: 0] += count }
+            if question.isCorrect(answer, truth: label) { matches[annotator, default: 0] += count }
         }
         return matches
     }

@@ -37,7 +37,7 @@ struct FrozenContent {
                 .conflict, "No task in the project is settled yet, so there is nothing to freeze; label some first.")
         }
         project = project.withLabels(
-            (project.form?.labels ?? project.labels) + (try db.retiredLabels(of: project, usedBy: tasks)))
+            project.form.labels + (try db.retiredLabels(of: project, usedBy: tasks)))
         let (parent, previousSplits) = try db.ancestry(of: request, groups: Set(tasks.groups.keys))
         let splits = SplitPlan(tasks, request, previous: previousSplits, ties: try db.tiedGroups(in: project.id))
         var digest = NetstringDigest()
@@ -80,7 +80,7 @@ extension NetstringDigest {
             String(project.labels.count))
         for label in project.labels { add(label) }
         if let scale = project.scale { add("scale", String(scale.lowest), String(scale.highest)) }
-        if let form = project.form { add("form", form.withoutWording.json) }
+        if let form = project.form.withoutWording.storedJSON { add("form", form) }
         if request.keepsSplits { add("imported splits") }
     }
 }

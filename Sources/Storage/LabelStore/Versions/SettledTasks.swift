@@ -74,7 +74,7 @@ struct SettledTasks {
     fileprivate static func partialGold(in project: Project, _ db: VersionStore.Transaction) throws(StoreError) -> Set<
         TaskID
     > {
-        guard project.form != nil else { return [] }
+
         let withRetired = project.withLabels(try db.projectLabels(of: project.id).all)
         var partial: Set<TaskID> = []
         for row in try db.all(

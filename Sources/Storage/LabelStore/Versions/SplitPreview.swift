@@ -3,7 +3,7 @@ package import QuorumCore
 /// The texts of a version that is about to be frozen, for trying out ties before they are stored.
 package struct SplitPreview: Sendable {
     package private(set) var texts: [String] = []
-    package let form: Form?
+    package let form: Form
     /// With a form, the fields of the task of each text.
     package private(set) var fields: [TaskFields] = []
     private var examples: [(task: TaskID, group: String, imported: Split?)] = []
@@ -32,7 +32,7 @@ package struct SplitPreview: Sendable {
             examples.append(try (row.next(), row.next(), ImportedSplit(row: &row).split))
             let metadata: String? = try row.next()
             let (text, pair): (String, TextPair?) = try (row.next(), row.next())
-            if let form { fields.append(TaskFields(of: form, text: text, metadata: metadata)) }
+            fields.append(TaskFields(of: form, text: text, metadata: metadata, pair: pair))
             texts.append([text, pair?.a, pair?.b].compactMap { $0 }.joined(separator: "\n"))
         }
     }

@@ -26,7 +26,7 @@ extension VersionStore.Transaction {
     func settings(of project: Project) throws(StoreError) -> FrozenSettings {
         let row = try one("SELECT \(Project.columns) FROM project p WHERE p.id = $1", project.id)
         // The frozen form also lists the retired labels that are still in use.
-        let values = zip(Project.settings, row.values).map { $0 == "form" ? (project.form?.json).sql : $1 }
+        let values = zip(Project.settings, row.values).map { $0 == "form" ? project.form.storedJSON.sql : $1 }
         return FrozenSettings(values: values, labels: project.labels)
     }
 

@@ -20,8 +20,8 @@ struct InputItem: Sendable {
     var medium: MediaKind { if case .audio = content { .audio } else { .text } }
 
     /// Adds a form's fields to the subject.
-    func showing(_ form: Form?) -> InputItem {
-        guard let form, case .text(let span) = content else { return self }
+    func showing(_ form: Form) -> InputItem {
+        guard case .text(let span) = content else { return self }
         var item = self
         item.subject.setFields(of: form, from: TaskFields(of: form, text: span.text, metadata: span.metadata).values)
         return item

@@ -10,7 +10,7 @@ struct ItemIDs {
     /// Reads and validates a whole table.
     ///
     /// - Returns: The number of its rows.
-    mutating func add(_ table: ItemTable, at path: String, form: Form?) throws -> Int {
+    mutating func add(_ table: ItemTable, at path: String, form: Form) throws -> Int {
         var count = 0
         while let rows = try table.next() {
             try Task.checkCancellation()

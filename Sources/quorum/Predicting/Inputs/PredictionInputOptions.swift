@@ -35,7 +35,7 @@ struct PredictionInputOptions: ParsableArguments {
         if let a { columns.a = a }
         if let b { columns.b = b }
         columns.ignored = Set(ignore)
-        return try ItemTable(path, schema: question.schema, form: question.form, columns: columns, tables: files.tables)
+        return try ItemTable(path, form: question.form, columns: columns, tables: files.tables)
     }
 }
 

@@ -66,7 +66,7 @@ final class PredictionFile {
                 lines.append(subject.row(answer, by: model, to: question))
                 return .predicted
             case .empty:
-                if question.schema.kind == .transcription { lines.append(subject.row(nil, by: model, to: question)) }
+                if question.form.kind == .transcription { lines.append(subject.row(nil, by: model, to: question)) }
                 return .empty
             case .failed(let problem): return .failed(problem.code)
             }
@@ -111,7 +111,7 @@ final class PredictionFile {
         while let line = lines.next() {
             let row = JSONTree(line)
             if row == nil, !lines.isComplete, line.hasPrefix("{") { break }
-            guard let row, row["model"]?.text == model || question.form?.columns.contains("model") == true,
+            guard let row, row["model"]?.text == model || question.form.columns.contains("model"),
                 let subject = PredictionSubject(row: row, form: question.form),
                 states[subject.key] != nil
             else { throw Self.occupied(rows.path, "line \(lines.number) is not from the run in its journal") }

@@ -30,6 +30,7 @@ struct PredictionSubject: Sendable {
     var isRecording: Bool { id == nil && text == nil && pair == nil && fields.isEmpty }
 
     mutating func setFields(of form: Form, from values: [String: JSONTree]) {
+        guard !form.named.fields.isEmpty else { return }
         (text, pair) = (nil, nil)
         fields = values.filter { form[field: $0.key]?.type.isFile == false }
     }
@@ -53,15 +54,15 @@ struct PredictionSubject: Sendable {
         for (name, value) in ["start": start, "end": end, "score": answer?.score] {
             members[name] = value.map(JSONTree.init(number:))
         }
-        if let form = question.form {
+        let form = question.form
+        guard let sole = form.bareQuestion else {
             // An import takes a column with one of these names for the form's, so it can hold nothing else.
             let answers = FormAnswer(answer?.label ?? "").members
             for field in form.fields { members[field.name] = fields[field.name] }
             for asked in form.questions { members[asked.name] = answers[asked.name] }
             return JSONTree.object(members).json
         }
-        let type = QuestionSettings(kind: question.schema.kind).question.valueType
-        members["label"] = answer.map { type.value(of: $0.label) } ?? .string("")
+        members["label"] = answer.map { sole.question.valueType.value(of: $0.label) } ?? .string("")
         members["words"] = answer.flatMap(words)
         return JSONTree.object(members).json
     }
@@ -87,13 +88,13 @@ struct PredictionSubject: Sendable {
 
 extension PredictionSubject {
     /// Reads a row of the output again.
-    init?(row: JSONTree, form: Form? = nil) {
+    init?(row: JSONTree, form: Form) {
         guard let source = row["source"]?.text, let sha256 = row["source_sha256"]?.text else { return nil }
         self.init(
             id: row["id"]?.text, source: source, sha256: sha256, start: row["start"]?.numeral.flatMap(Double.init),
             end: row["end"]?.numeral.flatMap(Double.init), text: row["text"]?.text,
             pair: row["a"]?.text.flatMap { a in row["b"]?.text.map { TextPair(a: a, b: $0) } })
-        if let form { setFields(of: form, from: row.members ?? [:]) }
+        setFields(of: form, from: row.members ?? [:])
     }
 }
 

@@ -458,6 +458,7 @@ class ServedTask(_ServedTaskRequired, total=False):
     language: str | None
     may_get_suggestion: bool | None
     order: dict[str, list[int]] | None
+    questions: list[str] | None
     suggestion: str | None
     suggestion_words: list[ServedTaskSuggestionWordsItem] | None
     swapped: bool | None
@@ -532,6 +533,7 @@ class _ExportOptionsFormatsItemRequired(TypedDict):
     name: str
     stores_extra_columns: bool
     stores_features: bool
+    styles: list[Literal["messages", "empty-prompts", "string-arguments", "alternative-answers"]]
     summary: str
     title: str
 
@@ -557,17 +559,22 @@ class _ExportVersionRequestRequired(TypedDict):
 class ExportVersionRequest(_ExportVersionRequestRequired, total=False):
     columns: list[Literal["soft-labels", "weight", "annotators", "normalized", "speaker", "imported", "all"]] | None
     corrected: bool | None
+    creator: str | None
     dtype: Literal["float32", "float16"] | None
     fail_on: str | None
     features: Literal["whisper-80", "whisper-128", "wav2vec2"] | None
     groups: list[str] | None
     languages: list[str] | None
+    licence: str | None
     min_agreement: float | None
     min_support: int | None
     question: str | None
     reason: str | None
+    shard_size: int | None
     since_model: str | None
+    styles: list[Literal["messages", "empty-prompts", "string-arguments", "alternative-answers"]] | None
     tags: Literal["keep", "empty", "omit"] | None
+    url: str | None
 
 
 class FlagComment(TypedDict):
@@ -634,6 +641,7 @@ class FormQuestion(_FormQuestionRequired, total=False):
     agree: int | None
     collar: int | None
     each: str | None
+    earlier_tasks: Literal["blank", "ask"] | None
     label_descriptions: dict[str, str] | None
     labels: list[str] | None
     leaves: bool | None
@@ -644,6 +652,7 @@ class FormQuestion(_FormQuestionRequired, total=False):
     options: list[str] | list[int] | str | int | None
     overlap: float | None
     prefill: str | None
+    retired: bool | None
     role: str | None
     scale: FormQuestionScale | None
     scale_ends: FormQuestionScaleEnds | None
@@ -1350,8 +1359,10 @@ class Project(_ProjectRequired, total=False):
 class _QualityAgreementRequired(TypedDict):
     answers: int
     fleiss_kappa: Estimate
+    metric: Literal["nominal", "ordinal", "word_error", "similarity", "mean_similarity"]
     nominal_alpha: Estimate
     ordinal_alpha: Estimate | None
+    overall: Estimate
     percent: Estimate
     tasks: int
     word_error_alpha: Estimate | None
@@ -1377,6 +1388,7 @@ class QualityAnnotatorsItem(TypedDict):
     name: str
     paused: Literal["gold", "manager"] | None
     recent: QualityAnnotatorsItemRecent
+    score: Estimate
     spammer_score: float | None
     word_error_rate: Estimate | None
 
@@ -1401,8 +1413,10 @@ class QualityModelsItem(TypedDict):
 class _QuestionQualityAgreementRequired(TypedDict):
     answers: int
     fleiss_kappa: Estimate
+    metric: Literal["nominal", "ordinal", "word_error", "similarity", "mean_similarity"]
     nominal_alpha: Estimate
     ordinal_alpha: Estimate | None
+    overall: Estimate
     percent: Estimate
     tasks: int
     word_error_alpha: Estimate | None
@@ -1417,6 +1431,7 @@ class QuestionQualityAnnotatorsItem(TypedDict):
     id: int
     gold: Share
     labels: Share
+    score: Estimate
 
 
 class QuestionQualityModelsItem(TypedDict):

@@ -65,6 +65,10 @@ class UploadsAPI(Resource):
             "untimed-text",
         ]
         | None = None,
+        sheet: str | None = None,
+        separator: str | None = None,
+        encoding: str | None = None,
+        header: Literal["true", "false"] | None = None,
     ) -> ImportPreview:
         """Show a table's columns and first rows, and keep the file for an import.
 
@@ -75,7 +79,14 @@ class UploadsAPI(Resource):
             "POST",
             f"/api/v1/projects/{project}/import-previews",
             body,
-            query={"filename": filename, "format": format},
+            query={
+                "filename": filename,
+                "format": format,
+                "sheet": sheet,
+                "separator": separator,
+                "encoding": encoding,
+                "header": header,
+            },
             headers={"Content-Type": "application/octet-stream"},
         )
         return cast(ImportPreview, response.body)
@@ -152,6 +163,12 @@ class UploadsAPI(Resource):
         licence: str | None = None,
         consent: str | None = None,
         form_columns: str | None = None,
+        users: str | None = None,
+        dry_run: Literal["true", "false"] | None = None,
+        sheet: str | None = None,
+        separator: str | None = None,
+        encoding: str | None = None,
+        header: Literal["true", "false"] | None = None,
     ) -> Imported:
         """Import a previewed table without sending it again.
 
@@ -193,6 +210,12 @@ class UploadsAPI(Resource):
                 "licence": licence,
                 "consent": consent,
                 "form_columns": form_columns,
+                "users": users,
+                "dry_run": dry_run,
+                "sheet": sheet,
+                "separator": separator,
+                "encoding": encoding,
+                "header": header,
             },
         )
         return cast(Imported, response.body)
@@ -261,6 +284,12 @@ class UploadsAPI(Resource):
         licence: str | None = None,
         consent: str | None = None,
         form_columns: str | None = None,
+        users: str | None = None,
+        dry_run: Literal["true", "false"] | None = None,
+        sheet: str | None = None,
+        separator: str | None = None,
+        encoding: str | None = None,
+        header: Literal["true", "false"] | None = None,
         from_: str | None = None,
     ) -> Imported:
         """Import items, predictions, annotations or gold labels from a table.
@@ -304,6 +333,12 @@ class UploadsAPI(Resource):
                 "licence": licence,
                 "consent": consent,
                 "form_columns": form_columns,
+                "users": users,
+                "dry_run": dry_run,
+                "sheet": sheet,
+                "separator": separator,
+                "encoding": encoding,
+                "header": header,
                 "from": from_,
             },
             headers={"Content-Type": "application/octet-stream"},
@@ -495,6 +530,10 @@ class UploadsAPI(Resource):
             "untimed-text",
         ]
         | None = None,
+        sheet: str | None = None,
+        separator: str | None = None,
+        encoding: str | None = None,
+        header: Literal["true", "false"] | None = None,
     ) -> TablePreview:
         """Show a table's columns and first rows before there is a project for it.
 
@@ -505,7 +544,14 @@ class UploadsAPI(Resource):
             "POST",
             "/api/v1/table-previews",
             body,
-            query={"filename": filename, "format": format},
+            query={
+                "filename": filename,
+                "format": format,
+                "sheet": sheet,
+                "separator": separator,
+                "encoding": encoding,
+                "header": header,
+            },
             headers={"Content-Type": "application/octet-stream"},
         )
         return cast(TablePreview, response.body)

@@ -57,9 +57,16 @@ package struct DoccanoLayout: ExportLayout {
             let parts = value.text?.split(separator: "#").map { JSONTree.string(String($0)) } ?? []
             response.add(parts.count > 1 ? .array(parts) : value, to: name, text: text)
         }
-        if table.value("relations", row)?.elements?.isEmpty == false {
-            response.unreadable["relations"] = "relations are not imported"
+        if let relations = table.value("relations", row)?.elements {
+            let entities = Dictionary((table.value("entities", row)?.elements ?? []).map { ($0["id"]?.name, $0) }) {
+                first, _ in first
+            }
+            response.add(
+                relations.map {
+                    .init(from: entities[$0["from_id"]?.name], to: entities[$0["to_id"]?.name], label: $0["type"]?.name)
+                })
         }
+
         if response.answers.isEmpty, response.unreadable.isEmpty {
             response.omission = "empty, which in doccano also means not yet labeled"
         }

@@ -30,6 +30,14 @@ struct LabelStudioLayout: ExportLayout {
 
     var hasRowPerAnswer: Bool { isInsideOut }
 
+    var notes: [String] {
+        let regions = (0..<table.rowCount).lazy.flatMap { table.value("annotations", $0)?.elements ?? [] }
+            .flatMap { $0["result"]?.elements ?? [] }
+        let joined = regions.count { $0["type"]?.text == "textarea" && $0["value"]?["text"]?.elements?.count ?? 0 > 1 }
+        return joined == 0
+            ? [] : ["\(joined) of the answers to a TextArea have several texts, which were joined into one"]
+    }
+
     func id(_ row: Int) -> String? { task("id", row)?.name }
 
     private func task(_ member: String, _ row: Int) -> JSONTree? {

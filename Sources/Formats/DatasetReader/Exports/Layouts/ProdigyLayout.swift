@@ -9,9 +9,6 @@ struct ProdigyLayout: ExportLayout {
         "answer", "accept", "label", "spans", "tokens", "options", "transcript", "user_input", "config", "relations",
         "audio_spans", "versions", "sessions",
     ]
-    private static let unreadableColumns = [
-        "relations": "relations are not imported", "audio_spans": LabelStudioResult.regionsOfRecording,
-    ]
     /// The interfaces in which a suggested span is accepted or rejected, and those in which spans only give context.
     private static let (binarySpanViews, contextSpanViews) = (["ner", "spans"], ["classification", "choice"])
     private static let binaryLabelViews = ["classification", "choice", "text", "html"]
@@ -83,8 +80,11 @@ struct ProdigyLayout: ExportLayout {
         for name in ["transcript", "user_input"] {
             if let text = table.name(in: name, row) { response.answers[name] = .text(text) }
         }
-        for (name, reason) in Self.unreadableColumns where table.value(name, row)?.elements?.isEmpty == false {
-            response.unreadable[name] = reason
+        if let relations = table.value("relations", row)?.elements {
+            response.add(relations.map { .init(from: $0["head_span"], to: $0["child_span"], label: $0["label"]?.name) })
+        }
+        if table.value("audio_spans", row)?.elements?.isEmpty == false {
+            response.unreadable["audio_spans"] = LabelStudioResult.regionsOfRecording
         }
     }
 

@@ -52,7 +52,7 @@ extension CorpusReader {
         var (batch, row): (Table?, Int) = (first, 0)
         while let table = batch {
             let columns = table.columns.filter { !$0.isBinary }.map { table.classLabels?.applied(to: $0) ?? $0 }
-            let form = project?.form.map { FormColumns(table, $0, settings.columns) }
+            let form = project.flatMap { FormColumns(table, $0.form, settings.columns) }
             if row == 0 { try form?.checkChoices(settings.columns, in: table, at: set.origin) }
             for index in 0..<table.rowCount {
                 defer { row += 1 }
@@ -121,7 +121,7 @@ extension CorpusReader {
             return table[chosen + ".bytes"]?.name ?? ColumnLookup.find(chosen, in: table)
         }
         guard !settings.columns.ignored.contains(.audio) else { return nil }
-        if let main = project?.form?.fields[0].name, let column = table[main + ".bytes"] ?? table[main] {
+        if let main = project?.form.named.fields.first?.name, let column = table[main + ".bytes"] ?? table[main] {
             return column.name
         }
         if let events = EventColumns(table, in: set, for: project) { return events.recording }

@@ -27,7 +27,7 @@ package struct FormFileJSON: Codable, Sendable, NamedSchema {
         let file = try ProjectFile(request.source)
         let draft = try file.draft(defaultName: "Form")
         let project = try draft.validated()
-        form = try FormJSON(project.form ?? Form(asking: draft.questions().question))
+        form = FormJSON(project.form.described(by: project.wording))
         name = file.settings["name"] == nil ? nil : project.name
         policy = file.settings["policy"] == nil ? nil : project.policy.description
         guidelines = draft.guidelines

@@ -104,6 +104,9 @@ extension LabelStudioForm {
             return .pairwise
         case "textarea":
             question.prefill = converted.field(tag.field)?.name
+            if tag["maxSubmissions"].flatMap({ Int($0) }) ?? 1 > 1 {
+                converted.note(question.name, "takes one text, not several")
+            }
             let isRemark = question.name.lowercased().contains(/comment|note|reason|remark|feedback|summary|translat/)
             guard fields.first?.type == .audio, !isRemark else {
                 if question.prefill != nil { question.match = QuorumMatch.word.rawValue }

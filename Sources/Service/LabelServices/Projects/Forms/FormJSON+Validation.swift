@@ -1,3 +1,4 @@
+internal import Consensus
 package import QuorumCore
 
 extension FormJSON {
@@ -32,7 +33,7 @@ extension FormJSON {
                 form.questions.append(try Self.question(draft, after: form, policy: policy))
             }
         }
-        guard form.questions.contains(where: \.isVoted) else {
+        guard form.questions.contains(where: { $0.isVoted && !$0.isRetired }) else {
             throw DomainError.invalid("form.questions", "This form has only comments; add a question to vote on.")
         }
         for question in form.questions where question.kind == .ranking {
@@ -47,7 +48,12 @@ extension FormJSON {
         question.name = try Self.name(draft.name, isQuestion: true, in: form)
         question.agree = try FieldRules.integer(draft.agree, field: "agree", in: 1...policy.max)
         question.isOptional = draft.optional ?? false
+        question.isRetired = draft.retired ?? false
+        question.earlierTasks = try draft.earlierTasks.map { try FieldRules.choice($0, field: "earlier_tasks") }
         try draft.link(&question, to: form)
+        if !question.isRetired, let parent = form.parents(of: question).first(where: \.isRetired) {
+            throw DomainError.invalid("retired", "It depends on \"\(parent.name)\", which is retired; retire both.")
+        }
         return question
     }
 

@@ -28,3 +28,12 @@ package struct FormJSON: Codable, Sendable, NamedSchema {
         questions = form.questions.map { QuestionJSON($0, in: form) }
     }
 }
+
+extension Form {
+    /// A project of one kind stores the wording of its question apart from it.
+    func described(by wording: QuestionWording) -> Form {
+        var form = self
+        if encoding == .bare { form.questions[0].wording = wording }
+        return form
+    }
+}

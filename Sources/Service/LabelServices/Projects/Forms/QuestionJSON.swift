@@ -6,6 +6,7 @@ struct QuestionJSON: Codable, Sendable, NamedSchema, ConstrainedSchema {
     static let kinds = TaskKind.allCases.filter { $0 != .form }
     static let constraints: [String: JSONSchema] = [
         "kind": .enumeration(kinds.map(\.rawValue)), "match": .cases(of: QuorumMatch.self),
+        "earlier_tasks": .cases(of: QuestionSettings.EarlierTasks.self),
     ]
 
     /// Its member in answers, and its column in imports and exports.
@@ -58,6 +59,11 @@ struct QuestionJSON: Codable, Sendable, NamedSchema, ConstrainedSchema {
     var each: String?
     /// Limits `each` to the turns of this role.
     var role: String?
+    /// For a question that is added to a project with answers, what becomes of the tasks that have any: they leave it
+    /// `blank`, which is the default, or are served again to `ask` only this question.
+    var earlierTasks: String?
+    /// Whether it is no longer asked. Its earlier values are kept.
+    var retired: Bool?
 }
 
 extension QuestionJSON {
@@ -66,7 +72,8 @@ extension QuestionJSON {
         self.init(
             name: question.name, kind: question.kind.rawValue, title: wording.question, match: matching.match.rawValue,
             agree: question.agree, on: question.on, prefill: question.prefill, optional: question.isOptional,
-            each: question.each, role: question.role)
+            each: question.each, role: question.role, earlierTasks: question.earlierTasks?.rawValue,
+            retired: question.isRetired ? true : nil)
         if !question.labels.isEmpty { (labels, labelDescriptions) = (question.labels, wording.labelDescriptions) }
         if let points = question.scale {
             scale = .init(lowest: points.lowest, highest: points.highest)

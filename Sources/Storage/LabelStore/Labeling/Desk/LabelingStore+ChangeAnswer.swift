@@ -1,3 +1,4 @@
+internal import Consensus
 package import QuorumCore
 
 extension LabelingStore {
@@ -40,8 +41,11 @@ extension LabelingStore {
             try author.requireAtWork()
             let locked = try db.lockAssignment(id, of: annotator, task: task)
             let project = try db.project(locked.task.project)
-            let answer = try db.canonicalAnswer(answer, to: locked.task.id, in: project)
-            guard let earlier = try db.annotation(of: id) else {
+            let own = try db.annotation(of: id)
+            let answer = try db.canonicalAnswer(
+                answer, to: locked.task.id, in: project,
+                asked: own.flatMap { project.form.questions(coveredBy: $0.answer) }.map(Set.init))
+            guard let earlier = own else {
                 throw StoreError(.conflict, "You have no answer to this task that could be corrected.")
             }
             if let second = try db.secondAnswer(to: locked.task, by: annotator) {
@@ -52,7 +56,9 @@ extension LabelingStore {
                 return try db.addSecondAnswer(answer, to: again, in: project, at: at).0
             }
             guard earlier.answer != answer else { return earlier }
-            guard try db.isChangeable(earlier, to: locked.task, by: author, in: project, at: at) else {
+            guard locked.state == .answered,
+                try db.isChangeable(earlier, to: locked.task, by: author, in: project, at: at)
+            else {
                 throw StoreError.unchangeable
             }
             try db.recordSides(isSwapped: isSwapped, of: id, in: project)

@@ -13,8 +13,7 @@ package struct DeskHistory: Sendable {
         package let isChangeable: Bool
     }
 
-    package let kind: TaskKind
-    package let form: Form?
+    package let form: Form
     /// The number of counted answers since the requested time.
     package let answerCount: Int
     /// Newest first.
@@ -47,7 +46,7 @@ extension LabelingStore {
                 remarks.append((remark, task, chunk))
             }
             return DeskHistory(
-                kind: project.kind, form: project.form, answerCount: count,
+                form: project.form, answerCount: count,
                 answers: Array(answers.sorted { $0.submittedAt > $1.submittedAt }.prefix(limit)), remarks: remarks)
         }
     }

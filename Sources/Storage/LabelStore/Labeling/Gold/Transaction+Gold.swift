@@ -9,8 +9,14 @@ package struct GoldFeedback: Sendable, Hashable {
 }
 
 extension TaskDeciding {
-    func gradeAnswers(to task: TaskID, in project: Project) throws(StoreError) {
-        for row in try all("SELECT \(Annotation.columns) FROM annotation a WHERE a.task = $1", task) {
+    /// - Parameter keepingRight: Whether answers that were right stay so. Unless the gold has changed, they must, because
+    ///   an earlier release may have graded them more leniently.
+    func gradeAnswers(to task: TaskID, in project: Project, keepingRight: Bool = false) throws(StoreError) {
+        let isRight = "EXISTS (SELECT 1 FROM gold_answer g WHERE g.annotation = a.id AND g.matches = 1)"
+        for row in try all(
+            "SELECT \(Annotation.columns) FROM annotation a WHERE a.task = $1 \(keepingRight ? "AND NOT " + isRight : "")",
+            task)
+        {
             try recordGrade(row.decode(Annotation.self), in: project)
         }
     }
@@ -18,7 +24,7 @@ extension TaskDeciding {
     fileprivate func recordGrade(_ annotation: Annotation, in project: Project) throws(StoreError) {
         let gold: String = try fetchOne(
             "SELECT answer_key FROM gold WHERE task = $1 ORDER BY id DESC LIMIT 1", annotation.task)
-        let matches = project.question.matches(annotation.key, gold: gold)
+        let matches = project.formQuestion.passes(annotation.key, gold: gold)
         try run(
             """
             INSERT INTO gold_answer (annotation, project, annotator, matches) VALUES ($1, $2, $3, $4)

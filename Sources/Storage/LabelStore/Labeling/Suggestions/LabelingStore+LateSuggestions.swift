@@ -28,7 +28,7 @@ extension LabelingStore {
                     "UPDATE assignment SET prediction = $2, withheld = $3, holdout = $4 WHERE id = $1", id, draw.shown,
                     draw.withheld, draw.share)
             }
-            return LateSuggestion(suggestion: try db.suggestion(with: id), isPending: false)
+            return LateSuggestion(suggestion: try db.suggestion(with: id, in: settings.form), isPending: false)
         }
     }
 }

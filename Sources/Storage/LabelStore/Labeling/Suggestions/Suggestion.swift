@@ -1,3 +1,4 @@
+internal import Consensus
 package import QuorumCore
 
 /// The prediction that an annotator's answer is prefilled with.
@@ -45,10 +46,23 @@ extension LabelingStore.Transaction {
             task, Prediction.alignedText)
     }
 
-    /// Returns the prediction that an assignment's answer is prefilled with.
-    func suggestion(with assignment: AssignmentID) throws(StoreError) -> Suggestion? {
-        try fetchFirst(
+    /// Returns the prediction that an assignment's answer is prefilled with, and what other models had said by then to
+    /// the questions that it leaves out.
+    func suggestion(with assignment: AssignmentID, in form: Form) throws(StoreError) -> Suggestion? {
+        let own: Suggestion? = try fetchFirst(
             "SELECT \(Suggestion.columns) FROM assignment a JOIN prediction p ON p.id = a.prediction WHERE a.id = $1",
             assignment)
+        guard let own, form.questions.count > 1 else { return own }
+        let others: [String] = try fetchAll(
+            """
+            SELECT label FROM prediction WHERE id IN (
+                SELECT MAX(q.id) FROM assignment a JOIN prediction p ON p.id = a.prediction
+                JOIN prediction q ON q.task = p.task AND q.id < p.id AND q.model <> p.model
+                WHERE a.id = $1 GROUP BY q.model)
+            ORDER BY id DESC
+            """, assignment)
+        return FormQuestion(form, agree: 1).merging([own.label] + others).map {
+            Suggestion(label: $0, words: own.words)
+        }
     }
 }

@@ -189,7 +189,7 @@ extension ModelStore.Transaction {
         {
             let (predicted, label, count) = try row.decode(String.self, String.self, Int.self)
             compared += count
-            if question.matches(predicted, label: label) { matched += count }
+            if question.isCorrect(predicted, truth: label) { matched += count }
         }
         return (compared, matched)
     }

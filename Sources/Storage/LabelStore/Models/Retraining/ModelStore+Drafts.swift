@@ -7,28 +7,37 @@ extension ModelStore {
     /// Later predictions and renamed labels do not change the result.
     package func draftKeys(
         of labels: [ConsensusLabel], in version: DatasetVersion
-    ) async throws(StoreError) -> [TaskID: String] {
+    ) async throws(StoreError) -> [TaskID: [String]] {
         try await read { (db) throws(StoreError) in
             let decisionTimes = Dictionary(uniqueKeysWithValues: labels.map { ($0.task, $0.decidedAt) })
-            var (earlier, later): ([TaskID: String], [TaskID: String]) = ([:], [:])
+            var (earlier, later): ([TaskID: [(model: String, key: String)]], [TaskID: [(model: String, key: String)]]) =
+                ([:], [:])
             let rows = try db.query(labels.map(\.task), after: [version.id, version.createdAt]) {
                 """
-                SELECT p.task, p.created_at, COALESCE(r.answer_key, p.answer_key) FROM prediction p
+                SELECT p.task, p.model, p.created_at, COALESCE(r.answer_key, p.answer_key) FROM prediction p
                 LEFT JOIN relabeled_prediction r ON r.prediction = p.id AND r.version = $1
                 WHERE p.task IN \($0) AND p.created_at <= $2 ORDER BY p.task, p.id
                 """
             }
             for row in rows {
-                let (task, predictedAt, key) = try row.decode(TaskID.self, Timestamp.self, String.self)
+                let (task, model, predictedAt, key) = try row.decode(
+                    TaskID.self, String.self, Timestamp.self, String.self)
                 guard let decidedAt = decisionTimes[task] else { continue }
-                if predictedAt <= decidedAt { earlier[task] = key } else { later[task] = key }
+                func add(to drafts: inout [(model: String, key: String)]) {
+                    drafts = [(model, key)] + drafts.filter { $0.model != model }
+                }
+                if predictedAt <= decidedAt {
+                    add(to: &earlier[task, default: []])
+                } else {
+                    add(to: &later[task, default: []])
+                }
             }
-            return earlier.merging(later) { draft, _ in draft }
+            return earlier.merging(later) { drafts, _ in drafts }.mapValues { $0.map(\.key) }
         }
     }
 }
 
-extension PredictionWriting {
+extension TaskDeciding {
     /// Keeps the present keys of predictions for the versions that contain their tasks. Call it before relabeling them.
     func preservePredictions(_ ids: [Int64]) throws(StoreError) {
         _ = try query(ids) {

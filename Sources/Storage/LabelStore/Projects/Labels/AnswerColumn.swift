@@ -54,12 +54,18 @@ extension ProjectStore.Transaction {
         ).decodeDictionary()
     }
 
+}
+
+extension TaskDeciding {
     /// Replaces the answer of some rows. Versions that refer to them keep the answer that they were frozen with.
-    func replace(_ old: String, by new: String, in column: AnswerColumn, rows ids: [Int64], of project: Project)
-        throws(StoreError)
-    {
-        if column == .answers, project.key(of: old) != old {
-            _ = try query(ids, after: [project.key(of: old)]) {
+    ///
+    /// - Parameter formerly: The project as it was when `old` was stored, if its encoding has changed.
+    func replace(
+        _ old: String, by new: String, in column: AnswerColumn, rows ids: [Int64], of project: Project,
+        formerly: Project? = nil
+    ) throws(StoreError) {
+        if column == .answers, case let key = (formerly ?? project).key(of: old), key != old {
+            _ = try query(ids, after: [key]) {
                 "UPDATE version_vote SET frozen_key = $1 WHERE annotation IN \($0) AND frozen_answer IS NULL"
             }
         }

@@ -19,13 +19,7 @@ struct PlannedLabelChange {
         _ change: LabelChange, to name: String?, of project: Project, from before: ProjectLabels, at: Timestamp
     ) throws(StoreError) {
         let question = try project.votedQuestion(named: name)
-        guard var form = project.form else {
-            let after = try before.applying([change], kind: question.kind, limits: .list, at: at)
-            (self.change, self.steps, self.merges) = (change, [change], change.merges)
-            self.labels = after
-            self.project = project.withLabels(after.current)
-            return
-        }
+        var form = project.form
         guard question.hasLabels else {
             throw StoreError(.invalid, "The question \"\(question.name)\" has no labels to change.", field: "question")
         }

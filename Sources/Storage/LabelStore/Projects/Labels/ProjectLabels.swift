@@ -72,7 +72,7 @@ extension ProjectReading {
 extension TaskDeciding {
     /// Gives answers the names that a form's conditions already use while a change of labels is being applied.
     func withPresentLabels(_ answers: [KeyedAnswer], in project: Project) throws(StoreError) -> [KeyedAnswer] {
-        guard project.form?.questions.contains(where: { !$0.when.isEmpty }) == true, !answers.isEmpty,
+        guard project.questions.contains(where: { !$0.when.isEmpty }), !answers.isEmpty,
             try isRelabeling(project.id)
         else { return answers }
         let successors = try projectLabels(of: project.id).successors
@@ -100,13 +100,8 @@ extension TaskDeciding {
 
 extension Project {
     func withLabels(_ labels: [String]) -> Project {
-        if let form {
-            var project = self
-            project.form = form.withLabels(labels)
-            return project
-        }
-        return Project(
-            id: id, name: name, kind: kind, guidelines: guidelines, labels: labels, scale: scale, policy: policy,
-            chunking: chunking, dispatch: dispatch, adjudication: adjudication, gold: gold, createdAt: createdAt)
+        var project = self
+        project.form = form.withLabels(labels)
+        return project
     }
 }

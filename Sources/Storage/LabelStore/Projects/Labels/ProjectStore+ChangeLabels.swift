@@ -54,7 +54,7 @@ extension ProjectStore {
             let (relabeling, manager, merges, last) = try row.decode(Int64.self, UserID.self, Bool.self, Int64.self)
             let successors = try db.projectLabels(of: id).successors
             guard let range = try db.taskRange(in: id, after: last, limit: batchSize) else {
-                try db.relabelGroupActions(in: project, successors)
+                try db.replaceGroupLabels(in: id) { project.question.replacingLabels(in: $0, by: successors) }
                 try db.run("UPDATE relabeling SET finished_at = $2 WHERE id = $1", relabeling, at)
                 return false
             }
@@ -88,8 +88,9 @@ extension ProjectStore.Transaction {
     fileprivate func save(_ plan: PlannedLabelChange, over old: Project, at: Timestamp) throws(StoreError) {
         let (project, labels) = (old.id, plan.labels)
         try run("DELETE FROM former_label WHERE project = $1", project)
-        if let before = old.form, var form = plan.project.form {
-            try moveDescriptions(from: before, to: &form, by: plan.successors, in: project)
+        var form = plan.project.form
+        if form.encoding == .object {
+            try moveDescriptions(from: old.form, to: &form, by: plan.successors, in: project)
             try run("UPDATE project SET form = $2 WHERE id = $1", project, form.json)
         } else {
             try setLabels(labels.current, of: project)
@@ -134,17 +135,15 @@ extension ProjectStore.Transaction {
             audit("task.settled", "task \(outcome.task)", detail: "labels merged", by: manager, at: at)
             try enqueueWebhookEvent(.settled, of: outcome.task, in: project.id, at: at)
         }
-        for task in tasks where task.isGold { try gradeAnswers(to: task.id, in: project) }
+        for task in tasks where task.isGold { try gradeAnswers(to: task.id, in: project, keepingRight: true) }
         try decide(tasks.filter(\.isUndecided), in: project, by: manager, detail: "labels merged", at: at)
     }
 
-    fileprivate func relabelGroupActions(in project: Project, _ successors: [String: String]) throws(StoreError) {
-        for row in try all("SELECT DISTINCT label FROM group_act WHERE project = $1 AND label IS NOT NULL", project.id)
-        {
-            let label: String = try row.decode()
-            let renamed = project.question.replacingLabels(in: label, by: successors)
-            guard renamed != label else { continue }
-            try run("UPDATE group_act SET label = $3 WHERE project = $1 AND label = $2", project.id, label, renamed)
+    func replaceGroupLabels(in project: ProjectID, by replacement: (String) -> String) throws(StoreError) {
+        let labels: [Int64: String] = try fetchDictionary(
+            "SELECT id, label FROM group_act WHERE project = $1 AND label IS NOT NULL", project)
+        for (id, label) in labels where replacement(label) != label {
+            try run("UPDATE group_act SET label = $2 WHERE id = $1", id, replacement(label))
         }
     }
 }

@@ -85,22 +85,18 @@ extension ReviewStore.Transaction {
 
     fileprivate func texts(groupableIn project: ProjectID, limit: Int) throws(StoreError) -> [GroupCandidate] {
         let form = try self.project(project).form
-        let metadata = form == nil ? "CAST(NULL AS TEXT)" : "c.metadata"
+
         return try all(
             """
-            SELECT t.id, c.text, \(TextPair.columns), \(metadata) FROM task t JOIN chunk c ON c.id = t.chunk
+            SELECT t.id, c.text, \(TextPair.columns), c.metadata FROM task t JOIN chunk c ON c.id = t.chunk
             WHERE t.project = $1 AND \(isGroupable) AND c.text IS NOT NULL ORDER BY t.id LIMIT $2
             """, project, limit
         ).map { (row) throws(StoreError) in
             let (task, text, pair, others) = try row.decode(TaskID.self, String.self, TextPair?.self, String?.self)
-            if let form {
-                let fields = form.texts(of: text, metadata: others).map { $0.joined(separator: "\n") }
-                var candidate = GroupCandidate(task: task, text: fields.joined(separator: "\n"))
-                candidate.fields = fields
-                return candidate
-            }
-            let parts = [text, pair?.a, pair?.b].compactMap { $0 }
-            return GroupCandidate(task: task, text: parts.joined(separator: "\n"))
+            let fields = form.texts(of: text, metadata: others, pair: pair).map { $0.joined(separator: "\n") }
+            var candidate = GroupCandidate(task: task, text: fields.joined(separator: "\n"))
+            if fields.count > 1 { candidate.fields = fields }
+            return candidate
         }
     }
 

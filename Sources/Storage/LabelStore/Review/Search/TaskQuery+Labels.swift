@@ -10,7 +10,7 @@ extension TaskQuery {
 
     /// What a stored answer says to a question, as text.
     mutating func member(_ question: QuestionSettings, of answer: String) -> String {
-        guard project.form != nil else { return answer }
+        guard project.form.encoding == .object else { return answer }
         let name = bind(question.name)
         return dialect.member(name, of: object(answer))
     }

@@ -1,19 +1,19 @@
 internal import Consensus
-package import QuorumCore
+internal import QuorumCore
 
 /// The texts of a task that a search or a lookup reads: all that it shows, and those that it was labeled with.
 extension TaskQuery {
     /// Those that have columns of their own.
     mutating func textColumns() -> [String] {
         let shown = ["c.text"] + (project.kind.hasTextPair ? ["c.option_a", "c.option_b"] : [])
-        guard project.soleQuestion.hasWords else { return shown }
+        guard project.kind.answerShape == .text else { return shown }
         join(.consensus)
         return shown + ["d.label"]
     }
 
     /// Those in a form's fields and label.
     mutating func formTexts() -> [String] {
-        guard let form = project.form else { return [] }
+        let form = project.form.named
         let fields = form.fields.filter { !$0.type.isFile }.map { bind($0.name) }
         let written = form.questions.filter(\.hasWords).map { bind($0.name) }
         let shown = fields.isEmpty ? [] : [dialect.texts(in: fields, of: dialect.metadata)]
@@ -23,22 +23,16 @@ extension TaskQuery {
     }
 }
 
-extension QuestionSettings {
-    /// Whether its answers are free text.
-    package var hasWords: Bool {
-        if case .text = question.valueType { true } else { false }
-    }
-}
-
 extension Form {
     /// The text, items or turns of each field.
-    func texts(of text: String?, metadata: String?) -> [[String]] {
-        let values = TaskFields(of: self, text: text, metadata: metadata).values
+    func texts(of text: String?, metadata: String?, pair: TextPair?) -> [[String]] {
+        let values = TaskFields(of: self, text: text, metadata: metadata, pair: pair).values
         return fields.map { Self.texts(in: values[$0.name]) }
     }
 
     func writtenTexts(in label: String) -> [String] {
-        let members = FormAnswer(label).members
+        guard questions.contains(where: \.hasWords) else { return [] }
+        let members = values(in: label).members
         return questions.filter(\.hasWords).flatMap { Self.texts(in: members[$0.name]) }
     }
 

@@ -99,7 +99,7 @@ extension ReviewStore.Transaction {
     /// The questions of a form that spot checks have corrected, in one task or in all.
     fileprivate func correctedQuestions(in id: ProjectID, task: TaskID? = nil) throws(StoreError) -> [TaskID: [String]]
     {
-        guard let form = try project(id).form else { return [:] }
+        let form = try project(id).form
         var questions: [TaskID: [String]] = [:]
         for row in try all(
             """

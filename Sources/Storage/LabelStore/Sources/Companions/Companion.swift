@@ -45,7 +45,7 @@ package struct CompanionOptions: Sendable, Equatable {
         let areTurns = filename.hasExtension("rttm") && project.medium != .text && !areSegments
         if Self.isArchive(filename) {
             options.subject = subject ?? "items"
-        } else if !areSegments, let objection = project.form?.objectionToCutting {
+        } else if !areSegments, let objection = project.form.objectionToCutting {
             throw StoreError(.invalid, "\"\(filename)\": \(objection).", field: "filename")
         } else if areTurns || project.medium == .audio || project.medium == nil && cut != nil, isTranscript {
             options.subject = subject ?? "predictions"

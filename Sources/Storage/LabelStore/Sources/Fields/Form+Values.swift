@@ -8,6 +8,7 @@ extension Form {
 
     /// Why a recording or a document cannot be cut into tasks, if so.
     package var objectionToCutting: String? {
+        let fields = named.fields
         guard fields.count > 1 || fields.contains(where: { $0.hasElements || $0.type == .image }) else { return nil }
         return "a file by itself cannot fill the fields \(fields.map(\.name).joined(separator: ", ")); import a table "
             + "with these columns, in a zip archive with any files that it names"
@@ -15,6 +16,7 @@ extension Form {
 
     /// A text that two chunks share only if all their fields are equal.
     package func identity(text: String?, metadata: String?) -> String {
+        guard !named.fields.isEmpty else { return text ?? "" }
         let values = TaskFields(of: self, text: text, metadata: metadata).values
         var members: [String: JSONTree] = [:]
         for field in fields { members[field.name] = values[field.name].map(field.identity) }

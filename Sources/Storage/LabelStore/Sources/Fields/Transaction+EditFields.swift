@@ -5,7 +5,9 @@ extension ProjectStore.Transaction {
     ///
     /// Only an import converts chats and stores files, so a column that was no field can only become a text.
     func checkTasks(of project: ProjectID, fill new: Form, after old: Form) throws(StoreError) {
-        guard try exists("SELECT 1 FROM source WHERE project = $1 AND state <> 'failed' LIMIT 1", project) else {
+        guard new.encoding == .object,
+            try exists("SELECT 1 FROM source WHERE project = $1 AND state <> 'failed' LIMIT 1", project)
+        else {
             return
         }
         func refusal(_ reason: String) -> StoreError {
@@ -13,6 +15,17 @@ extension ProjectStore.Transaction {
                 .invalid,
                 "The project's tasks do not fit this form: \(reason). Import them into a new project instead.",
                 field: "form.fields")
+        }
+        var old = old
+        if old.kind.hasTextPair { throw refusal("the two texts of a comparison are stored in another way") }
+        if old.soleMedium == nil {
+            let isOther = new.medium == .audio ? "c.text IS NOT NULL" : "c.text IS NULL"
+            guard
+                try !exists(
+                    "SELECT 1 FROM task t JOIN chunk c ON c.id = t.chunk WHERE t.project = $1 AND \(isOther) LIMIT 1",
+                    project)
+            else { throw refusal("their main field cannot change") }
+            if new.medium == .audio { old.fields[0] = new.fields[0] }
         }
         guard new.fields[0].name == old.fields[0].name, new.fields[0].holdsValues(of: old.fields[0]) else {
             throw refusal("their main field cannot change")

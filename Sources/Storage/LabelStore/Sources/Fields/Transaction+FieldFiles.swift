@@ -5,7 +5,8 @@ extension SourceStore.Transaction {
     ///
     /// - Throws: `.quotaFull` if the project has no room for them.
     func recordFiles(of source: SourceID, rows: ClosedRange<Int>, in project: Project) throws(StoreError) {
-        guard let form = project.form, form.fields.contains(where: { $0.type.isFile }) else { return }
+        let form = project.form
+        guard form.named.fields.contains(where: \.type.isFile) else { return }
         var entries: [[SQLValue]] = []
         for row in try all(
             "SELECT id, metadata FROM chunk WHERE source = $1 AND ordinal BETWEEN $2 AND $3", source, rows.lowerBound,

@@ -29,10 +29,10 @@ extension SourceStore.Transaction {
         answers = answers.filter { !$0.value.isEmpty }
         try insert(answers, in: project.id, at: at)
         let answered = answers.keys.compactMap { tasks[$0] }
-        for task in answered where task.isGold { try gradeAnswers(to: task.id, in: project) }
+        for task in answered where task.isGold { try gradeAnswers(to: task.id, in: project, keepingRight: true) }
         let states = try decide(answered.filter { !$0.isGold }, in: project, at: at)
         counts.settled += states.count { $0.value == .settled && tasks[$0.key]?.state != .settled }
-        guard project.policy.match == .answer, project.form == nil else { return }
+        guard project.form.bareQuestion?.matching.match == .answer else { return }
         let crowded = states.keys.filter { id in
             (tasks[id]?.answers ?? 0) + (answers[id]?.count ?? 0) >= 2 * project.policy.agree
         }

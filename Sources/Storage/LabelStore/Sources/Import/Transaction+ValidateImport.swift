@@ -38,7 +38,7 @@ extension PredictionWriting {
         for item in items {
             let stored = existing[item.reference]
             if let content = item.content {
-                guard content.form?.fields == project.form?.fields else {
+                guard content.form?.named.fields ?? [] == project.form.named.fields else {
                     throw StoreError(.conflict, "The project's fields changed during the import.", row: item.row)
                 }
                 let hasDifferentText =
@@ -177,8 +177,10 @@ extension ValidatedItem {
         do {
             canonical = try labels.canonical(answer, in: context, in: project, allowing: labels.retired.keys)
         } catch {
-            let question = project.form == nil ? "" : String(error.field.dropFirst("answer.".count))
-            throw StoreError(.invalid, error.message, field: question.isEmpty ? field : question, row: row)
+            let path = error.field.split(separator: ".").dropFirst()
+            let namesQuestion = project.kind == .form && !path.isEmpty
+            throw StoreError(
+                .invalid, error.message, field: namesQuestion ? path.joined(separator: ".") : field, row: row)
         }
         let key = project.key(of: canonical)
         guard !key.isEmpty else {

@@ -1,5 +1,4 @@
 internal import Consensus
-internal import DatasetReader
 internal import QuorumCore
 
 /// Label Studio's regions of recordings, relations, rankers, and choices that differ by task.
@@ -7,7 +6,7 @@ extension FormResponse {
     /// A segment for each label of a region, in milliseconds of the recording.
     static func segments(in region: JSONTree, of question: SegmentQuestion) throws(CellError) -> [JSONTree] {
         let value = region["value"]
-        guard let start = value?["start"]?.finiteNumber, let end = value?["end"]?.finiteNumber, start > -1,
+        guard let start = value?["start"]?.lenientNumber, let end = value?["end"]?.lenientNumber, start > -1,
             start <= end,
             end < 1e6, let labels = value?["labels"]?.elements, !labels.isEmpty
         else { throw CellError("a region has no label, or impossible times") }
@@ -54,6 +53,26 @@ extension FormResponse {
         // The rest would say that nothing is related, which is the opposite of what the person meant.
         if links.isEmpty, let reason = dropped.last { throw CellError("none of its relations can be taken: \(reason)") }
         return links.isEmpty ? nil : JSONTree.array(links).json
+    }
+
+    /// The relations of doccano and Prodigy, which give the spans that they link.
+    static func relations(
+        _ links: [ExportedResponse.Link], of question: QuestionSettings, between ends: [LabeledSpan], in text: String?,
+        dropped: inout [String]
+    ) throws(CellError) -> String? {
+        func id(of end: JSONTree?) -> JSONTree {
+            let span = end.flatMap { try? ExportedAnswer.spans([$0], in: text).first }
+            return span.flatMap(ends.firstIndex).map { JSONTree(integer: $0) } ?? .null
+        }
+        let regions = links.map { link -> JSONTree in
+            let labels = [link.label].compactMap { $0.map(JSONTree.string) }
+            return .object([
+                "type": .string("relation"), "from_id": id(of: link.from), "to_id": id(of: link.to),
+                "labels": .array(labels),
+            ])
+        }
+        let parts = ends.indices.map { JSONTree.object(["id": JSONTree(integer: $0)]) }
+        return try relations(in: regions, of: question, between: parts, dropped: &dropped) ?? "[]"
     }
 
     /// The items that were ranked or chosen, or with `each` the bucket of every item.

@@ -1,10 +1,9 @@
-internal import Consensus
-internal import DatasetReader
-internal import QuorumCore
+package import Consensus
+package import QuorumCore
 
 /// Reads a response in another tool's export as an answer to a form, by the names of the questions.
-struct FormResponse {
-    private(set) var answer = FormAnswer()
+package struct FormResponse {
+    package private(set) var answer = FormAnswer()
     private(set) var droppedRelations: [String] = []
     private let response: ExportedResponse
     private let form: Form
@@ -14,16 +13,27 @@ struct FormResponse {
     /// For each question with spans or segments, the region of each in Label Studio.
     private var marked: [String: [JSONTree]] = [:]
 
-    init(_ response: ExportedResponse, to form: Form, about fields: TaskFields, items: [String: [LabelStudioItem]])
-        throws(CellError)
-    {
+    /// Reads the result of a model, whose regions have the names of the questions.
+    package init(regions: [JSONTree], to form: Form, about fields: TaskFields) throws(CellError) {
+        var response = ExportedResponse(row: 0, .model(nil, score: nil))
+        response.regions = regions
+        try self.init(response, to: form, about: fields, items: [:], controls: [:])
+    }
+
+    /// - Parameter controls: What the export calls the questions that it does not call by their names.
+    init(
+        _ response: ExportedResponse, to form: Form, about fields: TaskFields, items: [String: [LabelStudioItem]],
+        controls: [String: String]
+    ) throws(CellError) {
         (self.response, self.form, self.fields, self.items) = (response, form, fields, items)
         let added = response.addedTurns.map { $0.turn["content"] }
         if let chat = form.firstChat, fields.elements(of: chat).suffix(added.count).map({ $0["content"] }) != added {
             throw CellError("it is about another conversation than the task's first answer")
         }
         for question in form.questions {
-            var values = try values(of: form.asExported(question, in: response))
+            var exported = question
+            exported.name = controls[question.name] ?? question.name
+            var values = try values(of: exported, named: question.name)
             if response.omitsEmptyAnswers, response.isByPerson, !question.isOptional, question.kind != .ranking,
                 case .list = question.question.valueType
             {
@@ -39,7 +49,8 @@ struct FormResponse {
         TaskFields.text(of: question.on.flatMap { fields.values[$0] })
     }
 
-    private mutating func values(of question: QuestionSettings) throws(CellError) -> [String?] {
+    /// - Parameter question: It has the name that the response gives it.
+    private mutating func values(of question: QuestionSettings, named name: String) throws(CellError) -> [String?] {
         let plain = response.values[question.name]
         let region = response.regions.first { $0["from_name"]?.text == question.name }
         if let result = region?["value"] ?? plain?.elements?.first?.members.map(JSONTree.object) ?? plain,
@@ -48,7 +59,12 @@ struct FormResponse {
         {
             return try Self.values(in: result, of: question, among: items)
         }
-        return response.regions.isEmpty || plain != nil ? try plainValues(of: question) : try regionValues(of: question)
+        guard response.regions.isEmpty || plain != nil else { return try regionValues(of: question, named: name) }
+        guard question.kind == .relations, let links = response.links,
+            let spans = question.on.flatMap({ form[question: $0] })
+        else { return try plainValues(of: question) }
+        let ends = CanonicalAnswer.spans(answer[spans, 0] ?? "") ?? []
+        return [try Self.relations(links, of: question, between: ends, in: text(of: spans), dropped: &droppedRelations)]
     }
 
     private func plainValues(of question: QuestionSettings) throws(CellError) -> [String?] {
@@ -62,7 +78,8 @@ struct FormResponse {
         return [try Self.value(reread ?? response.answers[question.name], or: response.unreadable, of: question)]
     }
 
-    private mutating func regionValues(of question: QuestionSettings) throws(CellError) -> [String?] {
+    private mutating func regionValues(of question: QuestionSettings, named name: String) throws(CellError) -> [String?]
+    {
         let regions = response.regions.filter { $0["from_name"]?.text == question.name }
         if question.kind == .relations {
             let ends = marked[question.on ?? ""] ?? []
@@ -72,7 +89,7 @@ struct FormResponse {
             let (locator, segments) = (
                 text(of: question).map { SpanLocator($0) }, question.question as? SegmentQuestion
             )
-            let isReferredTo = form.questions.contains { ($0.each ?? $0.on) == question.name }
+            let isReferredTo = form.questions.contains { ($0.each ?? $0.on) == name }
             guard isReferredTo || segments != nil, !regions.isEmpty else {
                 return [try Self.value(in: regions, of: question, locator)]
             }
@@ -85,7 +102,7 @@ struct FormResponse {
                         try Self.value(in: [region], of: question, locator).flatMap { JSONTree($0)?.elements } ?? []
                     }
                 parts += own
-                marked[question.name, default: []] += own.map { _ in region }
+                marked[name, default: []] += own.map { _ in region }
             }
             return [JSONTree.array(parts).json]
         }
@@ -152,20 +169,7 @@ struct FormResponse {
 }
 
 extension Form {
-    /// Label Studio lets a control have the name of a field. A form made from it then adds `_answer`.
-    func question(ofControl name: String) -> QuestionSettings? {
-        self[question: self[field: name] == nil ? name : name + "_answer"]
-    }
-
-    /// The question under the name that a response has for it.
-    fileprivate func asExported(_ question: QuestionSettings, in response: ExportedResponse) -> QuestionSettings {
-        var exported = question
-        exported.name = String(question.name.dropLast("_answer".count))
-        let isRenamed = self.question(ofControl: exported.name)?.name == question.name
-        return isRenamed && response.regions.contains { $0["from_name"]?.text == exported.name } ? exported : question
-    }
-
-    var firstChat: String? { fields.first { $0.type == .chat && !$0.isList }?.name }
+    package var firstChat: String? { fields.first { $0.type == .chat && !$0.isList }?.name }
 }
 
 extension ExportedResponse {
@@ -177,7 +181,7 @@ extension ExportedResponse {
 
 extension ExportedRecord {
     /// A chat of its data, continued by the first response that adds to it.
-    func continuing(_ chat: JSONTree?) -> JSONTree? {
+    package func continuing(_ chat: JSONTree?) -> JSONTree? {
         guard let added = responses.first(where: { $0.omission == nil && !$0.addedTurns.isEmpty })?.addedTurns else {
             return chat
         }
@@ -185,7 +189,9 @@ extension ExportedRecord {
     }
 
     /// Each response as a whole answer to a form. A model's suggestions for several questions become one prediction.
-    func readings(as form: Form, about fields: TaskFields, items: [String: [LabelStudioItem]]) -> [ResponseReading] {
+    package func readings(
+        as form: Form, about fields: TaskFields, items: [String: [LabelStudioItem]], controls: [String: String]
+    ) -> [ResponseReading] {
         var joined: [ExportedResponse] = []
         for response in responses where joined.indices.allSatisfy({ !joined[$0].absorb(suggestion: response) }) {
             joined.append(response)
@@ -194,7 +200,7 @@ extension ExportedRecord {
             joined.map { response in
                 if let reason = response.omission { return ResponseReading(response, omission: reason) }
                 do throws(CellError) {
-                    let read = try FormResponse(response, to: form, about: fields, items: items)
+                    let read = try FormResponse(response, to: form, about: fields, items: items, controls: controls)
                     var reading = ResponseReading(response, answer: .text(read.answer.json))
                     reading.droppedRelations = read.droppedRelations
                     return reading
@@ -202,5 +208,35 @@ extension ExportedRecord {
                     return ResponseReading(response, omission: error.message)
                 }
             })
+    }
+}
+
+extension ToolExport {
+    /// What the export calls each question of a form that it answers.
+    ///
+    /// That is the name that the user chose, or the question's own. Label Studio lets a control have the name of a field,
+    /// and a form made from it then adds `_answer`. Where there can be no doubt, the name does not matter: for a form's
+    /// only question, its only spans and its only relations.
+    package func controls(of form: Form, chosen: [String: String]) -> [String: String] {
+        let known = Set(questions.map(\.name))
+        var controls: [String: String] = [:]
+        for question in form.questions {
+            let plain = String(question.name.dropLast("_answer".count))
+            let names =
+                [question.name] + (form[field: plain] != nil && question.name == plain + "_answer" ? [plain] : [])
+            controls[question.name] = chosen[question.name] ?? names.first(where: known.contains)
+        }
+        for question in form.questions where controls[question.name] == nil && question.each == nil {
+            let isSole =
+                [.span, .relations].contains(question.kind) && form.questions.count { $0.kind == question.kind } == 1
+            guard isSole || question == form.mainQuestion else { continue }
+            let candidates =
+                question.kind == .relations
+                ? ["relation", "relations"].filter(known.contains)
+                : likelyQuestions(for: question.schema).filter { $0.fits(question.kind) }.map(\.name)
+            let free = candidates.filter { !controls.values.contains($0) && form[field: $0] == nil }
+            if free.count == 1 { controls[question.name] = free[0] }
+        }
+        return controls
     }
 }

@@ -1,17 +1,17 @@
-internal import DatasetReader
-internal import QuorumCore
+package import QuorumCore
 
 /// An item of a `<List>`, or a choice that a task brings.
-struct LabelStudioItem {
+package struct LabelStudioItem {
     /// What results call it. A nested choice has the names of its parents first.
     let path: [String]
     /// What `ListItems` reads: its text, with its title if it has both.
     let content: JSONTree
 
     /// The items of a list, each followed by its children.
-    static func all(in list: JSONTree?, below parents: [String] = []) -> [LabelStudioItem] {
+    package static func all(in list: JSONTree?, below parents: [String] = []) -> [LabelStudioItem] {
         (list?.decoded.elements ?? []).flatMap { item -> [LabelStudioItem] in
-            let path = parents + [(item.member("alias", "value", "id") ?? item).cell]
+            let path =
+                parents + [(["alias", "value", "id"].compactMap { item[$0] }.first { $0 != .null } ?? item).cell]
             let markup = item["html"]?.text.map { html in
                 let words = html.replacing(/<[^<>]*>/, with: " ").split(whereSeparator: \.isWhitespace)
                 return words.isEmpty ? html : words.joined(separator: " ")
@@ -26,7 +26,7 @@ struct LabelStudioItem {
     }
 
     /// A task's data, with the items of the form's lists reduced to what Label Studio shows.
-    static func shown(_ data: [String: JSONTree], in form: Form) -> [String: JSONTree] {
+    package static func shown(_ data: [String: JSONTree], in form: Form) -> [String: JSONTree] {
         var data = data
         for field in form.fields where field.isList && field.type.isText && data[field.name]?.decoded.elements != nil {
             data[field.name] = .array(all(in: data[field.name]).map(\.content))

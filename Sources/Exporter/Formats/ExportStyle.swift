@@ -1,0 +1,26 @@
+/// Another way to write a format, for trainers that do not read the usual one.
+package enum ExportStyle: String, Sendable, Codable, CaseIterable {
+    case messages
+    case emptyPrompts = "empty-prompts"
+    case stringArguments = "string-arguments"
+    case alternativeAnswers = "alternative-answers"
+
+    package var summary: String {
+        switch self {
+        case .messages: "write plain texts as chat messages, so that a chat model's template is applied"
+        case .emptyPrompts: "keep pairs of chats that share no first turn, which DPO and KTO refuse"
+        case .stringArguments: "write the arguments of tool calls as JSON text, as OpenAI's fine-tuning wants them"
+        case .alternativeAnswers: "keep tasks with several spans, of which SQuAD counts any one as a full answer"
+        }
+    }
+
+    package var formats: [ExportFormat] {
+        let names: [String] =
+            switch self {
+            case .messages, .emptyPrompts: [PreferenceFormat.info.name]
+            case .stringArguments: [ChatFormat.info.name, PreferenceFormat.info.name]
+            case .alternativeAnswers: [SQuADFormat.info.name]
+            }
+        return names.compactMap(ExportFormat.init(rawValue:))
+    }
+}

@@ -1,0 +1,75 @@
+internal import Consensus
+internal import QuorumCore
+
+/// Adding questions to a project that has answers.
+extension ProjectStore.Transaction {
+    /// The new form, with what becomes of the earlier tasks recorded in each added question.
+    ///
+    /// - Throws: `.invalid` for a question that cannot be asked on its own.
+    func form(_ new: Form, growing old: Form, hasAnswers: Bool, at: Timestamp) throws(StoreError) -> Form {
+        var form = new
+        for (index, question) in new.questions.enumerated() {
+            let known = old[question: question.name]
+            let isAdded = known == nil && hasAnswers
+            form.questions[index].earlierTasks = isAdded ? question.earlierTasks ?? .blank : known?.earlierTasks
+            form.questions[index].addedAt = isAdded ? at : known?.addedAt
+            guard isAdded, question.earlierTasks == .ask else { continue }
+            let needsOthers = new.parents(of: question).contains {
+                old[question: $0.name] != nil || $0.earlierTasks != .ask
+            }
+            guard question.isVoted, !needsOthers else {
+                throw StoreError(
+                    .invalid,
+                    "A comment, or a question that depends on an earlier one, cannot be asked on its own; leave it blank "
+                        + "in the earlier tasks.", field: "form.questions.\(index).earlier_tasks")
+            }
+        }
+        return form
+    }
+
+    /// Stores the answers of a project of one kind as those to a form. Versions keep what they were frozen with.
+    func convertAnswers(of old: Project, to new: Project) throws(StoreError) {
+        let question = old.questions[0]
+        func converted(_ answer: String) -> String { old.form.values(in: answer).json }
+        var last: Int64 = 0
+        while let range = try taskRange(in: old.id, after: last, limit: 500) {
+            _ = try lockTasks(
+                query("SELECT t.id FROM task t WHERE \(TaskRange.condition)", range.arguments).decodeAll())
+            for column in AnswerColumn.all {
+                for (answer, rows) in try rows(of: column, in: range) {
+                    try replace(answer, by: converted(answer), in: column, rows: rows.ids, of: new, formerly: old)
+                }
+            }
+            last = range.last
+        }
+        try replaceGroupLabels(in: old.id, by: converted)
+        // The confidences of words refer to offsets in a bare answer.
+        try run(
+            "UPDATE prediction SET words = NULL WHERE words IS NOT NULL AND task IN (SELECT id FROM task WHERE project = $1)",
+            old.id)
+        let prefix = new.form[question: question.name]?.qualified("") ?? ""
+        try run(
+            """
+            UPDATE former_label SET label = CAST($2 AS TEXT) || label, successor = CAST($2 AS TEXT) || successor
+            WHERE project = $1
+            """, old.id, prefix)
+    }
+
+    /// Locks the tasks that people have settled, and takes their labels back, so that they are asked the added questions.
+    func reopenSettledTasks(of project: ProjectID) throws(StoreError) -> [TaskID: LockedTask] {
+        let ids: [TaskID] = try fetchAll(
+            """
+            SELECT t.id FROM task t JOIN consensus d ON d.task = t.id
+            WHERE t.project = $1 AND t.gold = 0 AND d.method <> $2 AND \(Eligibility.hasContent)
+            """, project, ConsensusLabel.predicted)
+        let tasks = try lockTasks(ids)
+        let version: Int64 = try fetchOne("SELECT COALESCE(MAX(id), 0) FROM version WHERE project = $1", project)
+        _ = try query(ids) { "DELETE FROM consensus WHERE task IN \($0)" }
+        // Nobody has seen an answer to the new questions, and no other question is asked again.
+        _ = try query(ids) { "DELETE FROM answer_reader WHERE task IN \($0)" }
+        _ = try query(ids, after: [version]) {
+            "UPDATE task SET reopened_after = $1, second_look = NULL WHERE id IN \($0)"
+        }
+        return tasks
+    }
+}
