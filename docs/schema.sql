@@ -60,13 +60,14 @@ CREATE TABLE adjudication (
     is_correction INTEGER NOT NULL DEFAULT 0 CHECK (is_correction = 0 OR (is_correction = 1 AND action = 'decide')),
     extra_agree INTEGER NOT NULL DEFAULT 0,
     is_second_look INTEGER NOT NULL DEFAULT 0,
+    is_partial INTEGER NOT NULL DEFAULT 0,
     CHECK ((action = 'decide') = (label IS NOT NULL)),
     CHECK ((action = 'decide') = (answer_key IS NOT NULL)),
     CHECK ((action = 'more_votes') = (votes IS NOT NULL)),
     CHECK ((undone_at IS NULL) = (undone_by IS NULL))
 );
 CREATE INDEX adjudication_group_act ON adjudication (group_act) WHERE group_act IS NOT NULL;
-CREATE UNIQUE INDEX adjudication_opinion ON adjudication (task, expert) WHERE undone_at IS NULL AND action <> 'more_votes' AND is_correction = 0;
+CREATE UNIQUE INDEX adjudication_opinion ON adjudication (task, expert) WHERE undone_at IS NULL AND action <> 'more_votes' AND is_correction = 0 AND is_partial = 0;
 CREATE INDEX adjudication_taken_back_by ON adjudication (taken_back_by) WHERE taken_back_by IS NOT NULL;
 CREATE INDEX adjudication_task ON adjudication (task, id);
 

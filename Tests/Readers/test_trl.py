@@ -89,3 +89,55 @@ def test_dpo_trains_on_a_ranking(python_in, tmp_path):
     subprocess.run(["env", "HF_HUB_OFFLINE=1", python_in("training"), "-c", TRAIN, "pairs"], cwd=tmp_path, check=True)
     pairs = [row["chosen_ids"] + row["rejected_ids"] for row in json.loads((tmp_path / "pairs.json").read_text())]
     assert pairs == ["z<end>x<end>", "z<end>y<end>"] * 2
+
+
+# Renders the exported chat and the one that was imported with each template of TRL that can render the latter.
+RENDER = """
+import json, pathlib, sys
+import datasets, trl
+from transformers.utils.chat_template_utils import render_jinja_template
+
+def render(messages, template):
+    return render_jinja_template([messages], chat_template=template, bos_token="<s>", eos_token="</s>")[0]
+
+exported = datasets.load_dataset("chat", cache_dir="cache", split="all")[0]["messages"]
+equal = {}
+for file in (pathlib.Path(trl.__file__).parent / "chat_templates").glob("*.jinja"):
+    try:
+        expected = render(json.loads(sys.argv[1]), file.read_text())
+    except Exception:
+        continue
+    if "Oslo" in expected[0]:
+        equal[file.stem] = render(exported, file.read_text()) == expected
+print(json.dumps(equal))
+"""
+
+
+def test_real_chat_templates_render_tool_calls_as_they_were_imported(python_in, tmp_path):
+    call = {
+        "id": "call12345",
+        "type": "function",
+        "function": {"name": "weather", "arguments": {"city": "Oslo", "days": 2}},
+    }
+    turns = [
+        {"role": "user", "content": "Will it rain?"}, {"role": "assistant", "content": "", "tool_calls": [call]},
+        {"role": "tool", "content": "Rain", "name": "weather", "tool_call_id": "call12345"}]
+    with running_site(tmp_path / "data") as site:
+        fields = [{"name": "messages", "type": "chat"}]
+        team = Frozen(
+            site, [{"name": "reply", "kind": "text"}], [{"messages": turns}], lambda *_: {"reply": "Yes."}, fields
+        )
+        team.export("chat", tmp_path / "chat", "--fail-on", "none").check_returncode()
+    whole = json.dumps([*turns, {"role": "assistant", "content": "Yes."}])
+    command = ["env", "HF_HUB_OFFLINE=1", python_in("training"), "-c", RENDER, whole]
+    equal = json.loads(subprocess.run(command, cwd=tmp_path, check=True, stdout=subprocess.PIPE).stdout)
+    assert len(equal) > 50 and [name for name in equal if not equal[name]] == []
+
+
+def test_dpo_applies_the_chat_template_to_pairs_as_messages(text_projects, python_in, tmp_path):
+    exported(text_projects["pairwise"], "preference", tmp_path / "pairs", "--style", "messages")
+    subprocess.run(["env", "HF_HUB_OFFLINE=1", python_in("training"), "-c", TRAIN, "pairs"], cwd=tmp_path, check=True)
+    rows = json.loads((tmp_path / "pairs.json").read_text())
+    assert rows and all(
+        row["prompt_ids"].startswith("[user]") and row["chosen_ids"].startswith("[assistant]") for row in rows
+    )

@@ -2,6 +2,7 @@
 
 import { Desk } from "./annotate/desk.js";
 import { Drafts } from "./annotate/drafts.js";
+import { reloadWhenFormChanges } from "./annotate/form-changes.js";
 import { AnswerHistory } from "./annotate/history.js";
 import { LateSuggestions } from "./annotate/late-suggestions.js";
 import { NoTaskView } from "./annotate/no-task-view.js";
@@ -60,6 +61,7 @@ function start() {
     project, outbox, queue, history, drafts, suggestions, input, player, notice, taskView, noTaskView, tasksLeft,
   });
   new OutboxView(project, outbox, history);
+  reloadWhenFormChanges({ api, project, outbox, queue });
   bindActions(desk, flags, input);
   synchronize(outbox, queue, history);
   // Logging out deletes the drafts.

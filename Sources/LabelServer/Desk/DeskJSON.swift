@@ -40,16 +40,19 @@ struct DeskJSON: Codable, Sendable, NamedSchema {
     let remarks: [Remark]
 
     init(_ history: DeskHistory, of annotator: UserID) {
-        func json(_ task: LabelingTask, _ chunk: Chunk, _ answer: String) -> ServedTaskJSON.Task {
+        func json(_ task: LabelingTask, _ chunk: Chunk, _ answer: String, submittedAt: Timestamp? = nil)
+            -> ServedTaskJSON.Task
+        {
             var json = ServedTaskJSON.Task(
                 task, form: history.form, content: chunk.content, suggestion: nil, for: annotator)
-            json.questions = history.form.questions(coveredBy: answer)
+            json.questions = history.form.lastQuestions(of: answer, submittedAt: submittedAt)
             return json
         }
         answersToday = history.answerCount
         answers = history.answers.map {
             Answer(
-                assignment: $0.assignment, task: json($0.task, $0.chunk, $0.answer), answer: $0.answer,
+                assignment: $0.assignment, task: json($0.task, $0.chunk, $0.answer, submittedAt: $0.submittedAt),
+                answer: $0.answer,
                 submittedAt: $0.submittedAt.dateTime, counted: $0.isCounted, changeable: $0.isChangeable)
         }
         remarks = history.remarks.map {

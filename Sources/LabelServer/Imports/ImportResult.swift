@@ -50,3 +50,20 @@ struct ImportedField: Codable, Sendable, NamedSchema {
     /// Why it was left out, and how to take it. Absent if it was taken.
     let reason: String?
 }
+
+/// What a dry run reports. It adds nothing, so it has no counts.
+struct ImportCheckResult: Decodable {
+    let leftOut: [String]
+    let format: String
+    let readAs: String
+    let records: Int
+    let fields: [ImportedField]
+    let notes: [String]
+
+    var result: ImportResult {
+        ImportResult(
+            items: 0, itemsPresent: 0, predictions: 0, predictionsPresent: 0, annotations: 0, annotationsPresent: 0,
+            gold: 0, goldPresent: 0, people: 0, settled: 0, leftOut: leftOut, format: format, readAs: readAs,
+            records: records, fields: fields, notes: notes)
+    }
+}

@@ -171,7 +171,11 @@ struct ImportService: Sendable {
     private func add(_ file: TableFile, to project: ProjectID, by manager: User) async throws -> ImportResult {
         // Imports are disk-bound, so run one at a time.
         try await lock.withLock("import") {
-            try await run(
+            if file.request.isDryRun {
+                return try await run([], on: file, in: project, as: ImportCheckResult.self, crashAdvice: "Try again.")
+                    .result
+            }
+            return try await run(
                 ["--actor=\(manager.id)"], on: file, in: project, as: ImportResult.self,
                 crashAdvice: "Some rows may have been imported. Import the file again, or in smaller parts; existing "
                     + "rows are kept.")

@@ -37,7 +37,7 @@ struct ProjectVotes: Sendable {
     }
 
     private mutating func add(_ key: String, by annotator: UserID, on task: TaskID) {
-        guard let value = subject == nil ? key : form.mainValue(in: key) else { return }
+        guard let value = subject == nil ? form.originalPart(of: key) : form.mainValue(in: key) else { return }
         coder.add(value, by: annotator, on: task)
     }
 }

@@ -12,7 +12,7 @@ package struct ImportFormat: Sendable {
 
             // Other labeling tools.
             .conll,
-        ] + tools + [.untimedText, .lines]
+        ] + tools + [.squad, .untimedText, .lines]
 
     private static let all = TableFormat.allCases.map(table) + detectable
 

@@ -73,7 +73,7 @@ struct ItemFields {
                 "it is empty; name the item in the column \"\(settings.columns.id)\", or its task in "
                     + "\"\(settings.columns.task)\"")
         }
-        return .item("sha256-" + Self.digest(of: content).prefix(16).hexadecimal)
+        return .item(Self.defaultID(Self.digest(of: content)))
     }
 
     /// - Parameters:

@@ -55,7 +55,7 @@ def test_a_filter_changes_no_values(reviews, tmp_path):
 
 @pytest.mark.parametrize(("kind", "minority", "majority", "counts", "similarity"), [
     ("multilabel", ["x", "y"], ["y"], [3, 1], 2 / 3),
-    ("rating", 1, 4, [1, 0, 0, 2, 0], 0),
+    ("rating", 1, 4, [1, 0, 0, 2, 0], 1 / 4),
     ("pairwise", "tie", "b", [0, 2, 1], 0),
     ("span", [span(0, 3), span(5, 7)], [span(0, 4)], [1, 2, 1], 2 / 3),
 ])

@@ -6,6 +6,8 @@ import pytest
 from playwright.sync_api import expect
 
 from support.browser import NARROW, faults_of, layout_faults_of, log_in
+from support.desk import Team
+from support.form_pages import answer_form, open_form, slot
 from support.forms import FormTeam, choice
 from support.gallery import GALLERY, JOBS
 
@@ -158,3 +160,36 @@ def test_rankings_options_trees_and_relations_can_be_built(site, page):
     assert (tree["match"], tree["labels"]) == ("path", ["good", "bad", "bad/rude"])
     assert order["options"] == worst["options"] == ["replies"] and not order["ties"]
     assert (links["on"], links["transitive"]) == ("messages", True)
+
+
+def test_a_question_is_added_under_settings_and_asked_alone(site, page, new_page):
+    team = Team(site, ["ann"], 1)
+    team.answer("ann", "cat")
+    page.goto(f"{team.path}/settings")
+    page.get_by_role("link", name="Add a question or show another column").click()
+    page.get_by_role("button", name="Add a question").click()
+    added = page.locator(".form-parts > details[open]").last
+    added.get_by_label("Kind of answer").select_option("rating")
+    added.get_by_label("Tasks that already have answers").select_option("ask")
+    page.locator("#settings-save").click()
+    expect(page.locator("#settings-unsaved")).to_be_hidden()
+    assert faults_of(page) == []
+    form = team.call("lead", "GET", team.path)["form"]
+    name = form["questions"][1]["name"]
+
+    desk = new_page(site.base)
+    open_form(desk, "ann", team.id)
+    expect(slot(desk, name)).to_be_visible()
+    expect(slot(desk, "label")).to_have_count(0)
+    answer_form(desk, form, {name: 4})
+    assert json.loads(team.tasks()[0]["consensus"]["label"]) == {"label": "cat", name: 4}
+
+
+def test_an_open_desk_learns_of_an_added_question(site, new_page):
+    team = FormTeam(site, [choice("safe"), choice("kind")], [{"text": f"Text {n}"} for n in range(9)], policy="1/1")
+    desk = new_page(site.base)
+    open_form(desk, "ann", team.id)
+    team.change_form(questions=[*team.project["form"]["questions"], choice("new")])
+    answer_form(desk, team.project["form"], {"safe": "yes", "kind": "no"})
+    expect(slot(desk, "new")).to_be_visible()
+    assert team.votes()[0] == ['{"kind":"no","safe":"yes"}']

@@ -83,7 +83,7 @@ def test_formats_of_one_label_take_a_question(replies, tmp_path):
     messages = replies.load("chat", tmp_path / "chat", "--question", "best")[0]["messages"]
     assert messages[:-1] == pair["prompt"] and messages[-1]["content"] == "Reply 0"
     assert replies.load("sklearn", tmp_path / "table", "--question", "safe")["target"] == [0, 1, 0, 1]
-    assert "--question: safe, better, best" in replies.export("chat", tmp_path / "no").stderr
+    assert "--question: safe, better, clarity, best" in replies.export("chat", tmp_path / "no").stderr
     assert "several labels" in replies.export("csv", tmp_path / "no", "--question", "clarity").stderr
 
 
@@ -154,7 +154,7 @@ def test_pictures_are_embedded_and_compared_by_content(site, leaks, tmp_path):
     assert (tmp_path / "lines" / path).read_bytes() == files["1.png"]
     assert bool(alarms(tmp_path / "out")) == bool(alarms(tmp_path / "lines")) == leaks
     assert "needs a pairwise or ranking question" in frozen.export("preference", tmp_path / "no").stderr
-    assert "neither this form" in frozen.export("chat", tmp_path / "no").stderr
+    assert "neither this form" in frozen.export("conll", tmp_path / "no").stderr
 
 
 @pytest.mark.parametrize("leaks", [False, True])
@@ -184,7 +184,9 @@ def test_agreement_and_scores_are_by_question(replies, tmp_path):
         for question, accuracy in (("safe", 0.5), ("better", 1)):
             result = json.loads(subprocess.check_output([*command, "--question", question]))
             assert result["scores"][0]["value"] == accuracy
-    assert b"--question: safe, better, best" in subprocess.run(command, capture_output=True, check=False).stdout
+    assert (
+        b"--question: safe, better, clarity, best" in subprocess.run(command, capture_output=True, check=False).stdout
+    )
 
 
 def test_freezing_ties_rewordings_in_any_field(site):

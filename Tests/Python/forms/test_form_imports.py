@@ -122,7 +122,7 @@ def test_label_studio_answers_by_control_region_and_turn(site):
     done = form.load(
         json.dumps([{"id": 1, "data": data, "annotations": [{"completed_by": 1, "result": result}]}]), "a.json"
     )
-    assert '"other" left out: the form has no question of this name' in done["left_out"]
+    assert any(line.startswith('"other" left out: the form has no question of this name') for line in done["left_out"])
     [answer] = form.answers()
     assert ([span["start"] for span in answer["names"]], answer["known"], answer["tone"]) == (
         [0, 8],

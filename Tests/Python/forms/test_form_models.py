@@ -6,6 +6,7 @@ import json
 import math
 import re
 import subprocess
+from xml.etree import ElementTree
 
 import jsonschema
 import pytest
@@ -163,7 +164,7 @@ def test_a_protocol_that_cannot_answer_is_refused(site):
         for api, words in {
             "chat": "other recordings",
             "transcriptions": "no transcript",
-            "label-studio": "a form",
+            "label-studio": "further recordings",
         }.items():
             with refused(422, words):
                 model_of(team).connect(server.url, api)
@@ -330,3 +331,49 @@ def test_times_are_never_made_up(site):
         assert "no times" in str([model_of(team).run(), model_of(team).failures()])
     with chat(lambda _: {"noisy": "no"}) as server:
         assert suggestions(team, server) == [{"noisy": "no"}]
+
+
+def test_a_label_studio_backend_answers_each_question_of_a_form(site):
+    questions = [
+        choice("safe"),
+        {"name": "stars", "kind": "rating"},
+        {"name": "names", "kind": "span", "labels": ["person"]},
+    ]
+    team = FormTeam(site, [*questions, {"name": "note", "kind": "text", "match": "none", "optional": True}])
+    values = {
+        "Choices": {"choices": ["no"]},
+        "Rating": {"rating": 4},
+        "Labels": {"start": 0, "end": 3, "labels": ["person"]},
+    }
+
+    def respond(request):
+        if request.path == "/setup":
+            return {"model_version": "1"}
+        controls = [tag for tag in ElementTree.fromstring(request.json["label_config"]) if tag.get("toName")]
+        result = [{"from_name": tag.get("name"), "to_name": tag.get("toName"), "type": tag.tag.lower(),
+                   "value": values[tag.tag]} for tag in controls]
+        return {"results": [{"result": result} for _ in request.json["tasks"]]}
+
+    with ModelServer(respond) as server:
+        assert suggestions(team, server, "label-studio") == [
+            {"safe": "no", "stars": 4, "names": [{"start": 0, "end": 3, "label": "person"}]}]
+
+
+def test_each_question_is_prefilled_by_the_latest_model_that_answered_it(site):
+    team = FormTeam(
+        site, [choice("safe"), choice("kind"), {"name": "stars", "kind": "rating"}], dispatch={"prefill": True}
+    )
+    [task] = team.tasks()
+    for model, answer in [("old", {"safe": "no", "kind": "no"}), ("judge", {"stars": 2}), ("new", {"safe": "yes"})]:
+        team.import_rows([{"task": task["id"]} | answer], f"&as=predictions&model={model}")
+    [served] = model_of(team).desk()
+    assert json.loads(served["suggestion"]) == {"safe": "yes", "kind": "no", "stars": 2}
+
+
+def test_a_schema_has_at_most_a_thousand_labels_in_all(site):
+    labels = [f"label {number}" for number in range(600)]
+    team = FormTeam(site, [choice(name, labels=labels) for name in ("one", "two")])
+    answer = {"one": labels[1], "two": labels[599]}
+    with chat(lambda _: answer) as server:
+        assert suggestions(team, server) == [answer]
+    assert json.dumps(server.requests[-1].json["response_format"]).count('"label ') <= 1000

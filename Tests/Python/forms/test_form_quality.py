@@ -227,3 +227,16 @@ def test_the_pages_go_by_question(site, new_page):
     expect(page.locator("tbody tr").first.locator(".cell-label")).to_have_text(["no", "9", "3 · 1", "Curt"])
     page.get_by_label("Label", exact=True).select_option("safe/yes")
     expect(page.locator("tbody .cell-label")).to_have_text(["yes", "10", "10 · 2", "Polite"])
+
+
+def test_comments_are_searched_on_request(site_on_each_database):
+    team = FormTeam(site_on_each_database, [choice("safe"), NOTE], texts(3))
+    add(
+        team,
+        "annotations",
+        [{"safe": "yes", "note": note} for note in ("Very Odd text", "Fine", None)],
+        annotator="ann",
+    )
+    ids = [task["id"] for task in team.tasks()]
+    for words, expected in [("comment: text odd", ids[:1]), ("comment:", ids[:2]), ("comment:safe", []), ("odd", [])]:
+        assert [task["id"] for task in get(team, "/task-search", q=words)["tasks"]] == expected, words

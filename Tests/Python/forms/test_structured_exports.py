@@ -39,7 +39,7 @@ def test_every_answer_has_a_typed_column_and_a_rule(ranked, tmp_path):
     record = next(iter(mlcroissant.Dataset(tmp_path / "croissant.json").records("train")))
     assert list(record["train/order_ranks"]) == [2, 2, 1]
     card = (tmp_path / "README.md").read_text()
-    for rule in ("different tiers", "every link", "deepest labels", "0.5. The result also needed", "Mean similarity"):
+    for rule in ("different tiers", "every link", "deepest labels", "0.5. The result also needed", "alpha, similarity"):
         assert rule in card
 
 

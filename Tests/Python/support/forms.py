@@ -32,3 +32,9 @@ class FormTeam(Team):
         for name, answer in zip(PEOPLE[len(self.votes()[0]):], answers, strict=False):
             self.answer(name, answer)
         return self.tasks()[0]
+
+    def change_form(self, **changes) -> dict:
+        """Replaces the form's `fields` or `questions`, and returns the project."""
+        patch = {"form": self.call("lead", "GET", self.path)["form"] | changes}
+        return self.site.lead.call(
+            "PATCH", "/api/v1" + self.path, patch, "application/merge-patch+json", {"If-Match": "*"})

@@ -125,8 +125,6 @@ export class FormAnswer {
       this.#fieldPane.scrollTop = 0;
     }
     this.#task = task;
-    // The form has grown since this page was loaded.
-    if (task.questions?.some((name) => !this.#project.form.questions.some((each) => each.name === name))) location.reload();
     this.#form = formAsShown(formAsAsked(this.#project.form, task, this.#options.isLabel), task);
     this.#votes = this.#options.showsVotes ? new FormVotes(this.#project, task) : null;
     for (const { used } of this.#pools.values()) used.clear();

@@ -21,10 +21,22 @@ extension FormAnswer {
         if let original = asked.first(where: { !covers($0, of: form) }) { blanks.insert(original.name) }
     }
 
+    package func isPart(of other: FormAnswer) -> Bool { members.allSatisfy { other.members[$0] == $1 } }
+
+    /// This answer as if its author had not been asked the questions.
+    package func without(_ questions: [QuestionSettings]) -> FormAnswer {
+        var rest = self
+        for name in questions.map(\.name) {
+            rest.members[name] = nil
+            rest.blanks.remove(name)
+        }
+        return rest
+    }
+
     /// This answer with what a later one says to the questions that it does not cover.
     package func amended(by later: FormAnswer, in form: Form) -> FormAnswer {
         var amended = self
-        let covered = form.questions.filter { covers($0, of: form) || $0.earlierTasks != nil && later.mentions($0) }
+        let covered = form.questions.filter { covers($0, of: form) || later.covers($0, of: form) }
         for question in covered where !covers(question, of: form) {
             amended.members[question.name] = later.members[question.name]
         }
@@ -49,11 +61,25 @@ extension Form {
         questions.filter { $0.name == question.each || $0.name == question.on || question.when[$0.name] != nil }
     }
 
-    /// The names of the questions that an answer covers and that are still asked, or nil unless the form has grown.
-    package func questions(coveredBy answer: String) -> [String]? {
+    /// The names of the questions that its author last answered and that are still asked, or nil unless the form has grown.
+    package func lastQuestions(of answer: String, submittedAt: Timestamp?) -> [String]? {
         guard hasGrown else { return nil }
-        let answer = FormAnswer(answer)
-        return questions.filter { !$0.isRetired && answer.covers($0, of: self) }.map(\.name)
+        let (added, answer) = (submittedAt.map { amendment(of: answer, submittedAt: $0) } ?? [], FormAnswer(answer))
+        return (added.isEmpty ? questions.filter { !$0.isRetired && answer.covers($0, of: self) } : added).map(\.name)
+    }
+
+    /// The questions that last joined an answer after it was submitted.
+    package func amendment(of answer: String, submittedAt: Timestamp) -> [QuestionSettings] {
+        let later = followUps.filter { $0.addedAt ?? submittedAt > submittedAt && FormAnswer(answer).mentions($0) }
+        let latest = later.compactMap(\.addedAt).max()
+        return later.filter { $0.addedAt == latest }
+    }
+
+    /// What a key says to the questions that every task was asked, or nil if it answers only added ones.
+    package func originalPart(of key: String) -> String? {
+        guard hasGrown else { return key }
+        let rest = FormAnswer(key).without(questions.filter { $0.earlierTasks != nil || $0.isRetired })
+        return rest.members.isEmpty ? nil : rest.json
     }
 
     package func followUps(missingFrom answer: FormAnswer) -> [QuestionSettings] {
@@ -69,25 +95,23 @@ extension Form {
 }
 
 extension FormQuestion {
-    /// The questions to ask somebody about an open task.
+    /// The questions that an open task is served for.
     ///
-    /// - Parameters:
-    ///   - own: Their earlier answer to it.
-    ///   - decided: The label that experts have given it.
-    package func questions(
-        toAsk own: String?, after answers: [KeyedAnswer], decided: String?, policy: QuorumPolicy
-    ) -> [QuestionSettings] {
-        if let known = own ?? decided, case let missing = form.followUps(missingFrom: FormAnswer(known)),
-            !missing.isEmpty
-        {
-            return missing
-        }
-        let needed = form.neededQuestions(after: answers.first.map { FormAnswer($0.answer) })
-        guard own == nil, !answers.isEmpty, !form.followUps.isEmpty else { return needed }
-        let open = FormQuorum(self, answers: answers, policy: policy).ballots.filter {
-            $0.decision.outcome.state == .open
-        }
-        return !open.isEmpty && open.allSatisfy(\.settings.isFollowUp) ? form.followUps : needed
+    /// As long as everybody has answered all of them, that is all. Otherwise the follow-ups that were added together are one
+    /// round, and so are the other questions. A round is asked while one of its questions is open.
+    ///
+    /// - Parameter decided: The label that experts have given the task.
+    package func openQuestions(after answers: [KeyedAnswer], decided: String?, policy: QuorumPolicy)
+        -> [QuestionSettings]
+    {
+        let given = answers.map { FormAnswer($0.answer) }
+        let needed = form.neededQuestions(after: given.first)
+        let isUniform = given.allSatisfy { answer in needed.allSatisfy { answer.covers($0, of: form) } }
+        guard !form.followUps.isEmpty, decided != nil || !isUniform else { return needed }
+        func round(_ question: QuestionSettings) -> Timestamp? { question.isFollowUp ? question.addedAt : nil }
+        let quorum = FormQuorum(self, answers: answers, policy: policy, decided: decided.map { ($0, key(of: $0)) })
+        let rounds = Set(quorum.ballots.filter { $0.decision.outcome.state == .open }.map { round($0.settings) })
+        return rounds.isEmpty ? needed : needed.filter { rounds.contains(round($0)) }
     }
 
     /// The vote on the follow-ups that an expert's label lacks, or nil if it lacks none.

@@ -48,6 +48,9 @@ struct FormQuorum {
             key[settings] = own.map { $0?.label?.key }
             ballots += own.compactMap { $0 }
         }
+        // A label records a follow-up that has settled as blank, so that it is not asked again.
+        label.mark(asked: asked.filter(\.isFollowUp), of: form)
+        key.mark(asked: asked.filter(\.isFollowUp), of: form)
     }
 
     var decision: QuorumDecision {
@@ -55,7 +58,7 @@ struct FormQuorum {
         for ballot in ballots {
             switch ballot.decision.outcome {
             case .open(let own): wanted = max(wanted, own)
-            case .settled(_, let own): support = min(support, own)
+            case .settled(_, let own): support = min(support, own + abstentions(from: ballot))
             case .contested: isContested = true
             }
         }
@@ -64,6 +67,11 @@ struct FormQuorum {
         if wanted > 0 { return QuorumDecision(.open(wanted: wanted), by: .formQuorum) }
         if isContested { return QuorumDecision(.contested, by: .formQuorum) }
         return QuorumDecision(.settled(key: key.json, support: support), label: label.json, by: .formQuorum)
+    }
+
+    /// The answers whose authors were never asked the question. They do not count against its label.
+    private func abstentions(from ballot: Ballot) -> Int {
+        form.hasGrown ? answers.count { !$0.answer.covers(ballot.settings, of: form) } : 0
     }
 
     var reason: String {

@@ -1,7 +1,11 @@
 /// The stored form, with the names that the API uses. Settings that are not in use are left out.
 extension Form {
     package var json: String {
-        JSONTree.object(["fields": .array(fields.map(\.tree)), "questions": .array(questions.map(\.tree))]).json
+        var members: [String: JSONTree] = [
+            "fields": .array(fields.map(\.tree)), "questions": .array(questions.map(\.tree)),
+        ]
+        if !formerFields.isEmpty { members["former_fields"] = .array(formerFields.map { JSONTree(strings: $0) }) }
+        return JSONTree.object(members).json
     }
 
     /// What the store and an export's manifest keep. A project of one kind has columns of its own instead.
@@ -14,11 +18,13 @@ extension Form {
         else { return nil }
         self.init(fields: fields.compactMap(FormField.init), questions: questions.compactMap(QuestionSettings.init))
         guard self.fields.count == fields.count, self.questions.count == questions.count else { return nil }
+        formerFields = tree["former_fields"]?.elements?.map { $0.elements?.compactMap(\.text) ?? [] } ?? []
     }
 
     /// The form without its titles, descriptions and dates, which only explain.
     package var withoutWording: Form {
         var form = self
+        form.formerFields = []
         for index in fields.indices { form.fields[index].title = "" }
         for index in questions.indices {
             (form.questions[index].wording, form.questions[index].addedAt) = (QuestionWording(), nil)

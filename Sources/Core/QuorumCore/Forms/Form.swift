@@ -18,6 +18,10 @@ package struct Form: Sendable, Hashable {
     /// A question refers only to earlier ones.
     package var questions: [QuestionSettings]
 
+    /// The names of the fields at each time that they changed while there were tasks; none for a project of one kind. Items
+    /// without an ID are named after their fields, so an import needs these to recognise the earlier ones.
+    package var formerFields: [[String]] = []
+
     package let encoding: Encoding
 
     package init(fields: [FormField], questions: [QuestionSettings]) {

@@ -131,6 +131,31 @@ struct ElementRule: StructureRule {
         return count == 0 ? 1 : Double(zip(given, other).count { $0 == $1 }) / Double(count)
     }
 
+    /// Each position is an item, as in a project. Whole numbers are ratings.
+    func agreement(_ votes: CodedVotes, answers: [String]) -> QuestionAgreement {
+        let lists = answers.map(Self.elements)
+        let values = Set(lists.joined()).subtracting(["null"]).sorted()
+        let codes = Dictionary(uniqueKeysWithValues: zip(values, Int32(0)...))
+        var (items, workers, labels): ([Int32], [Int32], [Int32]) = ([], [], [])
+        var firstItem: Int32 = 0
+        for task in 0..<votes.itemCount {
+            var nextItem = firstItem
+            for vote in votes.votes(of: task) {
+                for (item, value) in zip(firstItem..., lists[Int(votes.labels[vote])]) {
+                    guard let code = codes[value] else { continue }
+                    items.append(item)
+                    workers.append(votes.workers[vote])
+                    labels.append(code)
+                    nextItem = max(nextItem, item + 1)
+                }
+            }
+            firstItem = nextItem
+        }
+        return QuestionAgreement(
+            CodedVotes(items: items, workers: workers, labels: labels), keys: values,
+            metric: values.allSatisfy { Int($0) != nil } ? .ordinal : .nominal)
+    }
+
     private static func elements(_ answer: String) -> [String] { JSONTree(answer)?.elements?.map(\.json) ?? [] }
 
     private static func votesByPosition(_ answers: [String]) -> [[String]] {

@@ -20,6 +20,9 @@ protocol StructureRule: Sendable {
     /// A project's decision. The key of a settled outcome is its label.
     func outcome(of answers: [String], policy: QuorumPolicy) -> QuorumOutcome
     func similarity(_ answer: String, label: String) -> Double
+
+    /// - Parameter answers: The answer of each label code.
+    func agreement(_ votes: CodedVotes, answers: [String]) -> QuestionAgreement
 }
 
 extension StructureRule {

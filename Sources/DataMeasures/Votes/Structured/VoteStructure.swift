@@ -86,8 +86,11 @@ extension TaskKind {
             self = .relations
         } else if all("start", "end", "speaker") {
             self = .segments
-        } else if parts.allSatisfy({ LabeledSpan(part: $0) != nil }) {
-            self = .span
+        } else if case let spans = parts.compactMap(LabeledSpan.init(part:)), spans.count == parts.count {
+            // Labeled segments look like spans. They are longer, or else their edges are all hundredths of a second.
+            let isLong = 2 * spans.count { $0.end - 1000 >= $0.start } > spans.count
+            let isRounded = spans.allSatisfy { $0.start % 10 == 0 && $0.end % 10 == 0 && $0.end - 100 >= $0.start }
+            self = isLong || isRounded ? .segments : .span
         } else if parts.allSatisfy({ $0.elements?.allSatisfy { $0.name != nil } == true }) {
             self = .ranking
         } else {

@@ -6,7 +6,7 @@ package enum SQuADFile {
     private static let note = TableNote(.format, "each question in 'qas' was read as a row, with its context")
 
     /// One row per question, or the table itself if it has another layout.
-    static func flattened(_ table: Table) -> Table {
+    package static func flattened(_ table: Table) -> Table {
         guard table["paragraphs"]?.isNested == true || table["qas"]?.isNested == true else { return table }
         var rows = (0..<table.rowCount).map { row in
             Dictionary(uniqueKeysWithValues: table.columns.map { ($0.name, value(of: $0, at: row)) })

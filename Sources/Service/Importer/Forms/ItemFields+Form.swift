@@ -43,9 +43,18 @@ extension ItemFields {
         if main.type.isText, !main.isList { members[main.name] = nil }
         let group = try group.map { (name) throws(ImportError) in try validatedName(name, row, settings.columns.group) }
         let json = try validated(JSONTree.object(members).json, row, "the fields and other columns")
-        return ImportedContent(
+        var content = ImportedContent(
             text: text, group: group ?? settings.details.group ?? Self.defaultGroup(groupKey, nil),
             metadata: members.isEmpty ? nil : json, form: form, files: files, notes: notes)
+        content.formerIDs = form.formerIdentities(text: text, metadata: content.metadata).map {
+            Self.defaultID(Self.digest($0, nil))
+        }
+        return content
+    }
+
+    /// The ID of an item that has none of its own.
+    static func defaultID(_ digest: SHA256Digest) -> String {
+        ItemReference.derivedPrefix + digest.prefix(16).hexadecimal
     }
 
     /// Covers everything that annotators see of an item.

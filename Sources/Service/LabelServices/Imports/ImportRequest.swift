@@ -39,10 +39,9 @@ package struct ImportRequest: Sendable {
     ]
     private static let formats = [
         "quorum", "label-studio", "prodigy", "doccano", "argilla", "mturk", "toloka", "spacy", "tokens", "conll",
-        "lines",
-        "whisper-tsv", "whisper", "srt", "vtt", "sbv", "textgrid", "eaf", "ctm", "stm", "rttm", "audacity", "csv",
-        "tsv",
-        "jsonl", "untimed-text",
+        "squad",
+        "lines", "whisper-tsv", "whisper", "srt", "vtt", "sbv", "textgrid", "eaf", "ctm", "stm", "rttm", "audacity",
+        "csv", "tsv", "jsonl", "untimed-text",
     ]
     private static let maxLength = 255
     /// These are stored with the file or its predictions.

@@ -85,6 +85,7 @@ extension TaskDeciding {
         asked: Set<String>? = nil
     ) throws(StoreError) -> String {
         let question = project.question
+        let answer = try purpose == .label ? withRetiredValues(answer, of: task, in: project.form) : answer
         var context = try answerContext(of: task, for: question, as: purpose)
         context.asked = asked ?? context.asked
         let canonical: String
@@ -104,7 +105,7 @@ extension LabelingStore.Transaction {
         if locked.state == .answered { return try replay(answer, to: locked, in: project.form) }
         if locked.isSecondLook { return try addSecondAnswer(answer, to: locked, in: project, at: at) }
         if project.form.hasGrown, let earlier = try annotation(of: locked.assignment.id) {
-            return try amend(earlier, by: answer, to: locked, in: project, at: at)
+            return try amend(earlier, by: answer, to: locked, in: project, answeredAt: at, at: at)
         }
         return try add(answer, to: locked, in: project, submittedAt: at, at: at)
     }
@@ -120,7 +121,7 @@ extension LabelingStore.Transaction {
             return (annotation.saying(answer), locked.task.state)
         }
         // A follow-up has become a part of the answer.
-        var isPart: Bool { FormAnswer(answer).members.allSatisfy { FormAnswer(annotation.answer).members[$0] == $1 } }
+        var isPart: Bool { FormAnswer(answer).isPart(of: FormAnswer(annotation.answer)) }
         guard annotation.answer == answer || form.hasGrown && isPart else {
             throw StoreError(
                 .conflict, "You already have a different answer to this task, so this one is kept but does not count.")

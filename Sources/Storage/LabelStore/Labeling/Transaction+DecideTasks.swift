@@ -26,6 +26,10 @@ extension TaskDeciding {
         var states: [TaskID: TaskState] = [:]
         for ids in previousStates.keys.sorted().batches(of: batchSize) {
             let current = try lockTasks(ids)
+            // A label that lacks an added question does not stay, also if an undo has brought it back.
+            _ = try query(tasksWithPartialLabels(among: ids, in: project.form)) {
+                "DELETE FROM consensus WHERE task IN \($0)"
+            }
             let records = try records(of: current, in: project.id)
             for id in ids {
                 guard let task = current[id], let record = records[id] else { continue }
@@ -57,10 +61,8 @@ extension TaskDeciding {
         counters.maxAnswers = max(counters.maxAnswers, counters.answers)
         var history = record.history
         history.answers = try withPresentLabels(history.answers, in: project)
-        let verdict = TaskVerdict(
-            history, of: project.question,
-            policy: project.policy.allowing(counters.maxAnswers, extraAgree: task.extraAgree),
-            experts: project.adjudication.experts)
+        let policy = project.policy.allowing(counters.maxAnswers, extraAgree: task.extraAgree)
+        let verdict = TaskVerdict(history, of: project.question, policy: policy, experts: project.adjudication.experts)
         counters.state = verdict.state
         counters.wanted = verdict.wanted
         if let expert = task.secondLook {
@@ -70,7 +72,8 @@ extension TaskDeciding {
                 counters.leases = max(counters.leases - (try endSecondLook(at: task.id)), 0)
             }
         } else if project.form.hasGrown, !task.isGold {
-            let ended = try offerFollowUps(of: task.id, isOpen: verdict.state == .open, in: project.form)
+            let open = try verdict.state == .open ? openQuestions(of: task.id, in: project, policy: policy) : []
+            let ended = try offer(open, of: task.id, in: project.form)
             counters.leases = max(counters.leases - ended, 0)
         }
         try endLeases(of: task.id, &counters)

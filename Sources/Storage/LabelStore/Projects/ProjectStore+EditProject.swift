@@ -24,7 +24,7 @@ extension ProjectStore {
             guard try db.project(before.id) == before, stored == wording.before else { throw .staleSettings }
             var after = after
             let hasAnswers = try after.form == before.form ? false : db.hasLabelingData(before.id)
-            after.form = try db.form(after.form, growing: before.form, hasAnswers: hasAnswers, at: at)
+            after.form = try db.form(after.form, growing: before.form, of: before.id, hasAnswers: hasAnswers, at: at)
             guard after != before || wording.after != stored else { return before }
             try db.checkEdit(from: before, to: after, hasAnswers: hasAnswers)
             if after.form.encoding != before.form.encoding { try db.convertAnswers(of: before, to: after) }
@@ -110,8 +110,8 @@ extension ProjectStore.Transaction {
         if quorumChanged { try setQuorumOfFreshTasks(of: new) }
         guard needsDeciding || ownUploadsChanged else { return }
         var undecided = try lockUndecidedTasks(of: new.id)
-        if new.form.followUps.contains(where: { old.form[question: $0.name] == nil }) {
-            undecided.merge(try reopenSettledTasks(of: new.id)) { $1 }
+        if new.form.followUps.contains(where: { old.form[question: $0.name]?.isFollowUp != true }) {
+            undecided.merge(try prepareFollowUps(in: new)) { $1 }
         }
         let unrestricted = ownUploadsChanged ? try updateUploaderExclusions(new) : []
         if needsDeciding {

@@ -6,16 +6,24 @@ extension ProjectStore.Transaction {
     /// The new form, with what becomes of the earlier tasks recorded in each added question.
     ///
     /// - Throws: `.invalid` for a question that cannot be asked on its own.
-    func form(_ new: Form, growing old: Form, hasAnswers: Bool, at: Timestamp) throws(StoreError) -> Form {
+    func form(_ new: Form, growing old: Form, of project: ProjectID, hasAnswers: Bool, at: Timestamp) throws(StoreError)
+        -> Form
+    {
         var form = new
+        form.formerFields = old.formerFields
+        if case let names = old.named.fields.map(\.name), Set(names) != Set(new.named.fields.map(\.name)),
+            try exists("SELECT 1 FROM task WHERE project = $1 LIMIT 1", project)
+        {
+            form.formerFields.append(names)
+        }
         for (index, question) in new.questions.enumerated() {
             let known = old[question: question.name]
-            let isAdded = known == nil && hasAnswers
-            form.questions[index].earlierTasks = isAdded ? question.earlierTasks ?? .blank : known?.earlierTasks
-            form.questions[index].addedAt = isAdded ? at : known?.addedAt
-            guard isAdded, question.earlierTasks == .ask else { continue }
-            let needsOthers = new.parents(of: question).contains {
-                old[question: $0.name] != nil || $0.earlierTasks != .ask
+            let isAdded = known == nil ? hasAnswers : known?.earlierTasks != nil
+            form.questions[index].earlierTasks = isAdded ? question.earlierTasks ?? known?.earlierTasks ?? .blank : nil
+            form.questions[index].addedAt = isAdded ? known?.addedAt ?? at : nil
+            guard case let added = form.questions[index], added.earlierTasks == .ask else { continue }
+            let needsOthers = form.parents(of: added).contains {
+                $0.earlierTasks != .ask || $0.addedAt != added.addedAt
             }
             guard question.isVoted, !needsOthers else {
                 throw StoreError(
@@ -55,16 +63,24 @@ extension ProjectStore.Transaction {
             """, old.id, prefix)
     }
 
-    /// Locks the tasks that people have settled, and takes their labels back, so that they are asked the added questions.
-    func reopenSettledTasks(of project: ProjectID) throws(StoreError) -> [TaskID: LockedTask] {
-        let ids: [TaskID] = try fetchAll(
-            """
-            SELECT t.id FROM task t JOIN consensus d ON d.task = t.id
-            WHERE t.project = $1 AND t.gold = 0 AND d.method <> $2 AND \(Eligibility.hasContent)
-            """, project, ConsensusLabel.predicted)
+    /// Lets annotators and experts work again on the tasks whose labels or decisions lack an added question.
+    ///
+    /// - Returns: The settled ones among them, which the caller must decide again.
+    func prepareFollowUps(in project: Project) throws(StoreError) -> [TaskID: LockedTask] {
+        let ids = try tasksWithPartialLabels(
+            among: fetchAll(
+                "SELECT t.id FROM task t JOIN consensus d ON d.task = t.id WHERE t.project = $1", project.id),
+            in: project.form)
         let tasks = try lockTasks(ids)
-        let version: Int64 = try fetchOne("SELECT COALESCE(MAX(id), 0) FROM version WHERE project = $1", project)
-        _ = try query(ids) { "DELETE FROM consensus WHERE task IN \($0)" }
+        let partial = try all(
+            "SELECT o.id, o.label FROM adjudication o JOIN task t ON t.id = o.task WHERE t.project = $1 AND o.action = 'decide'",
+            project.id
+        ).decodeAll(AdjudicationID.self, String.self).filter {
+            !project.form.followUps(missingFrom: FormAnswer($1)).isEmpty
+        }
+        _ = try query(partial.map(\.0)) { "UPDATE adjudication SET is_partial = 1 WHERE id IN \($0)" }
+
+        let version: Int64 = try fetchOne("SELECT COALESCE(MAX(id), 0) FROM version WHERE project = $1", project.id)
         // Nobody has seen an answer to the new questions, and no other question is asked again.
         _ = try query(ids) { "DELETE FROM answer_reader WHERE task IN \($0)" }
         _ = try query(ids, after: [version]) {

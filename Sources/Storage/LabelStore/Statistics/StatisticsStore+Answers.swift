@@ -46,12 +46,14 @@ package struct LabelingFingerprint: Sendable, Hashable {
 extension StatisticsStore {
     /// Returns the users who have answered in a project.
     package func annotators(in project: ProjectID) async throws(StoreError) -> [UserID] {
-        try await readAll(
-            """
-            SELECT u.id FROM account u WHERE EXISTS (
-                SELECT 1 FROM assignment s WHERE s.annotator = u.id AND s.project = $1 AND s.state = 'answered')
-            ORDER BY u.id
-            """, project)
+        try await read { (db) throws(StoreError) in
+            try db.fetchAll(
+                """
+                SELECT u.id FROM account u WHERE EXISTS (
+                    SELECT 1 FROM assignment s WHERE s.annotator = u.id AND s.project = $1 AND \(db.isAnswered("s", in: project)))
+                ORDER BY u.id
+                """, project)
+        }
     }
 
     /// Returns a page of an annotator's answers in assignment order.
@@ -62,16 +64,18 @@ extension StatisticsStore {
         in project: ProjectID, by annotator: UserID, after: AssignmentID?, limit: Int
     ) async throws(StoreError) -> [EvaluatedAnswer] {
         // CROSS JOIN fixes the join order in SQLite, so that it starts from this annotator's assignments.
-        try await readAll(
-            """
-            SELECT \(EvaluatedAnswer.columns)
-            FROM assignment s CROSS JOIN annotation a CROSS JOIN task t
-            LEFT JOIN consensus d ON d.task = a.task AND t.gold = 0
-            LEFT JOIN gold_answer g ON g.annotation = a.id
-            WHERE s.annotator = $2 AND s.project = $1 AND s.state = 'answered' AND s.id > $3
-                AND a.assignment = s.id AND t.id = a.task
-            ORDER BY s.id LIMIT $4
-            """, project, annotator, after?.value ?? 0, limit)
+        try await read { (db) throws(StoreError) in
+            try db.fetchAll(
+                """
+                SELECT \(EvaluatedAnswer.columns)
+                FROM assignment s CROSS JOIN annotation a CROSS JOIN task t
+                LEFT JOIN consensus d ON d.task = a.task AND t.gold = 0
+                LEFT JOIN gold_answer g ON g.annotation = a.id
+                WHERE s.annotator = $2 AND s.project = $1 AND \(db.isAnswered("s", in: project)) AND s.id > $3
+                    AND a.assignment = s.id AND t.id = a.task
+                ORDER BY s.id LIMIT $4
+                """, project, annotator, after?.value ?? 0, limit)
+        }
     }
 
     /// - Complexity: O(*n*) for *n* accounts, tasks, answers and predictions of the project.

@@ -95,8 +95,8 @@ extension StatisticsStore.Transaction {
         try all(
             """
             SELECT \(EvaluatedAnswer.columns), c.end_time - c.start_time
-            FROM (SELECT id, annotator, created_at FROM assignment
-                  WHERE annotator = $2 AND project = $1 AND state = 'answered' ORDER BY id DESC LIMIT $3) s
+            FROM (SELECT id, annotator, created_at FROM assignment x
+                  WHERE annotator = $2 AND project = $1 AND \(isAnswered("x", in: project)) ORDER BY id DESC LIMIT $3) s
             CROSS JOIN annotation a CROSS JOIN task t CROSS JOIN chunk c
             LEFT JOIN consensus d ON d.task = a.task AND t.gold = 0
             LEFT JOIN gold_answer g ON g.annotation = a.id

@@ -70,6 +70,8 @@ package struct DoccanoLayout: ExportLayout {
         if response.answers.isEmpty, response.unreadable.isEmpty {
             response.omission = "empty, which in doccano also means not yet labeled"
         }
+        let comments = table.value("Comments", row)?.elements?.compactMap { $0.text ?? $0["comment"]?.text } ?? []
+        if !comments.isEmpty { response.add(.string(comments.joined(separator: "\n\n")), to: "comments", text: text) }
         return [response]
     }
 

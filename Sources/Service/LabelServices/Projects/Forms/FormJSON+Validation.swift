@@ -34,7 +34,8 @@ extension FormJSON {
             }
         }
         guard form.questions.contains(where: { $0.isVoted && !$0.isRetired }) else {
-            throw DomainError.invalid("form.questions", "This form has only comments; add a question to vote on.")
+            throw DomainError.invalid(
+                "form.questions", "This form has only comments or retired questions; add a question to vote on.")
         }
         for question in form.questions where question.kind == .ranking {
             try DomainError.prefixingFields(with: "form") { try Self.requireFree([question.name + "_ranks"], in: form) }

@@ -12,13 +12,24 @@ extension LabelingStore {
             let author = try db.lockAnnotator(annotator, ofAssignment: id)
             try author.requireAtWork()
             let locked = try db.lockAssignment(id, of: annotator)
-            guard locked.state == .answered, let annotation = try db.annotation(of: id) else { return }
+            guard locked.state != .live, let annotation = try db.annotation(of: id) else { return }
+            // The task is offered again for an added question.
+            guard locked.state == .answered else { throw StoreError.unchangeable }
             let project = try db.project(locked.task.project)
             if let second = try db.secondAnswer(to: locked.task, by: annotator) {
                 return try db.withdraw(second, to: locked, in: project, until: at.advanced(by: lease), at: at)
             }
             guard try db.isChangeable(annotation, to: locked.task, by: author, in: project, at: at) else {
                 throw StoreError.unchangeable
+            }
+            if case let added = project.form.amendment(of: annotation.answer, submittedAt: annotation.submittedAt),
+                !added.isEmpty
+            {
+                try db.retract(
+                    added, from: annotation, of: locked, as: .withdrawn, in: project, until: at.advanced(by: lease),
+                    at: at)
+                try db.decide([locked.task], in: project, by: annotator, at: at)
+                return
             }
             try db.retract(
                 annotation, of: locked, as: .withdrawn, in: project, by: annotator, until: at.advanced(by: lease),
@@ -44,7 +55,8 @@ extension LabelingStore {
             let own = try db.annotation(of: id)
             let answer = try db.canonicalAnswer(
                 answer, to: locked.task.id, in: project,
-                asked: own.flatMap { project.form.questions(coveredBy: $0.answer) }.map(Set.init))
+                asked: own.flatMap { project.form.lastQuestions(of: $0.answer, submittedAt: $0.submittedAt) }.map(
+                    Set.init))
             guard let earlier = own else {
                 throw StoreError(.conflict, "You have no answer to this task that could be corrected.")
             }
@@ -62,6 +74,18 @@ extension LabelingStore {
                 throw StoreError.unchangeable
             }
             try db.recordSides(isSwapped: isSwapped, of: id, in: project)
+            if case let added = project.form.amendment(of: earlier.answer, submittedAt: earlier.submittedAt),
+                !added.isEmpty
+            {
+                let (old, new) = (FormAnswer(earlier.answer), FormAnswer(answer))
+                guard new.without(added).isPart(of: old) else { throw StoreError.unchangeable }
+                guard old.without(added).amended(by: new, in: project.form) != old else { return earlier }
+                try db.retract(added, from: earlier, of: locked, as: .corrected, in: project, until: at, at: at)
+                return try db.amend(
+                    db.annotation(of: id) ?? earlier, by: answer, to: db.lockAssignment(id, of: annotator), in: project,
+                    answeredAt: locked.assignment.expiresAt, at: at
+                ).0
+            }
             try db.retract(earlier, of: locked, as: .corrected, in: project, by: annotator, until: at, at: at)
             let (annotation, _) = try db.add(
                 answer, to: db.lockAssignment(id, of: annotator), in: project, submittedAt: earlier.submittedAt, at: at)

@@ -43,7 +43,7 @@ extension LabelingStore {
             let contested = """
                 FROM task t WHERE t.project = $1 AND t.state = 'contested' AND t.discarded = 0
                 AND NOT EXISTS (SELECT 1 FROM adjudication o WHERE o.task = t.id AND o.expert = $2
-                                AND o.undone_at IS NULL AND o.action <> 'more_votes')
+                                AND o.undone_at IS NULL AND o.action <> 'more_votes' AND o.is_partial = 0)
                 """
             // The count would not fall after an answer to a gold task.
             let revealsGold = annotator.gold.rate > 0 && (1..<PendingWork.maxCount).contains(tasks)

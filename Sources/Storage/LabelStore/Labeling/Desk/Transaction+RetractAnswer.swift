@@ -61,6 +61,14 @@ extension LabelingStore.Transaction {
         _ annotation: Annotation, to task: LockedTask, by author: LockedAnnotator, in project: Project, at: Timestamp
     ) throws(StoreError) -> Bool {
         if task.isGold, project.gold.givesFeedback { return false }
+        // Of an answer that a follow-up has joined, only that can change.
+        let isAmended = !project.form.amendment(of: annotation.answer, submittedAt: annotation.submittedAt).isEmpty
+        let answeredAt: Timestamp =
+            try isAmended
+            ? fetchOne(
+                "SELECT s.expires_at FROM annotation a JOIN assignment s ON s.id = a.assignment WHERE a.id = $1",
+                annotation.id)
+            : annotation.submittedAt
         let (laterEvents, laterAnswers) = try one(
             """
             SELECT (SELECT COUNT(*) FROM version WHERE project = $1 AND created_at >= $3)
@@ -68,11 +76,14 @@ extension LabelingStore.Transaction {
                 (SELECT COUNT(*) FROM (
                     SELECT 1 FROM assignment WHERE project = $1 AND annotator = $2 AND state = 'answered'
                     AND expires_at > $3 LIMIT \(changeableCount)) s)
-            """, project.id, author.id, annotation.submittedAt
+            """, project.id, author.id, answeredAt
         ).decode(Int.self, Int.self)
-        let isRecent = at < annotation.submittedAt.advanced(by: undoPeriod) || laterAnswers < changeableCount
+        let isRecent = at < answeredAt.advanced(by: undoPeriod) || laterAnswers < changeableCount
         guard isRecent, laterEvents == 0 else { return false }
-        return try isRetractable(annotation, to: task, by: author, at: at)
+        guard isAmended else { return try isRetractable(annotation, to: task, by: author, at: at) }
+        guard answeredAt > annotation.submittedAt, try obstacle(to: task, for: author, isHeld: true, at: at) == nil
+        else { return false }
+        return try exists("SELECT 1 FROM task t WHERE t.id = $1 AND t.discarded = 0 AND NOT \(isReviewed)", task.id)
     }
 
     /// Whether the annotator withdrew their answer from a task that the other votes settle without it. They may answer

@@ -44,7 +44,7 @@ extension TaskDeciding {
         try exists(
             """
             SELECT 1 FROM adjudication
-            WHERE task = $1 AND expert = $2 AND undone_at IS NULL AND action <> 'more_votes'
+            WHERE task = $1 AND expert = $2 AND undone_at IS NULL AND action <> 'more_votes' AND is_partial = 0
             """, task, expert)
     }
 }

@@ -17,7 +17,7 @@ extension ReviewStore {
                 """
                 t.project = $1 AND t.state = 'contested' AND t.discarded = 0 AND t.id > $2 AND t.id <= $4
                 AND NOT EXISTS (SELECT 1 FROM adjudication o WHERE o.task = t.id AND o.expert = $3
-                                AND o.undone_at IS NULL AND o.action <> 'more_votes')
+                                AND o.undone_at IS NULL AND o.action <> 'more_votes' AND o.is_partial = 0)
                 """, [project, after?.value ?? 0, expert, last?.value ?? Int64.max], limit: limit)
             let isBlind = try db.project(project).adjudication.experts > 1
             var tasks: [ContestedTask] = []

@@ -1,3 +1,4 @@
+internal import Consensus
 package import QuorumCore
 
 extension ReviewStore {
@@ -111,17 +112,20 @@ extension ReviewStore.Transaction {
         _ condition: String, _ argument: any SQLConvertible, by expert: UserID, at: Timestamp
     ) throws(StoreError) -> Bool {
         let decisions = try all(
-            "SELECT task, answer_key, action FROM adjudication WHERE \(condition) AND undone_at IS NULL", argument)
+            "SELECT task, answer_key, action, is_partial FROM adjudication WHERE \(condition) AND undone_at IS NULL",
+            argument)
         for decision in decisions {
-            let (task, key, action) = try decision.decode(TaskID.self, String?.self, Adjudication.Action.self)
+            let (task, key, action, isPartial) = try decision.decode(
+                TaskID.self, String?.self, Adjudication.Action.self, Bool.self)
             switch action {
             case .decide:
-                try run(
-                    """
-                    DELETE FROM consensus
-                    WHERE task = $1 AND answer_key = $2 AND method = '\(ConsensusLabel.adjudicated)'
-                    """,
-                    task, key)
+                let label: String? = try fetchFirst(
+                    "SELECT answer_key FROM consensus WHERE task = $1 AND method = $2", task, ConsensusLabel.adjudicated
+                )
+                // Annotators may have completed a partial decision.
+                guard let label, let key, label == key || isPartial && FormAnswer(key).isPart(of: FormAnswer(label))
+                else { continue }
+                try run("DELETE FROM consensus WHERE task = $1", task)
             case .discard: try run("UPDATE task SET discarded = 0 WHERE id = $1", task)
             case .moreVotes: break
             }

@@ -53,7 +53,8 @@ extension ReviewStore.Transaction {
         let rows = try query(tasks.sorted(), after: [expert]) {
             """
             SELECT o.task FROM adjudication o
-            WHERE o.expert = $1 AND o.undone_at IS NULL AND o.action <> 'more_votes' AND o.task IN \($0)
+            WHERE o.expert = $1 AND o.undone_at IS NULL AND o.action <> 'more_votes' AND o.is_partial = 0
+            AND o.task IN \($0)
             """
         }
         return try Set(rows.decodeAll(TaskID.self))

@@ -79,7 +79,7 @@ extension ReviewStore {
                 annotators: db.all(
                     """
                     SELECT u.id, u.name FROM account u WHERE EXISTS (
-                        SELECT 1 FROM assignment a WHERE a.annotator = u.id AND a.project = $1 AND a.state = 'answered')
+                        SELECT 1 FROM assignment a WHERE a.annotator = u.id AND a.project = $1 AND \(db.isAnswered("a", in: project)))
                     ORDER BY u.name_key
                     """, project
                 ).decodeAll { (row) throws(StoreError) in try (id: row.next(), name: row.next()) },

@@ -44,8 +44,10 @@ extension TaskQuery {
         }
         if let annotator = filter.differingAnnotator {
             let key = "(SELECT a.answer_key FROM annotation a WHERE a.task = t.id AND a.annotator = \(bind(annotator)))"
-            let test = question.map { differs(key, in: $0) } ?? "d.answer_key <> \(key)"
-            require(test, joining: .consensus)
+            // In a form that has grown, an answer may lack questions that its author was never asked.
+            let compared = question.map { [$0] } ?? (project.form.hasGrown ? project.questions : [])
+            let tests = compared.isEmpty ? ["d.answer_key <> \(key)"] : compared.map { differs(key, in: $0) }
+            require(tests.joined(separator: " OR "), joining: .consensus)
         }
     }
 

@@ -21,9 +21,24 @@ extension TaskQuery {
         join(.consensus)
         return shown + [dialect.texts(in: written, of: object("d.label"))]
     }
+
+    /// Keeps the tasks in which one person's comments have all the terms.
+    mutating func requireComment(with terms: [String]) {
+        let names = project.questions.filter { !$0.isVoted }.map { bind($0.name) }
+        let comments = dialect.texts(in: names, of: object("a.answer"))
+        let tests = terms.isEmpty ? ["\(comments) <> ''"] : terms.map { anyOf([comments], contains: $0) }
+        require("EXISTS (SELECT 1 FROM annotation a WHERE a.task = t.id AND \(tests.joined(separator: " AND ")))")
+    }
 }
 
 extension Form {
+    /// What follows `comment:` in a search, if the form has comments. They are not indexed, so they are searched on request.
+    func commentSearch(in text: String) -> String? {
+        let prefix = "comment:"
+        guard text.hasPrefix(prefix), questions.contains(where: { !$0.isVoted }) else { return nil }
+        return String(text.dropFirst(prefix.count).drop(while: \.isWhitespace))
+    }
+
     /// The text, items or turns of each field.
     func texts(of text: String?, metadata: String?, pair: TextPair?) -> [[String]] {
         let values = TaskFields(of: self, text: text, metadata: metadata, pair: pair).values

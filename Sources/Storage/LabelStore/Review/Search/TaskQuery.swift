@@ -142,6 +142,7 @@ struct TaskQuery {
     }
 
     private mutating func requireText(_ text: String, db: any Connection) throws(StoreError) {
+        if let words = project.form.commentSearch(in: text) { return requireComment(with: Self.terms(of: words)) }
         let isReference = text.hasPrefix("#")
         let name = isReference ? String(text.dropFirst()) : text
         var named = try db.all("SELECT id FROM task WHERE project = $1 AND item IN ($2, $3)", project.id, name, text)

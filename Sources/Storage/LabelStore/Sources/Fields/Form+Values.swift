@@ -23,6 +23,14 @@ extension Form {
         return JSONTree.object(members).json
     }
 
+    /// What `identity` was under each of the `formerFields`.
+    package func formerIdentities(text: String, metadata: String?) -> [String] {
+        formerFields.map { names in
+            let former = Form(fields: fields.filter { names.contains($0.name) }, questions: [])
+            return former.identity(text: text, metadata: metadata)
+        }
+    }
+
     /// Why the questions cannot be asked about these values, if so.
     package func fault(in values: [String: JSONTree]) -> (field: String, message: String)? {
         let needed = [fields[0].name] + questions.flatMap { $0.options + ($0.on == $0.each ? [] : [$0.on ?? ""]) }

@@ -39,6 +39,9 @@ package enum ItemReference: Sendable, Hashable, CustomStringConvertible {
     /// By task ID.
     case task(TaskID)
 
+    /// How an ID starts that was derived from the item's content.
+    package static let derivedPrefix = "sha256-"
+
     package var description: String {
         switch self {
         case .item(let name): "item \"\(name)\""
@@ -63,6 +66,8 @@ package struct ImportedContent: Sendable, Hashable {
     package let identity: String
     /// What the user should know about how it was read. They are not stored.
     package let notes: [String]
+    /// The IDs that it would have got for lack of its own, before the project's fields changed.
+    package var formerIDs: [String] = []
 
     package init(
         text: String, pair: TextPair? = nil, group: String, metadata: String? = nil, form: Form? = nil,

@@ -1,3 +1,4 @@
+internal import Consensus
 internal import QuorumCore
 
 /// An imported answer that is not stored yet.
@@ -17,7 +18,10 @@ extension SourceStore.Transaction {
         let annotators = annotatedItems.flatMap { item in item.annotations.map { (name: $0.annotator, row: item.row) } }
         let accounts = try accounts(of: annotators, in: project.id, &counts, at: at)
         let tasks = try lockTasks(annotatedItems.compactMap(\.task))
-        var answers = try newAnswers(of: annotatedItems, accounts, &counts)
+        let amended = try amendAnswers(with: annotatedItems, accounts, in: project)
+        var answers = try newAnswers(of: annotatedItems, accounts, in: project.form, &counts)
+        counts.annotations += amended.count
+        counts.annotationsPresent -= amended.count
         for id in answers.keys.sorted() {
             guard let task = tasks[id], let new = answers[id] else { continue }
             guard task.answers + task.leases + new.count <= QuorumPolicy.answerLimit else {
@@ -28,7 +32,7 @@ extension SourceStore.Transaction {
         }
         answers = answers.filter { !$0.value.isEmpty }
         try insert(answers, in: project.id, at: at)
-        let answered = answers.keys.compactMap { tasks[$0] }
+        let answered = Set(answers.keys).union(amended).compactMap { tasks[$0] }
         for task in answered where task.isGold { try gradeAnswers(to: task.id, in: project, keepingRight: true) }
         let states = try decide(answered.filter { !$0.isGold }, in: project, at: at)
         counts.settled += states.count { $0.value == .settled && tasks[$0.key]?.state != .settled }
@@ -59,9 +63,32 @@ extension SourceStore.Transaction {
         return Dictionary(uniqueKeysWithValues: rivals.map { ($0, $1 >= support[$0] ?? 0) })
     }
 
+    /// Adds to people's stored answers what they say here to questions that those lack.
+    ///
+    /// - Returns: The task of each answer that has changed.
+    private func amendAnswers(
+        with items: [ValidatedItem], _ accounts: [String: UserID], in project: Project
+    ) throws(StoreError) -> [TaskID] {
+        var changed: [TaskID] = []
+        for item in items where project.form.hasGrown {
+            for new in item.annotations {
+                guard let task = item.task, let annotator = accounts[new.annotator],
+                    let row = try first(
+                        "SELECT id, answer FROM annotation WHERE task = $1 AND annotator = $2", task, annotator)
+                else { continue }
+                let (id, stored) = try row.decode(Int64.self, String.self)
+                let amended = FormAnswer(stored).amended(by: FormAnswer(new.answer), in: project.form)
+                guard amended != FormAnswer(stored) else { continue }
+                try replace(stored, by: amended.json, in: .answers, rows: [id], of: project)
+                changed.append(task)
+            }
+        }
+        return changed
+    }
+
     /// Returns the first answer of each annotator who has not answered the task yet.
     private func newAnswers(
-        of items: [ValidatedItem], _ accounts: [String: UserID], _ counts: inout ImportCounts
+        of items: [ValidatedItem], _ accounts: [String: UserID], in form: Form, _ counts: inout ImportCounts
     ) throws(StoreError) -> [TaskID: [NewAnswer]] {
         var answered: [TaskID: [UserID: String]] = [:]
         let rows = try query(Set(items.compactMap(\.task)).sorted()) {
@@ -78,7 +105,8 @@ extension SourceStore.Transaction {
                 guard let annotator = accounts[answer.annotator] else { continue }
                 if let key = answered[task]?[annotator] {
                     counts.annotationsPresent += 1
-                    if key != answer.key { counts.annotationsDiffering += 1 }
+                    let isPart = form.hasGrown && FormAnswer(answer.key).isPart(of: FormAnswer(key))
+                    if key != answer.key, !isPart { counts.annotationsDiffering += 1 }
                 } else {
                     answered[task, default: [:]][annotator] = answer.key
                     new[task, default: []].append(NewAnswer(annotator: annotator, answer: answer, row: item.row))

@@ -14,6 +14,13 @@ private struct ExistingItem {
     }
 }
 
+extension ImportedItem {
+    fileprivate var formerIDs: [String] {
+        guard case .item(let name) = reference, name.hasPrefix(ItemReference.derivedPrefix) else { return [] }
+        return content?.formerIDs ?? []
+    }
+}
+
 extension ExistingItem: RowRecord {
     /// Columns of `task t` and `chunk c`.
     static let columns: ColumnList = "t.id, \(AnswerContext.columns), \(TextPair.columns)"
@@ -79,7 +86,7 @@ extension PredictionWriting {
         var tasks: [TaskID] = []
         for item in items {
             switch item.reference {
-            case .item(let name): names.append(name)
+            case .item(let name): names += [name] + item.formerIDs
             case .task(let id): tasks.append(id)
             }
         }
@@ -97,6 +104,11 @@ extension PredictionWriting {
         for row in byName {
             let (item, name) = try row.decode(ExistingItem.self, String.self)
             existing[.item(name)] = item
+        }
+        for item in items where existing[item.reference] == nil {
+            existing[item.reference] = item.formerIDs.compactMap { existing[.item($0)] }.first {
+                item.content.map($0.hasText) == true
+            }
         }
         let byID = try query(tasks, after: [project]) {
             """

@@ -11,7 +11,8 @@ extension ReviewStore.Transaction {
     ///
     /// - Returns: nil if the index does not help.
     func indexedMatches(of filter: TaskFilter, in project: Project) throws(StoreError) -> [Int64]? {
-        guard let text = filter.text, filter.tasks == nil, let candidates = try candidates(for: text, in: project)
+        guard let text = filter.text, filter.tasks == nil, project.form.commentSearch(in: text) == nil,
+            let candidates = try candidates(for: text, in: project)
         else { return nil }
         var textFilter = TaskFilter()
         textFilter.text = text
