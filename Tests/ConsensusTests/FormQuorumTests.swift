@@ -96,7 +96,8 @@ import Testing
             var draw = Draw(dice: SplitMix64(seed: seed))
             let settings = draw.question("q")
             let policy = draw.policy(settings.matching)
-            let form = FormQuestion(Form(asking: settings), agree: policy.agree)
+            let bare = Form(asking: settings)
+            let form = FormQuestion(Form(fields: bare.fields, questions: bare.questions), agree: policy.agree)
             let answers = (0..<draw.pick(Array(1...policy.max))).map { _ in draw.answer(to: form.form) }
             let values = answers.compactMap { FormAnswer($0)[settings, 0] }
             let whole = form.replay(answers.map { ($0, form.key(of: $0)) }, policy: policy, openPrefix: 0)

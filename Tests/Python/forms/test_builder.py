@@ -169,7 +169,7 @@ def test_a_question_is_added_under_settings_and_asked_alone(site, page, new_page
     page.get_by_role("link", name="Add a question or show another column").click()
     page.get_by_role("button", name="Add a question").click()
     added = page.locator(".form-parts > details[open]").last
-    added.get_by_label("Kind of answer").select_option("rating")
+    added.get_by_label("Kind of answer").select_option(label="Rating")
     added.get_by_label("Tasks that already have answers").select_option("ask")
     page.locator("#settings-save").click()
     expect(page.locator("#settings-unsaved")).to_be_hidden()
@@ -187,9 +187,10 @@ def test_a_question_is_added_under_settings_and_asked_alone(site, page, new_page
 
 def test_an_open_desk_learns_of_an_added_question(site, new_page):
     team = FormTeam(site, [choice("safe"), choice("kind")], [{"text": f"Text {n}"} for n in range(9)], policy="1/1")
+    team.vote({"safe": "yes", "kind": "yes"})
     desk = new_page(site.base)
-    open_form(desk, "ann", team.id)
+    open_form(desk, "bob", team.id)
     team.change_form(questions=[*team.project["form"]["questions"], choice("new")])
     answer_form(desk, team.project["form"], {"safe": "yes", "kind": "no"})
     expect(slot(desk, "new")).to_be_visible()
-    assert team.votes()[0] == ['{"kind":"no","safe":"yes"}']
+    assert team.votes()[1] == ['{"kind":"no","safe":"yes"}']

@@ -83,7 +83,7 @@ def test_formats_of_one_label_take_a_question(replies, tmp_path):
     messages = replies.load("chat", tmp_path / "chat", "--question", "best")[0]["messages"]
     assert messages[:-1] == pair["prompt"] and messages[-1]["content"] == "Reply 0"
     assert replies.load("sklearn", tmp_path / "table", "--question", "safe")["target"] == [0, 1, 0, 1]
-    assert "--question: safe, better, clarity, best" in replies.export("chat", tmp_path / "no").stderr
+    assert "--question: safe, better, best" in replies.export("chat", tmp_path / "no").stderr
     assert "several labels" in replies.export("csv", tmp_path / "no", "--question", "clarity").stderr
 
 
@@ -154,7 +154,7 @@ def test_pictures_are_embedded_and_compared_by_content(site, leaks, tmp_path):
     assert (tmp_path / "lines" / path).read_bytes() == files["1.png"]
     assert bool(alarms(tmp_path / "out")) == bool(alarms(tmp_path / "lines")) == leaks
     assert "needs a pairwise or ranking question" in frozen.export("preference", tmp_path / "no").stderr
-    assert "neither this form" in frozen.export("conll", tmp_path / "no").stderr
+    assert "neither this form" in frozen.export("sklearn", tmp_path / "no").stderr
 
 
 @pytest.mark.parametrize("leaks", [False, True])

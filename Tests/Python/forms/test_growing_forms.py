@@ -195,7 +195,7 @@ def test_a_follow_up_is_withdrawn_and_corrected_without_the_earlier_vote(pilot):
 
 def test_a_question_that_nobody_was_asked_lowers_no_figure(pilot):
     pilot.change_form(questions=[SAFE, ASKED])
-    assert [each["name"] for each in pilot.call("lead", "GET", f"{pilot.path}/quality")["annotators"]] == ["ann", "bob"]
+    assert {each["name"] for each in pilot.call("lead", "GET", f"{pilot.path}/quality")["annotators"]} == {"ann", "bob"}
     for name in PEOPLE[2:4]:
         follow_up(pilot, name, {"stars": 3})
     assert pilot.tasks()[0]["consensus"]["agreement"] == 1

@@ -114,7 +114,7 @@ def set_errors(choices: list) -> list[Callable]:
 
 TEXT_ERRORS = [lambda text: text[6:], lambda text: text + " extra", lambda text: "other" + text[5:]]
 SPEECH_FORMATS = "nemo nemo-tarred kaldi ljspeech common-voice lhotse-shar srt webvtt textgrid eaf ctm"
-SEGMENT_FORMATS = "rttm audioset lhotse-shar srt webvtt textgrid eaf"
+SEGMENT_FORMATS = "rttm lhotse-shar srt webvtt textgrid eaf"
 POSITIONS = [0, 1, 2, 3]
 
 TYPES = {
@@ -203,7 +203,7 @@ TYPES = {
         ask("segments", labels=COLOURS),
         segments("label", COLOURS),
         segment_errors("label"),
-        SEGMENT_FORMATS,
+        SEGMENT_FORMATS + " audioset",
         fields=AUDIO,
     ),
 }

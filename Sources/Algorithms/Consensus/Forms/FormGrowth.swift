@@ -97,17 +97,22 @@ extension Form {
 extension FormQuestion {
     /// The questions that an open task is served for.
     ///
-    /// As long as everybody has answered all of them, that is all. Otherwise the follow-ups that were added together are one
+    /// A task that has always had all of them is asked as a whole. Otherwise the follow-ups that were added together are one
     /// round, and so are the other questions. A round is asked while one of its questions is open.
     ///
-    /// - Parameter decided: The label that experts have given the task.
-    package func openQuestions(after answers: [KeyedAnswer], decided: String?, policy: QuorumPolicy)
+    /// - Parameters:
+    ///   - begunAt: The time of the task's first answer.
+    ///   - decided: The label that experts have given the task.
+    package func openQuestions(
+        after answers: [KeyedAnswer], begunAt: Timestamp?, decided: String?, policy: QuorumPolicy
+    )
         -> [QuestionSettings]
     {
         let given = answers.map { FormAnswer($0.answer) }
         let needed = form.neededQuestions(after: given.first)
+        let isEarlier = form.followUps.compactMap(\.addedAt).contains { $0 > begunAt ?? $0 }
         let isUniform = given.allSatisfy { answer in needed.allSatisfy { answer.covers($0, of: form) } }
-        guard !form.followUps.isEmpty, decided != nil || !isUniform else { return needed }
+        guard !form.followUps.isEmpty, decided != nil || isEarlier || !isUniform else { return needed }
         func round(_ question: QuestionSettings) -> Timestamp? { question.isFollowUp ? question.addedAt : nil }
         let quorum = FormQuorum(self, answers: answers, policy: policy, decided: decided.map { ($0, key(of: $0)) })
         let rounds = Set(quorum.ballots.filter { $0.decision.outcome.state == .open }.map { round($0.settings) })

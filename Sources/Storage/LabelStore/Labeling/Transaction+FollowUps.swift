@@ -11,7 +11,10 @@ extension TaskDeciding {
         let decided: String? = try fetchFirst(
             "SELECT label FROM adjudication WHERE task = $1 AND action = 'decide' AND undone_at IS NULL ORDER BY id DESC LIMIT 1",
             task)
-        return try project.formQuestion.openQuestions(after: countedAnswers(to: task), decided: decided, policy: policy)
+        let begunAt: Timestamp? = try fetchFirst(
+            "SELECT submitted_at FROM annotation WHERE task = $1 ORDER BY id LIMIT 1", task)
+        return try project.formQuestion.openQuestions(
+            after: countedAnswers(to: task), begunAt: begunAt, decided: decided, policy: policy)
     }
 
     /// The tasks whose label lacks a follow-up. Gold answers and accepted predictions may.
