@@ -7,8 +7,8 @@ import { t } from "../i18n/messages.js";
  * @property {string} name selects its messages
  * @property {Request | null} request the export, or null for the table of all tasks
  *
- * @typedef {{format: string, question?: string, features?: string, dtype?: string, columns?: string[], tags?: string}}
- *   Request
+ * @typedef {{format: string, question?: string, features?: string, dtype?: string, columns?: string[], tags?: string,
+ *   styles?: string[]}} Request
  * @typedef {{name: string, tags?: string, questions?: string[]}} Format
  */
 

@@ -18,8 +18,10 @@ export function protocolsOf({ kind, form }) {
   const isAllTimed = questions.every((question) =>
     segments.some(({ name }) => [question.name, question.each, question.on].includes(name)),
   );
-  const hasOtherFiles = form.fields.some(({ type }, index) => type === "image" || (type === "audio" && index > 0));
-  const hasControl = ({ kind, each, match, options }) =>
+  /** @type {string[]} */
+  const types = form.fields.map((/** @type {any} */ { type }) => type);
+  const hasOtherFiles = types.includes("image") || types.includes("audio", 1);
+  const hasControl = (/** @type {any} */ { kind, each, match, options }) =>
     match !== "none" && !each && !["ranking", "relations"].includes(kind) && (kind === "pairwise" || !options);
   return [
     ...(transcribes(null) || hasTurns ? ["transcriptions"] : []),
