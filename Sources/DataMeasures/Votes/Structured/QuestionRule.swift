@@ -26,7 +26,9 @@ struct QuestionRule: StructureRule {
 
     func answer(in cell: String, spelling: (String) -> String) -> String? {
         if settings.kind == .rating { return Int32(LabelSpellings.key(cell)).map { String($0) } }
-        let plain: [JSONTree]? = cell.isEmpty ? [] : settings.kind == .multilabel ? [.string(cell)] : nil
+        // A single label needs no list, but a damaged list is no label.
+        let isLabel = settings.kind == .multilabel && !cell.contains("[")
+        let plain: [JSONTree]? = cell.isEmpty ? [] : isLabel ? [.string(cell)] : nil
         guard let parts = Self.list(in: cell) ?? plain else { return nil }
         switch settings.kind {
         case .multilabel:
