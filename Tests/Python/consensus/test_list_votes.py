@@ -16,4 +16,4 @@ def test_each_label_of_a_list_is_voted_on(tmp_path):
 
 def test_a_damaged_list_is_not_taken_for_a_label(tmp_path):
     source = write(votes('["joy"]', '["joy", "fear"]', '["joy", "pri'), tmp_path / "votes.csv")
-    assert "write a list of labels" in run(source, "--kind", "multilabel", expect=2).stderr
+    assert "write a list of labels" in run(source, "--out", "-", expect=2).stderr
