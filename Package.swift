@@ -187,10 +187,10 @@ let package = Package(
                 "TextSimilarity",
             ],
             isComputeHeavy: true),
-        .module("Algorithms/Diarisation", uses: ["Consensus", "QuorumCore"], isComputeHeavy: true),
-        .module("Algorithms/TextAlignment", uses: ["Consensus", "QuorumCore"], isComputeHeavy: true),
         .module(
             "Algorithms/Scoring", uses: ["Consensus", "Diarisation", "QuorumCore", "Statistics"], isComputeHeavy: true),
+        .module("Algorithms/Diarisation", uses: ["Consensus", "QuorumCore"], isComputeHeavy: true),
+        .module("Algorithms/TextAlignment", uses: ["Consensus", "QuorumCore"], isComputeHeavy: true),
         .module(
             "Algorithms/Consensus",
             uses: ["CoreAlgorithms", "QuorumCore", "Statistics", "TextSimilarity"],
