@@ -204,3 +204,11 @@ def test_a_question_can_be_added_and_asked_of_earlier_tasks(site, name):
     for person in PEOPLE[1:3]:
         assert team.answer(person, answer)["task"]["questions"] == list(answer)
     assert json.loads(team.tasks()[0]["consensus"]["label"]) == answer | {"usable": "yes"}
+
+
+def test_an_edge_within_the_collar_is_correct_but_changed(site, tmp_path):
+    project = Project(site, TYPES["speakers"])
+    project.guesses = [[first | {"start": 200}, second] for first, second in project.truths]
+    project.label()
+    assert counts(project.get("/quality")["models"][0]["labels"]) == (ROWS, ROWS)
+    assert len(project.exported_rows(tmp_path / "out", "--corrected")) == ROWS

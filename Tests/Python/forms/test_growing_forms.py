@@ -306,3 +306,11 @@ def test_whatever_happens_people_who_agree_settle_every_question(site_on_each_da
             each["name"] for each in questions if each.get("earlier_tasks") != "blank" and not each.get("retired")
         ]
         assert all(label[name] == "yes" for name in needed if not name.startswith("blank"))
+
+
+def test_a_vote_against_an_added_question_still_lowers_agreement(pilot):
+    pilot.change_form(questions=[SAFE, ASKED])
+    for name, stars in [("cy", 1), ("dee", 5), ("eve", 5)]:
+        follow_up(pilot, name, {"stars": stars})
+    label = pilot.tasks()[0]["consensus"]
+    assert (label["support"], label["votes"]) == (4, 5)
