@@ -22,6 +22,7 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-http-types", from: "1.5.0"),
         .package(url: "https://github.com/apple/swift-log", from: "1.16.0"),
         .package(url: "https://github.com/apple/swift-nio", from: "2.101.0"),
+        .package(url: "https://github.com/apple/swift-nio-ssl", from: "2.30.0"),
         .package(url: "https://github.com/groue/GRDB.swift", from: "7.10.0"),
         .package(url: "https://github.com/hummingbird-project/hummingbird", from: "2.28.0"),
         .package(url: "https://github.com/jpsim/Yams", from: "6.2.0"),
@@ -218,7 +219,7 @@ let package = Package(
         .module("Algorithms/CBOR", isComputeHeavy: true),
 
         // Value types, files, memory and outgoing requests.
-        .module("Core/OutboundHTTP", uses: ["QuorumCore", .httpClient, .nioCore, .nioHTTP1, .nioPosix]),
+        .module("Core/OutboundHTTP", uses: ["QuorumCore", .httpClient, .nioCore, .nioHTTP1, .nioPosix, .nioSSL]),
         .module("Core/BoundedMemory", uses: ["CFileHeap", "CSystemCalls"]),
         .module("Core/DurableFiles", uses: ["CSystemCalls"]),
         .module("Core/FileHashing", uses: ["QuorumCore", .crypto]),
@@ -363,6 +364,7 @@ extension Target.Dependency {
     static var nioFileSystem: Self { .product(name: "_NIOFileSystem", package: "swift-nio") }
     static var nioHTTP1: Self { .product(name: "NIOHTTP1", package: "swift-nio") }
     static var nioPosix: Self { .product(name: "NIOPosix", package: "swift-nio") }
+    static var nioSSL: Self { .product(name: "NIOSSL", package: "swift-nio-ssl") }
     static var serviceLifecycle: Self { .product(name: "ServiceLifecycle", package: "swift-service-lifecycle") }
     static var subprocess: Self { .product(name: "Subprocess", package: "swift-subprocess") }
     static var tracing: Self { .product(name: "Tracing", package: "swift-distributed-tracing") }

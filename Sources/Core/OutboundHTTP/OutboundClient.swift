@@ -2,6 +2,7 @@ package import AsyncHTTPClient
 import Foundation
 package import NIOCore
 import NIOHTTP1
+internal import NIOSSL
 import Synchronization
 
 /// The HTTP client for all outgoing requests. It uses the operator's proxy, follows no redirects and retries nothing.
@@ -29,6 +30,7 @@ package final class OutboundClient: Sendable {
         var configuration = HTTPClient.Configuration(redirectConfiguration: .disallow, timeout: timeout)
         configuration.httpVersion = .http1Only
         configuration.connectionPool.retryConnectionEstablishment = false
+        configuration.tlsConfiguration = .trustingEnvironment
         configure(&configuration)
         self.configuration = configuration
         self.proxies = proxies

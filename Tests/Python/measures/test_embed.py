@@ -120,12 +120,16 @@ def test_each_text_is_sent_once_and_never_stored(served, server, data, cache, mo
     assert not any(text.encode() in file.read_bytes() for text in [*ROWS.text, "sesame"])
 
 
-def test_a_server_with_tight_limits(served, server, data):
+@pytest.mark.parametrize("status, message", [
+    (400, "the input length exceeds the context length"),
+    (500, "input (702 tokens) is too large to process. increase the physical batch size"),
+], ids=["Ollama", "llama.cpp"])
+def test_a_server_with_tight_limits(served, server, data, status, message):
     def respond(request):
         if len(request.json["input"]) > 10:
             return 413, {"message": "batch size 32 > maximum allowed batch size 10"}
         if max(map(len, request.json["input"])) > 500:
-            return 400, {"error": {"message": "the input length exceeds the context length"}}
+            return status, {"error": {"message": message}}
         return embeddings_response(request)
 
     server.respond, server.faults = respond, [None, (429, {})]

@@ -39,8 +39,10 @@ def model():
 @pytest.fixture
 def tls_model(tmp_path):
     """A model with a certificate that nobody trusts. `names` has the name that each handshake asked for."""
-    key, name, now = ec.generate_private_key(ec.SECP256R1()), x509.Name([]), datetime.datetime.now(datetime.UTC)
+    key, now = ec.generate_private_key(ec.SECP256R1()), datetime.datetime.now(datetime.UTC)
+    name = x509.Name.from_rfc4514_string(f"CN={HOST}")
     certificate = x509.CertificateBuilder(name, name, key.public_key(), 1, now, now + datetime.timedelta(1))
+    certificate = certificate.add_extension(x509.SubjectAlternativeName([x509.DNSName(HOST)]), critical=False)
     pem = serialization.Encoding.PEM
     (tmp_path / "tls.pem").write_bytes(
         key.private_bytes(pem, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
@@ -108,6 +110,13 @@ def test_https_is_tunnelled_and_its_certificate_is_still_checked(tls_model, tmp_
         problem = problem_of(tls_model, tmp_path, HTTPS_PROXY=f"ann:secret@{proxy.address}")
     assert "its certificate is invalid" in problem and not tls_model.requests
     assert proxy.requests == [("CONNECT", HOST)] and tls_model.names == [HOST]
+
+
+@pytest.mark.parametrize("variable", ["SSL_CERT_FILE", "CURL_CA_BUNDLE", "REQUESTS_CA_BUNDLE"])
+def test_a_certificate_in_the_environment_is_trusted(tls_model, tmp_path, variable):
+    variables = {"SSL_CERT_DIR": str(tmp_path / "missing"), variable: str(tmp_path / "tls.pem")}
+    with ForwardProxy(tls_model.url) as proxy:
+        assert problem_of(tls_model, tmp_path, HTTPS_PROXY=proxy.address, **variables) is None
 
 
 def test_a_proxy_that_fails_is_named_and_not_bypassed(tls_model, tmp_path):

@@ -3,6 +3,21 @@ internal import Glibc
 
 /// Owns a libarchive handle for reading one archive or compressed file.
 struct ArchiveReader: ~Copyable {
+    /// What libarchive says about a sound file that it cannot read. It has no codes for these.
+    private static let unsupportedFeatures = [
+        (words: "passphrase", message: "it is protected by a password; unpack it first, or pack it again without one"),
+        (
+            words: "unsupported zip compression",
+            message:
+                "it uses a compression method that cannot be read, such as Deflate64; "
+                + "unpack it first, or pack it again with Deflate"
+        ),
+        (
+            words: "too much memory for decoding",
+            message: "it was compressed with a long window; unpack it first with zstd -d --long=31"
+        ),
+    ]
+
     let handle: OpaquePointer
     private let path: String
     private let input: ArchiveInput?
@@ -64,7 +79,8 @@ struct ArchiveReader: ~Copyable {
         if let error = input?.error { return error }
         if archive_errno(handle) == ENOMEM { return .outOfMemory(path) }
         let reason = archive_error_string(handle).map { String(cString: $0) } ?? "unknown failure"
-        return .damagedArchive(path, reason)
+        let unsupported = Self.unsupportedFeatures.first { reason.lowercased().contains($0.words) }
+        return unsupported.map { TableError(.malformed, path, $0.message) } ?? .damagedArchive(path, reason)
     }
 }
 

@@ -10,11 +10,12 @@ enum ZipArchive {
     static func members(of file: SeekableFile, path: String) throws(TableError) -> [String] {
         let archive = try open(file, path: path)
         var names: [String] = []
+        var decoder = EntryNames(zip: file.path)
         let locale = UTF8Locale()
         defer { locale.end() }
         while let entry = try archive.next() {
             guard archive_entry_filetype(entry) & S_IFMT != S_IFDIR else { continue }
-            names.append(name(of: entry))
+            names.append(decoder.name(of: entry))
             guard names.count <= maxMembers else {
                 throw TableError(
                     .malformed, path, "the zip archive holds more than \(maxMembers) files; unpack it and name one")
@@ -32,17 +33,6 @@ enum ZipArchive {
         return archive
     }
 
-    static func name(of entry: OpaquePointer) -> String {
-        guard let name = archive_entry_pathname_utf8(entry) ?? archive_entry_pathname(entry) else { return "" }
-        if let text = String(validatingCString: name) { return text }
-        // Zip's default for names that are not marked as UTF-8, as Windows writes them.
-        let bytes = UnsafeRawBufferPointer(start: name, count: strlen(name)).map { $0 }
-        var text = [UInt8](repeating: 0, count: 4 * bytes.count)
-        let written = text.withUnsafeMutableBytes { target in
-            TextDecoder("ibm437")?.decode(bytes[...], isLast: true, into: target)?.written
-        }
-        return String(decoding: written.map { text[..<$0] } ?? bytes[...], as: UTF8.self)
-    }
 }
 
 /// A file in a zip archive, unpacked as it is read.
@@ -57,8 +47,9 @@ final class ZipMember: ByteSource {
         archive = try ZipArchive.open(file, path: path)
         let locale = UTF8Locale()
         defer { locale.end() }
+        var decoder = EntryNames(zip: file.path)
         while let entry = try archive.next() {
-            if ZipArchive.name(of: entry) == name { return }
+            if decoder.name(of: entry) == name { return }
         }
         throw TableError(.malformed, path, "there is no \(name) in it; get a fresh copy")
     }

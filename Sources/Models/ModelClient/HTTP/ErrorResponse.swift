@@ -44,6 +44,8 @@ struct ErrorResponse {
         case 408, 409, 502, 503, 529: .unavailable
         // A gateway gave up, but the model behind it may have finished.
         case 504, 524: .timeout
+        // llama.cpp refuses a text that is longer than its batch in this way.
+        case 500 where message?.contains("too large to process") == true: .rejected
         case 500...: .serverError
         default: .rejected
         }
