@@ -51,7 +51,8 @@ package struct Document: Sendable {
                 ? try DecodedFile(webPage: path, name: name, encoding: encoding)
                 : try DecodedFile(path, name: name, encoding: encoding)
             (self.encoding, warnings) = (file.encoding, file.warnings)
-            extract = try WebPage.extract(format == .html ? file.utf8 : Self.html(ofMarkdown: file.utf8), name: name)
+            extract = try WebPage.extract(
+                format == .html ? file.utf8 : Self.html(ofMarkdown: file.utf8, name: name), name: name)
         case .docx: extract = try WordDocument.extract(path: path, name: name)
         case .pdf: extract = try PDFText.extract(path: path, name: name, isCancelled: isCancelled)
         }
@@ -77,9 +78,14 @@ package struct Document: Sendable {
         }
     }
 
-    private static func html(ofMarkdown utf8: [UInt8]) -> [UInt8] {
+    private static func html(ofMarkdown utf8: [UInt8], name: String) throws(TableError) -> [UInt8] {
         let body = utf8[MarkdownBlocks.frontMatterLength(in: utf8)...].map(CChar.init(bitPattern:))
-        guard let html = markdown_html(body, body.count, 0, false) else { fatalError("out of memory") }
+        let limits = markdown_limits(
+            memory: (64 << 20) + 1000 * body.count, output: (16 << 20) + 40 * body.count, seconds: .infinity)
+        guard let html = markdown_html(body, body.count, 0, false, limits) else {
+            throw TableError(
+                .malformed, name, "its tables or links expand to many times its size; save it as plain text")
+        }
         defer { free(html) }
         return Array(UnsafeRawBufferPointer(start: html, count: strlen(html)))
     }

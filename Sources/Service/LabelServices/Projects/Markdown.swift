@@ -11,21 +11,34 @@ package enum Markdown {
 
     /// Converts GitHub Flavored Markdown to safe HTML. `javascript:` links are removed.
     ///
+    /// Short rows of a wide table, or references to a long link, can expand a text a thousandfold. Such a text is shown
+    /// as it was written.
+    ///
     /// - Parameter showsRawHTML: Whether HTML in the text is shown as text instead of being removed.
     /// - Complexity: O(*n*) in the length of the text.
     package static func html(_ text: String, showsRawHTML: Bool = false) -> String {
         guard !text.isEmpty else { return "" }
-        return lock.withLock { _ in
-            var text = text
-            return text.withUTF8 { utf8 in
-                utf8.withMemoryRebound(to: CChar.self) { bytes in
-                    guard let html = markdown_html(bytes.baseAddress, bytes.count, headingOffset, showsRawHTML) else {
-                        preconditionFailure("out of memory")
-                    }
-                    defer { free(html) }
-                    return String(cString: html)
-                }
+        let length = text.utf8.count
+        let limits = markdown_limits(
+            memory: min(65_536 + 1000 * length, 128 << 20), output: 1024 + 40 * length,
+            seconds: 0.02 + Double(length) / 1e6)
+        let rendered = lock.withLock { _ -> String? in
+            guard let html = markdown_html(text, length, headingOffset, showsRawHTML, limits) else { return nil }
+            defer { free(html) }
+            return String(cString: html)
+        }
+        return rendered ?? "<pre><code>\(escaped(text))</code></pre>\n"
+    }
+
+    private static func escaped(_ text: String) -> String {
+        var bytes: [UInt8] = []
+        for byte in text.utf8 {
+            switch byte {
+            case UInt8(ascii: "&"): bytes += "&amp;".utf8
+            case UInt8(ascii: "<"): bytes += "&lt;".utf8
+            default: bytes.append(byte)
             }
         }
+        return String(decoding: bytes, as: UTF8.self)
     }
 }
