@@ -16,7 +16,7 @@ extension ExportRun {
             overhead: implementation.overhead)
         var selector = try ExampleSelector(options.filter)
         var corrections = try await CorrectionSelector(
-            options.filter, version: version, store: store, view: view)
+            options.filter, version: version, store: store)
         var mediaKinds: Set<MediaKind> = []
         var taskCount = 0
         let pages = ExamplePages(of: version, in: store, pageLength: pageLength, tags: tags, view: view)
@@ -31,7 +31,7 @@ extension ExportRun {
             if selected.contains(where: { $0.audio != nil }) { mediaKinds.insert(.audio) }
             if selected.contains(where: { $0.audio == nil }) { mediaKinds.insert(.text) }
             // The pass goes on, so that the error can list the formats that suit all of the version's media.
-            guard format.info.suits(project.kind, media: mediaKinds, isOfForm: view != nil) else { return }
+            guard format.info.suits(project.kind, media: mediaKinds, isOfForm: view.extracted != nil) else { return }
             for example in selected {
                 for tag in example.tagRemoval?.tags ?? [] { survey.removedTags[tag.lowercased(), default: 0] += 1 }
                 let isOmitted = options.tags == .omit && example.answer.isEmpty
@@ -42,7 +42,7 @@ extension ExportRun {
                     continue
                 }
                 for case let caveat? in [
-                    implementation.caveat(for: example), example.form?.caveat, example.tagRemoval?.caveat,
+                    implementation.caveat(for: example), example.task.caveat, example.tagRemoval?.caveat,
                 ] {
                     survey.caveats[caveat, default: 0] += 1
                 }
@@ -51,7 +51,7 @@ extension ExportRun {
                     size = try await media.size(of: span.mediaKey, chunk: example.chunkDescription)
                     if options.features?.truncates(span) == true { survey.truncated += 1 }
                 }
-                let files = survey.hasFieldFiles ? example.form?.files ?? [] : []
+                let files = survey.hasFieldFiles ? example.task.files : []
                 let fileSize = Int64(files.map(\.bytes).reduce(0, +))
                 let featureSize = Int64(example.audio.flatMap { options.features?.byteCount(for: $0) } ?? 0)
                 let ownSize = example.utterance?.share(of: size) ?? size
@@ -74,8 +74,7 @@ extension ExportRun {
 
     private func skipReason(of example: Example) -> String? {
         if let part = example.part { return part.skipReason }
-        guard let task = example.form else { return nil }
-        return format.implementation.skipReason(in: task)
+        return format.implementation.skipReason(in: example.task)
     }
 
     private func footprint(

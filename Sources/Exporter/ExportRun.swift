@@ -7,7 +7,7 @@ internal import QuorumCore
 struct ExportRun {
     let version: DatasetVersion
     let project: Project
-    let view: FormView?
+    let view: FormView
     let store: LabelStore
     let media: any RecordingFiles
     let format: ExportFormat
@@ -44,7 +44,7 @@ struct ExportRun {
         let measures = try await ExportPipeline(
             plan: plan, shards: shardSet, queue: LoadQueue(loader: loader, threads: threads),
             lineage: LineageFile(in: folder, project: project, version: version),
-            measures: ExportMeasures(project),
+            measures: ExportMeasures(view),
             onProgress: progress
         ).run(
             ExamplePages(
@@ -70,11 +70,12 @@ struct ExportRun {
     }
 
     /// The fields and questions that a model is trained on.
-    private var exportedForm: Form? {
-        guard let view else { return nil }
+    private var exportedForm: Form {
         let subject = view.question?.on ?? view.form.fields[0].name
-        let fields = view.form.fields.filter { format.info.forms != .subject || $0.name == subject }
-        return Form(fields: fields, questions: view.questions + [view.words].compactMap { $0 })
+        var form = view.form
+        form.fields.removeAll { format.info.forms == .subject && view.extracted != nil && $0.name != subject }
+        form.questions = view.questions + [view.words].compactMap { $0 }
+        return form
     }
 
     private func makeContext(survey: ExportSurvey, plan: ShardPlan, extras: [ExportColumn]) -> ExportContext {

@@ -103,8 +103,8 @@ struct ExportSurvey: Sendable {
     /// - Parameter mediaSize: The size of the recording and its features in bytes.
     mutating func add(_ example: Example, mediaSize: Int64) {
         splitsByOrdinal[example.ordinal] = example.split
-        if let task = example.form { turnMembers.formUnion(task.turnMembers) }
-        hasFiles = hasFiles || example.form?.files.isEmpty == false
+        turnMembers.formUnion(example.task.turnMembers)
+        hasFiles = hasFiles || !example.task.files.isEmpty
         hasTools = hasTools || example.tools != nil
         if example.chunk.content.metadata != nil { hasMetadata = true }
         switch example.chunk.content {

@@ -34,9 +34,9 @@ package enum Exporter {
         var options = options
         try await options.filter.resolveModel(for: version, in: store)
         let view = FormView(project, asking: try format.question(named: options.question, of: project), format: format)
-        options.question = view?.question?.name
+        options.question = view.extracted?.name
         let run = ExportRun(
-            version: version, project: view?.project ?? project, view: view, store: store, media: media, format: format,
+            version: version, project: view.project, view: view, store: store, media: media, format: format,
             options: options, tags: tags, threads: threads, pageLength: pageLength)
         return try await withTaskExecutorPreference(BlockingIOExecutor()) {
             () async throws(ExportError) -> ExportResult in

@@ -90,12 +90,12 @@ import Testing
         var survey = ExportSurvey(examples: 10)
         for example in examples { survey.add(example, mediaSize: 100) }
         let project = try Samples.project(name: name)
-        let columns = ExportSchema(project: project, content: survey.content).columns
+        let columns = ExportSchema(project: project, content: survey.content, view: FormView(project)).columns
         return DatasetCard(
             export: ExportDescription(
                 project: project, version: Samples.version, options: ExportOptions(),
                 layout: FormatLayout(mediaType: "text/plain", columns: columns, loadedFields: columns.map(\.field)),
                 survey: survey, shards: [], files: [], answers: AnswerCounts(annotators: 3, count: 6, blind: blind),
-                measures: MeasuredValues(), gate: .notChecked))
+                measures: MeasuredValues(), gate: .notChecked, view: FormView(project)))
     }
 }

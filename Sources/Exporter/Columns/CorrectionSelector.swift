@@ -9,8 +9,6 @@ struct CorrectionSelector: Sendable {
     private let needsCorrection: Bool
     private let history: ModelHistory
     private let version: DatasetVersion
-    private let question: any Question
-    private let whole: FormQuestion
     private let store: LabelStore
     private var newLabels = 0
     private var selected = 0
@@ -18,14 +16,12 @@ struct CorrectionSelector: Sendable {
     /// Returns nil if the filter has no such condition.
     ///
     /// - Throws: `ExportError` if the model had made no prediction when the version was frozen.
-    init?(_ filter: ExportFilter, version: DatasetVersion, store: LabelStore, view: FormView? = nil)
+    init?(_ filter: ExportFilter, version: DatasetVersion, store: LabelStore)
         async throws(ExportError)
     {
         guard filter.sinceModel != nil || filter.corrected == true else { return nil }
         do {
             history = try await store.models.modelHistory(of: version.project, until: version.createdAt)
-            let project = try await store.versions.project(of: version.id)
-            (question, whole) = ((view?.project ?? project).question, project.formQuestion)
         } catch {
             throw ExportError(store: error)
         }
@@ -55,6 +51,8 @@ struct CorrectionSelector: Sendable {
     }
 
     private func corrections(among examples: [Example]) async throws(ExportError) -> [Example] {
+        guard let view = examples.first?.task.view else { return [] }
+        let (question, whole) = (view.project.question, view.rule)
         let rowsByTask = Dictionary(grouping: examples, by: \.label.task)
         let drafts: [TaskID: [String]]
         do {
@@ -64,7 +62,7 @@ struct CorrectionSelector: Sendable {
         }
         return rowsByTask.flatMap { task, rows -> [Example] in
             guard let draft = drafts[task].flatMap(whole.merging) else { return [] }
-            let values = rows[0].form?.valuesByRow(in: draft) ?? [draft]
+            let values = rows[0].task.valuesByRow(in: draft)
             return rows.filter { row in
                 guard case let value?? = values.dropFirst(row.part?.number ?? 0).first else { return false }
                 return question.isChanged(row.label.key, from: value)

@@ -35,17 +35,17 @@ struct ExportSchema: Sendable {
     /// - Parameter extras: The result of `ExtraColumns.load`.
     init(
         project: Project, content: Content, features: FeatureOptions? = nil, extras: [ExportColumn] = [],
-        view: FormView? = nil
+        view: FormView
     ) {
         let standard = StandardColumns(project: project, content: content)
         let featureColumn = features.map(Self.column)
-        let form = view.map { FormColumns(view: $0, content: content) }
+        let form = FormColumns(view: view, content: content)
         func leading(embedsFiles: Bool) -> [ExportColumn] {
-            let fields = form?.fields(embedsFiles: embedsFiles) ?? []
-            if let form, form.view.question == nil {
+            let fields = form.fields(embedsFiles: embedsFiles)
+            if view.question == nil {
                 return (fields + form.questions).appending(form.derived) + standard.origin
             }
-            return (standard.texts + [standard.answer]).appending(fields + (form?.derived ?? [])) + standard.origin
+            return (standard.texts + [standard.answer]).appending(fields + form.derived) + standard.origin
         }
         let embedded = leading(embedsFiles: true)
         let voice = standard.voice.filter { column in !(extras + embedded).contains { $0.name == column.name } }
@@ -54,13 +54,13 @@ struct ExportSchema: Sendable {
         let computed = featureColumn.map { [$0] } ?? []
         let extras = Array((table + standard.sampleRate + computed).appending(extras).suffix(extras.count))
         let position = content.hasAudio ? standard.bounds + standard.sampleRate : standard.byteOffsets
-        comments = form?.comments ?? []
+        comments = form.comments
         self.content = content
         self.extras = extras
         self.featureColumn = featureColumn
         columns = table + extras + computed
         jsonColumns = leading(embedsFiles: false) + position + trailing + extras
-        nullable = Set((form == nil ? extras : embedded + extras).map(\.name))
+        nullable = Set((view.namesQuestions ? embedded + extras : extras).map(\.name))
     }
 
     subscript(name: String) -> ExportColumn? {

@@ -10,6 +10,8 @@ struct ExtraColumns {
     private static let pageLength = 500
 
     private let project: Project
+    /// nil for a whole form.
+    private let question: QuestionSettings?
     private var weights: SampleWeights
     private var imported = ImportedColumns()
     private var hasAudio: Bool
@@ -17,10 +19,10 @@ struct ExtraColumns {
     /// - Throws: `ExportError` if a column does not apply to the version, unless all columns were requested.
     /// - Complexity: One pass over the version if a requested column depends on other examples.
     static func load(
-        _ requested: Set<ExtraColumn>, of version: DatasetVersion, project: Project, view: FormView?,
+        _ requested: Set<ExtraColumn>, of version: DatasetVersion, project: Project, view: FormView,
         from store: LabelStore
     ) async throws(ExportError) -> [ExportColumn] {
-        var builder = ExtraColumns(project)
+        var builder = ExtraColumns(project, isWhole: view.question == nil)
         try await builder.scan(ExamplePages(of: version, in: store, pageLength: pageLength, view: view), for: requested)
         var columns: [ExportColumn] = []
         for column in ExtraColumn.allCases where requested.contains(column) {
@@ -37,7 +39,8 @@ struct ExtraColumns {
         return columns
     }
 
-    private init(_ project: Project) {
+    private init(_ project: Project, isWhole: Bool) {
+        question = isWhole ? nil : project.questions[0]
         self.project = project
         weights = SampleWeights(project)
         hasAudio = project.medium == .audio
@@ -47,7 +50,7 @@ struct ExtraColumns {
         if requested.contains(.weight) {
             try await pages.read(withLineage: true) { (page) throws(ExportError) in
                 for example in page.examples
-                where (example.part == nil ? example.form?.skipReason : example.part?.skipReason) == nil {
+                where (example.part == nil ? example.task.skipReason : example.part?.skipReason) == nil {
                     weights.add(example.label, votes: page.votes(on: example))
                 }
                 try add(page.examples, for: requested)
@@ -66,7 +69,7 @@ struct ExtraColumns {
     private func columns(for column: ExtraColumn) -> [ExportColumn] {
         switch column {
         case .softLabels:
-            project.form.bareQuestion.map { SoftLabels($0).columns } ?? project.questions.flatMap(softLabels)
+            question.map { SoftLabels($0).columns } ?? project.questions.flatMap(softLabels)
         case .weight: [weights.column]
         case .annotators: annotatorColumns
         case .normalized:
@@ -81,11 +84,11 @@ struct ExtraColumns {
         guard question.isVoted, question.each == nil else { return [] }
         return SoftLabels(question).columns.map { column in
             ExportColumn("\(question.name)_\(column.name)", column.type, column.meaning) { record in
-                let whole = record.example
-                guard let task = whole.form, let label = task.label(of: question) else { return .null }
+                let (whole, task) = (record.example, record.example.task)
+                guard let label = task.label(of: question) else { return .null }
                 let example = Example(
                     key: whole.key, ordinal: whole.ordinal, split: whole.split, group: whole.group, chunk: whole.chunk,
-                    source: whole.source, label: label, form: task)
+                    source: whole.source, label: label, task: task)
                 return column.value(of: ExportRecord(example: example, votes: task.votes(on: question)[0][...]))
             }
         }

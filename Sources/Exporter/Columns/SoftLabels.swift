@@ -66,7 +66,7 @@ struct SoftLabels: Sendable {
         switch type {
         case _ where question.choosesOptions:
             entries(
-                of: record, count: record.example.form?.fields.options(of: question).count ?? 0,
+                of: record, count: record.example.task.fields.options(of: question).count,
                 indices: QuestionSettings.positions)
         case .choice, .integer: classEntries(of: record) { [$0] }
         case .list(.choice): classEntries(of: record) { CanonicalAnswer.labels($0) ?? [] }

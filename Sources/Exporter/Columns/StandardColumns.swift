@@ -11,7 +11,8 @@ struct StandardColumns {
         let meaning = ExportSchema.recordingMeaning(sampleRate: content.sampleRate)
         return [
             ExportColumn(
-                project.form.named.fields.first?.name ?? "audio", .audio(sampleRate: content.sampleRate), meaning
+                project.medium == .audio ? project.form.fields[0].name : "audio",
+                .audio(sampleRate: content.sampleRate), meaning
             ) {
                 record in
                 record.media.map { .file($0.bytes, path: "\(record.example.key).\($0.encoding.rawValue)") } ?? .null

@@ -6,8 +6,8 @@ extension Example {
     /// The rows that a task becomes: one for each segment that the question is about, one for each pair of a ranking
     /// that is split, or else itself.
     func rows(tags: TranscriptTags?) -> [Example] {
-        guard let task = form, let question = task.view.question else { return [self] }
-        if task.view.splitsRanking { return comparisons(of: question, in: task) }
+        guard let question = task.view.extracted else { return [self] }
+        if task.view.splitsRanking { return comparisons(of: question) }
         guard let parent = task.view.form.segments(of: question) else { return [self] }
         let rows = utterances(at: parent, asking: question, votes: task.votes(on: question), tags: tags)
         return rows.isEmpty ? [self] : rows
@@ -15,8 +15,8 @@ extension Example {
 
     /// If its label is a list of segments, each as an example whose answer is its words or empty.
     var segments: [Example]? {
-        guard let view = form?.view, let question = view.question, question.kind == .segments else { return nil }
-        return utterances(at: question, asking: view.words).filter { $0.utterance?.samples.isEmpty == false }
+        guard let question = task.view.question, question.kind == .segments else { return nil }
+        return utterances(at: question, asking: task.view.words).filter { $0.utterance?.samples.isEmpty == false }
     }
 
     /// A segment's label, or else the speaker.
@@ -26,7 +26,7 @@ extension Example {
         at parent: QuestionSettings, asking question: QuestionSettings?, votes: [[VersionVote]]? = nil,
         tags: TranscriptTags? = nil
     ) -> [Example] {
-        guard let task = form, let audio, let marked = task.answer[parent, 0],
+        guard let audio, let marked = task.answer[parent, 0],
             let segments = (parent.question as? SegmentQuestion)?.segments(in: marked)
         else { return [] }
         return segments.enumerated().map { number, segment in
@@ -40,7 +40,7 @@ extension Example {
         }
     }
 
-    private func comparisons(of question: QuestionSettings, in task: FormTask) -> [Example] {
+    private func comparisons(of question: QuestionSettings) -> [Example] {
         guard let passage, let ranking = task.answer[question, 0].flatMap(question.ranking) else { return [self] }
         let options = task.fields.options(of: question).map { $0.answer ?? "" }
         let given = task.votes.compactMap { vote in question.ranking(in: vote.key).map { (vote, $0.choices) } }
@@ -63,7 +63,7 @@ extension Example {
 extension FormTask {
     /// What an answer to the whole form says about each of the task's rows.
     func valuesByRow(in other: String) -> [String?] {
-        guard let question = view.question else { return [other] }
+        guard let question = view.extracted else { return [other] }
         let values = view.rule.values(of: question, in: FormAnswer(other), along: answer).map { $0?.value }
         guard view.splitsRanking else { return values }
         return values[0].flatMap(question.ranking)?.choices ?? []

@@ -16,7 +16,7 @@ extension ExportFormat {
 
     /// The questions that the format can hold on their own.
     package func questions(of form: Form) -> [QuestionSettings] {
-        form.named.questions.filter { obstacle(to: $0, of: form) == nil }
+        form.questions.filter { obstacle(to: $0, of: form) == nil }
     }
 
     /// The question to export on its own: the named one, or the only one that fits a format of one label.
@@ -70,7 +70,7 @@ extension ExportFormat {
         if form.fileFields.contains(where: { subjects.contains($0.name) }) {
             return "it is about files other than the main recording"
         }
-        let medium = question.kind.medium ?? form.medium
+        guard let medium = question.kind.medium ?? form.soleMedium else { return nil }
         guard info.suits(question.kind, media: [medium], isOfForm: true) else {
             return "\(rawValue) cannot hold a \(question.kind.rawValue) question about \(medium.rawValue)"
         }

@@ -42,7 +42,7 @@ struct FormColumns {
         let item = field.type == .chat ? ChatMessage.listType(with: content.turnMembers) : .string
         let type = field.isList ? ColumnType.list(of: item) : item
         return ExportColumn(field.name, type, meaning(of: field)) {
-            ColumnValue(json: $0.example.form?.fields.values[field.name], as: type)
+            ColumnValue(json: $0.example.task.fields.values[field.name], as: type)
         }
     }
 
@@ -50,7 +50,7 @@ struct FormColumns {
         let item: ColumnType = !areEmbedded ? .string : field.type == .image ? .image : .audio(sampleRate: nil)
         let meaning = meaning(of: field) + (areEmbedded ? "" : "; paths are relative to this folder")
         return ExportColumn(field.name, field.isList ? .list(of: item) : item, meaning) { record in
-            let cells = (record.example.form?.fields.files(in: field) ?? []).map { stored -> ColumnValue in
+            let cells = record.example.task.fields.files(in: field).map { stored -> ColumnValue in
                 guard let file = record.files.first(where: { $0.stored == stored }) else { return .null }
                 return areEmbedded ? .file(file.bytes, path: file.name) : .string(file.path)
             }
@@ -103,7 +103,7 @@ struct FormColumns {
         let scope = question.each.map { "for each part of \(Markdown.code($0)), " } ?? ""
         return ExportColumn(question.name + suffix, question.each == nil ? type : .list(of: type), scope + meaning) {
             record in
-            let cells = record.example.form.map(values) ?? []
+            let cells = values(record.example.task)
             guard let first = cells.compactMap({ $0 }).first else { return .null }
             return question.each == nil ? first : .list(cells.map { $0 ?? .null })
         }

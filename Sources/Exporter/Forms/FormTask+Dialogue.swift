@@ -36,7 +36,7 @@ extension FormTask {
 extension Example {
     /// The imported definitions of the tools that a form's reply may call, as JSON text.
     var tools: String? {
-        guard let form, let question = form.view.question, question.ordersOptions || question.kind == .text else {
+        guard let question = task.view.extracted, question.ordersOptions || question.kind == .text else {
             return nil
         }
         let value = importedFields["tools"]

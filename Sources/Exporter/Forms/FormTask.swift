@@ -2,7 +2,7 @@ internal import Consensus
 internal import LabelStore
 internal import QuorumCore
 
-/// The fields of a form's example, and its label and votes by question.
+/// The fields of an example, and its label and votes by question.
 final class FormTask: Sendable {
     let view: FormView
     let fields: TaskFields
@@ -11,19 +11,23 @@ final class FormTask: Sendable {
     let storedMetadata: String?
     private let whole: ConsensusLabel
     private let key: FormAnswer
+    private let wholeVotes: [VersionVote]
     private let given: [(vote: VersionVote, answer: FormAnswer, key: FormAnswer)]
     /// By question and element.
     private let standings: [String: [Int: QuestionStanding]]
 
-    init(_ row: VersionExample, votes: [VersionVote], in view: FormView) {
+    init(_ content: ChunkContent, label: ConsensusLabel, votes: [VersionVote], in view: FormView) {
         self.view = view
-        fields = TaskFields(of: view.form, in: row.chunk.content)
-        storedMetadata = row.chunk.content.metadata
-        whole = row.label
-        answer = FormAnswer(row.label.label)
-        key = FormAnswer(row.label.key)
+        fields = TaskFields(of: view.form, in: content)
+        (storedMetadata, whole, wholeVotes) = (content.metadata, label, votes)
+        guard view.namesQuestions else {
+            (answer, key, given, standings) = (FormAnswer(), FormAnswer(), [], [:])
+            return
+        }
+        answer = FormAnswer(label.label)
+        key = FormAnswer(label.key)
         given = votes.map { ($0, FormAnswer($0.answer), FormAnswer($0.key)) }
-        standings = Self.standings(behind: row.label, votes: votes, in: view)
+        standings = Self.standings(behind: label, votes: votes, in: view)
             .reduce(into: [:]) { $0[$1.name, default: [:]][$1.element] = $1 }
     }
 
@@ -44,17 +48,17 @@ final class FormTask: Sendable {
 
     /// Why the view has no row for the task.
     var skipReason: String? {
-        view.question.map(elementCount) == 0 ? "no segments" : skipReason(ofElement: 0)
+        view.extracted.map(elementCount) == 0 ? "no segments" : skipReason(ofElement: 0)
     }
 
     func skipReason(ofElement element: Int) -> String? {
-        guard let question = view.question, label(of: question, element: element) == nil else { return nil }
+        guard let question = view.extracted, label(of: question, element: element) == nil else { return nil }
         return answer.asks(question, about: element, of: view.form) ? "question left blank" : "question not asked"
     }
 
     /// Says that the view has the ends of relations without the relations.
     var caveat: String? {
-        guard let ends = view.question?.name,
+        guard let ends = view.extracted?.name,
             view.form.questions.contains(where: {
                 $0.kind == .relations && $0.on == ends && answer.members[$0.name]?.elements?.isEmpty == false
             })
@@ -63,7 +67,7 @@ final class FormTask: Sendable {
     }
 
     /// The answers to what the view presents.
-    var votes: [VersionVote] { view.question.map { votes(on: $0).first ?? [] } ?? given.map(\.vote) }
+    var votes: [VersionVote] { view.extracted.map { votes(on: $0).first ?? [] } ?? wholeVotes }
 
     var files: [FieldFile] { view.form.fileFields.flatMap(fields.files) }
 

@@ -2,27 +2,28 @@ internal import Consensus
 internal import LabelStore
 internal import QuorumCore
 
-/// How an export presents a form: whole, or one question as a project of its kind.
-struct FormView: Sendable {
+/// How an export presents a form: with a column for each question, or as the label of one.
+final class FormView: Sendable {
     let form: Form
-    /// nil for the whole form.
+    /// The question whose value is the label of a row; nil for the whole form.
     let question: QuestionSettings?
+    /// The same, if that value is only a part of the stored label.
+    let extracted: QuestionSettings?
     let whole: Project
     /// Whether each pair of a ranking is a row, as if it had been asked as a comparison.
     let splitsRanking: Bool
 
-    /// Returns nil for a project without a form.
-    init?(_ project: Project, asking question: QuestionSettings? = nil, format: ExportFormat? = nil) {
-        guard project.form.encoding == .object else { return nil }
+    init(_ project: Project, asking question: QuestionSettings? = nil, format: ExportFormat? = nil) {
         form = project.form
-        self.question = question
+        self.question = question ?? form.bareQuestion
+        extracted = question
         whole = project
         splitsRanking = question?.kind == .ranking && format?.info.splitsRankings == true
     }
 
     /// The project that the formats see.
     var project: Project {
-        guard let question else { return whole }
+        guard let question = extracted else { return whole }
         let shown = splitsRanking ? QuestionSettings(kind: .pairwise) : question
         var bare = QuestionSettings(
             kind: shown.kind, labels: shown.labels, scale: shown.scale, matching: shown.matching)
@@ -43,6 +44,9 @@ struct FormView: Sendable {
     var questions: [QuestionSettings] { question.map { [$0] } ?? form.questions }
     var rule: FormQuestion { whole.formQuestion }
 
+    /// Whether the vote on each question is derived from the answers, and reported under its name.
+    var namesQuestions: Bool { form.encoding == .object }
+
     /// The fields with words that the question responds to. What it compares or edits is a response itself.
     var context: [FormField] {
         let compared = question.flatMap { $0.ordersOptions ? $0.options : nil } ?? []
@@ -57,19 +61,20 @@ struct FormView: Sendable {
     }
 
     func example(_ row: VersionExample, key: String, votes: [VersionVote], tags: TranscriptTags?) -> Example {
-        let task = FormTask(row, votes: votes, in: self)
+        let task = FormTask(row.chunk.content, label: row.label, votes: votes, in: self)
         let chunk = Chunk(
             id: row.chunk.id, source: row.chunk.source, ordinal: row.chunk.ordinal,
             content: content(row.chunk.content, with: task.fields))
         return Example(
             key: key, ordinal: row.ordinal, split: row.split, group: row.group, chunk: chunk, source: row.source,
-            label: question.flatMap { task.label(of: $0) } ?? row.label, item: row.item, tags: tags, form: task)
+            label: extracted.flatMap { task.label(of: $0) } ?? row.label, item: row.item, tags: tags, task: task)
     }
 
     /// The chunk with the texts that the question is about, and without the fields in its metadata.
     private func content(_ stored: ChunkContent, with fields: TaskFields) -> ChunkContent {
+        guard namesQuestions else { return stored }
         let imported = ImportedFields(json: stored.metadata)
-        let others = imported.names.filter { form[field: $0] == nil }
+        let others = imported.names.filter { form[field: $0].map(form.isInChunk) ?? true }
         let object = JSONBuilder.object { json in for name in others { json.member(name, json: imported[name].json) } }
         let metadata = others.isEmpty ? nil : object
         let text = question == nil ? stored.text ?? "" : fields.plainText(of: passageField.map { [$0] } ?? context)

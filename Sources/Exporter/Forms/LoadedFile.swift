@@ -27,11 +27,6 @@ extension FieldFile {
     var storageKey: String { MediaKey.blob(sha256) }
 }
 
-extension Form {
-    /// The fields with pictures or recordings, except for a main recording, which is the chunk.
-    var fileFields: [FormField] { fieldsOfCells.filter(\.type.isFile) }
-}
-
 extension TaskFields {
     func files(in field: FormField) -> [FieldFile] { field.storedFiles(in: values[field.name]) }
 }

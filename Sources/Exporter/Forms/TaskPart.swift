@@ -42,7 +42,7 @@ extension Example {
         return Example(
             key: "\(key)-\(suffix)", ordinal: ordinal, split: split, group: group,
             chunk: Chunk(id: chunk.id, source: chunk.source, ordinal: chunk.ordinal, content: content), source: source,
-            label: label, item: item, tags: tags, form: form, part: part)
+            label: label, item: item, tags: tags, task: task, part: part)
     }
 }
 

@@ -28,10 +28,12 @@ struct Utterance: Sendable {
 
     /// Its place in the source. The speaker is named after the task, since `S1` is somebody else in each.
     func span(inTask key: String) -> AudioSpan {
-        AudioSpan(
+        var span = AudioSpan(
             sampleRate: chunk.sampleRate, startSample: chunk.startSample + Int64(samples.lowerBound),
             endSample: chunk.startSample + Int64(samples.upperBound), start: chunk.start + start,
             end: chunk.start + end, cut: chunk.cut, confidence: chunk.confidence, mediaKey: chunk.mediaKey,
             peakDBFS: .nan, rmsDBFS: .nan, channel: chunk.channel, speaker: "\(key)-\(track)", metadata: chunk.metadata)
+        span.sha256 = chunk.sha256
+        return span
     }
 }

@@ -5,17 +5,10 @@ internal import TableIO
 struct ExampleBatch {
     static let joinedInputColumn = "input"
 
-    private let kind: TaskKind
-    private var form: FormBatch?
+    private let form: Form
+    private var cells: FormBatch
     private(set) var mediaKeys: [String?] = []
     private(set) var tasks: [TaskID] = []
-    private var passage = NullableTexts()
-    /// The texts of a pair.
-    private var pairA = NullableTexts()
-    private var pairB = NullableTexts()
-    private var answer = UTF8Column()
-    /// The answers, if their shape is a number.
-    private var numbers: [Int64] = []
     private var id = UTF8Column()
     private var source = UTF8Column()
     private var group = UTF8Column()
@@ -25,21 +18,12 @@ struct ExampleBatch {
     private var support: [Int64] = []
     private var votes: [Int64] = []
 
-    init(kind: TaskKind, form: Form?) {
-        self.form = form.map(FormBatch.init)
-        self.kind = kind
-    }
+    init(_ form: Form) { (self.form, cells) = (form, FormBatch(form)) }
 
     mutating func append(_ example: Example) {
         mediaKeys.append(example.audio?.mediaKey)
         tasks.append(example.label.task)
-        if let task = example.form { form?.append(task) } else { passage.append(example.passage?.text) }
-        if kind.hasTextPair {
-            pairA.append(example.passage?.pair?.a)
-            pairB.append(example.passage?.pair?.b)
-        }
-        if kind.answerShape == .number { numbers.append(Int64(example.label.label) ?? 0) }
-        answer.append(example.label.label.utf8)
+        cells.append(example)
         id.append(example.key.utf8)
         source.append(example.source.filename.utf8)
         group.append(example.group.utf8)
@@ -58,10 +42,10 @@ struct ExampleBatch {
     /// Each example's whole input as one text, so that a stock response to two prompts does not make them duplicates.
     /// A recording is represented by its id, because missing texts would all be equal.
     private var joinedInput: Column {
-        let parts = kind.hasTextPair ? [passage, pairA, pairB] : [passage]
+        let parts = cells.columns.prefix(form.fields.count)
         var joined = UTF8Column()
         for (row, mediaKey) in mediaKeys.enumerated() {
-            let texts = mediaKey == nil ? parts.map { $0.values.string(row) } : [id.string(row)]
+            let texts = mediaKey == nil ? parts.map { $0.text(row) ?? "" } : [id.string(row)]
             joined.append(texts.filter { !$0.isEmpty }.joined(separator: "\n").utf8)
         }
         return Column(name: Self.joinedInputColumn, storage: .utf8(joined))
@@ -69,16 +53,8 @@ struct ExampleBatch {
 
     /// Lists are encoded as JSON.
     private func columns(withPassages: Bool) -> [Column] {
-        var all: [Column] = []
-        if withPassages {
-            all.append(Column(name: kind.passageColumn, storage: .utf8(passage.values), validity: passage.validity))
-        }
-        for (name, texts) in zip(kind.pairColumns, [pairA, pairB]) {
-            all.append(Column(name: name, storage: .utf8(texts.values), validity: texts.validity))
-        }
-        all.append(
-            Column(name: kind.answerColumn, storage: kind.answerShape == .number ? .int64(numbers) : .utf8(answer)))
-        return (form?.columns ?? all) + [
+        // A project that takes both media may have only recordings.
+        cells.columns.dropFirst(withPassages || form.soleMedium != nil ? 0 : 1) + [
             Column(name: "id", storage: .utf8(id)),
             Column(name: "source", storage: .utf8(source)),
             Column(name: "group", storage: .utf8(group)),

@@ -29,7 +29,7 @@ package struct ExportedRows: Sendable {
     /// Each example's split; nil for examples that are erased, filtered out or skipped by the format.
     let splitsByOrdinal: [Split?]
     /// The fields and questions of a form that are exported.
-    let form: Form?
+    let form: Form
 
     /// Loads the examples for measuring.
     package func table(withVotes: Bool) async throws(ExportError) -> VersionTable {

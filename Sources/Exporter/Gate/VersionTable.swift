@@ -23,8 +23,8 @@ package struct VersionTable: Sendable {
     /// The columns that are joined into `inputColumn`, for examples that no single column identifies.
     package let inputSources: Set<String>
     package let hasRecordings: Bool
-    /// With a form, the splits have the columns of `FormBatch` in place of an input and an answer.
-    package let form: Form?
+    /// The fields and questions that the splits have.
+    package let form: Form
     /// Takes the place of `votes`, for each question of a form that people answer independently.
     package let votesByQuestion: [String: Table]
     /// The storage keys of the files in a form's fields.
@@ -51,18 +51,19 @@ package struct VersionTable: Sendable {
         } catch {
             throw ExportError(store: error)
         }
-        let (kind, form) = (project.kind, part ?? FormView(project)?.form)
+        let (kind, form, view) = (project.kind, part ?? project.form, FormView(project))
         var votesByQuestion: [String: VoteBatch] = [:]
         var fileKeys: Set<String> = []
         var batches: [Split: ExampleBatch] = [:]
         var tasks: Set<TaskID> = []
         var (hasPassages, hasRecordings) = (false, false)
-        let pages = ExamplePages(of: frozen, in: store, pageLength: pageLength, view: FormView(project))
+        let pages = ExamplePages(of: frozen, in: store, pageLength: pageLength, view: view)
         try await pages.read { (page) throws(ExportError) in
             for example in page where isIncluded(example.ordinal) {
-                batches[example.split, default: ExampleBatch(kind: kind, form: form)].append(example)
+                batches[example.split, default: ExampleBatch(form)].append(example)
                 if example.passage == nil { hasRecordings = true }
-                guard let form, let task = example.form else {
+                let task = example.task
+                guard view.question == nil else {
                     if example.passage != nil { hasPassages = true }
                     if withVotes { tasks.insert(example.label.task) }
                     continue

@@ -15,13 +15,17 @@ struct ExportMeasures {
     private var seconds: [Split: [Double]] = [:]
     private var levels: [Double] = []
     private var votes: VoteCodes
-    private let form: Form
+    /// The question of each row's label; nil for a whole form.
+    private let sole: QuestionSettings?
     /// The questions of a whole form, with the votes on each.
     private var questions: [(settings: QuestionSettings, votes: VoteCodes)]
 
-    init(_ project: Project) {
-        form = project.form
-        questions = form.named.questions.filter(\.isIndependent).map { ($0, VoteCodes(storesSingleVotes: false)) }
+    init(_ view: FormView) {
+        let project = view.project
+        sole = view.question == nil ? nil : project.questions[0]
+        questions = (sole == nil ? project.questions : []).filter(\.isIndependent).map {
+            ($0, VoteCodes(storesSingleVotes: false))
+        }
         // The ordinal alpha sums in the order of the codes, so omitting a rating could change its last digit.
         votes = VoteCodes(storesSingleVotes: project.kind.answerShape == .number)
     }
@@ -33,12 +37,8 @@ struct ExportMeasures {
     mutating func add(_ example: Example, votes: ArraySlice<VersionVote>) {
         let split = example.split
         rows[split] += 1
-        if let task = example.form {
-            add(task, of: example)
-        } else if let passage = example.passage {
-            contents.add(Self.hash([passage.text, passage.pair?.a ?? "", passage.pair?.b ?? ""]), in: split)
-        }
-        if form.bareQuestion?.hasClasses == true {
+        add(example.task, of: example)
+        if sole?.hasClasses == true {
             labels[example.label.label, default: SplitCounts()][split] += 1
         }
         if let span = example.audio {
@@ -53,8 +53,8 @@ struct ExportMeasures {
 
         // A main recording is added when it is read.
         let form = task.view.form
-        if form.medium == .text {
-            let values = form.fields.map { task.fields.values[$0.name].map($0.identity)?.json ?? "" }
+        if form.medium == .text, example.audio == nil {
+            let values = form.fields.map { task.fields.values[$0.name].map($0.identity)?.answer ?? "" }
             contents.add(Self.hash(values + [String(example.part?.number ?? 0)]), in: split)
         }
         for index in questions.indices {
@@ -86,7 +86,7 @@ struct ExportMeasures {
     }
 
     private var agreement: [MeasuredValue] {
-        if let sole = form.bareQuestion { return sole.isIndependent ? Self.agreement(of: votes, on: sole) : [] }
+        if let sole { return sole.isIndependent ? Self.agreement(of: votes, on: sole) : [] }
         return questions.flatMap { question, votes in
             Self.agreement(of: votes, on: question).map {
                 MeasuredValue(

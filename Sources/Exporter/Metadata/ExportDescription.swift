@@ -21,7 +21,7 @@ struct ExportDescription {
     let answers: AnswerCounts
     let measures: MeasuredValues
     let gate: GateResult
-    var view: FormView?
+    let view: FormView
 
     var metadataFiles: [(name: String, bytes: [UInt8])] {
         var files: [(name: String, bytes: [UInt8])] = [

@@ -40,9 +40,9 @@ struct LineageFile {
             line.member("split", example.split.rawValue)
             line.member("version", json: version)
             line.object("consensus") { $0.members(of: example.label, policy: policy) }
-            if let task = example.form {
+            if example.task.view.namesQuestions {
                 line.array("questions") {
-                    $0.standings(of: task, element: example.utterance == nil ? nil : example.part?.number)
+                    $0.standings(of: example.task, element: example.utterance == nil ? nil : example.part?.number)
                 }
             }
             if let part = example.part { line.object("part") { $0.members(of: part) } }

@@ -40,19 +40,19 @@ struct RecordLoader: Sendable {
         try ExportError.checkCancellation()
         let chunk = example.chunkDescription
         var remaining = item.slot.mediaSize
-        for (index, file) in (example.form?.files ?? []).enumerated()
+        for (index, file) in example.task.files.enumerated()
         where type(of: format).info.forms.holds(file.type.hasPrefix("image/") ? .image : .audio) {
-            let bytes = try await media.bytes(of: file.storageKey, size: Int64(file.bytes), chunk: chunk)
+            let bytes = try await media.bytes(of: file, chunk: chunk)
             item.record.files.append(LoadedFile(file, bytes: bytes, at: index, of: example))
             remaining -= Int64(file.bytes)
         }
         guard let span = example.audio else { return }
         let recording: MediaFile
         if let utterance = example.utterance, let whole = item.wholeChunk {
-            recording = try await whole.read(span.mediaKey, size: remaining, chunk: chunk, from: media)
+            recording = try await whole.read(span, size: remaining, chunk: chunk, from: media)
                 .excerpt(utterance.samples, chunk: chunk)
         } else {
-            recording = try await media.read(span.mediaKey, size: remaining, chunk: chunk)
+            recording = try await media.read(span, size: remaining, chunk: chunk)
         }
         item.recordingHash = recording.contentHash
         item.record.features = try extractor?.features(of: recording, chunk: chunk)

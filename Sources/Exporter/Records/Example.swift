@@ -17,16 +17,16 @@ final class Example: Sendable {
     let tagRemoval: TranscriptTags.Removal?
     /// The ID that the item was imported with; nil for a chunk of an upload.
     let item: String?
-    let form: FormTask?
+    let task: FormTask
     /// nil for a whole task.
     let part: TaskPart?
     private let parsedFields = Mutex<ImportedFields?>(nil)
 
     init(
         key: String, ordinal: Int, split: Split, group: String, chunk: Chunk, source: Source, label: ConsensusLabel,
-        item: String? = nil, tags: TranscriptTags? = nil, form: FormTask? = nil, part: TaskPart? = nil
+        item: String? = nil, tags: TranscriptTags? = nil, task: FormTask, part: TaskPart? = nil
     ) {
-        self.form = form
+        self.task = task
         self.part = part
         tagRemoval = tags?.remove(from: label.label)
         self.key = key
@@ -54,7 +54,7 @@ final class Example: Sendable {
     /// The strings in the default columns, for estimating the size of a row.
     var strings: [String?] {
         [
-            passage?.text, passage?.pair?.a, passage?.pair?.b, form?.storedMetadata ?? chunk.content.metadata, answer,
+            passage?.text, passage?.pair?.a, passage?.pair?.b, task.storedMetadata, answer,
             key, source.filename,
             group,
         ]
@@ -89,7 +89,7 @@ final class Example: Sendable {
 
     /// The item's own language if it was imported with one, or else its source's.
     var language: String? {
-        func column(_ name: String) -> String? { importedFields[name].text ?? form?.fields.values[name]?.text }
+        func column(_ name: String) -> String? { importedFields[name].text ?? task.fields.values[name]?.text }
         return column("language") ?? column("lang") ?? source.details.language
     }
 

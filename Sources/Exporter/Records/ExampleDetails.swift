@@ -12,16 +12,19 @@ package struct ExampleDetails: Sendable {
     /// Whether its label is a model's prediction that was accepted without votes.
     package let isAccepted: Bool
 
-    package static func load(_ version: DatasetVersion, from store: LabelStore) async throws(ExportError) -> [Self] {
+    package static func load(_ version: DatasetVersion, of project: Project, from store: LabelStore)
+        async throws(ExportError) -> [Self]
+    {
         var details: [Self] = []
-        try await ExamplePages(of: version, in: store, pageLength: 1000).read { (page) throws(ExportError) in
+        try await ExamplePages(of: version, in: store, pageLength: 1000, view: FormView(project)).read {
+            (page) throws(ExportError) in
             details += page.map { Self($0) }
         }
         return details
     }
 
     private init(_ example: Example) {
-        let imported = example.importedFields
+        let imported = ImportedFields(json: example.task.storedMetadata)
         var fields = Dictionary(uniqueKeysWithValues: imported.names.map { ($0, imported[$0]) })
         let hasOwnSpeaker = example.audio?.speaker != nil || example.source.cutting.splitsChannels
         fields["speaker"] = hasOwnSpeaker ? .string(example.speaker) : fields["speaker"] ?? .string(example.group)

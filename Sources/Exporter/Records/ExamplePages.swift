@@ -5,7 +5,7 @@ internal import QuorumCore
 struct ExamplePages: Sendable {
     let version: VersionID
     let store: LabelStore
-    let view: FormView?
+    let view: FormView
     private let pageLength: Int
     /// Nil to keep them.
     private let tags: TranscriptTags?
@@ -18,7 +18,7 @@ struct ExamplePages: Sendable {
     /// - Parameter selection: The split of each example to read, by ordinal, from an earlier pass. Nil reads all.
     init(
         of version: DatasetVersion, in store: LabelStore, pageLength: Int, selection: [Split?]? = nil,
-        tags: TranscriptTags? = nil, view: FormView? = nil
+        tags: TranscriptTags? = nil, view: FormView
     ) {
         self.view = view
         self.tags = tags
@@ -32,20 +32,22 @@ struct ExamplePages: Sendable {
 
     /// Calls `body` with each page in order, reading ahead in the background.
     func read(_ body: ([Example]) async throws(ExportError) -> Void) async throws(ExportError) {
-        try await read({ (examples) throws(ExportError) in examples }, body)
+        try await read(withVotes: false, { (examples) throws(ExportError) in examples }, body)
     }
 
     /// Calls `body` with each transformed page in order, reading and transforming ahead in the background.
     func read<Page: Sendable>(
-        _ transform: @escaping @Sendable ([Example]) async throws(ExportError) -> Page,
+        withVotes: Bool, _ transform: @escaping @Sendable ([Example]) async throws(ExportError) -> Page,
         _ body: (Page) async throws(ExportError) -> Void
     ) async throws(ExportError) {
         let count = (exampleCount + pageLength - 1) / pageLength
         try await readAhead(
-            count, read: { (number) throws(ExportError) in try await transform(try await page(number)) }, body)
+            count,
+            read: { (number) throws(ExportError) in try await transform(try await page(number, withVotes: withVotes)) },
+            body)
     }
 
-    private func page(_ number: Int) async throws(ExportError) -> [Example] {
+    private func page(_ number: Int, withVotes: Bool) async throws(ExportError) -> [Example] {
         try ExportError.checkCancellation()
         let first = number * pageLength
         let ordinals = first..<min(first + pageLength, exampleCount)
@@ -54,7 +56,7 @@ struct ExamplePages: Sendable {
         var votes: [TaskID: [VersionVote]] = [:]
         do {
             rows = try await store.versions.examples(of: version, ordinals: ordinals, splits: splits)
-            if view != nil {
+            if withVotes || view.namesQuestions {
                 let all = try await store.versions.votes(of: version, tasks: rows.map(\.label.task))
                 votes = Dictionary(grouping: all, by: \.task)
             }
@@ -68,15 +70,9 @@ struct ExamplePages: Sendable {
             let builder =
                 if let cached, cached.source == row.source.id { cached.builder } else { ExampleKey(in: row.source) }
             cached = (row.source.id, builder)
-            if let view {
-                return view.example(
-                    row, key: builder.key(of: row.chunk), votes: votes[row.label.task] ?? [], tags: tags)
-            }
-            return Example(
-                key: builder.key(of: row.chunk), ordinal: row.ordinal, split: row.split, group: row.group,
-                chunk: row.chunk, source: row.source, label: row.label, item: row.item, tags: tags)
+            return view.example(row, key: builder.key(of: row.chunk), votes: votes[row.label.task] ?? [], tags: tags)
         }
-        return view?.question == nil ? tasks : tasks.flatMap { $0.rows(tags: tags) }
+        return view.extracted == nil ? tasks : tasks.flatMap { $0.rows(tags: tags) }
     }
 }
 

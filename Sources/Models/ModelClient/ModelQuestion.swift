@@ -29,7 +29,7 @@ package struct ModelQuestion: Sendable, Hashable {
     package var protocols: [ModelAPI] {
         var protocols: [ModelAPI] = []
         if form.mainTranscription != nil || recogniserDraft != nil { protocols.append(.transcriptions) }
-        let hasOtherRecordings = form.otherFiles.contains { $0.type == .audio }
+        let hasOtherRecordings = form.fileFields.contains { $0.type == .audio }
         if !hasOtherRecordings, !form.chatQuestions.isEmpty, form.kind != .transcription { protocols.append(.chat) }
         if !form.backendQuestions.isEmpty { protocols.append(.labelStudio) }
         return protocols
@@ -64,14 +64,11 @@ extension Form {
         return questions.filter { $0.isVoted && !$0.isRetired && !timed.contains($0.name) }
     }
 
-    /// The pictures and recordings besides a main recording.
-    var otherFiles: [FormField] { fields.dropFirst(medium == .audio ? 1 : 0).filter(\.type.isFile) }
-
     /// What a Label Studio backend is asked: the segments if there are any, or else all that a control can answer.
     var backendQuestions: [QuestionSettings] {
         if let draft = SegmentDraft.all(of: self).first { return [draft.question] }
         var asked: [QuestionSettings] = []
-        for question in questions where otherFiles.isEmpty && question.isVoted && !question.isRetired {
+        for question in questions where fileFields.isEmpty && question.isVoted && !question.isRetired {
             let isAboutParts = question.each != nil || question.kind == .relations
             guard ControlType.of(question.kind) != nil, question.options.count == question.kind.pairColumns.count,
                 !isAboutParts || regions(of: question) != nil, parents(of: question).allSatisfy(asked.contains)

@@ -3,7 +3,7 @@ package import QuorumCore
 /// A model's answer to one item.
 package struct ModelAnswer: Sendable, Hashable {
     /// In the stored form of an answer (see `CanonicalAnswer`), valid for the question.
-    package let label: String
+    package var label: String
     /// The model's confidence in the answer, from 0 to 1.
     package var score: Double?
     /// The confidence in each word of a transcript, if the model gave any.

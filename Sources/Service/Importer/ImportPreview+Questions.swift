@@ -42,7 +42,7 @@ extension ImportPreview {
         roles[.text] = areRecordings ? fields.recordings.first : fields.text
         let rows = export.records.prefix(Self.maxRows).map { record in names.map { record.data[$0]?.cell ?? "" } }
         self.init(tool: format, columns: names, rows: rows, roles: roles)
-        let likely = export.likelyQuestions(for: project?.answers)
+        let likely = export.likelyQuestions(for: project.map { $0.form.mainQuestion?.schema ?? $0.answers })
         let others = export.questions.filter { other in
             other.answers > 0 && !(other.isUncertain && other.isFreeText) && !likely.contains { $0.name == other.name }
         }

@@ -41,7 +41,7 @@ package struct Importer: Sendable {
                 policy: QuorumPolicy(agree: 1, max: 1), chunking: .default, createdAt: Timestamp(milliseconds: 0))
         let input = ImportInput(
             path, named: name, options: settings.tables, columns: settings.columns,
-            kind: store == nil ? nil : project.kind)
+            kind: store == nil ? nil : project.form.plainKind)
         let context = ImportContext(project: project, store: store, settings: settings, pass: .preview)
         let format = try format ?? ImportFormat(detectedIn: input, context)
         var preview = try await format.reader(of: input, context).preview()
@@ -59,7 +59,8 @@ package struct Importer: Sendable {
     /// - Parameter name: the original file name, if it differs from `path`.
     package func check(_ path: String, _ format: ImportFormat? = nil, name: String? = nil) async throws -> ImportCheck {
         try await check(
-            ImportInput(path, named: name, options: settings.tables, columns: settings.columns, kind: project.kind),
+            ImportInput(
+                path, named: name, options: settings.tables, columns: settings.columns, kind: project.form.plainKind),
             format)
     }
 
@@ -90,7 +91,8 @@ package struct Importer: Sendable {
         by actor: UserID?, now: @Sendable () -> Timestamp, progress: @Sendable (Double) -> Void = { _ in }
     ) async throws -> ImportOutcome {
         let input = ImportInput(
-            path, named: name, options: settings.tables, columns: settings.columns, kind: project.kind)
+            path, named: name, options: settings.tables, columns: settings.columns, kind: project.form.plainKind)
+        try await store.operations.finish(in: project.id, at: now())
         let check = try await check(input, format)
         let digest = try Self.digest(of: path)
         let file = ImportFile(

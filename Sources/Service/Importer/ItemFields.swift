@@ -27,32 +27,12 @@ struct ItemFields {
         mainSpelling = project.form.mainQuestion.map(AnswerSpelling.init)
     }
 
-    /// - Parameters:
-    ///   - text: the text or, for a pair, the prompt.
-    ///   - a: the first text of a pair.
-    ///   - group: nil for the file's group, or else to group items with identical content.
-    ///   - metadata: the remaining columns as a JSON object.
-    func content(
-        text: String?, a: String?, b: String?, group: String?, metadata: String? = nil, row: Int
-    ) throws(ImportError) -> ImportedContent {
-        let columns = settings.columns
-        guard project.medium != .audio else {
-            throw error(
-                row, columns.text,
-                "this is an audio project; give each row its recording or its task number, or keep only start, end and text"
-            )
-        }
-        var pair: TextPair?
-        if project.kind.hasTextPair {
-            pair = TextPair(a: try required(a, row, columns.a), b: try required(b, row, columns.b))
-        }
-        let text =
-            try project.kind.hasTextPair ? validated(text ?? "", row, columns.text) : required(text, row, columns.text)
-        let group = try group.map { (value) throws(ImportError) in try validatedName(value, row, columns.group) }
-        return ImportedContent(
-            text: text, pair: pair, group: group ?? settings.details.group ?? Self.defaultGroup(text, pair),
-            metadata: try metadata.map { (value) throws(ImportError) in try validated(value, row, "the other columns") }
-        )
+    /// The error for a table of texts in a project of recordings.
+    var missingRecording: ImportError {
+        ImportError(
+            "missing_column", path, field: project.form.fields[0].name,
+            "no column names recordings, and this is an audio project; give each row its recording or its task number"
+                + (project.form.plainKind == .transcription ? ", or keep only start, end and text" : ""))
     }
 
     /// Identifies an item by its ID, its task number, or a hash of its content, in that order.

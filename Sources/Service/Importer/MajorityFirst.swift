@@ -20,7 +20,7 @@ extension [ImportedItem] {
             // Which of an annotator's answers counts depends on their order too.
             guard Set(answers.map { $0.annotator.lowercased() }).count == answers.count else { continue }
             let (question, content) = (project.question, self[positions[0].item].content)
-            let context = AnswerContext(text: content?.text, metadata: content?.metadata, purpose: .label)
+            let context = AnswerContext(of: content, purpose: .label)
             let keys = answers.map { question.key(of: (try? question.canonical($0.answer, in: context)) ?? $0.answer) }
             for (position, index) in zip(positions, Self.order(of: keys, agree: policy.agree)) {
                 items[position.item].annotations[position.answer] = answers[index]

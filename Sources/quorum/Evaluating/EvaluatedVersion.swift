@@ -14,7 +14,9 @@ struct EvaluatedVersion {
         let (folder, project, name) = try frozen.location()
         return try await folder.withStore { store in
             let version = try await store.version(name, ofProject: project)
-            var loaded = Self(examples: try await ExampleDetails.load(version, from: store))
+            var loaded = Self(
+                examples: try await ExampleDetails.load(
+                    version, of: store.versions.project(of: version.id), from: store))
             if !models.isEmpty { try await checkLabels(of: version, in: store) }
             for model in models {
                 try loaded.add(await store.versions.predictions(by: model, for: version), by: model)
@@ -36,8 +38,11 @@ struct EvaluatedVersion {
 
     /// Renaming a label changes predictions but no version, so right answers would count as wrong.
     private static func checkLabels(of version: DatasetVersion, in store: LabelStore) async throws {
-        let current = Set(try await store.projects.project(version.project).labels)
-        guard try await !current.isSuperset(of: store.versions.project(of: version.id).labels) else { return }
+        let current = try await store.projects.project(version.project).form
+        let areKept = try await store.versions.project(of: version.id).questions.allSatisfy {
+            Set($0.labels).isSubset(of: current[question: $0.name]?.labels ?? [])
+        }
+        guard !areKept else { return }
         throw CommandFailure(
             "refused", "The labels have changed since \(version.name); freeze a new version to compare these models.")
     }

@@ -20,9 +20,9 @@ extension MeasureInput {
         let note =
             media == nil && version.hasRecordings
             ? "recordings are in another storage; set its credentials as for quorum serve" : nil
-        if let form = version.form {
+        if version.form.encoding == .object {
             self.init(
-                form: form, splits: splits, folder: copies ?? media.map { MediaFolder(path: $0).storageRoot },
+                form: version.form, splits: splits, folder: copies ?? media.map { MediaFolder(path: $0).storageRoot },
                 votes: version.votesByQuestion, source: source,
                 recordingsNote: note)
             return

@@ -108,7 +108,7 @@ struct PredictCommand: AsyncParsableCommand {
             let run = try makeRun(for: project, status)
             // Without recordings and pictures, the storage's credentials are not needed.
             let hasRecordings = try await store.sources.uploadedFiles(in: project.id).contains { $0.kind == .audio }
-            guard hasRecordings || project.form.named.fields.contains(where: \.type.isFile) else {
+            guard hasRecordings || !project.form.fileFields.isEmpty else {
                 return try await run.perform(on: frozen, in: store, media: nil)
             }
             return try await folder.withStoreAndMedia { try await run.perform(on: frozen, in: $0, media: $1) }

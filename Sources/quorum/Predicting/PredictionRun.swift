@@ -21,11 +21,11 @@ struct PredictionRun: Sendable {
     /// What the question applies to.
     var media: Set<MediaKind> { question.medium.map { [$0] } ?? [.audio, .text] }
 
-    var finder: InputFinder { InputFinder(kind: question.form.kind, media: media, out: out, status: status) }
+    var finder: InputFinder { InputFinder(kind: question.form.plainKind, media: media, out: out, status: status) }
 
     /// - Throws: `CommandFailure` if the model cannot take the item.
     func check(_ item: InputItem, of input: String) throws {
-        guard media.contains(item.medium), !question.form.kind.hasTextPair || item.subject.pair != nil else {
+        guard media.contains(item.medium), !question.form.hasPair || item.subject.pair != nil else {
             throw finder.unsuitable(input)
         }
         guard item.medium == .audio, settings.api == .labelStudio, !settings.isOnThisMachine else { return }
@@ -38,9 +38,8 @@ struct PredictionRun: Sendable {
     /// A chat model needs all fields of a form. A file fills only the main one, and a table has no stored pictures.
     private func checkFields(of input: PredictionInput) throws {
         guard settings.api == .chat else { return }
-        let fields = question.form.named.fields
-        var missing = fields.filter { $0.type == .image || $0.hasElements || $0 != fields[0] }
-        if case .table = input { missing = fields.filter(\.type.isFile) }
+        var missing = question.form.fieldsInMetadata
+        if case .table = input { missing = question.form.fields.filter(\.type.isFile) }
         guard let field = missing.first else { return }
         throw CommandFailure(
             "usage",

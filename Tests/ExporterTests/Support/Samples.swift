@@ -32,12 +32,16 @@ enum Samples {
     ) -> Example {
         let id = Int64(ordinal)
         let chunk = Chunk(id: ChunkID(id), source: source.id, ordinal: ordinal, content: content)
+        let decided = ConsensusLabel(
+            task: TaskID(id), label: label, key: label, support: support, votes: votes, method: method, annotations: [],
+            decidedAt: Timestamp(milliseconds: 0))
+        let project = Project(
+            id: ProjectID(1), name: "P", kind: .classification, guidelines: "", labels: [],
+            policy: QuorumPolicy(clampingAgree: 1, max: 1, matching: Matching()), chunking: .default,
+            createdAt: Timestamp(milliseconds: 0))
         return Example(
             key: ExampleKey(in: source).key(of: chunk), ordinal: ordinal, split: split, group: group, chunk: chunk,
-            source: source,
-            label: ConsensusLabel(
-                task: TaskID(id), label: label, key: label, support: support, votes: votes, method: method,
-                annotations: [], decidedAt: Timestamp(milliseconds: 0)))
+            source: source, label: decided, task: FormTask(content, label: decided, votes: [], in: FormView(project)))
     }
 
     static func project(kind: TaskKind = .transcription, labels: [String] = [], name: String = "P") throws -> Project {

@@ -66,8 +66,6 @@ package struct FormAnswer: Sendable, Equatable {
 }
 
 extension Form {
-    /// Nil for a project of one kind, for which files have other columns.
-    package var unlessBare: Form? { encoding == .bare ? nil : self }
 
     /// Reads a stored answer, label or key.
     package func values(in stored: String) -> FormAnswer {

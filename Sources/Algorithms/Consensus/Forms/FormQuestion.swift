@@ -135,3 +135,14 @@ extension QuestionSettings {
         }
     }
 }
+
+extension Form {
+    /// The questions whose texts are offered only after a person has committed their other answers.
+    ///
+    /// That a text exists would tell what a colleague answered to its condition, and that none does would give gold
+    /// away.
+    package func deferredDrafts(servesGold: Bool) -> [QuestionSettings] {
+        guard questions.contains(where: \.isIndependent) else { return [] }
+        return questions.filter { $0.matching.match == .verify && (servesGold || !parents(of: $0).isEmpty) }
+    }
+}

@@ -23,7 +23,7 @@ struct FormValidation {
 
     init(of answer: String, to form: Form, in context: AnswerContext) throws(AnswerError) {
         self.form = form
-        fields = TaskFields(of: form, text: context.text, metadata: context.metadata)
+        fields = context.fields(of: form)
         (duration, purpose, asked) = (context.duration, context.purpose, form.questions)
         var names: String { form.questions.map(\.name).joined(separator: ", ") }
         guard let members = JSONTree(answer)?.members else {

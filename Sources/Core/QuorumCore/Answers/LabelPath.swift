@@ -12,14 +12,19 @@ package enum LabelPath {
 
     /// A label's ancestors from the top, and then the label.
     package static func nodes(to label: String) -> [String] {
-        let components = components(of: label)
-        return components.indices.map { components[...$0].joined(separator: "/") }
+        let scalars = label.unicodeScalars
+        return scalars.indices.filter { scalars[$0] == "/" }.map { String(scalars[..<$0]) } + [label]
     }
 
     /// The labels in their order, with each missing ancestor before its first descendant.
-    package static func addingAncestors(to labels: [String]) -> [String] {
-        var known = Set(labels)
-        return labels.flatMap { label in nodes(to: label).filter { $0 == label || known.insert($0).inserted } }
+    ///
+    /// - Parameter limit: It stops at the first label that takes the result beyond this count.
+    package static func addingAncestors(to labels: [String], limit: Int = .max) -> [String] {
+        var (known, all) = (Set(labels), [String]())
+        for label in labels where all.count <= limit {
+            all += nodes(to: label).filter { $0 == label || known.insert($0).inserted }
+        }
+        return all
     }
 
     /// The labels that are no ancestor of another.

@@ -5,6 +5,7 @@ extension Form {
             "fields": .array(fields.map(\.tree)), "questions": .array(questions.map(\.tree)),
         ]
         if !formerFields.isEmpty { members["former_fields"] = .array(formerFields.map { JSONTree(strings: $0) }) }
+        if hasPair { members["pair"] = .bool(true) }
         return JSONTree.object(members).json
     }
 
@@ -18,6 +19,7 @@ extension Form {
         else { return nil }
         self.init(fields: fields.compactMap(FormField.init), questions: questions.compactMap(QuestionSettings.init))
         guard self.fields.count == fields.count, self.questions.count == questions.count else { return nil }
+        hasPair = tree["pair"] == .bool(true)
         formerFields = tree["former_fields"]?.elements?.map { $0.elements?.compactMap(\.text) ?? [] } ?? []
     }
 

@@ -22,6 +22,10 @@ package struct Form: Sendable, Hashable {
     /// without an ID are named after their fields, so an import needs these to recognise the earlier ones.
     package var formerFields: [[String]] = []
 
+    /// Whether the fields `a` and `b` are part of each chunk, as in a project that began with the kind `pairwise`.
+    package var hasPair = false
+    /// Whether the main field is a text in some tasks and a recording in others.
+    private(set) var mixesMedia = false
     package let encoding: Encoding
 
     package init(fields: [FormField], questions: [QuestionSettings]) {
@@ -38,13 +42,14 @@ package struct Form: Sendable, Hashable {
         fields = [main] + kind.pairColumns.map { FormField($0, .text) }
         questions = [question]
         encoding = .bare
+        (hasPair, mixesMedia) = (kind.hasTextPair, kind.medium == nil)
         questions[0].qualifiesLabels = false
     }
 
     /// The question whose values are stored as they are, in a project of one kind.
     package var bareQuestion: QuestionSettings? { encoding == .bare ? questions[0] : nil }
 
-    package var kind: TaskKind { encoding == .bare ? questions[0].kind : .form }
+    package var kind: TaskKind { bareQuestion?.kind ?? .form }
 
     /// The fields and questions whose values are stored and sent under their names. A project of one kind has none.
     package var named: (fields: [FormField], questions: [QuestionSettings]) {
@@ -57,6 +62,18 @@ package struct Form: Sendable, Hashable {
         return voted.count == 1 && voted[0].each == nil ? voted[0] : nil
     }
 
+    /// The main question, if tasks show only their chunks and it is of a kind that corpora, transcripts and other tools
+    /// answer without naming it.
+    package var plainQuestion: QuestionSettings? {
+        guard let question = mainQuestion, fields.allSatisfy(isInChunk), TaskKind.standalone.contains(question.kind),
+            !question.isOptional, question.matching.match != .path, question.options == question.kind.pairColumns
+        else { return nil }
+        return question
+    }
+
+    /// The kind of `plainQuestion`, or `.form` if there is none.
+    package var plainKind: TaskKind { plainQuestion?.kind ?? .form }
+
     package subscript(field name: String) -> FormField? { fields.first { $0.name == name } }
     package subscript(question name: String) -> QuestionSettings? { questions.first { $0.name == name } }
 
@@ -64,7 +81,7 @@ package struct Form: Sendable, Hashable {
     package var medium: MediaKind { fields.first.map { $0.type == .audio && !$0.isList } == true ? .audio : .text }
 
     /// Like `medium`, but nil for the kinds of project that take both recordings and texts.
-    package var soleMedium: MediaKind? { encoding == .bare ? kind.medium : medium }
+    package var soleMedium: MediaKind? { mixesMedia ? nil : medium }
 
     /// Whether it compares two things, which half of the people see swapped.
     package var hasSides: Bool { questions.contains { $0.kind.hasTextPair } }
@@ -74,4 +91,21 @@ package struct Form: Sendable, Hashable {
 
     /// Whether annotators see the texts that others have written.
     package var showsDrafts: Bool { questions.contains { $0.matching.match == .verify } }
+}
+
+/// Where the values of fields are stored.
+extension Form {
+    /// Whether a field is the chunk's own text or recording. Any other is a member of the chunk's metadata.
+    package func isInChunk(_ field: FormField) -> Bool {
+        guard field.name == fields[0].name else { return hasPair && (field.name == "a" || field.name == "b") }
+        return !field.hasElements && field.type != .image
+    }
+
+    package var fieldsInMetadata: [FormField] { fields.filter { !isInChunk($0) } }
+
+    /// All fields but a main recording.
+    package var fieldsOfCells: ArraySlice<FormField> { fields.dropFirst(medium == .audio ? 1 : 0) }
+
+    /// The fields with pictures or recordings, except for a main recording.
+    package var fileFields: [FormField] { fieldsOfCells.filter(\.type.isFile) }
 }

@@ -69,6 +69,8 @@ public struct AudioSpan: Sendable, Hashable {
     public var speaker: String?
     /// The remaining fields of an imported clip, as a JSON object.
     public var metadata: String?
+    /// Of its file. Nil if that was stored before Quorum recorded these.
+    package var sha256: String?
 
     public init(
         sampleRate: Int, startSample: Int64, endSample: Int64, start: Double, end: Double, cut: CutKind,

@@ -21,7 +21,7 @@ struct WebDatasetFormat: DatasetFormat {
         var strings = JSONBuilder()
         for case let text? in example.strings { strings.string(text) }
         var total = TarFile.footprint(of: Int64(strings.bytes.count + jsonOverhead) + extraSize)
-        let files = example.form?.files.map { Int64($0.bytes) } ?? []
+        let files = example.task.files.map { Int64($0.bytes) }
         total += files.reduce(0) { $0 + TarFile.footprint(of: $1) }
         if example.audio != nil { total += TarFile.footprint(of: mediaSize - files.reduce(0, +)) }
         if let text = kind.textMember(of: example) { total += TarFile.footprint(of: Int64(text.utf8.count)) }
@@ -92,12 +92,12 @@ private final class WebDatasetWriter: ShardWriter {
     func write(_ record: ExportRecord) throws(ExportError) {
         let example = record.example
         var record = record
-        let fields = example.form.map { task in
-            task.view.form.fileFields.flatMap { field in
-                task.fields.files(in: field).indices.map { field.name.lowercased() + (field.isList ? ".\($0)" : "") }
+        let fields = example.task.view.form.fileFields.flatMap { field in
+            example.task.fields.files(in: field).indices.map {
+                field.name.lowercased() + (field.isList ? ".\($0)" : "")
             }
         }
-        let suffixes = zip(fields ?? [], record.files).map { "\($0).\($1.fileExtension)" }
+        let suffixes = zip(fields, record.files).map { "\($0).\($1.fileExtension)" }
         for index in suffixes.indices { record.files[index].path = "\(example.key).\(suffixes[index])" }
         var json = JSONBuilder()
         json.object { $0.members(of: record, columns: columns) }

@@ -9,7 +9,7 @@ struct Cue {
     /// A segment without words shows its track, as a tag if it could be taken for a transcript.
     var text: String {
         guard example.answer.isEmpty, let track else { return example.answer }
-        return example.form?.view.words == nil ? track : "[\(track)]"
+        return example.task.view.words == nil ? track : "[\(track)]"
     }
 
     /// Who says a segment's words.

@@ -19,12 +19,12 @@ struct ChatFormat: FineTuningFormat {
     }
 
     static func caveat(for example: Example) -> String? {
-        if example.form?.dialogue.contains(where: { $0.others["weight"]?.integer == 0 }) == true {
+        if example.task.dialogue.contains(where: { $0.others["weight"]?.integer == 0 }) {
             return
                 "a turn has the weight 0. OpenAI's fine-tuning does not learn it, but TRL does; with TRL, train on the "
                 + "last reply only"
         }
-        guard example.form?.isTextAboutChat == true else { return nil }
+        guard example.task.isTextAboutChat else { return nil }
         return "the chat already ends with the assistant, so the question follows as a user message. If the written "
             + "text should replace the last reply, import the chat without that reply"
     }
@@ -51,8 +51,8 @@ struct ChatFormat: FineTuningFormat {
 
     /// The texts of the options that the label lists by position, one a line.
     private static func chosenOptions(of example: Example) -> String? {
-        guard let task = example.form, let question = task.view.question, question.choosesOptions else { return nil }
-        let options = task.fields.options(of: question)
+        guard let question = example.task.view.question, question.choosesOptions else { return nil }
+        let options = example.task.fields.options(of: question)
         return QuestionSettings.positions(in: example.answer)
             .map { TaskFields.text(of: options[$0]) ?? options[$0].json }.joined(separator: "\n")
     }
@@ -61,24 +61,21 @@ struct ChatFormat: FineTuningFormat {
         // The guidelines of a comparison say how to judge responses, not how to write them.
         if let pair = PreferencePair(example) { return pair.conversation(endingIn: pair.chosen) }
         let reply = ChatMessage(role: "assistant", content: chosenOptions(of: example) ?? example.answer)
-        let question = example.form?.view.question
-
+        let (task, question) = (example.task, example.task.view.question)
         let instruction = [guidelines, question?.wording.question ?? ""].filter { !$0.isEmpty }.joined(
             separator: "\n\n")
-        if let task = example.form, task.isWrittenReply {
+        if task.isWrittenReply {
             // A picture without a text needs a request.
             return (task.view.context.isEmpty ? [ChatMessage(role: "user", content: instruction)] : task.dialogue) + [
                 reply
             ]
         }
-        if let task = example.form, let question, task.isTextAboutChat {
+        if let question, task.isTextAboutChat {
             let request = ChatMessage(role: "user", content: instruction.isEmpty ? question.name : instruction)
             return task.dialogue + [request, reply]
         }
         let system = instruction.isEmpty ? [] : [ChatMessage(role: "system", content: instruction)]
-        let text =
-            example.form.map { $0.fields.plainText(of: $0.view.context, lettering: question?.options ?? []) }
-            ?? example.passage?.text
-        return system + [ChatMessage(role: "user", content: text ?? ""), reply]
+        let text = task.fields.plainText(of: task.view.context, lettering: question?.options ?? [])
+        return system + [ChatMessage(role: "user", content: text), reply]
     }
 }

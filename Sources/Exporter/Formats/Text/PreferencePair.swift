@@ -6,7 +6,7 @@ struct PreferencePair {
     let prompt: String
     let chosen: String
     let rejected: String
-    private let task: FormTask?
+    private let task: FormTask
 
     /// Returns nil for a tie, and for an example that orders no texts.
     init?(_ example: Example) {
@@ -14,13 +14,14 @@ struct PreferencePair {
             let tiers = question.ranking(in: example.label.label)?.tiers, tiers.count > 1, tiers[0].count == 1
         else { return nil }
         prompt = passage.text
-        task = example.form
+        task = example.task
         (chosen, rejected) = (texts[tiers[0][0]], texts[tiers[1][0]])
     }
 
     /// Whether any of the texts is a list of messages.
     var isConversational: Bool {
-        task?.view.form.isConversational ?? [prompt, chosen, rejected].contains { ChatMessage.parse($0) != nil }
+        task.view.form.isConversational
+            || task.view.form.hasPair && [prompt, chosen, rejected].contains { ChatMessage.parse($0) != nil }
     }
 
     /// The pair as messages. The prompt is the start that both conversations share.
@@ -34,12 +35,14 @@ struct PreferencePair {
     func conversation(endingIn response: String) -> [ChatMessage] {
         let ending = turns(in: response) ?? [ChatMessage(role: "assistant", content: response)]
         guard ending.first?.role == "assistant" else { return ending }
-        return (task?.dialogue ?? ChatMessage.parse(prompt) ?? [ChatMessage(role: "user", content: prompt)]) + ending
+        return ((task.view.form.hasPair ? ChatMessage.parse(prompt) : nil) ?? task.dialogue) + ending
     }
 
     /// Returns nil unless the response is a chat.
     private func turns(in response: String) -> [ChatMessage]? {
-        guard let view = task?.view else { return ChatMessage.parse(response) }
+        let view = task.view
+        // The texts of a pair have no declared type.
+        if view.form.hasPair { return ChatMessage.parse(response) }
         guard view.question?.options.contains(where: { view.form[field: $0]?.type == .chat }) == true else {
             return nil
         }
@@ -53,9 +56,9 @@ extension Example {
     /// The texts that its label puts in order, and the question that reads the label.
     var orderedTexts: (question: QuestionSettings, texts: [String])? {
         if let pair = passage?.pair { return (Self.comparison, [pair.a, pair.b]) }
-        guard let form, let question = form.view.question, question.kind == .ranking, question.ordersOptions else {
+        guard let question = task.view.question, question.kind == .ranking, question.ordersOptions else {
             return nil
         }
-        return (question, form.fields.options(of: question).map { $0.answer ?? "" })
+        return (question, task.fields.options(of: question).map { $0.answer ?? "" })
     }
 }

@@ -16,11 +16,11 @@ struct SQuADFormat: FineTuningFormat {
     init(_ context: ExportContext) {
         let own = [
             ExportColumn("title", .string, "the field `title`, or else the group") {
-                .string($0.example.form?.fields.values["title"]?.text ?? $0.example.group)
+                .string($0.example.task.fields.values["title"]?.text ?? $0.example.group)
             },
             ExportColumn("context", .string, "the text that was marked") { ColumnValue($0.example.passage?.text) },
             ExportColumn("question", .string, "what was asked about it") {
-                ColumnValue($0.example.form.map(Self.question))
+                .string(Self.question(of: $0.example.task))
             },
             ExportColumn("answers", Self.answersType, "the marked passages; none if the question is unanswerable") {
                 Self.answers(of: $0.example)

@@ -23,7 +23,7 @@ extension DatasetCard {
     }
 
     private func taskCategory(of kind: TaskKind) -> String {
-        let hasPictures = export.view?.form.fields.contains { $0.type == .image } == true
+        let hasPictures = export.view.form.fields.contains { $0.type == .image }
         return switch kind {
         case .transcription: "automatic-speech-recognition"
         case .text: hasPictures ? "image-to-text" : "text-generation"

@@ -7,11 +7,11 @@ extension DatasetCard {
         if survey.deciders[.quorum] != nil {
             paragraphs.append(
                 "Each task received up to \(counted(project.policy.max, "answer")) (quorum policy \(project.policy)). "
-                    + (export.view == nil
-                        ? settlementRule(of: project.questions[0], under: project.policy)
-                        : "Each question was voted on separately."))
+                    + (export.view.namesQuestions
+                        ? "Each question was voted on separately."
+                        : settlementRule(of: project.questions[0], under: project.policy)))
         }
-        if let view = export.view { paragraphs += questions(of: view) + parts(of: view) }
+        if export.view.namesQuestions { paragraphs += questions(of: export.view) + parts(of: export.view) }
         if export.answers.count > 0, survey.answered > 0 { paragraphs += [annotators, agreement] }
         if !project.guidelines.allSatisfy(\.isWhitespace) {
             paragraphs += ["The annotation guidelines were:", Markdown.blockQuote(project.guidelines)]
@@ -66,7 +66,7 @@ extension DatasetCard {
 
     private var annotators: String {
         let answers = export.answers
-        let exception = export.view?.form.showsDrafts == true ? ", except for those texts" : ""
+        let exception = export.view.form.showsDrafts ? ", except for those texts" : ""
         let independence =
             answers.blind == answers.count
             ? "They did not see each other's answers\(exception)."
@@ -81,7 +81,7 @@ extension DatasetCard {
             case .label: "its least supported label"
             case .median: "its rating"
             case .overlap: "its least supported span"
-            default: project.kind == .form ? "its least supported question" : "its label"
+            default: export.view.question == nil ? "its least supported question" : "its label"
             }
         let unanimous = percent(Double(survey.unanimous) / Double(survey.answered))
         let examples = survey.answered == survey.rows ? "the examples" : "the examples that have answers"

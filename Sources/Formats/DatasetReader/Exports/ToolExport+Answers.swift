@@ -108,7 +108,7 @@ extension ToolExport {
     }
 
     /// Returns nil for a prediction or gold answer that is about other questions only.
-    private func reading(
+    func reading(
         of response: ExportedResponse, for question: ExportedQuestion?, as kind: TaskKind, labels: [String]
     ) -> ResponseReading? {
         var reading = ResponseReading(response: response)

@@ -12,8 +12,9 @@ struct ShownTask {
 
     init(_ item: ModelItem, of form: Form) {
         self.form = form
-        context = AnswerContext(text: item.text?.text, metadata: item.content.metadata, purpose: .prediction)
-        fields = TaskFields(of: form, text: context.text, metadata: context.metadata)
+        context = AnswerContext(
+            text: item.text?.text, metadata: item.content.metadata, pair: item.text?.pair, purpose: .prediction)
+        fields = context.fields(of: form)
         isSwapped = item.isSwapped
     }
 

@@ -52,7 +52,8 @@ extension LabelConfig {
         }
         guard !values.members.isEmpty else { return nil }
         do {
-            let context = AnswerContext(text: item.text?.text, metadata: item.content.metadata, purpose: .prediction)
+            let context = AnswerContext(
+                text: item.text?.text, metadata: item.content.metadata, pair: item.text?.pair, purpose: .prediction)
             return try form.question(agree: 1).canonical(form.answer(of: values), in: context)
         } catch {
             throw unusable(error.message)

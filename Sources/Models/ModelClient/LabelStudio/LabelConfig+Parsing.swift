@@ -31,7 +31,7 @@ extension LabelConfig {
                 // Only transcripts can be put together from the answers about regions.
                 guard let name = tag["name"],
                     tag.isSet("perRegion") == (question.each != nil) || question.kind == .transcription,
-                    name == question.name || !form.named.questions.contains(where: { $0.name == name }),
+                    name == question.name || form[question: name] == nil,
                     !found.contains(where: { $0.control.name == name })
                 else { continue }
                 do {
@@ -40,7 +40,10 @@ extension LabelConfig {
                     firstError = firstError ?? error
                 }
             }
-            let own = candidates.first { $0.control.name == question.name && form.kind == .form }
+            // Among several questions the name decides, and for a single one the labels do.
+            let own = candidates.first {
+                $0.control.name == question.name && (form.mainQuestion == nil || $0.control.unknownLabels.isEmpty)
+            }
             let best = own ?? candidates.min { $0.control.unknownLabels.count < $1.control.unknownLabels.count }
             let hasParents = form.parents(of: question).allSatisfy { parent in
                 found.contains { $0.control.question == parent }

@@ -20,12 +20,13 @@ struct FormRecogniser: Predictor {
         return ModelResponse(outcomes: response.outcomes?.map(inForm), usage: response.usage)
     }
 
-    /// The words' confidences are lost, because their offsets refer to a whole answer.
+    /// The offsets of the words stay those in the transcript.
     private func inForm(_ outcome: ModelOutcome) -> ModelOutcome {
-        guard case .answer(let transcript) = outcome, form.encoding == .object else { return outcome }
-        guard !question.question.key(of: transcript.label).isEmpty else { return .empty }
-        var answer = FormAnswer()
-        answer[question] = [transcript.label]
-        return .answer(ModelAnswer(label: answer.json, score: transcript.score))
+        guard case .answer(var answer) = outcome else { return outcome }
+        guard !question.question.key(of: answer.label).isEmpty else { return .empty }
+        var values = FormAnswer()
+        values[question] = [answer.label]
+        answer.label = form.answer(of: values)
+        return .answer(answer)
     }
 }

@@ -175,7 +175,8 @@ struct FileSetImporter {
     /// The files to import, in rounds: a recording's text can be checked only once its timed words have arrived.
     private mutating func rounds() async throws -> [[SetContents.File]] {
         let settings = importer.settings
-        guard format == nil, importer.project.kind == .transcription || importer.project.asksForSegments else {
+        guard format == nil, importer.project.form.plainKind == .transcription || importer.project.asksForSegments
+        else {
             return [contents.files]
         }
         let repeated = contents.repeatedTranscripts(encoding: settings.tables.encoding)

@@ -31,6 +31,7 @@ extension Importer {
         guard let contents = try SetContents(path, format, name: name, for: project, settings) else {
             return try await add(path, format, name: name, details: details, by: actor, now: now, progress: progress)
         }
+        try await store.operations.finish(in: project.id, at: now())
         var set = try await FileSetImporter(contents, format, with: self)
         return try await set.add(details: details, by: actor, now: now, progress: progress)
     }

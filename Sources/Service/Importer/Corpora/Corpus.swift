@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import LabelStore
 internal import QuorumCore
 internal import TableIO
 
@@ -68,6 +69,8 @@ struct Corpus {
         locator.locate(&clips, &reader.account)
         var rest = Set(set.members).subtracting(reader.usedMembers)
         for case .file(_, let name) in clips.lazy.map(\.content) { rest.remove(name) }
+        let inFields = Set(clips.flatMap(\.files).map(\.content))
+        if !inFields.isEmpty { rest = rest.filter { !inFields.contains(.path(set.path(of: $0))) } }
         if hasManifests {
             let (recordings, others) = (rest.filter(Recording.isRecording), rest.filter { !Recording.isRecording($0) })
             reader.account.leaveOut(files: recordings.sorted(), "not listed in a manifest that was read")

@@ -156,7 +156,7 @@ struct CorpusImporter {
     /// Leaves out the rows whose recording already has a task with other fields, which their answers are not about.
     private mutating func withoutOtherFields(_ tasks: [TaskID?], of entry: CorpusPlan.Entry) async throws -> [TaskID?] {
         let form = importer.project.form
-        guard form.named.fields.count > 1 else { return tasks }
+        guard !form.fieldsInMetadata.isEmpty else { return tasks }
         var tasks = tasks
         for (index, example) in zip(tasks.indices, entry.examples) {
             guard let task = tasks[index] else { continue }
@@ -203,7 +203,9 @@ struct CorpusImporter {
     private func item(of text: String, _ example: CorpusPlan.Example, row: Int) throws(ImportError) -> ImportedItem {
         do {
             let content = try fields.content(
-                text: text, a: nil, b: nil, group: example.details.group, metadata: example.details.metadata, row: row)
+                cells: [fields.project.form.fields[0].name: .string(text)], group: example.details.group,
+                metadata: example.details.metadata,
+                row: row)
             let reference = try fields.reference(id: example.details.item, task: nil, content: content, row: row)
             return Self.item(reference, content: content, example, row: row)
         } catch {

@@ -72,7 +72,7 @@ struct CorpusPlan {
             if example == entries[entry].examples.count {
                 exampleIndices[key] = example
                 entries[entry].examples.append(Example(clip: clip))
-            } else if let form = fields.project.form.unlessBare,
+            } else if case let form = fields.project.form,
                 form.identity(text: nil, metadata: clip.otherFields)
                     != form.identity(text: nil, metadata: entries[entry].examples[example].clip.otherFields)
             {
@@ -121,7 +121,7 @@ struct CorpusPlan {
 
     private mutating func addAnswers(of clip: Clip, to example: inout Example) throws(ImportError) {
         let settings = fields.settings
-        var given = fields.project.kind == .transcription ? clip.transcript : clip.label
+        var given = clip.label ?? (fields.project.form.plainKind == .transcription ? clip.transcript : nil)
         if let hypothesis = clip.hypothesis, !hypothesis.allSatisfy(\.isWhitespace) {
             if subject == .predictions {
                 given = hypothesis
@@ -132,7 +132,8 @@ struct CorpusPlan {
         }
         guard let given, !given.allSatisfy(\.isWhitespace) else { return }
         let answer = try fields.clipAnswer(given, fields: clip.otherFields, row: clip.row)
-        if clip.isCutShort, fields.project.kind == .transcription, subject == .annotations || subject == .gold {
+        if clip.isCutShort, fields.project.form.plainKind == .transcription, subject == .annotations || subject == .gold
+        {
             return account.leftOut.add(.answer, row: clip.row, of: clip.manifest, RecordingTasks.overshootReason)
         }
         let earlier: String?

@@ -61,9 +61,9 @@ final class CorpusReader {
             throw ImportError(
                 "missing_column", set.origin, field: name, "there is no such column; the clips' columns are: \(known)")
         }
-        let isTranscription = project.kind == .transcription
-        let unanswered = clips.count { (isTranscription ? $0.transcript ?? $0.hypothesis : $0.label) == nil }
-        guard unanswered > 0, form == nil else { return }
+        let isTranscription = project.form.plainKind == .transcription
+        let unanswered = clips.count { $0.label ?? (isTranscription ? $0.transcript ?? $0.hypothesis : nil) == nil }
+        guard unanswered > 0, project.form.plainQuestion != nil else { return }
         let advice = unanswered < clips.count ? "" : "; if one of their columns holds it, choose that (\(known))"
         account.note("\(unanswered) of the rows have no \(isTranscription ? "transcript" : "label")\(advice)")
     }
@@ -90,7 +90,7 @@ final class CorpusReader {
 
     /// Whether a value is an answer to the project's question, other than a transcript.
     func isLabel(_ value: String) -> Bool {
-        guard let answers, answers.project.kind != .transcription else { return false }
+        guard let answers, answers.project.form.plainKind != .transcription else { return false }
         return (try? answers.clipAnswer(value, row: 0)) != nil
     }
 
@@ -133,13 +133,14 @@ final class CorpusReader {
         )
         (clip.language, clip.split) = (take(.language) ?? clip.id.flatMap { languages[$0] }, take(.split))
         clip.split = fixedSplit ?? clip.split ?? split(of: manifest)
+        let form = form(namedIn: record, fields)
         if let form {
             do {
                 try fill(&clip, of: form, from: record, rest: rest, fields)
             } catch {
                 return leaveOut(row: row, of: manifest, "\(error.field ?? "a field"): \(error.message)")
             }
-        } else if project?.kind == .transcription {
+        } else if project?.form.plainKind == .transcription {
             (clip.transcript, clip.hypothesis) = (take(.transcript), take(.hypothesis))
         } else if fields.names[.label] == nil, peek(.transcript)?.nonEmptyCell.map(isLabel) == true {
             // Kaldi and text files have no other place for a label.
@@ -170,19 +171,19 @@ final class CorpusReader {
     private func fields(of record: Record) -> ClipFields {
         let names = Set(record.keys)
         if let known = fieldsByNames[names] { return known }
-        let fields = ClipFields(Array(names), settings.columns, kind: project?.kind) {
+        let fields = ClipFields(Array(names), settings.columns, kind: project?.form.plainKind) {
             record[$0]?.nonEmptyCell.map(isLabel) ?? false
         }
         // Each record may have other fields.
         if fieldsByNames.count < 1000 { fieldsByNames[names] = fields }
         if fieldNames.count < 1000 { fieldNames.formUnion(names) }
         foundRoles.formUnion(fields.names.keys)
-        report(fields)
+        report(fields, withAnswers: form(namedIn: record, fields) == nil)
         return fields
     }
 
-    private func report(_ fields: ClipFields) {
-        let isTranscription = project?.kind == .transcription
+    private func report(_ fields: ClipFields, withAnswers: Bool) {
+        let isTranscription = project?.form.plainKind == .transcription
         let subject = layout?.subject(settings.subject) ?? settings.subject
         let answers = [.annotations: "answers", .gold: "gold answers"][subject] ?? "drafts"
         let isTextLabel = !isTranscription && fields.names[.label] == nil && [.kaldi, .quorum].contains(layout)
@@ -191,8 +192,7 @@ final class CorpusReader {
             (.label, isTranscription ? "metadata" : answers), (.hypothesis, isTranscription ? "drafts" : "metadata"),
             (.speaker, "speakers"), (.group, "groups"), (.language, "languages"), (.split, "splits"),
         ]
-        // A form accounts for its own texts and answers.
-        for (role, meaning) in roles where form == nil || ![.transcript, .label].contains(role) {
+        for (role, meaning) in roles where withAnswers || ![.transcript, .label].contains(role) {
             if let name = fields.names[role] { account.take(name, as: meaning) }
         }
         for name in fields.otherLabels { account.take(name, as: "metadata") }
@@ -221,12 +221,13 @@ final class CorpusReader {
 extension ItemFields {
     /// A clip's transcript or label in the form in which the project stores it.
     func clipAnswer(_ value: String, fields: String? = nil, row: Int) throws(ImportError) -> String {
-        let field = project.kind == .transcription ? settings.columns.text : settings.columns.label
+        let field = project.form.plainKind == .transcription ? settings.columns.text : settings.columns.label
         var answer = try self.answer(value, row, field)
-        if project.kind.answerShape == .labels, CanonicalAnswer.labels(answer) == nil {
-            let labels =
-                project.labels.contains(answer) ? [answer] : answer.split { ",; ".contains($0) }.map(String.init)
-            answer = CanonicalAnswer.text(labels: labels)
+        if let question = project.form.plainQuestion, question.kind == .multilabel,
+            let given = project.form.mainValue(in: answer), CanonicalAnswer.labels(given) == nil
+        {
+            let labels = question.labels.contains(given) ? [given] : given.split { ",; ".contains($0) }.map(String.init)
+            answer = try self.answer(CanonicalAnswer.text(labels: labels), row, field)
         }
         do {
             return try project.question.canonical(answer, in: AnswerContext(metadata: fields, purpose: .prediction))
@@ -234,9 +235,4 @@ extension ItemFields {
             throw self.error(row, field, error.message)
         }
     }
-}
-
-extension CorpusReader {
-    /// The form whose fields and questions the columns fill. Nil if they fill the roles of a project of one kind.
-    var form: Form? { project?.form.unlessBare }
 }

@@ -12,8 +12,8 @@ final class ExportReader: SynchronousItemReader {
     private let format: String
     private let store: LabelStore?
     private let fields: ItemFields
-    /// Nil for a project of one kind, whose text and question are found by what they hold.
-    private let form: Form?
+    /// What the records call each field of the form.
+    private let sources: [String: String]
     private let recordings: RecordingIndex
     private let isWhole: Bool
     private let encodingNotes: [String]
@@ -40,24 +40,29 @@ final class ExportReader: SynchronousItemReader {
         }
         let (columns, format) = (settings.columns, format ?? tool.rawValue)
         let fields = ItemFields(path: input.path, project: context.project, settings: settings)
-        let form = context.project.form.unlessBare
-        var question: ExportedQuestion?
+        let form = context.project.form
         let export: ToolExport
+        let mapping: FormMapping
         do {
             var choices = ToolExport.Choices(
-                id: columns.specified(.id), text: columns.specified(.text), annotator: columns.specified(.annotator),
+                id: columns.specified(.id), text: columns.ofForm["text"] ?? columns.specified(.text),
+                annotator: columns.specified(.annotator),
                 question: columns.specified(.label))
-            choices.keepsOriginals = form != nil
+            choices.keepsOriginals = FormMapping.needsOriginals(form)
             export = try ToolExport(table, of: tool, choices)
-            if !context.isPreview, !columns.ignored.contains(.label), form == nil {
-                question = try export.question(for: context.project.answers)
-            }
+            let readsAnswers = !context.isPreview && !columns.ignored.contains(.label)
+            mapping = try FormMapping(of: export, to: form, chosen: columns.ofForm, readsAnswers: readsAnswers)
         } catch {
             throw ImportError("invalid", input.path, field: error.field, error.message)
         }
         let fileAnnotator = tool == .doccano ? DoccanoLayout.annotator(ofFile: input.name) : nil
-        converter = RecordConverter(export, question, fields, annotator: fileAnnotator ?? format, model: format)
-        self.form = form
+        converter = RecordConverter(export, mapping, fields, annotator: fileAnnotator ?? format, model: format)
+        sources = form.fields.reduce(into: [:]) { sources, field in
+            let detected = export.fields.text.flatMap {
+                form.role(of: field.name) == .text && form[field: $0] == nil ? $0 : nil
+            }
+            sources[field.name] = detected ?? columns.column(of: field, in: form)
+        }
         self.export = export
         self.format = format
         self.fields = fields
@@ -66,44 +71,34 @@ final class ExportReader: SynchronousItemReader {
         encodingNotes = table.notes.filter { $0.code == .encoding }.map(\.message)
         store = context.store
         remaining = export.records[...]
-        if !context.isPreview { try checkTextField() }
+        if !context.isPreview { try checkNames() }
     }
 
-    private var kind: TaskKind { fields.project.kind }
+    private var form: Form { fields.project.form }
 
     private var areRecordings: Bool { fields.project.medium.map { $0 == .audio } ?? export.fields.areRecordings }
 
     /// Fails at once instead of leaving out every record.
-    private func checkTextField() throws(ImportError) {
-        if let form {
-            let known = export.questions.map(\.name)
-            if let question = form.questions.first(where: {
-                fields.settings.columns.ofForm[$0.name].map(known.contains) == false
-            }) {
-                throw ImportError(
-                    "missing_column", fields.path, field: question.name,
-                    "nobody answered a question of that name; the file has answers from "
-                        + known.joined(separator: ", "))
-            }
-            let names = areRecordings ? [] : form.fields.map { fields.settings.columns.column(of: $0, in: form) }
-
-            guard
-                let missing = names.first(where: { name in export.records.allSatisfy { $0.value(named: name) == nil } })
-            else { return }
+    private func checkNames() throws(ImportError) {
+        let (known, columns) = (export.questions.map(\.name), fields.settings.columns)
+        if let question = form.questions.first(where: { columns.ofForm[$0.name].map(known.contains) == false }) {
             throw ImportError(
-                "missing_column", fields.path, field: missing,
-                "the task's data has no such field; name the form's fields after its own: "
-                    + export.fields.all.joined(separator: ", "))
+                "missing_column", fields.path, field: question.name,
+                "nobody answered a question of that name; the file has answers from " + known.joined(separator: ", "))
         }
-        let name = fields.settings.columns.specified(.text)
         // The prompt of a pair is optional.
-        guard export.fields.text == nil, let first = export.records.first,
-            name != nil || !areRecordings && !kind.hasTextPair
+        let needed = areRecordings ? [] : form.fields.dropFirst(form.hasPair ? 1 : 0).compactMap { sources[$0.name] }
+        let chosen = export.fields.text == nil ? [columns.specified(.text)].compactMap(\.self) : []
+        guard let first = export.records.first,
+            let missing = (chosen + needed).first(where: { name in
+                export.records.allSatisfy { $0.value(named: name) == nil }
+            })
         else { return }
-        throw fields.error(
-            first.row, fields.settings.columns.text,
-            "the task's data has no such field; its fields are: \(export.fields.all.joined(separator: ", ")). "
-                + "Specify which one holds the text")
+        let problem = "the task's data has no such field; its fields are: \(export.fields.all.joined(separator: ", "))"
+        guard missing != columns.text else {
+            throw fields.error(first.row, missing, "\(problem). Specify which one holds the text")
+        }
+        throw ImportError("missing_column", fields.path, field: missing, problem)
     }
 
     var account: ImportAccount {
@@ -156,9 +151,9 @@ final class ExportReader: SynchronousItemReader {
         for record in remaining.prefix(Importer.batchSize) {
             guard let recording = recording(of: record) else { continue }
             var shown: ImportedContent?
-            if let form, case let cells = cells(of: record, in: form), cells.count > 1 {
+            if case let cells = cells(of: record), cells.count > 1 {
                 // Without them, only the answers that need no field are valid.
-                shown = try? fields.content(of: form, cells: cells, group: nil, metadata: nil, row: record.row)
+                shown = try? fields.content(cells: cells, group: nil, metadata: nil, row: record.row)
             }
             recordingAnswers += converter.answers(of: record, about: recording, with: shown)
         }
@@ -176,11 +171,9 @@ final class ExportReader: SynchronousItemReader {
         return nil
     }
 
-    private func cells(of record: ExportedRecord, in form: Form) -> [String: JSONTree] {
-        var cells: [String: JSONTree] = [:]
-        for field in form.fields {
-            cells[field.name] = record.value(named: fields.settings.columns.column(of: field, in: form))
-        }
+    private func cells(of record: ExportedRecord) -> [String: JSONTree] {
+        var cells = sources.compactMapValues(record.value(named:))
+        if fields.settings.columns.ignored.contains(.text), form.role(of: "text") != nil { cells["text"] = nil }
         if let chat = form.firstChat { cells[chat] = record.continuing(cells[chat]) }
         return export.tool == .labelStudio ? LabelStudioItem.shown(cells, in: form) : cells
     }
@@ -189,29 +182,19 @@ final class ExportReader: SynchronousItemReader {
         let columns = fields.settings.columns
         var data = record.data
         func take(_ name: String?) -> String? { name.flatMap { data.removeValue(forKey: $0) }.map(\.cell) }
-        let cells = form.map { self.cells(of: record, in: $0) } ?? [:]
-        if let form {
-            for field in form.fields { data[columns.column(of: field, in: form)] = nil }
-            for question in form.questions { data[question.name] = nil }
-        }
-        let text = columns.ignored.contains(.text) || form != nil ? nil : take(export.fields.text)
-        if let text, export.fields.isFileAddress(text) {
+        let cells = cells(of: record)
+        for field in cells.keys { _ = take(sources[field]) }
+        if form.role(of: "text") != nil, let text = cells["text"]?.text, export.fields.isFileAddress(text) {
             converter.leaveOut(
                 record, "the export has only the address of a file, not its text; put the texts into the export")
             return nil
         }
-        let (a, b) = kind.hasTextPair ? (take(columns.a), take(columns.b)) : (nil, nil)
         let group = columns.ignored.contains(.group) ? nil : take(columns.group)
         // A flat export does not tell its answers from its other fields.
-        _ = take(converter.question?.name)
+        for control in converter.mapping.controls.values { data[control] = nil }
         do {
-            let metadata = ItemMetadata.json(data)
-            let content =
-                if let form {
-                    try fields.content(of: form, cells: cells, group: group, metadata: metadata, row: record.row)
-                } else {
-                    try fields.content(text: text, a: a, b: b, group: group, metadata: metadata, row: record.row)
-                }
+            let content = try fields.content(
+                cells: cells, group: group, metadata: ItemMetadata.json(data), row: record.row)
             let prefix = export.tool == .labelStudio && columns.specified(.id) == nil ? "label-studio-" : ""
             let id = columns.ignored.contains(.id) ? nil : record.id.map { prefix + $0 }
             let reference = try fields.reference(id: id, task: nil, content: content, row: record.row)
@@ -220,7 +203,8 @@ final class ExportReader: SynchronousItemReader {
             converter.addAnswers(of: record, to: &item)
             return item
         } catch {
-            converter.leaveOut(record, form == nil ? error.message : "\(error.field ?? "a field"): \(error.message)")
+            converter.leaveOut(
+                record, form.fields.count == 1 ? error.message : "\(error.field ?? "a field"): \(error.message)")
             return nil
         }
     }

@@ -9,44 +9,33 @@ struct RecordConverter {
     /// How far a segment may extend beyond a task's boundaries, in seconds.
     static let tolerance = 0.3
 
-    /// Nil if the file has none that fits the project.
-    let question: ExportedQuestion?
+    let mapping: FormMapping
 
     private let export: ToolExport
     private let fields: ItemFields
     /// For responses that do not name their author.
     private let annotator: String
     private let model: String
-    /// Nil for a project of one kind.
-    private let form: Form?
-    /// What the export calls the form's questions.
-    private let controls: [String: String]
     private var leftOut = Omissions()
     /// What the question's answers became.
     private var uses: Set<String> = []
     private var contentUse: String?
 
-    init(_ export: ToolExport, _ question: ExportedQuestion?, _ fields: ItemFields, annotator: String, model: String) {
+    init(_ export: ToolExport, _ mapping: FormMapping, _ fields: ItemFields, annotator: String, model: String) {
         self.export = export
-        self.question = question
+        self.mapping = mapping
         self.fields = fields
         self.annotator = annotator
         self.model = fields.settings.model ?? model
-        form = fields.project.form.unlessBare
-        var chosen = fields.settings.columns.ofForm
-        if let main = form?.mainQuestion, chosen[main.name] == nil {
-            chosen[main.name] = fields.settings.columns.specified(.label)
-        }
-        controls = form.map { export.controls(of: $0, chosen: chosen) } ?? [:]
     }
 
-    private var kind: TaskKind { fields.project.kind }
+    private var form: Form { fields.project.form }
 
     var account: ImportAccount {
         var account = ImportAccount()
         account.leftOut = leftOut
         let names = export.fields
-        if let form, !isAboutRecordings {
+        if !isAboutRecordings, !form.fields.allSatisfy({ $0.type == .audio || form.role(of: $0.name) != nil }) {
             for field in form.fields { account.take(field.name, as: "a field") }
         } else if let contentUse, let name = contentUse == "texts" ? names.text : names.recordings.first {
             account.take(name, as: contentUse)
@@ -59,7 +48,7 @@ struct RecordConverter {
             }
         }
         let others = names.all.filter { name in
-            form?[field: name] == nil && !account.fields.contains { $0.name == name }
+            !form.fieldsInMetadata.contains { $0.name == name } && !account.fields.contains { $0.name == name }
         }
         if isAboutRecordings, !others.isEmpty {
             account.note("the tasks of uploaded recordings do not keep the fields \(others.joined(separator: ", "))")
@@ -70,18 +59,18 @@ struct RecordConverter {
     private var isAboutRecordings: Bool { contentUse != nil && contentUse != "texts" }
 
     private func isAsked(_ other: ExportedQuestion) -> Bool {
-        other.name == question?.name || controls.values.contains(other.name)
+        mapping.controls.values.contains(other.name)
     }
 
     private func reason(forLeavingOut other: ExportedQuestion) -> String {
-        if ["relation", "relations"].contains(other.name), form != nil, !isAsked(other) {
+        if ["relation", "relations"].contains(other.name), form.plainQuestion == nil, !isAsked(other) {
             return "the form asks for no relations"
         }
-        if other.answers == 0, form == nil || !isAsked(other), let problem = other.problem {
+        if other.answers == 0, form.plainQuestion != nil || !isAsked(other), let problem = other.problem {
             return problem
         }
         if isAsked(other) { return "none of its answers could be taken" }
-        if form != nil {
+        guard let kind = form.plainQuestion?.kind else {
             return "the form has no question of this name; choose one with --column QUESTION=\(other.name)"
         }
         if other.isUncertain, !isAboutRecordings {
@@ -115,7 +104,7 @@ struct RecordConverter {
         -> [RecordingAnswer]
     {
         contentUse = "names of recordings"
-        let identity = shown.flatMap { form?.identity(text: nil, metadata: $0.metadata) }
+        let identity = shown.map { form.identity(text: nil, metadata: $0.metadata) }
         return readings(of: record, about: shown).compactMap { role, reading in
             content(of: reading, about: shown, role).map {
                 RecordingAnswer(
@@ -127,7 +116,7 @@ struct RecordConverter {
     private mutating func content(
         of reading: ResponseReading, about shown: ImportedContent?, _ role: RecordingAnswer.Role
     ) -> RecordingAnswer.Content? {
-        if let form, fields.project.asksForSegments {
+        if fields.project.asksForSegments {
             uses.insert(role.use)
             let answer = FormAnswer(reading.answer?.vote ?? "")
             return .timeline(RecordingTimeline(answer, to: form, row: reading.response.row, score: reading.probability))
@@ -151,12 +140,8 @@ struct RecordConverter {
         RecordingAnswer.Role, ResponseReading
     )] {
         guard !fields.settings.columns.ignored.contains(.label) else { return [] }
-        let readings =
-            form.map {
-                record.readings(
-                    as: $0, about: TaskFields(of: $0, text: content?.text, metadata: content?.metadata),
-                    items: items(of: record, in: $0), controls: controls)
-            } ?? export.readings(of: record, for: question, as: kind, labels: fields.project.labels)
+        let shown = AnswerContext(of: content, purpose: .label).fields(of: form)
+        let readings = mapping.readings(of: record, about: shown, items: items(of: record))
         return readings.compactMap { reading in
             let response = reading.response
             let part: Omissions.Part = if case .model = response.author { .prediction } else { .answer }
@@ -171,7 +156,7 @@ struct RecordConverter {
         }
     }
 
-    private func items(of record: ExportedRecord, in form: Form) -> [String: [LabelStudioItem]] {
+    private func items(of record: ExportedRecord) -> [String: [LabelStudioItem]] {
         var items: [String: [LabelStudioItem]] = [:]
         for field in form.fields where field.isList && export.tool == .labelStudio {
             items[field.name] = LabelStudioItem.all(
@@ -198,9 +183,9 @@ struct RecordConverter {
     ) -> String? {
         let row = reading.response.row
         do {
-            let given = form == nil ? reading.answer?.answer(of: kind) : reading.answer?.vote
-            let context = AnswerContext(text: content?.text, metadata: content?.metadata, purpose: role.purpose)
-            let canonical = try fields.project.question.canonical(fields.answer(given, row, "answer"), in: context)
+            let given = try fields.answer(reading.answer?.vote, row, "answer")
+            let canonical = try fields.project.question.canonical(
+                given, in: AnswerContext(of: content, purpose: role.purpose))
             uses.insert(role.use)
             return canonical
         } catch {

@@ -4,6 +4,17 @@ internal import QuorumCore
 internal import TableIO
 
 extension CorpusReader {
+    /// The project's form if a record fills it by the names of its columns, or nil if their roles are enough.
+    func form(namedIn record: Record, _ roles: ClipFields) -> Form? {
+        guard let form = project?.form, let plain = form.plainQuestion else { return project?.form }
+        let column = roles.names[plain.hasWords ? .transcript : .label]
+        let whole = roles.names[.label].flatMap { record[$0] }
+        let isNamed = form.named.questions.contains {
+            record[$0.name] != nil && $0.name != column || whole?.decoded[$0.name] != nil
+        }
+        return isNamed ? form : nil
+    }
+
     /// Fills the fields and questions of a form whose main field is the clip.
     ///
     /// Most corpora do not name their transcripts. These go to the first text field or transcription without a column.
@@ -23,6 +34,12 @@ extension CorpusReader {
         {
             record[taker] = rest.removeValue(forKey: column)
             account.take(column, as: "\"\(taker)\"")
+        }
+        if let main = form.mainQuestion, main.kind.isChoice, record[main.name] == nil, let column = roles.names[.label],
+            !names.contains(column), rest[column]?.decoded.members == nil, isLabel(rest[column]?.cell ?? "")
+        {
+            record[main.name] = rest.removeValue(forKey: column)
+            account.take(column, as: "\"\(main.name)\"")
         }
         for name in names {
             let isField = form[field: name] != nil
@@ -45,7 +62,7 @@ extension CorpusReader {
         }
         if set.contains(clip.manifest) { answers?.path = set.path(of: clip.manifest) }
         let metadata = json(of: rest)
-        let content = try answers?.content(of: form, cells: record, group: nil, metadata: metadata, row: clip.row)
+        let content = try answers?.content(cells: record, group: nil, metadata: metadata, row: clip.row)
         for note in content?.notes ?? [] { account.note(note) }
         (clip.otherFields, clip.files) = (content?.metadata, content?.files ?? [])
     }

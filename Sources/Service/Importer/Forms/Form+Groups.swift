@@ -12,6 +12,9 @@ extension Form {
 
     /// What the items of a default group have in common. It depends on no other row, so all files agree on it.
     func groupKey(of values: [String: JSONTree]) -> String {
+        guard fields.count > 1 || fields[0].type == .chat else {
+            return fields[0].identity(of: values[fields[0].name] ?? .null).cell
+        }
         let filled = fields.filter { values[$0.name] != nil && !Self.backgroundNames.contains($0.name.lowercased()) }
         var field = filled.first ?? fields[0]
         if Self.instructionNames.contains(field.name.lowercased()) { field = filled.first(where: isInput) ?? field }

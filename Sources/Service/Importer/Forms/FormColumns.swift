@@ -8,21 +8,25 @@ internal import TableIO
 struct FormColumns {
     let form: Form
     /// By the name of the field or question.
-    private(set) var fields: [String: Column] = [:]
-    private(set) var questions: [String: Column] = [:]
+    let fields, questions: [String: Column]
+    /// The roles of the remaining columns, so that a field may be called `model`, and a question `score`.
+    let roles: ItemColumns
     /// The names of the files that a field's column embeds.
-    private var fileNames: [String: Column] = [:]
+    private let fileNames: [String: Column]
 
-    /// Nil for a project of one kind, whose columns are found by their roles.
-    init?(_ table: Table, _ form: Form, _ names: ImportColumns) {
-        guard form.encoding == .object else { return nil }
-        self.form = form
+    init(_ table: Table, _ form: Form, _ names: ImportColumns) {
+        var (fields, questions, fileNames): ([String: Column], [String: Column], [String: Column]) = ([:], [:], [:])
         let own = Set(form.fields.map(\.name) + form.questions.map(\.name))
         func column(_ name: String) -> Column? {
             let found = ColumnLookup.find(name, in: table).flatMap { $0 == name || !own.contains($0) ? table[$0] : nil }
             return (found ?? table.nestedField(name)).map { table.classLabels?.applied(to: $0) ?? $0 }
         }
+        var fieldsByRole: [ImportRole: String] = [:]
         for field in form.fieldsOfCells {
+            if let role = form.role(of: field.name), names.column(of: field, in: form) == names[role] {
+                fieldsByRole[role] = field.name
+                continue
+            }
             let name = names.column(of: field, in: form)
             if field.type.isFile { fileNames[field.name] = table[name + ".path"] }
             let embedded = field.type.isFile ? table[name + ".bytes"] : nil
@@ -36,13 +40,25 @@ struct FormColumns {
         }
         // An export lists everybody's comments, which are no part of one answer.
         let isExport = form.questions.contains { table[$0.name + "_votes"] != nil }
-        for question in form.questions where question.isVoted || !isExport {
-            questions[question.name] = column(names.ofForm[question.name] ?? question.name)
+        for question in form.named.questions where question.isVoted || !isExport {
+            let chosen = names.ofForm[question.name]
+            let takesSQuAD = chosen == nil && question.kind == .span && question == form.mainQuestion
+            questions[question.name] =
+                column(chosen ?? question.name)
+                ?? column("answers").flatMap { takesSQuAD && Self.holdsSQuAD($0) ? $0 : nil }
         }
-        if let main = form.mainQuestion, main.kind == .span, questions[main.name] == nil, names.ofForm[main.name] == nil
-        {
-            questions[main.name] = column("answers").flatMap { Self.holdsSQuAD($0) ? $0 : nil }
-        }
+
+        var wanted = names
+        wanted.ignored.formUnion([.text, .a, .b].filter { fieldsByRole[$0] == nil })
+        if form.mainQuestion == nil { wanted.ignored.insert(.scores) }
+        let isAnswered = form.questions.contains { $0.isVoted && questions[$0.name] != nil }
+        if isAnswered, names.specified(.label).map({ questions[$0] != nil }) ?? true { wanted.ignored.insert(.label) }
+        let taken = Set([fields, fileNames, questions].flatMap { $0.values.map(\.name) })
+        let roles = ItemColumns(table, wanted, without: taken.subtracting([.id, .group].compactMap(names.specified)))
+        for (role, field) in fieldsByRole { fields[field] = role == .a ? roles.a : role == .b ? roles.b : roles.text }
+        (self.form, self.fields, self.questions, self.fileNames, self.roles) = (
+            form, fields, questions, fileNames, roles
+        )
     }
 
     private static func holdsSQuAD(_ column: Column) -> Bool {
@@ -51,7 +67,8 @@ struct FormColumns {
         }
     }
 
-    var missingField: String? { form.fieldsOfCells.first { fields[$0.name] == nil }?.name }
+    /// The first field that has no column. The prompt of a pair needs none.
+    var missingField: FormField? { form.fieldsOfCells.dropFirst(form.hasPair ? 1 : 0).first { fields[$0.name] == nil } }
 
     /// Refuses a column that the user chose and the table lacks.
     func checkChoices(_ names: ImportColumns, in table: Table, at path: String) throws(ImportError) {
@@ -63,27 +80,14 @@ struct FormColumns {
         Set([fields, fileNames, withAnswers ? questions : [:]].flatMap { $0.values.map(\.name) })
     }
 
-    /// The roles of the remaining columns, so that a field may be called `model`, and a question `score`.
-    func roles(in table: Table, _ names: ImportColumns) -> ItemColumns {
-        var names = names
-        names.ignored.formUnion([.text, .a, .b, .words] + (form.mainQuestion == nil ? [.scores] : []))
-        if !questions.isEmpty, names.specified(.label).map({ questions[$0] != nil }) ?? true {
-            names.ignored.insert(.label)
+    /// Where a download finds the values of a column.
+    func header(of column: String) -> HeaderColumn {
+        guard let field = form.fields.first(where: { fields[$0.name]?.name == column }) else {
+            return HeaderColumn(name: column, role: nil)
         }
-        return ItemColumns(rest(of: table, names), names)
-    }
-
-    /// The columns that are no field or question, and those that the user also chose as IDs or groups.
-    func rest(of table: Table, _ names: ImportColumns) -> Table {
-        let taken = self.names(withAnswers: true).subtracting([ImportRole.id, .group].compactMap(names.specified))
-        return Table(columns: table.columns.filter { !taken.contains($0.name) })
-    }
-
-    /// Where a download finds the values of a field's column. Nil for other columns.
-    func header(of column: String) -> HeaderColumn? {
-        guard let field = form.fields.first(where: { fields[$0.name]?.name == column }) else { return nil }
-        let isChunk = field == form.fields[0] && field.type.isText && !field.isList
-        return HeaderColumn(name: isChunk ? column : field.name, role: isChunk ? .text : nil)
+        guard form.isInChunk(field) else { return HeaderColumn(name: field.name, role: nil) }
+        return HeaderColumn(
+            name: column, role: field == form.fields[0] ? .text : HeaderColumn.Role(rawValue: field.name))
     }
 
     func cells(_ row: Int) -> [String: JSONTree] {
@@ -103,10 +107,24 @@ struct FormColumns {
     /// The cells of the questions, by their names.
     func answers(_ row: Int) -> [String: JSONTree] { questions.compactMapValues { $0.cell(row).map(JSONTree.string) } }
 
+    /// A row's whole answer, as `ItemFields.answer` reads it.
+    func answer(_ row: Int) -> String? {
+        var values = answers(row)
+        if let label = roles.label?.cell(row) {
+            guard !values.isEmpty, let main = form.mainQuestion, JSONTree(label)?.members == nil else { return label }
+            values[main.name] = .string(label)
+        }
+        return values.isEmpty && (questions.isEmpty || form.plainQuestion != nil) ? nil : JSONTree.object(values).json
+    }
+
     /// - Parameter use: What the answers are taken as, or nil if they are not.
     func addUses(answersAs use: String?, to account: inout ImportAccount) {
         for field in form.fields {
-            if let column = fields[field.name] { account.take(column.name, as: "a field") }
+            if let column = fields[field.name],
+                ![roles.text, roles.a, roles.b].contains(where: { $0?.name == column.name })
+            {
+                account.take(column.name, as: "a field")
+            }
         }
         for column in form.questions.compactMap({ questions[$0.name] }) {
             if let use {
@@ -123,10 +141,19 @@ struct FormColumns {
     }
 }
 
+extension Form {
+    /// The role that fills a field which is named after one. Such a field also takes that role's usual columns.
+    func role(of name: String) -> ImportRole? {
+        guard let field = self[field: name], field.type.isText, isInChunk(field) else { return nil }
+        return name == "text" || name != fields[0].name ? ImportRole(rawValue: name) : nil
+    }
+}
+
 extension ImportColumns {
     /// The column that fills a field. The user's choice of a text applies to the main one, unless it has its own field.
     func column(of field: FormField, in form: Form) -> String {
         if let chosen = ofForm[field.name] { return chosen }
+        if let role = form.role(of: field.name), role != .text { return self[role] }
         guard field == form.fields[0], let chosen = specified(.text), form[field: chosen] == nil else {
             return field.name
         }

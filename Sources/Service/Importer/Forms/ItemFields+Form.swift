@@ -9,47 +9,65 @@ extension ItemFields {
     /// - Parameters:
     ///   - cells: By the names of the fields.
     ///   - metadata: The remaining columns as a JSON object. They never fill a field.
-    func content(
-        of form: Form, cells: [String: JSONTree], group: String?, metadata: String?, row: Int
-    ) throws(ImportError) -> ImportedContent {
-        var members = metadata.flatMap { JSONTree.string($0).unpacked().members } ?? [:]
-        var notes: [String] = []
-        for field in form.fields where field.isList && field.type.isText {
-            guard let items = cells[field.name].flatMap(ListItems.init) else { continue }
-            members.merge(items.setAside(from: field.name)) { column, _ in column }
-            notes += items.notes(on: field.name)
-        }
-        // No cell may pass for a stored file, whatever becomes of the form.
-        members = members.mapValues { value in
-            (value.elements ?? [value]).contains { FieldFile($0) != nil } ? .string(value.json) : value
-        }
+    func content(cells: [String: JSONTree], group: String?, metadata: String?, row: Int) throws(ImportError)
+        -> ImportedContent
+    {
+        let (form, main) = (project.form, project.form.fields[0])
+        func column(_ field: String) -> String { form.role(of: field).map { settings.columns[$0] } ?? field }
+        var values: [String: JSONTree] = [:]
         var files: [NewFieldFile] = []
-        for field in form.fields { members[field.name] = nil }
         for field in form.fieldsOfCells {
             do throws(CellError) {
-                members[field.name] = try field.value(of: cells[field.name] ?? .null) { (cell) throws(CellError) in
+                values[field.name] = try field.value(of: cells[field.name] ?? .null) { (cell) throws(CellError) in
                     let new = try NewFieldFile(cell, for: field, ofTable: path, settings)
                     files.append(new)
                     return new.file.json
                 }
             } catch {
-                throw self.error(row, field.name, error.message)
+                throw self.error(row, column(field.name), error.message)
             }
         }
-        if let fault = form.fault(in: members) { throw error(row, fault.field, fault.message) }
-        let main = form.fields[0]
-        let groupKey = form.groupKey(of: members)
-        let text = try validated(main.plainText(of: members[main.name] ?? .null), row, main.name)
-        if main.type.isText, !main.isList { members[main.name] = nil }
+        if let fault = form.fault(in: values) { throw error(row, column(fault.field), fault.message) }
+        func text(of field: String) throws(ImportError) -> String {
+            try validated(cells[field]?.cell ?? "", row, column(field))
+        }
+        let pair = try form.hasPair ? TextPair(a: text(of: "a"), b: text(of: "b")) : nil
+        let isText = main.type.isText && !main.isList
+        let shown =
+            try isText ? text(of: main.name) : validated(main.plainText(of: values[main.name] ?? .null), row, main.name)
         let group = try group.map { (name) throws(ImportError) in try validatedName(name, row, settings.columns.group) }
-        let json = try validated(JSONTree.object(members).json, row, "the fields and other columns")
+        let (json, notes) = adding(values, readFrom: cells, to: metadata)
         var content = ImportedContent(
-            text: text, group: group ?? settings.details.group ?? Self.defaultGroup(groupKey, nil),
-            metadata: members.isEmpty ? nil : json, form: form, files: files, notes: notes)
-        content.formerIDs = form.formerIdentities(text: text, metadata: content.metadata).map {
-            Self.defaultID(Self.digest($0, nil))
+            text: shown, pair: pair,
+            group: group ?? settings.details.group
+                ?? Self.defaultGroup(pair == nil ? form.groupKey(of: values) : shown, pair),
+            metadata: try json.map { (json) throws(ImportError) in try validated(json, row, "the other columns") },
+            form: form, files: files, notes: notes)
+        content.formerIDs = form.formerIdentities(text: shown, metadata: json).map {
+            Self.defaultID(Self.digest($0, pair))
         }
         return content
+    }
+
+    /// The metadata with the fields that are stored in it, and what the user should know about how they were read.
+    private func adding(_ values: [String: JSONTree], readFrom cells: [String: JSONTree], to metadata: String?) -> (
+        json: String?, notes: [String]
+    ) {
+        let fields = project.form.fieldsInMetadata
+        guard !fields.isEmpty else { return (metadata, []) }
+        var members = metadata.flatMap { JSONTree.string($0).unpacked().members } ?? [:]
+        var notes: [String] = []
+        for field in fields where field.isList && field.type.isText {
+            guard let items = cells[field.name].flatMap(ListItems.init) else { continue }
+            members.merge(items.setAside(from: field.name)) { column, _ in column }
+            notes += items.notes(on: field.name)
+        }
+        // No cell may pass for a stored file.
+        members = members.mapValues { value in
+            (value.elements ?? [value]).contains { FieldFile($0) != nil } ? .string(value.json) : value
+        }
+        for field in fields { members[field.name] = values[field.name] }
+        return (members.isEmpty ? nil : JSONTree.object(members).json, notes)
     }
 
     /// The ID of an item that has none of its own.

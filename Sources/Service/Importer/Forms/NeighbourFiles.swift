@@ -47,6 +47,6 @@ extension NeighbourFiles {
     /// Empty unless a field of the project can name a file.
     init(_ set: FileSet, for project: Project?) {
         self =
-            project?.form.named.fields.contains(where: \.type.isFile) == true ? NeighbourFiles(set) : NeighbourFiles()
+            project?.form.fileFields.isEmpty == false ? NeighbourFiles(set) : NeighbourFiles()
     }
 }

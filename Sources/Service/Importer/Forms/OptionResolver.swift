@@ -13,8 +13,8 @@ struct OptionResolver {
 
     /// Returns nil if no question chooses among or ranks a task's own options.
     init?(_ fields: ItemFields, store: LabelStore?) {
-        guard let form = fields.project.form.unlessBare, let store else { return nil }
-        (self.fields, self.form, self.store) = (fields, form, store)
+        guard let store else { return nil }
+        (self.fields, self.form, self.store) = (fields, fields.project.form, store)
         questions = form.questions.filter { !$0.options.isEmpty && ($0.kind.isChoice || $0.kind == .ranking) }
         if questions.isEmpty { return nil }
     }

@@ -21,14 +21,30 @@ struct ExportedColumns {
     /// Nil for a form, which has a column for each question.
     let answer: Column?
     /// The columns that fit the form of the project that it is read for.
-    let form: FormColumns?
+    let form: FormColumns
     /// The names of the columns that are not imported.
     let unused: [String]
     /// The columns that `--columns imported` or the user added.
     private let others: ItemMetadata
 
     /// Returns nil for any other table.
-    init?(_ table: Table, for form: Form? = nil, chosen: ImportColumns = ImportColumns()) {
+    init?(_ table: Table, for form: Form, chosen: ImportColumns) {
+        guard let (kind, questions) = Self.layout(of: table) else { return nil }
+        (self.table, self.kind, answer) = (table, kind, kind == .form ? nil : table[kind.answerColumn])
+        self.form = FormColumns(table, form, chosen)
+        let taken = self.form.names(withAnswers: true).union(form.plainQuestion == nil ? [] : [kind.answerColumn])
+        let counts = Set(questions.flatMap { Array(Form.columns(ofQuestion: $0).dropFirst()) + [$0 + "_ranks"] })
+        unused = table.columns.map(\.name).filter { name in
+            Self.provenance.contains(name) || counts.contains(name)
+                || Self.derived.contains(name) && !taken.contains(name)
+                || name.hasPrefix("target_") && Int(name.dropFirst("target_".count)) != nil
+        }
+        others = ItemMetadata(
+            table, without: taken.union(unused + ["id", "group", "metadata"]))
+    }
+
+    /// What an exported table answers, with the names of the questions if it has several columns for each.
+    private static func layout(of table: Table) -> (kind: TaskKind, questions: [String])? {
         let kinds: [TaskKind] = [.multilabel, .span, .rating, .pairwise, .classification]
         // The answer comes before the imported columns, which may have the name of another kind's.
         let leading = Set(table.columns.map(\.name).prefix { $0 != "id" })
@@ -45,23 +61,12 @@ struct ExportedColumns {
         guard (needed + ["id", "group"]).allSatisfy({ table[$0] != nil }),
             let kind = questions.isEmpty ? single : TaskKind.form
         else { return nil }
-        (self.table, self.kind, answer) = (table, kind, kind == .form ? nil : table[kind.answerColumn])
-        let columns = form.flatMap { FormColumns(table, $0, chosen) }
-        self.form = columns
-        let taken = columns?.names(withAnswers: true) ?? Set(kind.pairColumns + ["text", kind.answerColumn])
-        let counts = Set(questions.flatMap { Array(Form.columns(ofQuestion: $0).dropFirst()) + [$0 + "_ranks"] })
-        unused = table.columns.map(\.name).filter { name in
-            Self.provenance.contains(name) || counts.contains(name)
-                || Self.derived.contains(name) && !taken.contains(name)
-                || name.hasPrefix("target_") && Int(name.dropFirst("target_".count)) != nil
-        }
-        others = ItemMetadata(
-            table, without: taken.union(unused + ["id", "group", "metadata"]))
+        return (kind, questions)
     }
 
     /// Whether a single file is such a table as it was exported. Otherwise it is read as any table.
     static func matches(_ table: Table) -> Bool {
-        foreign.allSatisfy { table[$0] == nil } && ExportedColumns(table) != nil
+        foreign.allSatisfy { table[$0] == nil } && layout(of: table) != nil
     }
 
     /// Where the example came from. Its ID is `FILENAME-SHA-ORDINAL`.

@@ -49,13 +49,14 @@ final class TextExportReader: ItemReader {
         let rows = (0..<columns.table.rowCount).filter { !columns.table.isEmpty(row: $0) }
         let known = try await context.store?.sources.tasks(
             from: rows.compactMap(columns.origin), in: context.project.id)
-        try columns.form?.checkChoices(context.settings.columns, in: columns.table, at: file.fields.path)
-        if file.rows == 0, let missing = columns.form?.missingField {
+        try columns.form.checkChoices(context.settings.columns, in: columns.table, at: file.fields.path)
+        guard context.project.medium != .audio else { throw file.fields.missingRecording }
+        if file.rows == 0, let missing = columns.form.missingField {
             throw ImportError(
-                "missing_column", file.fields.path, field: missing,
+                "missing_column", file.fields.path, field: missing.name,
                 "the export has no such column; name the form's fields as the exported project does")
         }
-        columns.form?.addUses(answersAs: context.settings.subject.use ?? "answers of \(Self.author)", to: &account)
+        columns.form.addUses(answersAs: context.settings.subject.use ?? "answers of \(Self.author)", to: &account)
         let answers = answerColumn(of: columns)
         let items = try rows.map { index in
             let task = known?.isEmpty == false ? columns.origin(index).flatMap { known?[$0] } : nil
@@ -102,7 +103,7 @@ final class TextExportReader: ItemReader {
                     current?.rows += table.rowCount
                     guard
                         let columns = ExportedColumns(
-                            table, for: context.project.form.unlessBare, chosen: context.settings.columns)
+                            table, for: context.project.form, chosen: context.settings.columns)
                     else { break }
                     return (columns, file)
                 }
@@ -126,14 +127,16 @@ final class TextExportReader: ItemReader {
             "columns that describe the exported version are not kept: " + columns.unused.joined(separator: ", "))
         let (chosen, project) = (context.settings.columns, context.project)
         let own = chosen.label == ImportColumns().label ? nil : columns.table[chosen.label]
-        guard project.kind != .form else { return nil }
+        guard let question = project.form.plainQuestion, columns.form.questions[question.name] == nil else {
+            return nil
+        }
         guard let column = own ?? columns.answer else {
             account.note("the answers to its form are kept as metadata; --label takes those to one question")
             return nil
         }
         if chosen.ignored.contains(.label) {
             account.leaveOut(field: column.name, "no column was chosen for the labels")
-        } else if own == nil, project.kind != columns.kind {
+        } else if own == nil, question.kind != columns.kind {
             account.leaveOut(field: column.name, "it answers a \(columns.kind.rawValue) question, not the project's")
         } else {
             return column
@@ -153,21 +156,14 @@ final class TextExportReader: ItemReader {
             file.escapesFormulas ? .string(value.cell.withoutFormulaEscape) : value
         }
         let metadata = columns.metadata(index, split: file.split)
-        let content =
-            if let form = columns.form, form.form.medium == .text {
-                try fields.content(
-                    of: form.form, cells: form.cells(index).mapValues(unescaped), group: cell("group"),
-                    metadata: metadata, row: row)
-            } else {
-                try fields.content(
-                    text: cell("text"), a: cell("a"), b: cell("b"), group: cell("group"), metadata: metadata, row: row)
-            }
+        let content = try fields.content(
+            cells: columns.form.cells(index).mapValues(unescaped), group: cell("group"), metadata: metadata, row: row)
         let task = known?.text == content.text ? known : nil
         let id = try fields.reference(id: cell("id"), task: nil, content: content, row: row)
         var item = ImportedItem(
             row: account.records + index, reference: task.map { .task($0.id) } ?? id,
             content: task == nil ? content : nil)
-        let values = settings.columns.ignored.contains(.label) ? [:] : columns.form?.answers(index) ?? [:]
+        let values = settings.columns.ignored.contains(.label) ? [:] : columns.form.answers(index)
         let names = answers.map { [$0.name] } ?? values.keys.sorted()
         guard let field = names.first else { return item }
         let label = try fields.answer(
@@ -186,7 +182,7 @@ final class TextExportReader: ItemReader {
         } else if let settled = task?.label,
             settled
                 == (try? context.project.question.canonical(
-                    label, in: AnswerContext(text: content.text, metadata: content.metadata, purpose: .label)))
+                    label, in: AnswerContext(of: content, purpose: .label)))
         {
             account.leftOut.add(.answer, row: item.row, "the project's task is already settled with it")
         } else {

@@ -1,15 +1,23 @@
+internal import Consensus
 internal import LabelStore
 internal import QuorumCore
 internal import TableIO
 
-extension ItemColumns {
+extension FormColumns {
+    /// Whether a row has an item's ID or content.
+    func namesItem(at index: Int) -> Bool {
+        roles.id?.cell(index) != nil
+            || form.medium == .text && missingField == nil && fields.values.contains { $0.cell(index) != nil }
+    }
+
     /// The uploaded file that a prediction is about, if the row names one instead of a task.
     func file(at index: Int) -> SourcePrediction.File? {
-        guard task?.cell(index) == nil else { return nil }
-        if let sha256 = sourceSHA256?.cell(index) { return .sha256(sha256.lowercased()) }
+        guard roles.task?.cell(index) == nil else { return nil }
         // Items often have a `source` of their own, so it counts only if nothing else identifies the row.
-        guard [id, text, a].allSatisfy({ $0?.cell(index) == nil }), let name = source?.cell(index) else { return nil }
-        return .name(name)
+        guard let sha256 = roles.sourceSHA256?.cell(index) else {
+            return namesItem(at: index) ? nil : roles.source?.cell(index).map { .name($0) }
+        }
+        return roles.id?.cell(index) != nil && form.plainQuestion == nil ? nil : .sha256(sha256.lowercased())
     }
 }
 
@@ -25,7 +33,7 @@ extension ItemFields {
         }
         let scores = columns.scores?.cell(index)
         let model = columns.model?.cell(index)
-        let words = try words(columns.words?.cell(index), of: label ?? "", row: row)
+        let words = try words(columns.words?.cell(index), of: transcript(in: label), row: row)
         let prediction =
             if label?.trimmed.isEmpty ?? true, scores == nil {
                 NewPrediction(model: try modelName(model, row), label: "", score: nil, uncertainty: nil)
@@ -41,6 +49,9 @@ extension ItemFields {
             text: text == nil && pair == nil ? nil : PassageKey(text ?? "", pair: pair), prediction: prediction,
             words: words, item: item)
     }
+
+    /// The text that the words of a row refer to.
+    func transcript(in answer: String?) -> String { answer.map { project.form.mainValue(in: $0) ?? $0 } ?? "" }
 
     private func offset(_ column: Column?, _ index: Int, _ row: Int) throws(ImportError) -> Double? {
         guard let column, let text = column.cell(index) else { return nil }

@@ -26,7 +26,7 @@ extension ItemFields {
     ///
     /// - Parameter cell: Anything but a list is ignored, because tables also have word counts under this name.
     func words(_ cell: String?, of transcript: String, row: Int) throws(ImportError) -> [PredictedWord] {
-        guard project.kind.answerShape == .text, let cell, cell.hasPrefix("[") else { return [] }
+        guard project.form.plainKind.answerShape == .text, let cell, cell.hasPrefix("[") else { return [] }
         let field = ImportRole.words.rawValue
         let malformed = error(
             row, field, "it is not a JSON list such as [{\"word\": \"yes\", \"time\": 1.2, \"confidence\": 0.9}]")

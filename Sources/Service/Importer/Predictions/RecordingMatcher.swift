@@ -55,7 +55,7 @@ struct RecordingMatcher {
         {
             guard try await apply(cut, of: timed.utterances) else { return [] }
         }
-        let hasText = project.kind.answerShape == .text
+        let hasText = project.form.plainKind.answerShape == .text
         let items =
             project.asksForSegments
             ? try await segmentItems(for: contributions)
@@ -97,7 +97,9 @@ struct RecordingMatcher {
                     continue
                 }
                 var item = items[index] ?? ImportedItem(row: row, reference: .task(task), content: nil)
-                guard add(share.parts.joined, at: row, of: contribution, to: &item, tasks.chunks[index]) else {
+                var given = share.parts.joined
+                if !contribution.isWhole { given.text = project.form.answer(ofMain: .string(given.text)) ?? given.text }
+                guard add(given, at: row, of: contribution, to: &item, tasks.chunks[index]) else {
                     continue
                 }
                 items[index] = item
@@ -182,7 +184,7 @@ struct RecordingMatcher {
         do {
             answer = try project.question.canonical(text, in: about)
         } catch {
-            guard project.kind != .form else {
+            guard project.form.plainKind != .form else {
                 about.purpose = .gold
                 let isPartial = (try? project.question.canonical(text, in: about)) != nil
                 let partial = "\(error.message.prefix { $0 != ";" }); import the file as drafts or gold"

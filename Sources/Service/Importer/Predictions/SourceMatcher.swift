@@ -1,3 +1,4 @@
+internal import Consensus
 internal import LabelStore
 internal import QuorumCore
 
@@ -113,9 +114,10 @@ actor SourceMatcher {
     private func take(_ row: SourcePrediction, of file: UploadedFile, _ tasks: RecordingTasks) -> [ImportedItem] {
         let (start, prediction) = (row.start ?? 0, row.prediction)
         let time = start..<max(start, row.end ?? tasks.time.upperBound)
-        guard project.kind.answerShape != .text else {
+        guard project.form.plainKind.answerShape != .text else {
             let utterance = Utterance(
-                row: row.row, time: time, text: prediction.label, words: row.words, score: prediction.score)
+                row: row.row, time: time, text: project.form.mainValue(in: prediction.label) ?? "", words: row.words,
+                score: prediction.score)
             transcripts[file.source, default: (file, [:])].rows[prediction.model, default: []].append(utterance)
             return []
         }

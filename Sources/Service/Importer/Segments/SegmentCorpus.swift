@@ -172,7 +172,8 @@ private final class SegmentCorpusReader: SynchronousItemReader {
         for entry in corpus.entries where entry.file == nil || entry.source != nil {
             let file = bringsRecordings ? entry.source.flatMap { stored[$0] } : recordings.find(entry.name).file
             if file?.kind == nil, context.settings.transcripts.mayWait {
-                account.companion.wait(for: entry.name, orNamesake: false)
+                let speakers = entry.answers.flatMap { $0.1.compactMap(\.utterance.speaker) }
+                account.companion.wait(for: entry.name, orNamesake: false, speakers: speakers)
                 account.note("waits for the recording \"\(entry.name.prefix(100))\"")
                 account.keepsMore = true
             } else if let file {

@@ -11,7 +11,8 @@ extension ImportFormat {
         _ = try TableReader.readStart(input.path, length: 1, encoding: context.settings.tables.encoding)
         let text = try TextFile.intact(input.path, encoding: context.settings.tables.encoding)
         let lines = TextFile.lines(ofAnyPlatform: text).map { String($0).trimmed }
-        let name = context.project.form.named.fields.first?.name ?? context.settings.columns.text
+        let form = context.project.form
+        let name = context.settings.columns.column(of: form.fields[0], in: form)
         let column = Column(name: name, storage: .utf8(UTF8Column(lines)))
         return TableItemReader(Table(columns: [column]), named: "lines", input, context)
     }

@@ -9,9 +9,10 @@ extension ItemColumns {
     ]
 
     /// Records what the columns of a plain table are taken as, and which look like answers but are not taken.
-    func addUses(in table: Table, for subject: ImportSubject, of kind: TaskKind, to account: inout ImportAccount) {
-        var uses: [(Column?, String)] = [(id, "IDs"), (text, "texts"), (group, "groups")]
-        if kind.hasTextPair { uses += [(a, "first texts"), (b, "second texts")] }
+    func addUses(in table: Table, for subject: ImportSubject, to account: inout ImportAccount) {
+        var uses: [(Column?, String)] = [
+            (id, "IDs"), (text, "texts"), (group, "groups"), (a, "first texts"), (b, "second texts"),
+        ]
         switch subject {
         case .items: uses += [(prediction, "predictions"), (scores, "scores")]
         case .predictions: uses += [(label, "predictions"), (scores, "scores")]

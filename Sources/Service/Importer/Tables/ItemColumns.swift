@@ -3,7 +3,7 @@ internal import LabelStore
 internal import QuorumCore
 internal import TableIO
 
-/// The columns that an import reads; nil for those the table lacks.
+/// The columns that are found by their role, such as IDs or annotators; nil for those the table lacks.
 struct ItemColumns {
     let id, task, text, a, b, group, label, annotator, at, prediction, score, scores, model: Column?
     let source, sourceSHA256, start, end, words: Column?
@@ -22,13 +22,6 @@ struct ItemColumns {
         return Set(([id, task, text, a, b, group] + subjectColumns).compactMap { $0?.name })
     }
 
-    /// Which of an item's texts a column holds, if any.
-    func contentRole(of name: String, in kind: TaskKind) -> HeaderColumn.Role? {
-        if name == text?.name { return .text }
-        guard kind.hasTextPair else { return nil }
-        return name == a?.name ? .a : name == b?.name ? .b : nil
-    }
-
     var namesByRole: [ImportRole: String] {
         let columns: [ImportRole: Column?] = [
             .id: id, .task: task, .text: text, .a: a, .b: b, .group: group, .label: label, .annotator: annotator,
@@ -37,7 +30,9 @@ struct ItemColumns {
         return columns.compactMapValues { $0?.name }
     }
 
-    init(_ table: Table, _ names: ImportColumns) {
+    /// - Parameter taken: The names of the columns that can have no role.
+    init(_ whole: Table, _ names: ImportColumns, without taken: Set<String> = []) {
+        let table = whole.without(taken)
         let defaults = ImportColumns()
         func column(_ role: ImportRole, or synonyms: [String] = []) -> Column? {
             guard !names.ignored.contains(role) else { return nil }
@@ -46,7 +41,7 @@ struct ItemColumns {
             let column =
                 ColumnLookup.find(wanted, or: wanted == defaults[role] ? synonyms : [], in: table)
                 .flatMap { table[$0] } ?? table.nestedField(wanted)
-            return column.map { table.classLabels?.applied(to: $0) ?? $0 }
+            return column.map { whole.classLabels?.applied(to: $0) ?? $0 }
         }
         id = column(.id, or: RoleNames.itemIDs)
         task = column(.task, or: ["task_id"])
@@ -67,5 +62,11 @@ struct ItemColumns {
         start = column(.start)
         end = column(.end)
         words = column(.words)
+    }
+}
+
+extension Table {
+    func without(_ names: Set<String>) -> Table {
+        names.isEmpty ? self : Table(columns: columns.filter { !names.contains($0.name) })
     }
 }

@@ -8,16 +8,12 @@ final class TableItemReader: SynchronousItemReader {
     /// One batch of the file, and its rows that are not yet converted.
     private struct Batch {
         let table: Table
-        let columns: ItemColumns
-        let form: FormColumns?
+        let form: FormColumns
         let metadata: ItemMetadata
         let exclusions: ExcludedAnswers
         var rows: Range<Int>
 
-        func answer(_ index: Int) -> String? {
-            if let label = columns.label?.cell(index) { return label }
-            return form.flatMap { $0.questions.isEmpty ? nil : JSONTree.object($0.answers(index)).json }
-        }
+        var columns: ItemColumns { form.roles }
     }
 
     private enum Source {
@@ -36,7 +32,7 @@ final class TableItemReader: SynchronousItemReader {
     private var sourcePredictions: [SourcePrediction] = []
     private var resolver: OptionResolver?
     private var repeats = RepeatedContents()
-    /// Whether the file has the columns of a form's fields. A later batch may lack those that are empty in it.
+    /// Whether the rows have the form's fields. A later batch may lack those that are empty in it.
     private var fillsForm = false
     private(set) var account = ImportAccount()
     private(set) var header: [HeaderColumn] = []
@@ -118,21 +114,14 @@ final class TableItemReader: SynchronousItemReader {
             return nil
         }
         let columns = batch.columns
-        // A form's row is an item, unless it names a part of an upload as `quorum predict` does.
-        var isItemOfForm: Bool {
-            batch.form != nil
-                && (columns.id?.cell(index) != nil || (fillsForm && columns.sourceSHA256?.cell(index) == nil))
-        }
-        guard fields.settings.subject == .predictions, !isItemOfForm, let file = columns.file(at: index) else {
+        guard fields.settings.subject == .predictions, let file = batch.form.file(at: index) else {
             return try plainItem(batch, index)
         }
-        let kind = fields.project.kind
-        let text = kind.hasTextPair ? columns.a : columns.text
-        let isItem = fields.project.medium != .audio && (columns.id?.cell(index) ?? text?.cell(index)) != nil
+        let isItem = fields.project.medium != .audio && batch.form.namesItem(at: index)
         let item = isItem ? try plainItem(batch, index) : nil
         do {
             sourcePredictions.append(
-                try fields.sourcePrediction(batch.answer(index), for: file, columns, index, item: item, row: row))
+                try fields.sourcePrediction(batch.form.answer(index), for: file, columns, index, item: item, row: row))
             return nil
         } catch {
             // An item's `start` and `end` may mean something else, such as dates.
@@ -144,9 +133,7 @@ final class TableItemReader: SynchronousItemReader {
     /// The item for a row of a table that is kept whole.
     private func tableRow(_ batch: Batch, _ index: Int) throws(ImportError) -> ImportedItem? {
         let columns = batch.columns
-        guard
-            fillsForm || fields.project.kind.hasTextPair
-                || columns.text?.cell(index)?.allSatisfy(\.isWhitespace) == false
+        guard fields.project.form.fields.count > 1 || batch.form.cells(index).values.contains(where: { !$0.isBlank })
         else {
             account.leftOut.add(.record, row: row, "no text")
             return nil
@@ -161,13 +148,13 @@ final class TableItemReader: SynchronousItemReader {
         guard let table = try nextTable() else { return nil }
         let (names, subject) = (fields.settings.columns, fields.settings.subject)
         let form = FormColumns(table, fields.project.form, names)
-        let columns = form?.roles(in: table, names) ?? ItemColumns(table, names)
-        if row == 0 {
-            fillsForm = form?.form.medium == .text && form?.missingField == nil
-            try check(columns, form, table)
-        }
-        form?.addUses(answersAs: columns.label == nil ? subject.use : nil, to: &account)
-        columns.addUses(in: table, for: fields.settings.subject, of: fields.project.kind, to: &account)
+        let columns = form.roles
+        fillsForm =
+            form.form.medium == .text && form.missingField == nil
+            || fillsForm && (subject == .items || !form.fields.isEmpty)
+        if row == 0 { try check(form, table) }
+        form.addUses(answersAs: columns.label == nil || form.form.mainQuestion != nil ? subject.use : nil, to: &account)
+        columns.addUses(in: table, for: subject, to: &account)
         for note in table.notes
         where [.part, .skippedLines].contains(note.code) && !account.leftOut.notes.contains(note.message) {
             account.leftOut.notes.append(note.message)
@@ -175,43 +162,35 @@ final class TableItemReader: SynchronousItemReader {
         if keepsTable {
             let known = Set(header.map(\.name))
             header += table.columns.filter { !$0.isBinary }.map {
-                form?.header(of: $0.name)
-                    ?? HeaderColumn(name: $0.name, role: columns.contentRole(of: $0.name, in: fields.project.kind))
+                form.header(of: $0.name)
             }.filter { !known.contains($0.name) }
         }
         var usedColumns =
             keepsTable ? Set(header.filter { $0.role != nil }.map(\.name)) : columns.names(of: fields.settings.subject)
-        usedColumns.formUnion(form?.names(withAnswers: subject != .items) ?? [])
+        usedColumns.formUnion(form.names(withAnswers: subject != .items))
         return Batch(
-            table: table, columns: columns, form: form, metadata: ItemMetadata(table, without: usedColumns),
-            exclusions: ExcludedAnswers(form?.rest(of: table, names) ?? table), rows: 0..<table.rowCount)
+            table: table, form: form, metadata: ItemMetadata(table, without: usedColumns),
+            exclusions: ExcludedAnswers(table.without(form.names(withAnswers: true))), rows: 0..<table.rowCount)
     }
 
     /// Reports a missing column as such, instead of as an empty field in the first row.
-    private func check(_ columns: ItemColumns, _ form: FormColumns?, _ table: Table) throws(ImportError) {
-        let names = fields.settings.columns
-        try form?.checkChoices(names, in: table, at: fields.path)
-        let answers = form?.questions.first?.value ?? columns.label
-        let label = names.specified(.label) ?? form?.form.questions[0].name ?? names.label
+    private func check(_ form: FormColumns, _ table: Table) throws(ImportError) {
+        let (names, columns) = (fields.settings.columns, form.roles)
+        try form.checkChoices(names, in: table, at: fields.path)
+        let answers = form.questions.first?.value ?? columns.label
+        let label = names.specified(.label) ?? form.form.named.questions.first?.name ?? names.label
         var needed: [(name: String, column: Column?)] =
             switch fields.settings.subject {
-            case .items where form != nil: []
-            case .items where fields.project.kind.hasTextPair: [(names.a, columns.a), (names.b, columns.b)]
-            case .items: [(names.text, columns.text)]
+            case .items: []
             case .gold: [(label, answers)]
             case .predictions: [(label, answers ?? columns.scores)]
             case .annotations where !columns.perAnnotator.isEmpty: []
             case .annotations: [(label, answers), (names.annotator, columns.annotator)]
             }
-        if let form, !fillsForm,
-            fields.settings.subject == .items || (columns.id ?? columns.task ?? columns.source) == nil
-        {
-            guard let missing = form.missingField else {
-                throw ImportError(
-                    "missing_column", fields.path, field: form.form.fields[0].name,
-                    "no column names recordings; add one, and import the table together with them")
-            }
-            needed.insert((missing, nil), at: 0)
+        let refersToTasks = [columns.id, columns.task, columns.source, columns.sourceSHA256].contains { $0 != nil }
+        if !fillsForm, fields.settings.subject == .items || !refersToTasks {
+            guard let missing = form.missingField else { throw fields.missingRecording }
+            needed.append((names.column(of: missing, in: form.form), nil))
         }
         for (name, column) in needed where column == nil {
             throw ImportError(missingColumn: name, in: table, path: fields.path)
@@ -220,22 +199,15 @@ final class TableItemReader: SynchronousItemReader {
 
     /// Nil if the row only refers to an item.
     private func content(_ batch: Batch, _ index: Int) throws(ImportError) -> ImportedContent? {
-        let (columns, group) = (batch.columns, batch.columns.group?.cell(index))
-        if let form = batch.form, fillsForm {
-            return try fields.content(
-                of: form.form, cells: form.cells(index), group: group, metadata: batch.metadata.json(index), row: row)
-        }
-        guard fields.project.kind.hasTextPair ? columns.a != nil && columns.b != nil : columns.text != nil else {
-            return nil
-        }
+        guard fillsForm else { return nil }
         return try fields.content(
-            text: columns.text?.cell(index), a: columns.a?.cell(index), b: columns.b?.cell(index), group: group,
+            cells: batch.form.cells(index), group: batch.columns.group?.cell(index),
             metadata: batch.metadata.json(index), row: row)
     }
 
     private func plainItem(_ batch: Batch, _ index: Int) throws(ImportError) -> ImportedItem {
         let (columns, content) = (batch.columns, try self.content(batch, index))
-        var given: String? { batch.answer(index) }
+        var given: String? { batch.form.answer(index) }
         var item = ImportedItem(
             row: row,
             reference: try fields.reference(
@@ -275,7 +247,7 @@ final class TableItemReader: SynchronousItemReader {
         _ label: String?, _ scores: String?, _ field: String, _ columns: ItemColumns, _ index: Int
     ) throws(ImportError) -> NewPrediction {
         // The row's task is known without its words, so a list of another kind is no reason to refuse it.
-        let words = try? fields.words(columns.words?.cell(index), of: label ?? "", row: row)
+        let words = try? fields.words(columns.words?.cell(index), of: fields.transcript(in: label), row: row)
         return try fields.prediction(
             label: label, score: columns.score?.cell(index), scores: scores, model: columns.model?.cell(index),
             words: words?.confidences() ?? [], labelField: field, row: row)

@@ -30,7 +30,7 @@ final class UntimedTextReader: ItemReader {
     private var isRead = false
 
     init(_ input: ImportInput, _ context: ImportContext) throws {
-        let fits = context.project.kind == .transcription || context.isPreview && context.store == nil
+        let fits = context.project.form.plainKind == .transcription || context.isPreview && context.store == nil
         guard fits, [.items, .predictions].contains(context.settings.subject) else {
             throw ImportError(
                 "invalid", input.path,

@@ -10,7 +10,7 @@ extension Importer {
         func rank(_ name: String) -> Int {
             if FileLocation(path: name).isRecording { return 0 }
             if name.lowercased().hasSuffix(".rttm") { return 1 }
-            let isText = DocumentFormat(fileName: name) != nil && project.kind == .transcription
+            let isText = DocumentFormat(fileName: name) != nil && project.form.plainKind == .transcription
             return isText ? 3 : 2
         }
         return files.map { (file: $0, rank: rank(name($0))) }.sorted { $0.rank < $1.rank }.map(\.file)

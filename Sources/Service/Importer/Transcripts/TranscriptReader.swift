@@ -109,7 +109,7 @@ final class TranscriptReader: ItemReader {
     }
 
     private func checkFit(_ role: RecordingAnswer.Role) throws(ImportError) {
-        let kind = context.project.kind
+        let kind = context.project.form.plainKind
         if target != nil, settings.cut != nil {
             throw refusal("its segments answer this project's form, and do not cut the recording; leave --cut out")
         }
@@ -162,7 +162,8 @@ final class TranscriptReader: ItemReader {
         }
         if case .several = match {
         } else if settings.mayWait {
-            account.companion.wait(for: stated, orNamesake: usesOwnName)
+            account.companion.wait(
+                for: stated, orNamesake: usesOwnName, speakers: transcript.segments.compactMap(\.speaker))
             account.note(
                 "waits for the recording \"\((stated ?? FileLocation(path: input.name).recordingName).prefix(100))\"")
             account.keepsMore = true
@@ -186,7 +187,7 @@ final class TranscriptReader: ItemReader {
         if target == nil {
             if segments.contains(where: { $0.speaker != nil }) { account.take("speaker", as: "speakers") }
             guard format != .rttm else { return account.take("start", as: "cuts of \(recordings)") }
-            guard context.project.kind.answerShape == .text else {
+            guard context.project.form.plainKind.answerShape == .text else {
                 return account.leaveOut(field: "text", "this project asks for no transcripts")
             }
         }

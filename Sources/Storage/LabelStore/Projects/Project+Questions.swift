@@ -34,7 +34,7 @@ extension Form {
     /// - Parameter skippingOmitted: Whether to compare only those that both have.
     package func differences(_ key: String, _ other: String, skippingOmitted: Bool = false) -> [String] {
         let (first, second) = (FormAnswer(key).members, FormAnswer(other).members)
-        return named.questions.map(\.name).filter { name in
+        return questions.map(\.name).filter { name in
             let isShared = first[name] != nil && second[name] != nil
             return first[name] != second[name] && (isShared || !skippingOmitted)
         }
@@ -42,9 +42,12 @@ extension Form {
 }
 
 extension AnswerContext {
-    /// The text, the metadata and the duration of `chunk c`.
+    /// The text, the metadata, the duration and the pair of `chunk c`.
     static let columns: ColumnList =
-        "c.text, c.metadata, ((c.end_unit - c.first_unit) * 1000 + c.sample_rate - 1) / c.sample_rate"
+        """
+        c.text, c.metadata, ((c.end_unit - c.first_unit) * 1000 + c.sample_rate - 1) / c.sample_rate,
+        \(TextPair.columns)
+        """
 }
 
 extension ProjectReading {
@@ -56,7 +59,8 @@ extension ProjectReading {
             let row = try first(
                 "SELECT \(AnswerContext.columns) FROM task t JOIN chunk c ON c.id = t.chunk WHERE t.id = $1", task)
         {
-            (context.text, context.metadata, context.duration) = try row.decode(String?.self, String?.self, Int?.self)
+            (context.text, context.metadata, context.duration, context.pair) = try row.decode(
+                String?.self, String?.self, Int?.self, TextPair?.self)
         }
         if purpose == .label, let form = (question as? FormQuestion)?.form, form.hasGrown {
             let first: String? = try fetchOne(

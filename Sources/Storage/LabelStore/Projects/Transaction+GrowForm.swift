@@ -11,6 +11,9 @@ extension ProjectStore.Transaction {
     {
         var form = new
         form.formerFields = old.formerFields
+        form.hasPair =
+            old.hasPair && new.fields[0].name == old.fields[0].name
+            && old.fields.filter(old.isInChunk).allSatisfy { new[field: $0.name]?.holdsValues(of: $0) == true }
         if case let names = old.named.fields.map(\.name), Set(names) != Set(new.named.fields.map(\.name)),
             try exists("SELECT 1 FROM task WHERE project = $1 LIMIT 1", project)
         {
@@ -51,10 +54,6 @@ extension ProjectStore.Transaction {
             last = range.last
         }
         try replaceGroupLabels(in: old.id, by: converted)
-        // The confidences of words refer to offsets in a bare answer.
-        try run(
-            "UPDATE prediction SET words = NULL WHERE words IS NOT NULL AND task IN (SELECT id FROM task WHERE project = $1)",
-            old.id)
         let prefix = new.form[question: question.name]?.qualified("") ?? ""
         try run(
             """

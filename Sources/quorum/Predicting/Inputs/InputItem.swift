@@ -23,7 +23,7 @@ struct InputItem: Sendable {
     func showing(_ form: Form) -> InputItem {
         guard case .text(let span) = content else { return self }
         var item = self
-        item.subject.setFields(of: form, from: TaskFields(of: form, text: span.text, metadata: span.metadata).values)
+        item.subject.setFields(of: form, from: TaskFields(of: form, in: .text(span)).values)
         return item
     }
 }

@@ -109,7 +109,11 @@ actor InputReader {
             let ordinals = next..<next + Self.examplesPerPage
             current?.cursor = .version(version, store, next: ordinals.upperBound)
             let examples = try await store.versions.examples(of: version.id, ordinals: ordinals)
-            return examples.filter { $0.split == run.reading.split ?? $0.split }
+            let withheld = try await store.labeling.privateTasks(among: examples.map(\.label.task))
+            if !withheld.isEmpty {
+                run.status.print("warning: \(withheld.count) of the examples are private, and are not sent")
+            }
+            return examples.filter { $0.split == run.reading.split ?? $0.split && !withheld.contains($0.label.task) }
                 .map { (source: $0.source.id, item: InputItem($0)) }
                 // Adjacent chunks must follow one another to share a window.
                 .sorted { ($0.source, $0.item.subject.start ?? 0) < ($1.source, $1.item.subject.start ?? 0) }

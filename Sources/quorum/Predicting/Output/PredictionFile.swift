@@ -66,7 +66,7 @@ final class PredictionFile {
                 lines.append(subject.row(answer, by: model, to: question))
                 return .predicted
             case .empty:
-                if question.form.kind == .transcription { lines.append(subject.row(nil, by: model, to: question)) }
+                if question.form.plainKind == .transcription { lines.append(subject.row(nil, by: model, to: question)) }
                 return .empty
             case .failed(let problem): return .failed(problem.code)
             }

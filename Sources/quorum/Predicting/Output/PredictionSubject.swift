@@ -55,6 +55,7 @@ struct PredictionSubject: Sendable {
             members[name] = value.map(JSONTree.init(number:))
         }
         let form = question.form
+        members["words"] = answer.flatMap { words(of: $0, in: form) }
         guard let sole = form.bareQuestion else {
             // An import takes a column with one of these names for the form's, so it can hold nothing else.
             let answers = FormAnswer(answer?.label ?? "").members
@@ -63,11 +64,10 @@ struct PredictionSubject: Sendable {
             return JSONTree.object(members).json
         }
         members["label"] = answer.map { sole.question.valueType.value(of: $0.label) } ?? .string("")
-        members["words"] = answer.flatMap(words)
         return JSONTree.object(members).json
     }
 
-    private func words(of answer: ModelAnswer) -> JSONTree? {
+    private func words(of answer: ModelAnswer, in form: Form) -> JSONTree? {
         var words: [Range<Int>: [String: JSONTree]] = [:]
         for word in answer.words {
             words[word.start..<word.end, default: [:]]["confidence"] = JSONTree(number: word.confidence)
@@ -76,8 +76,8 @@ struct PredictionSubject: Sendable {
             let milliseconds = (((start ?? 0) + word.seconds) * 1000).rounded()
             words[word.range, default: [:]]["time"] = JSONTree(number: milliseconds / 1000)
         }
-        guard !words.isEmpty else { return nil }
-        let scalars = Array(answer.label.unicodeScalars)
+        guard !words.isEmpty, let transcript = form.mainValue(in: answer.label) else { return nil }
+        let scalars = Array(transcript.unicodeScalars)
         return .array(
             words.sorted { $0.key.lowerBound < $1.key.lowerBound }.map { range, members in
                 let word = String(String.UnicodeScalarView(scalars[range]))

@@ -3,7 +3,7 @@ package import QuorumCore
 
 /// Reads a response in another tool's export as an answer to a form, by the names of the questions.
 package struct FormResponse {
-    package private(set) var answer = FormAnswer()
+    package private(set) var answer: FormAnswer
     private(set) var droppedRelations: [String] = []
     private let response: ExportedResponse
     private let form: Form
@@ -21,16 +21,18 @@ package struct FormResponse {
     }
 
     /// - Parameter controls: What the export calls the questions that it does not call by their names.
+    /// - Parameter known: The values that have been read already.
     init(
         _ response: ExportedResponse, to form: Form, about fields: TaskFields, items: [String: [LabelStudioItem]],
-        controls: [String: String]
+        controls: [String: String], known: FormAnswer = FormAnswer()
     ) throws(CellError) {
+        answer = known
         (self.response, self.form, self.fields, self.items) = (response, form, fields, items)
         let added = response.addedTurns.map { $0.turn["content"] }
         if let chat = form.firstChat, fields.elements(of: chat).suffix(added.count).map({ $0["content"] }) != added {
             throw CellError("it is about another conversation than the task's first answer")
         }
-        for question in form.questions {
+        for question in form.questions where known.members[question.name] == nil {
             var exported = question
             exported.name = controls[question.name] ?? question.name
             var values = try values(of: exported, named: question.name)
@@ -188,55 +190,4 @@ extension ExportedRecord {
         return .array((chat?.elements ?? []).filter { $0["role"] != nil } + added.map(\.turn))
     }
 
-    /// Each response as a whole answer to a form. A model's suggestions for several questions become one prediction.
-    package func readings(
-        as form: Form, about fields: TaskFields, items: [String: [LabelStudioItem]], controls: [String: String]
-    ) -> [ResponseReading] {
-        var joined: [ExportedResponse] = []
-        for response in responses where joined.indices.allSatisfy({ !joined[$0].absorb(suggestion: response) }) {
-            joined.append(response)
-        }
-        return ResponseReading.keepingLatest(
-            joined.map { response in
-                if let reason = response.omission { return ResponseReading(response, omission: reason) }
-                do throws(CellError) {
-                    let read = try FormResponse(response, to: form, about: fields, items: items, controls: controls)
-                    var reading = ResponseReading(response, answer: .text(read.answer.json))
-                    reading.droppedRelations = read.droppedRelations
-                    return reading
-                } catch {
-                    return ResponseReading(response, omission: error.message)
-                }
-            })
-    }
-}
-
-extension ToolExport {
-    /// What the export calls each question of a form that it answers.
-    ///
-    /// That is the name that the user chose, or the question's own. Label Studio lets a control have the name of a field,
-    /// and a form made from it then adds `_answer`. Where there can be no doubt, the name does not matter: for a form's
-    /// only question, its only spans and its only relations.
-    package func controls(of form: Form, chosen: [String: String]) -> [String: String] {
-        let known = Set(questions.map(\.name))
-        var controls: [String: String] = [:]
-        for question in form.questions {
-            let plain = String(question.name.dropLast("_answer".count))
-            let names =
-                [question.name] + (form[field: plain] != nil && question.name == plain + "_answer" ? [plain] : [])
-            controls[question.name] = chosen[question.name] ?? names.first(where: known.contains)
-        }
-        for question in form.questions where controls[question.name] == nil && question.each == nil {
-            let isSole =
-                [.span, .relations].contains(question.kind) && form.questions.count { $0.kind == question.kind } == 1
-            guard isSole || question == form.mainQuestion else { continue }
-            let candidates =
-                question.kind == .relations
-                ? ["relation", "relations"].filter(known.contains)
-                : likelyQuestions(for: question.schema).filter { $0.fits(question.kind) }.map(\.name)
-            let free = candidates.filter { !controls.values.contains($0) && form[field: $0] == nil }
-            if free.count == 1 { controls[question.name] = free[0] }
-        }
-        return controls
-    }
 }

@@ -14,7 +14,8 @@ extension CorpusReader {
 
     func readFolders() throws {
         if project?.medium != .text { try readSamples(among: set.members) }
-        if layout == nil, project?.medium == nil { try readClassFolders() }
+        let takesClasses = project.map { $0.form.plainQuestion != nil && $0.form.plainKind.medium == nil } ?? true
+        if layout == nil, takesClasses { try readClassFolders() }
     }
 
     /// Reads clips with `.txt` or `.lab` files, as the Montreal Forced Aligner takes them, and a WebDataset's samples.
@@ -78,7 +79,8 @@ extension CorpusReader {
     }
 
     private func readClassFolders() throws {
-        let recordings = set.members.filter(Recording.isRecording)
+        let recordings = project?.medium == .text ? [] : set.members.filter(Recording.isRecording)
+        guard project?.medium != .audio || !recordings.isEmpty else { return }
         // Other recordings and documents are long, and are cut. Only the project can tell which these are.
         let texts = project == nil ? ClassFolders.texts(among: set.members) : set.members.filter(ClassFolders.mayBeText)
         let examples = recordings.isEmpty ? texts : recordings

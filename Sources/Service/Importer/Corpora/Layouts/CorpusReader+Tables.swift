@@ -52,13 +52,15 @@ extension CorpusReader {
         var (batch, row): (Table?, Int) = (first, 0)
         while let table = batch {
             let columns = table.columns.filter { !$0.isBinary }.map { table.classLabels?.applied(to: $0) ?? $0 }
-            let form = project.flatMap { FormColumns(table, $0.form, settings.columns) }
+            let form = project.map { FormColumns(table, $0.form, settings.columns) }
             if row == 0 { try form?.checkChoices(settings.columns, in: table, at: set.origin) }
             for index in 0..<table.rowCount {
                 defer { row += 1 }
                 guard !table.isEmpty(row: index) else { continue }
                 var record = Record(columns.map { ($0.name, $0.typedCell(index)) }) { first, _ in first }
-                if let form { record.merge(form.cells(index).merging(form.answers(index)) { $1 }) { $1 } }
+                if let form, form.form.medium == .audio {
+                    record.merge(form.cells(index).merging(form.answers(index)) { $1 }) { $1 }
+                }
                 let content = try content(in: table[audio], index, &record, row: row, of: member)
                 events?.rename(in: &record)
                 addRow(record, row: row, of: member, content: content)

@@ -3,13 +3,10 @@ package import QuorumCore
 
 /// What a form demands of the values of its fields.
 extension Form {
-    /// All fields but a main recording.
-    package var fieldsOfCells: ArraySlice<FormField> { fields.dropFirst(medium == .audio ? 1 : 0) }
 
     /// Why a recording or a document cannot be cut into tasks, if so.
     package var objectionToCutting: String? {
-        let fields = named.fields
-        guard fields.count > 1 || fields.contains(where: { $0.hasElements || $0.type == .image }) else { return nil }
+        guard !fieldsInMetadata.isEmpty else { return nil }
         return "a file by itself cannot fill the fields \(fields.map(\.name).joined(separator: ", ")); import a table "
             + "with these columns, in a zip archive with any files that it names"
     }
@@ -33,7 +30,10 @@ extension Form {
 
     /// Why the questions cannot be asked about these values, if so.
     package func fault(in values: [String: JSONTree]) -> (field: String, message: String)? {
-        let needed = [fields[0].name] + questions.flatMap { $0.options + ($0.on == $0.each ? [] : [$0.on ?? ""]) }
+        // The prompt of a pair may be empty.
+        let needed =
+            (hasPair ? ["a", "b"] : [fields[0].name])
+            + questions.flatMap { $0.options + ($0.on == $0.each ? [] : [$0.on ?? ""]) }
         if let empty = fieldsOfCells.first(where: { values[$0.name] == nil && needed.contains($0.name) }) {
             return (empty.name, "it is empty; fill it in, or leave the row out")
         }

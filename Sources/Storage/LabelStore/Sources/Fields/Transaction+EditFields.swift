@@ -5,7 +5,7 @@ extension ProjectStore.Transaction {
     ///
     /// Only an import converts chats and stores files, so a column that was no field can only become a text.
     func checkTasks(of project: ProjectID, fill new: Form, after old: Form) throws(StoreError) {
-        guard new.encoding == .object,
+        guard new != old,
             try exists("SELECT 1 FROM source WHERE project = $1 AND state <> 'failed' LIMIT 1", project)
         else {
             return
@@ -17,8 +17,8 @@ extension ProjectStore.Transaction {
                 field: "form.fields")
         }
         var old = old
-        if old.kind.hasTextPair { throw refusal("the two texts of a comparison are stored in another way") }
-        if old.soleMedium == nil {
+        if old.hasPair, !new.hasPair { throw refusal("the prompt and the two texts of a comparison must stay") }
+        if old.soleMedium == nil, new.soleMedium != nil {
             let isOther = new.medium == .audio ? "c.text IS NOT NULL" : "c.text IS NULL"
             guard
                 try !exists(
@@ -45,12 +45,13 @@ extension ProjectStore.Transaction {
             last = nil
             for row in try all(
                 """
-                SELECT t.id, c.text, c.metadata FROM task t JOIN chunk c ON c.id = t.chunk
+                SELECT t.id, c.text, c.metadata, \(TextPair.columns) FROM task t JOIN chunk c ON c.id = t.chunk
                 WHERE t.project = $1 AND t.id > $2 ORDER BY t.id LIMIT 1000
                 """, project, after)
             {
-                let (task, text, metadata) = try row.decode(Int64.self, String?.self, String?.self)
-                let values = TaskFields(of: new, text: text, metadata: metadata).values
+                let (task, text, metadata, pair) = try row.decode(
+                    Int64.self, String?.self, String?.self, TextPair?.self)
+                let values = TaskFields(of: new, text: text, metadata: metadata, pair: pair).values
                 if let field = added.first(where: { !$0.takesAsText(values[$0.name]) }) {
                     throw refusal("\"\(field.name)\" of task \(task) is no \(field.isList ? "list of texts" : "text")")
                 }

@@ -6,10 +6,11 @@ extension SourceStore.Transaction {
     /// - Throws: `.quotaFull` if the project has no room for them.
     func recordFiles(of source: SourceID, rows: ClosedRange<Int>, in project: Project) throws(StoreError) {
         let form = project.form
-        guard form.named.fields.contains(where: \.type.isFile) else { return }
+        guard !form.fileFields.isEmpty else { return }
         var entries: [[SQLValue]] = []
         for row in try all(
-            "SELECT id, metadata FROM chunk WHERE source = $1 AND ordinal BETWEEN $2 AND $3", source, rows.lowerBound,
+            "SELECT id, metadata FROM chunk WHERE source = $1 AND ordinal BETWEEN $2 AND $3 AND files_erased = 0",
+            source, rows.lowerBound,
             rows.upperBound)
         {
             let (chunk, metadata) = try row.decode(ChunkID.self, String?.self)

@@ -1,3 +1,4 @@
+package import Consensus
 package import QuorumCore
 
 /// One imported row: an item's content, predictions, answers and gold answer, in any combination.
@@ -140,5 +141,12 @@ package struct ImportFile: Sendable {
         self.sha256 = sha256
         self.bytes = bytes
         self.details = details
+    }
+}
+
+extension AnswerContext {
+    /// - Parameter content: nil if the row only refers to its task.
+    package init(of content: ImportedContent?, purpose: Purpose) {
+        self.init(text: content?.text, metadata: content?.metadata, pair: content?.pair, purpose: purpose)
     }
 }

@@ -36,7 +36,7 @@ extension SourceStore.Transaction {
         for task in answered where task.isGold { try gradeAnswers(to: task.id, in: project, keepingRight: true) }
         let states = try decide(answered.filter { !$0.isGold }, in: project, at: at)
         counts.settled += states.count { $0.value == .settled && tasks[$0.key]?.state != .settled }
-        guard project.form.bareQuestion?.matching.match == .answer else { return }
+        guard project.form.mainQuestion?.matching.match == .answer else { return }
         let crowded = states.keys.filter { id in
             (tasks[id]?.answers ?? 0) + (answers[id]?.count ?? 0) >= 2 * project.policy.agree
         }

@@ -23,7 +23,7 @@ extension ImportedItem {
 
 extension ExistingItem: RowRecord {
     /// Columns of `task t` and `chunk c`.
-    static let columns: ColumnList = "t.id, \(AnswerContext.columns), \(TextPair.columns)"
+    static let columns: ColumnList = "t.id, \(AnswerContext.columns)"
 
     init(row: inout Row) throws(StoreError) {
         try self.init(task: row.next(), text: row.next(), metadata: row.next(), duration: row.next(), pair: row.next())
@@ -45,7 +45,7 @@ extension PredictionWriting {
         for item in items {
             let stored = existing[item.reference]
             if let content = item.content {
-                guard content.form?.named.fields ?? [] == project.form.named.fields else {
+                guard content.form?.fields ?? project.form.fields == project.form.fields else {
                     throw StoreError(.conflict, "The project's fields changed during the import.", row: item.row)
                 }
                 let hasDifferentText =
@@ -73,7 +73,8 @@ extension PredictionWriting {
             checked.append(
                 try ValidatedItem(
                     item, task: stored?.task, isNew: isNew, of: item.content?.text ?? stored?.text,
-                    metadata: stored?.metadata ?? item.content?.metadata, duration: stored?.duration, in: project,
+                    metadata: stored?.metadata ?? item.content?.metadata, pair: stored?.pair ?? item.content?.pair,
+                    duration: stored?.duration, in: project,
                     labels: labels))
         }
         return checked
@@ -149,9 +150,8 @@ extension SourceStore {
 
 extension ValidatedItem {
     fileprivate init(
-        _ item: ImportedItem, task: TaskID?, isNew: Bool, of text: String?, metadata: String?, duration: Int?,
-        in project: Project,
-        labels: ProjectLabels
+        _ item: ImportedItem, task: TaskID?, isNew: Bool, of text: String?, metadata: String?, pair: TextPair?,
+        duration: Int?, in project: Project, labels: ProjectLabels
     ) throws(StoreError) {
         row = item.row
         reference = item.reference
@@ -162,7 +162,8 @@ extension ValidatedItem {
             answer: String, key: String
         ) {
             try Self.canonical(
-                answer, in: AnswerContext(text: text, metadata: metadata, duration: duration, purpose: purpose),
+                answer,
+                in: AnswerContext(text: text, metadata: metadata, pair: pair, duration: duration, purpose: purpose),
                 in: project, labels,
                 field: field, row: item.row)
         }
@@ -190,7 +191,7 @@ extension ValidatedItem {
             canonical = try labels.canonical(answer, in: context, in: project, allowing: labels.retired.keys)
         } catch {
             let path = error.field.split(separator: ".").dropFirst()
-            let namesQuestion = project.kind == .form && !path.isEmpty
+            let namesQuestion = path.first.map { project.form[question: String($0)] != nil } == true
             throw StoreError(
                 .invalid, error.message, field: namesQuestion ? path.joined(separator: ".") : field, row: row)
         }
