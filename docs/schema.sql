@@ -209,6 +209,7 @@ CREATE TABLE assignment (
     released INTEGER NOT NULL DEFAULT 0 CHECK (released IN (0, 1)),
     holdout REAL CHECK (holdout >= 0 AND holdout <= 1),
     withheld INTEGER REFERENCES prediction (id) CHECK (withheld IS NULL OR (prediction IS NULL AND holdout IS NOT NULL)),
+    committed TEXT,
     UNIQUE (task, annotator)
 );
 CREATE INDEX assignment_annotator ON assignment (annotator, project, state);
@@ -264,6 +265,8 @@ CREATE TABLE chunk (
     replaced_at INTEGER,
     channel INTEGER CHECK (channel >= 0),
     speaker TEXT,
+    files_erased INTEGER NOT NULL DEFAULT 0,
+    media_sha256 TEXT,
     UNIQUE (source, ordinal),
     CHECK ((text IS NULL) <> (media_key IS NULL))
 );
@@ -304,6 +307,13 @@ CREATE TABLE companion_recording (
     PRIMARY KEY (source, recording)
 );
 CREATE INDEX companion_recording_recording ON companion_recording (recording);
+
+-- The speakers in a transcript that waits for its recording, so that an erasure finds it.
+CREATE TABLE companion_speaker (
+    source INTEGER NOT NULL REFERENCES source (id) ON DELETE CASCADE,
+    name TEXT NOT NULL,
+    PRIMARY KEY (source, name)
+);
 CREATE TRIGGER label_tally_delete AFTER DELETE ON consensus BEGIN INSERT INTO label_tally (project, period, writer, labels, bulk) SELECT t.project, OLD.decided_at / 900000, 0, -(1), -(CASE WHEN OLD.method = 'prediction' OR (OLD.method <> 'adjudicated' AND NOT EXISTS (SELECT 1 FROM annotation a WHERE a.task = OLD.task AND a.knew_others = 0)) THEN 1 ELSE 0 END) FROM task t WHERE t.id = OLD.task AND OLD.method <> 'gold' ON CONFLICT (project, period, writer) DO UPDATE SET labels = label_tally.labels + excluded.labels, bulk = label_tally.bulk + excluded.bulk; END;
 CREATE TRIGGER label_tally_insert AFTER INSERT ON consensus BEGIN INSERT INTO label_tally (project, period, writer, labels, bulk) SELECT t.project, NEW.decided_at / 900000, 0, +(1), +(CASE WHEN NEW.method = 'prediction' OR (NEW.method <> 'adjudicated' AND NOT EXISTS (SELECT 1 FROM annotation a WHERE a.task = NEW.task AND a.knew_others = 0)) THEN 1 ELSE 0 END) FROM task t WHERE t.id = NEW.task AND NEW.method <> 'gold' ON CONFLICT (project, period, writer) DO UPDATE SET labels = label_tally.labels + excluded.labels, bulk = label_tally.bulk + excluded.bulk; END;
 CREATE TRIGGER label_tally_update AFTER UPDATE OF task, method, decided_at ON consensus BEGIN INSERT INTO label_tally (project, period, writer, labels, bulk) SELECT t.project, OLD.decided_at / 900000, 0, -(1), -(CASE WHEN OLD.method = 'prediction' OR (OLD.method <> 'adjudicated' AND NOT EXISTS (SELECT 1 FROM annotation a WHERE a.task = OLD.task AND a.knew_others = 0)) THEN 1 ELSE 0 END) FROM task t WHERE t.id = OLD.task AND OLD.method <> 'gold' ON CONFLICT (project, period, writer) DO UPDATE SET labels = label_tally.labels + excluded.labels, bulk = label_tally.bulk + excluded.bulk; INSERT INTO label_tally (project, period, writer, labels, bulk) SELECT t.project, NEW.decided_at / 900000, 0, +(1), +(CASE WHEN NEW.method = 'prediction' OR (NEW.method <> 'adjudicated' AND NOT EXISTS (SELECT 1 FROM annotation a WHERE a.task = NEW.task AND a.knew_others = 0)) THEN 1 ELSE 0 END) FROM task t WHERE t.id = NEW.task AND NEW.method <> 'gold' ON CONFLICT (project, period, writer) DO UPDATE SET labels = label_tally.labels + excluded.labels, bulk = label_tally.bulk + excluded.bulk; END;
@@ -687,6 +697,18 @@ CREATE INDEX model_task_failed ON model_task (project, model, task) WHERE outcom
 CREATE INDEX model_task_run ON model_task (run);
 CREATE INDEX model_task_sent ON model_task (project) WHERE outcome = 'sent';
 
+-- The unfinished bulk actions, renames, copies and erasures, in the order in which they take effect.
+CREATE TABLE operation (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    project INTEGER NOT NULL REFERENCES project (id),
+    kind TEXT NOT NULL CHECK (kind IN ('action', 'relabeling', 'copy', 'erasure')),
+    subject INTEGER NOT NULL,
+    speaker TEXT,
+    source INTEGER,
+    last_task INTEGER NOT NULL DEFAULT 0
+);
+CREATE INDEX operation_project ON operation (project, kind);
+
 -- How far the overwriting of SQLite's unused space has come after an erasure.
 CREATE TABLE page_scrub (
     id INTEGER PRIMARY KEY CHECK (id = 1),
@@ -768,6 +790,7 @@ CREATE TABLE project (
     scale_highest INTEGER CHECK ((kind = 'rating') = (scale_highest IS NOT NULL) AND (scale_lowest IS NULL) = (scale_highest IS NULL)),
     form TEXT CHECK (form IS NULL OR kind = 'form'),
     similarity REAL NOT NULL DEFAULT 0 CHECK (similarity >= 0 AND similarity <= 1),
+    spares_field_files INTEGER NOT NULL DEFAULT 0,
     CHECK (agree >= 1 AND agree <= max_answers)
 );
 
@@ -1049,7 +1072,6 @@ CREATE TABLE task_action (
     undone_by INTEGER REFERENCES account (id)
 );
 CREATE INDEX task_action_project ON task_action (project, id);
-CREATE INDEX task_action_unfinished ON task_action (project, id) WHERE state IN ('applying', 'undoing');
 
 -- A task of such an action, and what became of it.
 CREATE TABLE task_action_item (

@@ -53,6 +53,7 @@ func buildRouter(
     PageController(files: settings.pages.map(PageFiles.init)).addRoutes(to: router)
     router.add(
         endpoints, authorizer: Authorizer(store: store), idempotency: Idempotency(store: store),
+        operations: store.operations,
         proxies: settings.trustedProxies)
     return router
 }

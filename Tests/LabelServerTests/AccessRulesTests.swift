@@ -85,6 +85,8 @@ import Testing
         GET /api/v1/projects/:project/split-ties: results, read
         GET /api/v1/projects/:project/spot-checks: results, annotate read
         GET /api/v1/projects/:project/storage/retention: results, read
+        GET /api/v1/projects/:project/storage/retention/fields: results, read
+        POST /api/v1/projects/:project/storage/retention/fields: curate, manage
         GET /api/v1/projects/:project/storage: results, read
         GET /api/v1/projects/:project/task-actions/:action: adjudicate, annotate read
         GET /api/v1/projects/:project/task-actions: adjudicate, annotate read
@@ -141,6 +143,7 @@ import Testing
         POST /api/v1/assignments/:assignment/annotation: label, annotate
         POST /api/v1/assignments/:assignment/heartbeat: label, annotate
         POST /api/v1/assignments/:assignment/suggestion: label, annotate
+        POST /api/v1/assignments/:assignment/drafts: label, annotate
         POST /api/v1/data-checks/:check/corrections: admin, manage
         POST /api/v1/data-checks/:check/files: admin, manage
         POST /api/v1/data-checks/:check/project: admin, manage

@@ -13,7 +13,7 @@ struct ErasureStoreTests {
             try await world.settleAll()
             let version = try await world.freeze()
             let subject = ErasureSubject.speaker("speaker-1")
-            let preview = try await store.erasure.previewErasure(of: subject, in: world.project.id)
+            let preview = try await store.erasure.previewErasure(of: subject, in: world.project.id, at: World.now)
             let erasure = try await store.erasure.erase(subject, in: world.project.id, by: world.admin.id, at: now)
             #expect(preview.id == nil)
             #expect(

@@ -132,7 +132,7 @@ struct FileCutter: Sendable {
         var chunker = Chunker(
             settings: project.chunking, detector: cutting.kind == .pauses ? detector : .energy(),
             language: file.details.language, workers: workers)
-        chunker.readsPairs = project.kind.hasTextPair
+        chunker.readsPairs = project.form.hasPair
         let kind = cutting.kind == .segments ? .audio : project.medium
         guard kind != .audio || project.medium != .text else {
             throw Refusal(reason: "it is a recording, and this project labels texts; add it to another project")
@@ -168,7 +168,7 @@ struct FileCutter: Sendable {
             let (id, request) = (each.plan.before?.source.id ?? newIDs.removeFirst(), each.plan.request)
             let prefix = MediaKey.newChunkFolder(of: id)
             prefixes.append(prefix)
-            changes.append(each.plan.change(of: id, each.manifest, in: prefix))
+            changes.append(try each.plan.change(of: id, each.manifest, in: prefix, writtenTo: each.folder))
             for case .audio(let record) in each.manifest?.chunks ?? [] {
                 files += [record.path, record.peaks].map { ("\(each.folder)/\($0)", MediaKey.chunk("\(prefix)/\($0)")) }
             }

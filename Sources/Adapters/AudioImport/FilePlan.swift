@@ -78,7 +78,9 @@ struct FilePlan: Sendable {
     var changesNothing: Bool { cutting == nil && describedTasks.isEmpty }
 
     /// - Parameter folder: What the media keys of the manifest's chunks start with.
-    func change(of id: SourceID, _ manifest: ChunkManifest?, in folder: String) -> SourceChange {
+    func change(of id: SourceID, _ manifest: ChunkManifest?, in folder: String, writtenTo output: String) throws
+        -> SourceChange
+    {
         var change = SourceChange(id: id, file: request.file, before: before)
         change.kind = manifest?.source.kind ?? .audio
         change.duration = manifest?.source.duration ?? before?.source.duration
@@ -88,8 +90,10 @@ struct FilePlan: Sendable {
         var clip = request.clip
         // An ID names one task.
         if records.count > 1 { clip.item = nil }
-        change.chunks = records.map {
-            NewChunk($0.content(in: folder), $0.segment.map { segments[$0].details } ?? clip)
+        change.chunks = try records.map { record in
+            var details = record.segment.map { segments[$0].details } ?? clip
+            details.metadata = details.metadata ?? record.metadata
+            return try NewChunk(record.content(in: folder, writtenTo: output), details)
         }
         return change
     }

@@ -64,6 +64,7 @@ struct EvaluationService: Sendable {
         if result.isSuccess { return }
         let code = JSONTree(result.output)?["error"]?["code"]?.text
         guard step == "read" || Self.inputErrors.contains(code ?? "") else {
+            if result.ranOutOfSpace { throw DomainError.diskFull }
             logger.warning("An evaluation failed", metadata: result.metadata())
             throw DomainError(.failed, "The comparison failed; try again, or ask the operator to check the log.")
         }

@@ -50,7 +50,7 @@ struct ExportOptionsJSON: Codable, Sendable, NamedSchema {
         self.models = models
         let kind = project.kind
         let (form, isForm) = (project.form, kind == .form)
-        let media: Set<MediaKind> = isForm ? [form.medium] : media
+        let media: Set<MediaKind> = project.medium.map { [$0] } ?? media
         let hasTags = project.questions.contains { $0.kind == .transcription } && !media.contains(.text)
         formats = ExportFormat.allCases.compactMap { format -> Format? in
             guard format.suits(form, media: media) else { return nil }

@@ -39,8 +39,7 @@ struct FlagJSON: Codable, Sendable, NamedSchema {
 
         init(_ id: TaskID, content: ChunkContent, form: Form) {
             self.id = id
-            chunk = ChunkJSON(content)
-            chunk.fields = form.fieldsJSON(of: id, content)
+            chunk = ChunkJSON(content, of: id, in: form)
             guard case .audio = content else { return }
             audio = Endpoint.basePath + "tasks/\(id)/audio"
             peaks = Endpoint.basePath + "tasks/\(id)/peaks"

@@ -27,7 +27,7 @@ struct GroupSearch: Sendable {
                 "The field \"likeness\" is \(similarity); use 0.5 to 1, where 1 groups only identical texts.")
         }
         let project = try await store.projects.project(id)
-        if basis == .text, project.form.named.fields.contains(where: \.type.isFile) {
+        if basis == .text, !project.form.fieldsInMetadata.isEmpty, project.form.fields.contains(where: \.type.isFile) {
             throw DomainError.invalid(
                 "basis", "Tasks with recordings or pictures can only be grouped by their answers.")
         }
@@ -43,8 +43,8 @@ struct GroupSearch: Sendable {
         let candidates = try await store.review.groupCandidates(in: id, by: basis, limit: Self.maxTasksPerSearch + 1)
         let compared = Array(candidates.prefix(Self.maxTasksPerSearch))
         // Only free text can be similar without being equal.
-        let isText = basis == .text || project.kind.answerShape == .text
-        let normalisation = project.policy.normalisation
+        let isText = basis == .text || project.form.plainKind == .transcription
+        let normalisation = project.form.plainQuestion?.matching.normalisation ?? project.policy.normalisation
         // Run one search at a time, because each keeps a core busy for seconds.
         let clusters = try await lock.withLock("search") {
             try await blocking { () -> (groups: [[Int]], isPartial: Bool) in
@@ -55,7 +55,9 @@ struct GroupSearch: Sendable {
                     }
                     let keys = texts.map {
                         isText
-                            ? AnswerKey.key(for: $0, kind: .transcription, normalisation: normalisation)
+                            ? AnswerKey.key(
+                                for: basis == .text ? $0 : project.form.mainValue(in: $0) ?? $0, kind: .transcription,
+                                normalisation: normalisation)
                             : project.key(of: $0)
                     }
                     let found = SimilarTexts.groups(

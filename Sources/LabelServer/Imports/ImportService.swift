@@ -196,15 +196,16 @@ struct ImportService: Sendable {
         let output = Data((result.output.split(separator: "\n").last ?? "").utf8)
         let decoder = APIDecoder.decoder(for: output)
         if result.isSuccess, let value = try? decoder.decode(Output.self, from: output) { return value }
-        let reported = try? decoder.decode(ErrorOutput.self, from: output).error
+        if result.ranOutOfSpace { throw DomainError.diskFull }
         if result.ranOutOfMemory {
             let limit = "the memory limit of \(maxMemoryBytes / 1_000_000) MB"
             let kept = Output.self == ImportResult.self ? " Any rows that were imported so far are kept." : ""
             throw DomainError(.invalid, "\(file.name): it expands beyond \(limit); split it into smaller files.\(kept)")
         }
-        // A crash or a database error is the server's failure. Any other error is a problem with the file.
+        // A crash or an error of the database or storage is the server's failure. Any other error is a problem with the
+        // file.
 
-        guard let reported, reported.code != "store" else {
+        guard let reported = result.reportedError, !reported.isServiceFailure else {
             logger.error("An import failed", metadata: result.metadata(hiding: file.name))
             let cause = result.endedBySignal ? "Reading the file was stopped or crashed." : "The server failed."
             throw DomainError(.failed, "\(cause) \(crashAdvice)")
@@ -215,12 +216,4 @@ struct ImportService: Sendable {
         throw DomainError(.invalid, failure.message, field: reported.field)
     }
 
-    /// What `quorum import --json` prints if it fails.
-    private struct ErrorOutput: Decodable {
-        struct Failure: Decodable {
-            let code: String
-            let field: String?
-        }
-        let error: Failure
-    }
 }

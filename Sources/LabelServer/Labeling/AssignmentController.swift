@@ -100,6 +100,18 @@ struct AssignmentController: Controller {
         }
 
         Endpoint(
+            .post, "assignments/:assignment/drafts", name: "commit_answers",
+            summary: "Fix the answers to the blind questions, and get the texts to verify",
+            access: .member(.label, via: .assignment, scopes: [.annotate]),
+            body: .json(CommitmentInput.self),
+            response: .json(DraftsJSON.self)
+        ) { _, context, input in
+            let (drafts, task, form) = try await labeling.commit(
+                validated(input.answer), to: context.id("assignment"), by: context.user.id, at: .now)
+            return DraftsJSON(drafts, of: form, in: task, for: context.user.id)
+        }
+
+        Endpoint(
             .delete, "assignments/:assignment", name: "skip_task",
             summary: "Skip a task",
             access: .member(.label, via: .assignment, scopes: [.annotate]),
@@ -144,4 +156,9 @@ private struct CorrectionInput: Decodable {
 private struct ReleaseInput: Decodable {
     /// The assignments whose leases go on.
     let keep: [AssignmentID]
+}
+
+private struct CommitmentInput: Decodable {
+    /// The answer so far. Comments and texts to verify may be missing, and are ignored.
+    let answer: AnswerText
 }

@@ -53,6 +53,10 @@ struct ServedTaskJSON: Codable, Sendable {
         var language: String?
         /// For each question that is verified, the texts written so far, shuffled. With `each`, a list for each element.
         var drafts: [String: JSONValue]?
+        /// The questions whose `drafts` come only after the other answers are committed. Omitted if there are none.
+        var deferredDrafts: [String]?
+        /// The answers that were committed and can no longer change. Omitted if there are none.
+        var committed: String?
         /// The names of the questions to answer. Omitted unless questions were added or retired after the first answers.
         var questions: [String]?
 
@@ -67,8 +71,7 @@ struct ServedTaskJSON: Codable, Sendable {
             id = task.id
             kind = form.kind
             answerShape = kind.answerShape
-            chunk = ChunkJSON(content)
-            chunk.fields = form.fieldsJSON(of: task.id, content)
+            chunk = ChunkJSON(content, of: task.id, in: form)
             if case .audio = content {
                 audio = Endpoint.basePath + "tasks/\(id)/audio"
                 peaks = Endpoint.basePath + "tasks/\(id)/peaks"
@@ -93,13 +96,12 @@ struct ServedTaskJSON: Codable, Sendable {
         if task.audio != nil { task.language = served.source.details.language }
         task.questions = served.questions
         if served.mayGetSuggestion { task.mayGetSuggestion = true }
-        task.drafts = served.drafts?.reduce(into: [:]) { drafts, entry in
-            let lists = entry.value.map {
-                JSONValue.array(
-                    ShownOrder.shuffled($0, in: served.task.id, for: served.assignment.annotator).map(JSONValue.string))
-            }
-            drafts[entry.key] =
-                served.form[question: entry.key]?.each == nil ? lists.first ?? .array([]) : .array(lists)
+        if let offered = served.drafts {
+            task.drafts =
+                DraftsJSON(offered, of: served.form, in: served.task.id, for: served.assignment.annotator).drafts
+            (task.deferredDrafts, task.committed) = (
+                offered.deferred.isEmpty ? nil : offered.deferred, offered.committed
+            )
         }
         self.task = task
     }
@@ -167,14 +169,16 @@ struct ChunkJSON: Codable, Sendable {
     /// The fields of a form by name, with a URL for each recording or picture. Empty ones are omitted.
     var fields: [String: JSONValue]?
 
-    init(_ content: ChunkContent) {
+    init(_ content: ChunkContent, of task: TaskID, in form: Form) {
+        fields = form.fieldsJSON(of: task, content)
         switch content {
         case .audio(let span):
             duration = span.duration
             start = span.start
             end = span.end
         case .text(let span):
-            text = span.text
+            // The text of a picture is its file name, which often gives the label away.
+            text = form.fields[0].type.isFile ? "" : span.text
             a = span.pair?.a
             b = span.pair?.b
         }

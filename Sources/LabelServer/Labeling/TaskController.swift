@@ -89,7 +89,8 @@ struct TaskController: Controller {
         let name = try context.pathParameter("field")
         let form = try await store.projects.project(context.project).form
         guard let files = form[field: name]?.storedFiles(in: TaskFields(of: form, in: content).values[name]),
-            let position = Int(try context.pathParameter("position")), files.indices.contains(position)
+            let position = Int(try context.pathParameter("position")), files.indices.contains(position),
+            try await !store.sources.hasExpiredFiles(context.id("task"))
         else { throw DomainError.notFound("There is no such file.") }
         return files[position]
     }

@@ -167,9 +167,10 @@ extension TaskJSON.Chunk {
     /// A form's fields are taken out of the imported columns.
     init(of detail: TaskDetail, form: Form) {
         self.init(detail.chunk, of: detail.source)
-        guard form.encoding == .object else { return }
         fields = form.fieldsJSON(of: detail.task.id, detail.chunk.content)
-        let others = metadata?.members?.filter { form[field: $0.key] == nil } ?? [:]
+        let taken = form.fieldsInMetadata.map(\.name)
+        guard !taken.isEmpty else { return }
+        let others = metadata?.members?.filter { !taken.contains($0.key) } ?? [:]
         metadata = others.isEmpty ? nil : .object(others)
     }
 }

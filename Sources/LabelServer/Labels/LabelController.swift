@@ -2,7 +2,6 @@ import HTTPTypes
 import Hummingbird
 import LabelServices
 import LabelStore
-import LabelWorker
 import QuorumCore
 
 /// A project's labels and changes to them.
@@ -34,7 +33,7 @@ struct LabelController: Controller {
             guard draft.confirm ?? false else { return LabelChangeJSON(preview, state: .preview) }
             try await store.projects.apply(
                 change, to: draft.question, in: context.project, by: context.user.id, at: .now)
-            let isDone = try await BatchedWork.relabelings(in: store).advance(context.project)
+            let isDone = try await store.operations.advance(context.project, at: .now)
             return LabelChangeJSON(preview, state: isDone ? .done : .applying)
         }
     }

@@ -2,7 +2,6 @@ import HTTPTypes
 import Hummingbird
 import LabelServices
 import LabelStore
-import LabelWorker
 import QuorumCore
 
 /// Archiving, deleting, restoring and copying projects.
@@ -43,7 +42,7 @@ struct LifecycleController: Controller {
             if draft.options.contains(.data) {
                 onJobQueued()
                 // The tasks of a large project keep arriving after the response.
-                try await BatchedWork.copies(in: store).advance(copy.id)
+                try await store.operations.advance(copy.id, at: .now)
             }
             return try await MemberProjectJSON(copy, in: store, role: .owner)
         }

@@ -36,14 +36,14 @@ struct ModelTrial {
     }
 
     private var sample: ModelItem.Content {
-        let named = question.form.named.fields.map { ($0.name, Self.value(of: $0)) }
+        let named = question.form.fieldsInMetadata.map { ($0.name, Self.value(of: $0)) }
         let fields = named.isEmpty ? nil : JSONTree.object(Dictionary(uniqueKeysWithValues: named)).json
         guard medium == .text else {
             var span = Silence.span
             span.metadata = fields
             return .audio(span, recording: 1)
         }
-        let pair = question.form.kind.hasTextPair ? TextPair(a: "You are welcome, Maria.", b: "No.") : nil
+        let pair = question.form.hasPair ? TextPair(a: "You are welcome, Maria.", b: "No.") : nil
         let text = Self.sampleText
         return .text(TextSpan(startByte: 0, endByte: Int64(text.utf8.count), text: text, pair: pair, metadata: fields))
     }

@@ -96,6 +96,7 @@ struct LookupService: Sendable {
             try await runner.run(["lookup", step] + arguments + limits, in: stepFolder, secrets: secrets)
         }
         if result.isSuccess { return result.output }
+        if result.ranOutOfSpace { throw DomainError.diskFull }
         logger.warning("A lookup failed", metadata: result.metadata())
         guard step == "decode" else {
             throw DomainError(.failed, "The comparison failed; try again, or ask the operator to check the log.")

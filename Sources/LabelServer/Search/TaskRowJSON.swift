@@ -172,6 +172,6 @@ extension TaskRowJSON {
 extension Form {
     /// The questions that have a column in a download. What people wrote as comments follows the labels.
     var columnQuestions: [QuestionSettings] {
-        named.questions.filter(\.isVoted) + named.questions.filter { !$0.isVoted }
+        named.questions.filter(\.isVoted) + questions.filter { !$0.isVoted }
     }
 }

@@ -60,7 +60,9 @@ struct TaskSearchController: Controller {
             query: filters.all,
             response: .json([String: Int].self, under: "counts")
         ) { request, context in
-            ProgressJSON.counts(try await search.counts(filters.filter(of: request).validated(), in: context.project))
+            ProgressJSON.counts(
+                try await search.counts(
+                    filters.filter(of: request).validated(), in: context.project, for: context.user.viewer))
         }
 
         Endpoint(
@@ -109,7 +111,7 @@ struct TaskSearchController: Controller {
         let project = try await store.projects.project(context.project)
         try filter.subject(in: project)
         let columns = try await store.review.filterChoices(in: project.id).columns.filter {
-            !project.form.named.fields.map(\.name).contains($0)
+            !project.form.fieldsInMetadata.map(\.name).contains($0)
         }
         let table = try await LabeledTable(store.sources.headers(in: project.id), imported: columns, of: project)
         let download = try TaskDownload(

@@ -32,10 +32,10 @@ struct TaskSearchService: Sendable {
         return (page.tasks, page.next)
     }
 
-    func counts(_ filter: TaskFilter, in project: ProjectID) async throws -> [TaskState: Int] {
+    func counts(_ filter: TaskFilter, in project: ProjectID, for viewer: Viewer) async throws -> [TaskState: Int] {
         let project = try await store.projects.project(project)
         return try await lanes.withLock(Lane.background.rawValue) {
-            try await store.review.countTasks(in: project, matching: filter)
+            try await store.review.countTasks(in: project, matching: filter, for: viewer)
         }
     }
 }

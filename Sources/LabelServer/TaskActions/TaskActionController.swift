@@ -2,7 +2,6 @@ import HTTPTypes
 import Hummingbird
 import LabelServices
 import LabelStore
-import LabelWorker
 import QuorumCore
 
 /// Discarding, labeling and sending back any number of tasks at once.
@@ -60,7 +59,7 @@ struct TaskActionController: Controller {
 
     /// Runs the first batches, so that a small action is done when its request is.
     private func advance(_ id: TaskActionID, in project: ProjectID) async throws -> TaskActionJSON {
-        try await BatchedWork.taskActions(in: store, only: id).advance(project)
+        try await store.operations.advance(project, at: .now)
         return try await json(id, in: project)
     }
 

@@ -32,9 +32,9 @@ final class SettledWords: Sendable {
     }
 
     /// Returns the words in lower case, most frequent first.
-    func words(of project: ProjectID, for reader: UserID) async throws -> [String] {
+    func words(of project: Project, for reader: UserID) async throws -> [String] {
         let transcripts = try await transcripts(of: project)
-        let swayable = try await store.labeling.swayableTasks(of: reader, in: project, at: .now)
+        let swayable = try await store.labeling.swayableTasks(of: reader, in: project.id, at: .now)
         // Equal transcripts count once: they may be copies of a recording that is still open.
         let distinct = Set(transcripts.filter { !swayable.contains($0.key) }.values)
         var counts: [String: Int] = [:]
@@ -47,18 +47,18 @@ final class SettledWords: Sendable {
     }
 
     /// The words of each transcript in the sample.
-    private func transcripts(of project: ProjectID) async throws -> [TaskID: Set<String>] {
+    private func transcripts(of project: Project) async throws -> [TaskID: Set<String>] {
         let now = ContinuousClock.now
         let cached = cache.withLock { cache in
             cache = cache.filter { $0.value.expiry > now }
-            return cache[project]
+            return cache[project.id]
         }
         if let cached { return cached.transcripts }
         let transcripts = try await store.projects.lastSettledLabels(
-            of: project, limit: Self.sampleSize, maxLength: Self.maxTranscriptLength
-        ).mapValues { Set(TranscriptWords($0, normalisation: .default).keys) }
+            of: project.id, limit: Self.sampleSize, maxLength: Self.maxTranscriptLength
+        ).compactMapValues(project.form.mainValue).mapValues { Set(TranscriptWords($0, normalisation: .default).keys) }
         if transcripts.count >= Self.minCachedSample {
-            cache.withLock { $0[project] = Entry(transcripts: transcripts, expiry: now + Self.cacheLifetime) }
+            cache.withLock { $0[project.id] = Entry(transcripts: transcripts, expiry: now + Self.cacheLifetime) }
         }
         return transcripts
     }

@@ -42,10 +42,11 @@ struct TranscriptionAidsController: Controller {
             access: .member(.label, scopes: [.read, .annotate]),
             response: .json([String].self, under: "words")
         ) { _, context in
-            guard try await store.projects.project(context.project).kind.answerShape == .text,
+            let project = try await store.projects.project(context.project)
+            guard project.form.mainQuestion?.kind == .transcription,
                 try await store.projects.transcriptionAids(of: context.project).suggestsSettledWords
             else { return [] }
-            return try await settledWords.words(of: context.project, for: context.user.id)
+            return try await settledWords.words(of: project, for: context.user.id)
         }
     }
 

@@ -36,7 +36,7 @@ struct VersionController: Controller {
             return VersionJSON(
                 version, in: try await store.versions.versionHistory(of: context.project),
                 notes: try await versions.notes(
-                    on: version, includesGold: draft.includeGold == true, keepsSplits: draft.keepSplits == true,
+                    on: version, frozenBy: draft,
                     option: "keep_splits"))
         }
 

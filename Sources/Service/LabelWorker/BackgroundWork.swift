@@ -18,10 +18,7 @@ package struct BackgroundWork: Sendable {
         let maintenance: [any Service] = [
             Self.housekeeping(settings, blobs: blobs, logger: logger),
             // Apart from the other maintenance tasks, which a large project would hold up for minutes.
-            Housekeeping(
-                tasks: [BatchedWork.relabelings(in: store), BatchedWork.copies(in: store)],
-                interval: BatchedWork.interval, logger: logger),
-            Housekeeping(tasks: [BatchedWork.taskActions(in: store)], interval: BatchedWork.interval, logger: logger),
+            Housekeeping(tasks: [OperationRunner(store: store)], interval: OperationRunner.interval, logger: logger),
             Housekeeping(tasks: [TextIndexing(store: store)], interval: settings.housekeepingInterval, logger: logger),
         ]
         services = settings.workers > 0 ? [jobs, modelRuns] + maintenance + [webhooks] : maintenance
@@ -48,7 +45,7 @@ package struct BackgroundWork: Sendable {
             tasks += [
                 Chore.removeExpiredLinks(in: store), Chore.applyRetention(in: store),
                 Chore.removeUnfinishedVersions(in: store), Chore.purgeProjects(in: store), ErasedFileSweep(blobs),
-                Chore.abortTransfers(to: media),
+                Chore.abortTransfers(to: media), Chore.removeAbandonedActions(in: store),
             ]
         }
         tasks.append(Chore.scrub(store))

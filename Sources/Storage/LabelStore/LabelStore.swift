@@ -27,6 +27,7 @@ package struct LabelStore: Sendable {
     package var models: ModelStore { ModelStore(database: database) }
     package var webhooks: WebhookStore { WebhookStore(database: database) }
     package var erasure: ErasureStore { ErasureStore(database: database) }
+    package var operations: OperationStore { OperationStore(database: database) }
     package var audit: AuditStore { AuditStore(database: database) }
 
     /// Returns a store on the same database that publishes each revocation to `revocationLog` before returning.
@@ -56,6 +57,13 @@ package struct LabelStore: Sendable {
             throw error
         }
         return LabelStore(database: StoreDatabase(engine: engine))
+    }
+
+    /// The encoding of a PostgreSQL database that is not UTF-8, in which searches miss letters beyond ASCII.
+    package func unsuitableEncoding() async throws(StoreError) -> String? {
+        guard !database.engine.dialect.isSQLite else { return nil }
+        let names: [String] = try await operations.readAll("SELECT current_setting('server_encoding')")
+        return names.first { $0 != "UTF8" }
     }
 
     /// - Parameter intoOneFile: Whether to checkpoint an SQLite database so that its main file can be copied alone.

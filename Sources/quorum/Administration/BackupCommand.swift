@@ -21,12 +21,16 @@ struct BackupCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("The folder to write; it must not exist.", valueName: "dir"))
     var out: String
 
+    @Flag(help: "Also copy files that have changed since they were stored, instead of failing.")
+    var allowDamaged = false
+
     @Flag(help: "Print the result, or the error, as JSON.")
     var json = false
 
     func run() async throws {
         try await CommandFailure.reporting(json: json) {
-            let backup = try await Backup.make(of: data, at: out, environment: ProcessInfo.processInfo.environment)
+            let backup = try await Backup.make(
+                of: data, at: out, environment: ProcessInfo.processInfo.environment, allowsDamage: allowDamaged)
             print(
                 json
                     ? try CommandOutput.json(Summary(backup))

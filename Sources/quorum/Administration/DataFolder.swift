@@ -128,6 +128,8 @@ extension LabelStore {
     ///   - project: The project's id or name.
     func version(_ version: String, ofProject project: String) async throws -> DatasetVersion {
         let found = try await self.project(idOrName: project)
+        // No command reads what an interrupted erasure has left.
+        try await operations.finish(in: found.id, through: .erasure, at: .now)
         do {
             return try await versions.version(named: version, of: found.id)
         } catch {

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Foundation
 import LabelServices
 import LabelStore
 import LabelWorker
@@ -69,7 +70,12 @@ struct EraseCommand: AsyncParsableCommand {
     private func erase(
         _ subject: ErasureSubject, in project: ProjectID, of store: LabelStore, _ media: any MediaStore
     ) async throws {
-        guard yes else { return try show(await store.erasure.previewErasure(of: subject, in: project)) }
+        if speaker != nil, case let unread = try await store.erasure.unreadUploads(in: project), unread > 0 {
+            let warning =
+                "warning: \(unread) of the uploads have not been read yet; erase again once a worker has read them\n"
+            FileHandle.standardError.write(Data(warning.utf8))
+        }
+        guard yes else { return try show(await store.erasure.previewErasure(of: subject, in: project, at: .now)) }
         if let refusal = try await refusal(of: store, media) { throw refusal }
         let erasure = try await store.erasure.erase(subject, in: project, by: nil, at: .now)
         try await removeRemains(in: store, media)

@@ -26,8 +26,9 @@ struct MediaVerifyCommand: AsyncParsableCommand {
         commandName: "verify",
         abstract: "Compare the stored files with those that the database references.",
         discussion: """
-            Lists every missing file. Also counts orphaned files (strays), which killed processes leave behind, and \
-            files that Quorum did not write, which are never removed. Exits with 1 if a file is missing.
+            Lists every file that is missing or differs from its recorded SHA-256. \
+            Also counts orphaned files (strays), which killed processes leave behind, and \
+            files that Quorum did not write, which are never removed. Exits with 1 if a file is missing or damaged.
             """)
 
     @OptionGroup var options: MediaCommand.Options
@@ -35,7 +36,14 @@ struct MediaVerifyCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("Remove orphaned files older than this many hours (at least 6).", valueName: "hours"))
     var removeStrays: Int?
 
+    @Flag(help: "Only check that the files exist, without reading them.")
+    var quick = false
+
+    @Flag(help: "Record the hashes of chunks from older releases as they are now, so that later changes are found.")
+    var record = false
+
     func validate() throws {
+        if quick, record { throw ValidationError("--record must read the files; leave out --quick.") }
         guard removeStrays.map({ (6...87_600).contains($0) }) ?? true else {
             throw ValidationError(
                 "--remove-strays takes 6 to 87600 hours: newer files may belong to work in progress, or to the "
@@ -45,7 +53,8 @@ struct MediaVerifyCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await options.location.withStoreAndMedia(json: options.json, isDryRun: false) { store, media in
-            let survey = try await MediaSurvey(store, media)
+            let survey = try await MediaSurvey(store, media, readsContents: !quick)
+            if record { try await store.sources.record(survey.unrecorded) }
             var removed = 0
             if let removeStrays {
                 let ownership = try await options.location.owner(store, media).inspect()
@@ -61,7 +70,7 @@ struct MediaVerifyCommand: AsyncParsableCommand {
                 try await media.abortMultipartUploads("", before: before)
             }
             try show(survey, in: media.name, removed: removed)
-            if !survey.missing.isEmpty { throw ExitCode(1) }
+            if !survey.missing.isEmpty || !survey.damaged.isEmpty { throw ExitCode(1) }
         }
     }
 
@@ -71,13 +80,21 @@ struct MediaVerifyCommand: AsyncParsableCommand {
                 try CommandOutput.json(
                     Outcome(
                         media: location, files: survey.files, bytes: survey.bytes, missing: survey.missing,
+                        damaged: survey.damaged, unrecorded: record ? 0 : survey.unrecorded.count,
                         strays: survey.orphans.map(\.key), removed: removed, unknown: survey.unknown)))
             return
         }
         for key in survey.missing { print("missing: \(key)") }
+        for key in survey.damaged { print("damaged: \(key)") }
         print(
             "\(survey.files) files, \(survey.bytes) bytes in \(location); \(survey.missing.count) missing, "
                 + "\(survey.orphans.count) orphaned, \(removed) of them removed.")
+        if case let count = survey.unrecorded.count, count > 0 {
+            print(
+                record
+                    ? "Recorded the hashes of \(count) chunks."
+                    : "\(count) chunks have no recorded hash and were not checked; --record records them.")
+        }
         if let first = survey.unknown.first {
             print(
                 "\(survey.unknown.count) unknown files, such as \(first), which Quorum did not write; "
@@ -91,6 +108,8 @@ struct MediaVerifyCommand: AsyncParsableCommand {
         let files: Int
         let bytes: Int64
         let missing: [String]
+        let damaged: [String]
+        let unrecorded: Int
         let strays: [String]
         let removed: Int
         let unknown: [String]

@@ -60,6 +60,8 @@ struct CommandFailure: Error, CustomStringConvertible {
         case let error as StoreError where error.isClientError: self.init("refused", error.message)
         case let error as StoreError: self.init("store", "database: \(error.message)")
         case let error as ServerError: self.init(error.code.rawValue, error.description)
+        case let error as CocoaError where error.code == .fileWriteOutOfSpace:
+            self.init("unwritable", "The disk is full; free some space and try again.", path: error.filePath)
         default: return nil
         }
     }

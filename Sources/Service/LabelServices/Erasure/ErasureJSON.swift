@@ -15,7 +15,12 @@ package struct ErasureJSON: Codable, Sendable {
     /// Examples in frozen versions.
     let examples: Int
 
-    package init(_ erasure: DataErasure) {
+    /// The transcripts, captions and archives that no worker has read yet. If they have the speaker, erase again later.
+    /// Omitted if there are none.
+    let unreadFiles: Int?
+
+    package init(_ erasure: DataErasure, unreadFiles: Int = 0) {
+        self.unreadFiles = unreadFiles > 0 ? unreadFiles : nil
         erased = erasure.id != nil
         sources = erasure.sources
         chunks = erasure.chunks

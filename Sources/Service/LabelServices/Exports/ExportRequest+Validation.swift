@@ -79,8 +79,7 @@ extension ExportRequest {
         do {
             return try format.question(named: question, of: project)
         } catch {
-            let names = (project.form.bareQuestion.map { [$0] } ?? format.questions(of: project.form)).map(\.name)
-                .joined(separator: ", ")
+            let names = format.questions(of: project.form).map(\.name).joined(separator: ", ")
             guard names.isEmpty else {
                 throw DomainError.invalid("question", "Choose one of the questions that fit this format: \(names).")
             }

@@ -46,7 +46,7 @@ package struct OperatorProjects: Sendable {
             return (
                 version,
                 try await versions.notes(
-                    on: version, includesGold: includesGold, keepsSplits: keepsSplits, option: "--keep-splits")
+                    on: version, frozenBy: draft, option: "--keep-splits")
             )
         }
     }

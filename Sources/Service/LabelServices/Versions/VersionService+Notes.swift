@@ -1,14 +1,18 @@
-import LabelStore
+internal import LabelStore
 package import QuorumCore
 
 extension VersionService {
-    /// What the person who froze a version should know about its gold and its imported splits.
+    /// What the person who froze a version should know about what it leaves out, and about its imported splits.
     ///
     /// - Parameter option: What the caller calls the option that keeps those splits.
     package func notes(
-        on version: DatasetVersion, includesGold: Bool, keepsSplits: Bool, option: String
+        on version: DatasetVersion, frozenBy draft: VersionDraft, option: String
     ) async throws -> [String] {
-        let notes = try await splitNotes(on: version, keepsSplits: keepsSplits, option: option)
+        let (includesGold, filter) = (draft.includeGold == true, try draft.filter?.versionFilter()?.filter)
+        var notes = try await splitNotes(on: version, keepsSplits: draft.keepSplits == true, option: option)
+        let withheld = try await store.versions.withheldCount(
+            in: version.project, matching: filter, includingGold: includesGold)
+        if withheld > 0 { notes.append("Tasks that were left out because they are flagged as private: \(withheld).") }
         let partial = try await includesGold ? store.versions.partialGoldCount(in: version.project) : 0
         guard partial > 0 else { return notes }
         return notes + ["Gold tasks that were left out because they do not answer every question: \(partial)."]

@@ -36,9 +36,10 @@ package struct Backup: Codable, Sendable {
     /// never change, and any that are deleted meanwhile belonged to failed uploads.
     ///
     /// - Parameter environment: Supplies the credentials for remote storage.
+    /// - Parameter allowsDamage: Whether to copy files that differ from their recorded hashes.
     /// - Throws: `ServerError`, `StoreError` or `MediaError`, in which case no folder is created.
     package static func make(
-        of data: String, at backupPath: String, environment: [String: String]
+        of data: String, at backupPath: String, environment: [String: String], allowsDamage: Bool = false
     ) async throws -> Backup {
         let database = "\(data)/\(databaseName)"
         guard FileManager.default.fileExists(atPath: database) else {
@@ -62,7 +63,8 @@ package struct Backup: Codable, Sendable {
                     try copyFolder("\(data)/\(folder)", to: "\(stagingFolder)/\(folder)")
                 }
             }
-            try await checkDatabase(in: stagingFolder, environment)
+            try await checkDatabase(
+                in: stagingFolder, environment, readsFiles: location == SourceStore.mediaFolder && !allowsDamage)
             if isOlder {
                 try FileManager.default.removeItem(atPath: copy)
                 try FileManager.default.moveItem(atPath: unmigrated, toPath: copy)
@@ -183,18 +185,26 @@ package struct Backup: Codable, Sendable {
     /// Verifies a copied database: its integrity, its foreign keys, the files it references and its audit log.
     ///
     /// It also changes the copy: its schema is migrated, it no longer owns any storage, and it becomes a single file.
-    private static func checkDatabase(in folder: String, _ environment: [String: String]) async throws {
+    private static func checkDatabase(in folder: String, _ environment: [String: String], readsFiles: Bool = false)
+        async throws
+    {
         let store = try await LabelStore.open(.sqlite(path: "\(folder)/\(databaseName)"))
         do {
             let integrityErrors = try await store.checkIntegrity()
             let audit = try await store.audit.verifyAudit()
-            let missing = try await store.withMedia(dataFolder: folder, environment: environment) {
-                try await MediaSurvey(store, $0).missing
+            let survey = try await store.withMedia(dataFolder: folder, environment: environment) {
+                try await MediaSurvey(store, $0, readsContents: readsFiles)
             }
             // The copy must not claim remote files, which still belong to the original deployment.
             try await store.sources.resetOwnership()
             await store.close(intoOneFile: true)
-            if let missing = missing.first {
+            if let damaged = survey.damaged.first {
+                throw ServerError(
+                    .backup,
+                    "\(damaged) has changed since it was stored; keep your older backups, and take the file from one. "
+                        + "quorum media verify lists all such files, and --allow-damaged backs them up as they are.")
+            }
+            if let missing = survey.missing.first {
                 throw ServerError(
                     .backup, "\(missing), which the database references, is missing; find it in an older backup.")
             }

@@ -4,8 +4,8 @@ import QuorumCore
 
 /// A snapshot of which stored files the database references.
 struct MediaReferences {
-    /// The keys of all files that must exist. Empty unless requested with `keepingKeys`.
-    private(set) var keys: [String] = []
+    /// All files that must exist. Empty unless requested with `keepingKeys`.
+    private(set) var files: [(key: String, sha256: String?, chunk: ChunkID?)] = []
     private var blobKeys: Set<String> = []
     /// The sources that may have chunk files.
     private var sources: Set<SourceID> = []
@@ -19,12 +19,12 @@ struct MediaReferences {
     init(_ store: LabelStore, keepingKeys: Bool = false) async throws {
         let uploads = try await store.sources.uploadsInUse()
         blobKeys = Set(uploads.map(MediaKey.blob))
-        if keepingKeys { keys = Array(blobKeys) }
+        if keepingKeys { files = uploads.map { (MediaKey.blob($0), $0, nil) } }
         var last: ChunkID?
         repeat {
             let page = try await store.sources.recordings(after: last, limit: Self.pageSize)
             for recording in page {
-                if keepingKeys { keys.append(MediaKey.chunk(recording.key)) }
+                if keepingKeys { files.append((MediaKey.chunk(recording.key), recording.sha256, recording.chunk)) }
                 // The key has the form SOURCE/ATTEMPT/FILE.
                 let parts = recording.key.split(separator: "/")
                 recordingFolders[parts[0], default: []].insert(Self.folder(parts))

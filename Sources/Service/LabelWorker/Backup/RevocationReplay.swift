@@ -26,6 +26,10 @@ struct RevocationReplay {
     func apply(to store: LabelStore, onMissingLog: (MissingRevocationLog) throws -> Void) async throws
         -> AppliedRevocations?
     {
+        // The backup may have caught an erasure under way.
+        for project in try await store.operations.busyProjects() {
+            try await store.operations.finish(in: project, through: .erasure, at: .now)
+        }
         let isLocal = try await store.sources.mediaLocation() == SourceStore.mediaFolder
         let entries = try await store.withMedia(dataFolder: original ?? data.path, environment: environment) {
             try await RevocationFiles($0, data).entries()

@@ -16,6 +16,14 @@ extension WorkerSettings {
             let revocations = RevocationFiles(media, DataDirectory(path: data))
             let store = database.publishingRevocations(to: revocations)
             try await validateMedia(with: store, media: media)
+            if let encoding = try await store.unsuitableEncoding() {
+                let remedy =
+                    "stop the service, and restore a pg_dump into a database from "
+                    + "createdb --encoding=UTF8 --locale=C --template=template0"
+                logger.warning(
+                    "The database is not UTF-8, so searches miss letters beyond ASCII",
+                    metadata: ["encoding": "\(encoding)", "remedy": "\(remedy)"])
+            }
             try await RevocationSync(store: store, files: revocations, logger: logger).reconcileAtStartup()
             do {
                 try await media.check()

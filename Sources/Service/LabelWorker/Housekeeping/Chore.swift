@@ -25,6 +25,11 @@ struct Chore: MaintenanceTask {
         Self(name: "apply retention rules") { _ = try await store.erasure.applyRetention(at: .now) }
     }
 
+    /// Removes actions whose process exited while it listed their tasks.
+    static func removeAbandonedActions(in store: LabelStore) -> Self {
+        Self(name: "remove abandoned actions") { try await store.review.removeAbandonedActions(at: .now) }
+    }
+
     /// Removes partial versions whose process exited while freezing them.
     static func removeUnfinishedVersions(in store: LabelStore) -> Self {
         Self(name: "remove unfinished versions") {

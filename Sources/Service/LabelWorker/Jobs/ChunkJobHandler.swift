@@ -1,4 +1,5 @@
 package import AudioChunker
+import FileHashing
 import Foundation
 import LabelServices
 import LabelStore
@@ -50,12 +51,15 @@ struct ChunkJobHandler: Sendable {
             guard try await store.jobs.isValid(claim) else { throw CancellationError() }
             // Each attempt has its own prefix, so one that has lost its lease cannot overwrite another's files.
             let attemptPrefix = "\(source.id)/\(job.id)-\(job.attempt)"
+            let chunks = try await blocking {
+                try manifest.chunks.map { try $0.content(in: attemptPrefix, writtenTo: outputFolder) }
+            }
             do {
                 try await media.putFolder(
                     outputFolder, as: MediaKey.chunk(attemptPrefix), last: ChunkManifest.chunksFile)
                 try await store.sources.completeChunking(
                     of: source.id, kind: manifest.source.kind, duration: manifest.source.duration,
-                    chunks: manifest.chunks.map { $0.content(in: attemptPrefix) },
+                    chunks: chunks,
                     details: manifest.chunks.map {
                         $0.segment.map { segments[$0].details } ?? ClipDetails(metadata: $0.metadata)
                     },
@@ -96,7 +100,7 @@ struct ChunkJobHandler: Sendable {
         ]
         arguments += settings.childLimits + ["--limit-file-size=\(settings.jobFileSize)"]
         if let medium = project.medium { arguments.append("--kind=\(medium.rawValue)") }
-        if project.kind.hasTextPair { arguments.append("--pairs") }
+        if project.form.hasPair { arguments.append("--pairs") }
         if let language = source.details.language { arguments.append("--language=\(language)") }
         return arguments
     }
@@ -136,6 +140,15 @@ extension ChunkRecord {
         }
         let json = try? JSONEncoder().encode(Fields(speaker: record.speaker, page: record.page))
         return json.map { String(decoding: $0, as: UTF8.self) }
+    }
+
+    /// Like `content(in:)`, with the hash of the file that the chunker wrote.
+    package func content(in folder: String, writtenTo output: String) throws -> ChunkContent {
+        guard case .audio(let record) = self, case .audio(var span) = content(in: folder) else {
+            return content(in: folder)
+        }
+        span.sha256 = try FileSHA256(path: "\(output)/\(record.path)").hexadecimal
+        return .audio(span)
     }
 
     /// - Parameter folder: What the chunk's media key starts with.

@@ -33,17 +33,8 @@ extension JobFailure {
 
     /// The message in `{"error": {"message": …}}`, or else the last line that starts with "error: ".
     private static func message(in result: ChildProcessRunner.Result) -> String? {
-        struct Output: Decodable {
-            struct Failure: Decodable { let message: String }
-            let error: Failure
-        }
-        for line in result.output.split(separator: "\n").reversed() {
-            if let output = try? JSONDecoder().decode(Output.self, from: Data(line.utf8)) {
-                return output.error.message
-            }
-        }
         let line = result.errorOutput.split(separator: "\n").last { $0.lowercased().hasPrefix("error: ") }
-        return line.map { String($0.dropFirst("error: ".count)) }
+        return result.reportedError?.message ?? line.map { String($0.dropFirst("error: ".count)) }
     }
 }
 
@@ -54,11 +45,46 @@ extension ChildProcessRunner.Result {
         return endedBySignal && lastWords.contains { errorOutput.contains($0) }
     }
 
-    /// Log metadata for operators.
+    /// What a command prints with `--json` if it fails.
+    package struct ReportedError: Decodable {
+        package let code: String
+        package let field: String?
+        let message: String
+
+        /// Whether the database, the storage or the disk failed. Any other error is about the user's data, and may
+        /// quote it.
+        package var isServiceFailure: Bool { ["store", "unwritable"].contains(code) || code.hasPrefix("media_") }
+    }
+
+    package var reportedError: ReportedError? {
+        struct Output: Decodable { let error: ReportedError }
+        return output.split(separator: "\n").reversed().lazy.compactMap {
+            try? JSONDecoder().decode(Output.self, from: Data($0.utf8)).error
+        }.first
+    }
+
+    /// Each module reports a full disk under a code of its own, but with the system's words or the database's.
+    package var ranOutOfSpace: Bool {
+        guard let error = reportedError, error.isServiceFailure || error.code == "unreadable" else { return false }
+        return error.code == "media_full"
+            || ["No space left on device", "Disk quota exceeded", "disk is full"].contains {
+                error.message.contains($0)
+            }
+    }
+
+    /// Log metadata for operators. Erasure does not reach the log, so an error about the data is given only by its
+    /// code.
     ///
     /// - Parameter filename: The upload's file name, which is redacted because it may identify a person.
     package func metadata(hiding filename: String? = nil) -> Logger.Metadata {
-        let errors = filename.map { errorOutput.replacing($0, with: "(file)") } ?? errorOutput
+        var errors = errorOutput
+        if let error = reportedError {
+            // The message of a failed import begins with the file or the member that was being read.
+            errors =
+                error.isServiceFailure
+                ? "\(error.code): \(error.message.split(separator: ": ").last ?? "")" : error.code
+        }
+        if let filename { errors.replace(filename, with: "(file)") }
         return ["status": "\(status)", "errors": "\(errors.suffix(2000))"]
     }
 }

@@ -1,3 +1,4 @@
+import FileHashing
 import Foundation
 import LabelServices
 import LabelStore
@@ -24,6 +25,9 @@ package enum RecutOutput {
 
 /// Writes two adjacent chunks again with another cut between them. A child process decodes them, like all media.
 package struct Recutter: Sendable {
+    private static let failure = DomainError(
+        .failed, "The chunks could not be written again; ask the operator to check the log.")
+
     private let data: DataDirectory
     private let media: any MediaStore
     private let runner: ChildProcessRunner
@@ -45,20 +49,21 @@ package struct Recutter: Sendable {
         record: ((before: AudioSpan, after: AudioSpan)) async throws -> Value?
     ) async throws -> Value? {
         let prefix = MediaKey.newChunkFolder(of: source)
-        let levels = try await write([first, second], firstLength: sample - first.startSample, to: prefix)
+        let (levels, hashes) = try await write([first, second], firstLength: sample - first.startSample, to: prefix)
         // Measured from the old cut, because the source's timeline may have gaps elsewhere in the chunks.
         let shift = Double(sample - second.startSample) / Double(second.sampleRate)
         let time = (((shift < 0 ? first.end : second.start) + shift) * 1e6).rounded() / 1e6
-        let before = AudioSpan(
+        var before = AudioSpan(
             sampleRate: first.sampleRate, startSample: first.startSample, endSample: sample, start: first.start,
             end: time, cut: .pause, confidence: 1, mediaKey: "\(prefix)/\(RecutOutput.stems[0]).flac",
             peakDBFS: levels[0].peakDBFS, rmsDBFS: levels[0].rmsDBFS, channel: first.channel)
-        let after = AudioSpan(
+        var after = AudioSpan(
             sampleRate: second.sampleRate, startSample: sample, endSample: second.endSample, start: time,
             end: second.end, cut: second.cut, confidence: second.confidence,
             mediaKey: "\(prefix)/\(RecutOutput.stems[1]).flac", peakDBFS: levels[1].peakDBFS,
             rmsDBFS: levels[1].rmsDBFS, channel: second.channel
         )
+        (before.sha256, after.sha256) = (hashes[0], hashes[1])
         do {
             if let value = try await record((before, after)) { return value }
         } catch let error as StoreError where error.code == .conflict || error.code == .notFound {
@@ -69,12 +74,19 @@ package struct Recutter: Sendable {
         return nil
     }
 
-    private func write(_ spans: [AudioSpan], firstLength: Int64, to prefix: String) async throws -> [RecutOutput.Levels]
-    {
+    private func write(_ spans: [AudioSpan], firstLength: Int64, to prefix: String) async throws -> (
+        levels: [RecutOutput.Levels], hashes: [String]
+    ) {
         try await data.withScratchFolder(for: "cut") { folder in
             var inputs: [String] = []
             for (span, stem) in zip(spans, RecutOutput.stems) {
                 inputs.append(try await media.localPath(of: span, downloadingTo: "\(folder)/\(stem).flac"))
+            }
+            // The new chunks get hashes of their own, which must not vouch for damaged audio.
+            for (span, path) in zip(spans, inputs) where span.sha256 != nil {
+                guard try await blocking({ try FileSHA256(path: path).hexadecimal }) != span.sha256 else { continue }
+                logger.error("A chunk's file is damaged", metadata: ["key": "\(span.mediaKey)"])
+                throw Self.failure
             }
             let total = spans.reduce(0) { $0 + $1.endSample - $1.startSample }
             let lengths = ["--first=\(firstLength)", "--second=\(total - firstLength)"]
@@ -84,10 +96,13 @@ package struct Recutter: Sendable {
                 levels.count == spans.count
             else {
                 logger.error("Cannot move a cut", metadata: ["error": "\(result.errorOutput)"])
-                throw DomainError(.failed, "The chunks could not be written again; ask the operator to check the log.")
+                throw result.errorOutput.contains("No space left on device") ? DomainError.diskFull : Self.failure
+            }
+            let hashes = try await blocking {
+                try RecutOutput.stems.map { try FileSHA256(path: "\(folder)/out/\($0).flac").hexadecimal }
             }
             try await media.putFolder(folder + "/out", as: MediaKey.chunk(prefix), last: RecutOutput.stems[1] + ".flac")
-            return levels
+            return (levels, hashes)
         }
     }
 }

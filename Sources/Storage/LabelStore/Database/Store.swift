@@ -6,6 +6,8 @@ struct StoreDatabase: Sendable {
     let engine: any Engine
     /// Held while a version is being frozen.
     let freezeLock = KeyedLock()
+    /// Held for each operation while one of its batches runs.
+    let operationLock = KeyedLock()
     /// Where revocations are published. If nil, another process publishes them later.
     var revocationLog: (any RevocationLog)?
 }

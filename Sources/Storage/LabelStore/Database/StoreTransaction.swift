@@ -3,6 +3,7 @@ final class OpenTransaction {
     fileprivate let connection: any Connection
     /// What to append to the audit log at its end.
     var auditEntries: [AuditEntry] = []
+    var deferredVote: DeferredVote?
 
     fileprivate init(_ connection: any Connection) { self.connection = connection }
 }

@@ -94,7 +94,7 @@ extension DeclaredTable {
                     inProjects { "project IN \($0) AND version IS NOT NULL" }
                 },
                 Mention(in: "failure", effect: .set("failure = \(erasedText)")) { _ in
-                    inProjects { "project IN \($0) AND source IS NOT NULL" }.filter { $0.key == .user }
+                    inProjects { "project IN \($0) AND source IS NOT NULL" }
                 },
             ]),
         // Destinations stay, so that the operator can find the copies.
@@ -183,12 +183,15 @@ extension DeclaredTable {
                     task_group IN (SELECT g.id FROM task_group g JOIN task_group_member m ON m.task_group = g.id
                                    WHERE g.state = 'dissolved' AND m.\(ofTasks))
                     """), deleteWithTasks),
-        // An action keeps its label and note only while it runs.
+        // An action keeps its label and note only while it runs, and has tasks that need them.
         DeclaredTable(
             "task_action", [.item: "label", .note: "note", .nothingPersonal: "action state"],
             .set(
                 "label = '', note = ''", with: .tasks,
-                where: "id IN (SELECT i.task_action FROM task_action_item i WHERE i.\(ofTasks))"),
+                where: """
+                    id IN (SELECT i.task_action FROM task_action_item i WHERE i.\(ofTasks)) AND NOT EXISTS (
+                        SELECT 1 FROM task_action_item i WHERE i.task_action = task_action.id AND NOT i.\(ofTasks))
+                    """),
             .set("note = ''", with: .user, where: "expert = $1 AND note <> ''")),
         DeclaredTable("task_action_item", [.nothingPersonal: "outcome"], deleteWithTasks),
         DeclaredTable("task_action_skip", [:], deleteWithTasks),
@@ -251,7 +254,7 @@ extension DeclaredTable {
         DeclaredTable(
             "annotation", [.item: "answer answer_key"], deleteWithTasks,
             .dropComments(of: "annotation x JOIN task t ON t.id = x.task")),
-        DeclaredTable("assignment", [.nothingPersonal: "state"], deleteWithTasks),
+        DeclaredTable("assignment", [.item: "committed", .nothingPersonal: "state"], deleteWithTasks),
         DeclaredTable("relabeled_prediction", [.item: "answer_key"], deleteWithTasks(through: "prediction")),
         DeclaredTable("prediction", [.item: "label answer_key words", .setting: "model"], deleteWithTasks),
         DeclaredTable(
@@ -274,17 +277,23 @@ extension DeclaredTable {
             "chunk_profile", [.item: "profile", .nothingPersonal: "stamp"],
             .delete(with: .tasks, where: "chunk IN (SELECT id FROM chunk WHERE erasure = $1)")),
         DeclaredTable(
-            "chunk", [.item: "text option_a option_b group_name speaker metadata", .nothingPersonal: "cut media_key"],
+            "chunk",
+            [
+                .item: "text option_a option_b group_name speaker metadata",
+                .nothingPersonal: "cut media_key media_sha256",
+            ],
             .delete(with: .tasks, where: "erasure = $1")),
     ]
 
     // MARK: Files
 
-    /// The files that have rows of both the speaker and others, and the files of the user's projects.
+    /// The files that have rows of both the speaker and others, those that have none to tell by (transcripts, archives
+    /// and failed files), and the files of the user's projects.
     private static let relatedSources = inProjects { "project IN \($0)" }.merging([
         .speaker: """
         id IN (SELECT c.source FROM chunk c WHERE c.erasure = $1)
         AND EXISTS (SELECT 1 FROM chunk c WHERE c.source = source.id AND c.erasure IS NULL)
+        OR project = \(erasedProject) AND (import_as IS NOT NULL OR state = 'failed')
         """
     ]) { $1 }
 
@@ -308,6 +317,7 @@ extension DeclaredTable {
             .delete(with: .source, where: "source = $1")),
         DeclaredTable(
             "source_segment", [.item: "item speaker group_name metadata"], .delete(with: .source, where: "source = $1")),
+        DeclaredTable("companion_speaker", [.fileDetail: "name"], .delete(with: .source, where: "source = $1")),
         DeclaredTable("companion_name", [:], .delete(with: .source, where: "source = $1")),
         DeclaredTable("companion_recording", [:], .delete(with: .source, where: "source = $1 OR recording = $1")),
         DeclaredTable("source_column", [.fileDetail: "name"], .delete(with: .source, where: "source = $1")),
@@ -405,6 +415,9 @@ extension DeclaredTable {
         DeclaredTable("login_failure", [.nothingPersonal: "key"]),
         DeclaredTable("media_location", [.nothingPersonal: "name"]),
         DeclaredTable("media_mark", [.nothingPersonal: "deployment place turn next_turn"]),
+        DeclaredTable(
+            "operation", [.erasureSubject: "speaker", .nothingPersonal: "kind"],
+            .delete(with: .speaker, where: "project = $1 AND speaker = $2")),
         DeclaredTable("revocation", [.nothingPersonal: "key entry"]),
     ]
 }

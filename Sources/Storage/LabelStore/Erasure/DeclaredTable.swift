@@ -27,6 +27,8 @@ enum StoredContent: String, Sendable {
     case fileDetail = "file detail"
     /// What was asked of a version or found in it.
     case versionDetail = "version detail"
+    /// The name of a speaker whose erasure has not finished.
+    case erasureSubject = "erasure subject"
     /// Who a user is, and what they keep for themselves.
     case identity
     /// What a project's managers configured.

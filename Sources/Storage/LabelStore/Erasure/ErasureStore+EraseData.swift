@@ -1,16 +1,17 @@
 package import QuorumCore
 
 /// The number of chunks that are erased per transaction.
-private let batchSize = 100
+private let batchSize = ProjectOperation.batchSize(usually: 100)
 
 extension ErasureStore {
     /// Counts what an erasure would delete, without deleting anything.
     ///
     /// - Throws: `.notFound` if the project has no data for the subject.
-    package func previewErasure(of subject: ErasureSubject, in project: ProjectID) async throws(StoreError)
+    package func previewErasure(of subject: ErasureSubject, in project: ProjectID, at: Timestamp)
+        async throws(StoreError)
         -> DataErasure
     {
-        try await finishCopy(into: project)
+        try await OperationStore(database: database).finish(in: project, through: .copy, at: at)
         return try await read { (db) throws(StoreError) in
             _ = try db.project(project)
             let counts = try db.erasureCounts(of: subject, in: project)
@@ -21,8 +22,8 @@ extension ErasureStore {
 
     /// Erases a speaker's or a file's chunks, tasks, answers, predictions, labels and frozen examples.
     ///
-    /// Many chunks are erased in batches. If that is interrupted, each batch keeps its own tombstone, and the same
-    /// request erases the rest.
+    /// It is an operation, so it waits for earlier ones and finishes even if this call does not. Until then its tasks
+    /// are withheld.
     ///
     /// A `Tombstone` records the counts and the time, and each version records how many examples it lost. Files are
     /// only scheduled for deletion; see `erasedFiles(limit:)` and `scrub(maxSteps:)`.
@@ -32,48 +33,84 @@ extension ErasureStore {
     package func erase(
         _ subject: ErasureSubject, in project: ProjectID, by actor: UserID?, at: Timestamp
     ) async throws(StoreError) -> DataErasure {
-        try await finishCopy(into: project)
-        let parts = try await eraseInBatches(subject, in: project, by: actor, at: at)
+        let id = try await begin(erasing: subject, in: project, by: actor, at: at)
+        try await OperationStore(database: database).finish(in: project, through: .erasure, at: at)
+        // Only this transaction applies the request, so that a retry with its key joins the unfinished erasure.
         return try await revoke { [request = IdempotentRequest.current] (db) throws(StoreError) in
-            let (erasure, revocations) = try db.erase(subject, in: project, completing: parts, by: actor, at: at)
-            try db.recordRevocations(revocations, at: at)
+            guard let erased = try db.tombstone(id)?.erased else { throw subject.notFoundError }
             if let request { try db.keepResponse(to: request) }
-            return erasure
+            return erased
         }
     }
 
-    /// Erases the subject's chunks in short transactions, but for a last batch. The last chunk of each source stays
-    /// too, because it tells which files to delete or to rename.
-    ///
-    /// - Returns: The tombstones of the batches.
-    private func eraseInBatches(
-        _ subject: ErasureSubject, in project: ProjectID, by actor: UserID?, at: Timestamp
-    ) async throws(StoreError) -> [Int64] {
-        let chunks: [ChunkID] = try await read { (db) throws(StoreError) in
-            let all = try db.all(
+    /// Adds an erasure to the project's operations unless they have it, and returns the ID of its tombstone.
+    func begin(erasing subject: ErasureSubject, in project: ProjectID, by actor: UserID?, at: Timestamp)
+        async throws(StoreError) -> Int64
+    {
+        let column = subject.kind.rawValue
+        let unfinished = "SELECT subject FROM operation WHERE project = $1 AND \(column) = $2"
+        let joined: [Int64] = try await read { (db) throws(StoreError) in
+            try db.fetchAll(unfinished, project, subject.value)
+        }
+        if let id = joined.first { return id }
+        _ = try await previewErasure(of: subject, in: project, at: at)
+        return try await writeUnmarked { (db) throws(StoreError) in
+            try db.lockProject(project)
+            if let id: Int64 = try db.fetchFirst(unfinished, project, subject.value) { return id }
+            let id = try db.insertTombstone(subject.kind, in: project, by: actor, at: at)
+            try db.run(
+                "UPDATE operation SET \(column) = $2 WHERE id = $1", db.enqueue(.erasure, id, in: project),
+                subject.value)
+            return id
+        }
+    }
+
+    /// Erases the next batch. It is looked for in a read, because the subject may have few of the project's tasks.
+    func eraseNextTasks(of operation: ProjectOperation, at: Timestamp) async throws(StoreError) {
+        let (id, project) = (operation.subject, operation.project)
+        let next = try await read { (db) throws(StoreError) -> (ErasureSubject, [(TaskID, ChunkID)])? in
+            guard
+                let row = try db.first(
+                    "SELECT speaker, COALESCE(source, 0), last_task FROM operation WHERE id = $1", operation.id)
+            else { return nil }
+            let (speaker, source, last) = try row.decode(String?.self, Int64.self, Int64.self)
+            let subject = speaker.map(ErasureSubject.speaker) ?? .source(SourceID(source))
+            // The chunks of moved cuts go last, because they tell which replaced chunks have the speaker's audio.
+            let rows = try db.all(
                 """
-                SELECT c.source, c.id FROM source s JOIN chunk c ON c.source = s.id
-                WHERE s.project = $1 AND \(subject.chunkCondition) ORDER BY c.source, c.ordinal
-                """, project, subject.value
-            ).decodeAll(SourceID.self, ChunkID.self)
-            return zip(all, all.dropFirst()).filter { $0.0 == $1.0 }.map(\.0.1)
+                SELECT t.id, c.id FROM task t CROSS JOIN chunk c CROSS JOIN source s
+                WHERE t.project = $1 AND t.chunk <> 0 AND t.id > $3 AND c.id = t.chunk AND s.id = c.source
+                    AND c.original_ordinal IS NULL AND \(subject.chunkCondition)
+                ORDER BY t.id LIMIT \(batchSize + 1)
+                """, project, subject.value, last)
+            return (subject, try rows.decodeAll(TaskID.self, ChunkID.self))
         }
-        var tombstones: [Int64] = []
-        for end in stride(from: batchSize, through: chunks.count, by: batchSize) {
-            let batch = Array(chunks[end - batchSize..<end])
-            // Only the last transaction applies the request, so that a retry with its key goes on.
-            let tombstone = try await writeUnmarked { (db) throws(StoreError) in
-                try db.erase(batch, of: subject, in: project, by: actor, at: at)
+        guard let (subject, found) = next else { return }
+        try await writeUnmarked { (db) throws(StoreError) in
+            try db.lockProject(project)
+            try db.step(operation) { () throws(StoreError) in
+                let batch = found.count > batchSize ? found.prefix(batchSize) : nil
+                try db.recordRevocations(db.erase(batch?.map(\.1), of: subject, under: id, in: project, at: at), at: at)
+                guard let last = batch?.last else {
+                    try db.completeErasure(id, in: project, at: at)
+                    return false
+                }
+                try db.run("UPDATE operation SET last_task = $2 WHERE id = $1", operation.id, last.0)
+                return true
             }
-            tombstones.append(tombstone)
         }
-        return tombstones
     }
 
-    /// Adds the tasks that a copied project is still waiting for, so that none arrives after an erasure.
-    private func finishCopy(into project: ProjectID) async throws(StoreError) {
-        guard try await read({ (db) throws(StoreError) in try db.nextCopy(into: project) != nil }) else { return }
-        while try await write({ (db) throws(StoreError) in try db.copyNextTasks(into: project) }) {}
+    /// The number of uploads whose speakers are not known yet, because no worker has read them.
+    package func unreadUploads(in project: ProjectID) async throws(StoreError) -> Int {
+        let captions = ["vtt", "srt", "sbv"].map { "LOWER(filename) LIKE '%.\($0)'" }.joined(separator: " OR ")
+        return try await read { (db) throws(StoreError) in
+            try db.fetchOne(
+                """
+                SELECT COUNT(*) FROM source WHERE project = $1 AND state NOT IN ('ready', 'failed')
+                AND (import_as IS NOT NULL OR \(captions))
+                """, project)
+        }
     }
 
     /// Returns the files of all projects that are still scheduled for deletion.
@@ -108,250 +145,6 @@ extension ErasedFile {
         case .manifests(let key): ("manifests", key)
         case .result(let digest): ("result", digest)
         }
-    }
-}
-
-extension Chunk {
-    /// SQL condition: `chunk c` of `source s` has this speaker or group.
-    static func isOfSpeaker(_ name: String) -> String {
-        "(\(name) IN (COALESCE(c.group_name, s.group_name), c.speaker))"
-    }
-}
-
-extension ErasureSubject {
-    /// The argument `$2` of the conditions below.
-    fileprivate var value: any SQLConvertible {
-        switch self {
-        case .source(let id): id
-        case .speaker(let name): name
-        }
-    }
-
-    /// SQL condition: `chunk c` of `source s` belongs to the subject.
-    fileprivate var chunkCondition: String {
-        switch self {
-        case .source: "s.id = $2"
-        case .speaker:
-            // A moved cut can show that a neighbour's replaced chunk has some of the speaker's audio.
-            """
-            (\(Chunk.isOfSpeaker("$2")) OR c.replaced_at IS NOT NULL AND EXISTS (
-                SELECT 1 FROM chunk o WHERE o.source = c.source AND o.original_ordinal IS NOT NULL
-                    AND o.first_unit < c.end_unit AND c.first_unit < o.end_unit
-                    AND COALESCE(o.channel, -1) = COALESCE(c.channel, -1)
-                    AND $2 IN (COALESCE(o.group_name, s.group_name), o.speaker)))
-            """
-        }
-    }
-
-    /// SQL condition: `source s` belongs entirely to the subject, is not cut yet and has some of them, or is a companion
-    /// with their words.
-    fileprivate var sourceCondition: String {
-        let isCompanion =
-            "EXISTS (SELECT 1 FROM companion_recording k JOIN source r ON r.id = k.recording WHERE k.source = s.id"
-        return switch self {
-        case .source: "(s.id = $2 OR \(isCompanion) AND r.id = $2))"
-        case .speaker:
-            // Earlier batches of this erasure have removed their chunks, and marked the recordings.
-            """
-            (NOT EXISTS (SELECT 1 FROM chunk c WHERE c.source = s.id AND \(Chunk.isOfSpeaker("$2")) IS NOT TRUE)
-             AND (s.group_name = $2 OR EXISTS (SELECT 1 FROM chunk c WHERE c.source = s.id)
-                  OR EXISTS (SELECT 1 FROM source_segment g WHERE g.source = s.id AND $2 IN (g.speaker, g.group_name)))
-             OR \(isCompanion) AND (r.group_name = $2 OR r.blob_erased_at IS NOT NULL OR EXISTS (
-                SELECT 1 FROM chunk c WHERE c.source = r.id AND $2 IN (c.group_name, c.speaker)))))
-            """
-        }
-    }
-
-    fileprivate var kind: Tombstone.Kind { if case .source = self { .source } else { .speaker } }
-
-    fileprivate var notFoundError: StoreError {
-        switch self {
-        case .source(let id): StoreError(.notFound, "The project has no source \(id).")
-        case .speaker(let name):
-            StoreError(.notFound, "The project has no data for a group named \"\(name)\".", field: "speaker")
-        }
-    }
-}
-
-extension ErasureStore.Transaction {
-    /// Erases by mark and sweep: sets `chunk.erasure` on the subject's chunks, then deletes them and their dependents.
-    ///
-    /// - Parameters:
-    ///   - kind: What to record, if not the kind of the subject.
-    ///   - parts: The tombstones of earlier batches, which this one replaces.
-    /// - Returns: The counts, and the revocations that repeat this erasure on a restored database.
-    func erase(
-        _ subject: ErasureSubject, as kind: Tombstone.Kind? = nil, in project: ProjectID,
-        completing parts: [Int64] = [], by actor: UserID?,
-        at: Timestamp
-    ) throws(StoreError) -> (DataErasure, [Revocation]) {
-        try lockProject(project)
-        _ = try self.project(project)
-        let kind = kind ?? subject.kind
-        let id = try insertTombstone(kind, in: project, by: actor, at: at)
-        _ = try execute(
-            """
-            UPDATE chunk SET erasure = $3 WHERE id IN (
-                SELECT c.id FROM chunk c JOIN source s ON s.id = c.source
-                WHERE s.project = $1 AND \(subject.chunkCondition))
-            """, [project, subject.value, id])
-        let sources: [(id: SourceID, createdAt: Timestamp)] = try all(
-            "SELECT s.id, s.created_at FROM source s WHERE s.project = $1 AND \(subject.sourceCondition) ORDER BY s.id",
-            project, subject.value
-        ).decodeAll(SourceID.self, Timestamp.self)
-        let counts = try countMarked(by: id, sources: fileCount(of: subject, in: project), adding: parts)
-        guard !counts.isEmpty else { throw subject.notFoundError }
-        var revocations = sources.map { Revocation(.source, $0.id, createdAt: $0.createdAt, details: [kind.rawValue]) }
-        if case .speaker(let name) = subject {
-            revocations += try self.revocations(ofSpeaker: name, in: project, erasure: id, besides: sources.map(\.id))
-            revocations += try redactMentions(of: PersonName(name), .speaker, id, at: at)
-        }
-        try removeMarkedTasks(of: id, withSources: Set(sources.map(\.id)), at: at)
-        try replaceTombstones(parts, by: id)
-        for source in sources { try removeSource(source.id, at: at) }
-        if case .speaker(let name) = subject { try removeUploads(ofSpeaker: name, in: project, at: at) }
-        audit(
-            "data.erased", "project \(project)",
-            detail:
-                "erasure \(id) \(kind): \(counts.sources) sources \(counts.chunks) chunks \(counts.answers) answers "
-                + "\(counts.predictions) predictions \(counts.examples) examples", by: actor, at: at)
-        return (counts, revocations)
-    }
-
-    /// Erases some of a subject's chunks, and returns their tombstone.
-    fileprivate func erase(
-        _ chunks: [ChunkID], of subject: ErasureSubject, in project: ProjectID, by actor: UserID?, at: Timestamp
-    ) throws(StoreError) -> Int64 {
-        try lockProject(project)
-        let id = try insertTombstone(subject.kind, in: project, by: actor, at: at)
-        _ = try query(chunks, after: [id]) { "UPDATE chunk SET erasure = $1 WHERE id IN \($0)" }
-        _ = try countMarked(by: id, sources: 0, adding: [])
-        // A file's own revocation will cover all of its chunks.
-        if case .speaker = subject { try recordRevocations(chunkRevocations(of: id, in: project), at: at) }
-        try removeMarkedTasks(of: id, at: at)
-        return id
-    }
-
-    /// Deletes the chunks marked by an erasure and all rows that depend on them.
-    ///
-    /// - Parameter whole: The sources that the caller removes with all their files.
-    func removeMarkedTasks(of erasure: Int64, withSources whole: Set<SourceID> = [], at: Timestamp) throws(StoreError) {
-        // Lock the tasks to keep new answers out.
-        let tasks = DeclaredTable.markedTasks
-        _ = try all("SELECT t.id FROM task t WHERE t.id IN (\(tasks)) \(dialect.forUpdate)", erasure)
-        try recordVersionLosses(erasure)
-        try recordExportLosses(where: "c.erasure = $1", erasure)
-        for row in try all("SELECT DISTINCT e.version FROM version_example e WHERE e.task IN (\(tasks))", erasure) {
-            try clearVersion(row.decode(), at: at)
-        }
-        try removeMarkedAudio(of: erasure, besides: whole, at: at)
-        try removeMarkedChunks(of: erasure, at: at)
-    }
-
-    /// Deletes the rows of marked chunks, and schedules the deletion of the files in their fields.
-    func removeMarkedChunks(of erasure: Int64, at: Timestamp) throws(StoreError) {
-        for row in try all(
-            "SELECT DISTINCT f.sha256 FROM chunk c JOIN chunk_file f ON f.chunk = c.id WHERE c.erasure = $1", erasure)
-        {
-            try scheduleDeletion(of: .blob(row.decode()))
-        }
-        try applyRules(of: .tasks, to: erasure, at: at)
-    }
-
-    /// Schedules the deletion of marked chunks' files. Their recording goes too, because it has the same sound, while
-    /// its other chunks stay.
-    private func removeMarkedAudio(of erasure: Int64, besides whole: Set<SourceID>, at: Timestamp) throws(StoreError) {
-        let marked = "FROM chunk c WHERE c.erasure = $1 AND c.media_key IS NOT NULL"
-        for row in try all(
-            """
-            SELECT c.source, c.media_key \(marked)
-            AND EXISTS (SELECT 1 FROM erasure e WHERE e.id = $1 AND e.kind = 'speaker')
-            """, erasure)
-        {
-            let (source, key) = try row.decode(SourceID.self, String.self)
-            if !whole.contains(source) { try scheduleDeletion(of: .chunk(key)) }
-        }
-        let sources: [SourceID] = try fetchAll("SELECT DISTINCT c.source \(marked)", erasure)
-        for source in sources where !whole.contains(source) { try removeRecording(of: source, at: at) }
-    }
-
-    /// Schedules the deletion of a source's uploaded file, but not of its chunks.
-    func removeRecording(of source: SourceID, at: Timestamp) throws(StoreError) {
-        let sha256: String? = try fetchFirst(
-            "UPDATE source SET blob_erased_at = $2 WHERE id = $1 AND blob_erased_at IS NULL RETURNING sha256", source,
-            at)
-        guard let sha256 else { return }
-        try scheduleDeletion(of: .blob(sha256))
-        try scheduleDeletion(of: .manifests("\(source)"))
-    }
-
-    /// Returns revocations for a speaker's unfinished uploads, and for their chunks in sources that stay.
-    private func revocations(
-        ofSpeaker name: String, in project: ProjectID, erasure: Int64, besides erased: [SourceID]
-    ) throws(StoreError) -> [Revocation] {
-        let revocations = try all(
-            "SELECT id, created_at FROM upload WHERE project = $1 AND group_name = $2 AND source IS NULL", project, name
-        ).decodeAll(UploadID.self, Timestamp.self).map { Revocation(.upload, $0, createdAt: $1) }
-        return try revocations + chunkRevocations(of: erasure, in: project, speaker: name, besides: Set(erased))
-    }
-
-    fileprivate func erasureCounts(of subject: ErasureSubject, in project: ProjectID) throws(StoreError) -> DataErasure
-    {
-        func count(_ joins: String) throws(StoreError) -> Int {
-            try fetchOne(
-                """
-                SELECT COUNT(*) FROM source s JOIN chunk c ON c.source = s.id \(joins)
-                WHERE s.project = $1 AND \(subject.chunkCondition)
-                """, project, subject.value)
-        }
-        return DataErasure(
-            id: nil, sources: try fileCount(of: subject, in: project),
-            chunks: try count(""),
-            answers: try count("JOIN task t ON t.chunk = c.id JOIN annotation a ON a.task = t.id"),
-            predictions: try count("JOIN task t ON t.chunk = c.id JOIN prediction p ON p.task = t.id"),
-            examples: try count("JOIN task t ON t.chunk = c.id JOIN version_example e ON e.task = t.id"))
-    }
-
-    /// The sources and unfinished uploads that belong entirely to the subject.
-    private func fileCount(of subject: ErasureSubject, in project: ProjectID) throws(StoreError) -> Int {
-        let sources: Int = try fetchOne(
-            "SELECT COUNT(*) FROM source s WHERE s.project = $1 AND \(subject.sourceCondition)", project, subject.value)
-        guard case .speaker(let name) = subject else { return sources }
-        let uploads: Int = try fetchOne(
-            "SELECT COUNT(*) FROM upload WHERE project = $1 AND group_name = $2 AND source IS NULL", project, name)
-        return sources + uploads
-    }
-
-    /// Records how many examples each version loses.
-    private func recordVersionLosses(_ erasure: Int64) throws(StoreError) {
-        try run(
-            """
-            INSERT INTO version_erasure (version, erasure, examples)
-            SELECT e.version, c.erasure, COUNT(*) FROM chunk c JOIN task t ON t.chunk = c.id
-            JOIN source s ON s.id = c.source JOIN version_example e ON e.task = t.id
-            WHERE c.erasure = $1 AND \(VersionExample.hasContent) GROUP BY e.version, c.erasure
-            """, erasure)
-    }
-
-    /// Deletes a source that has no chunks left, and schedules its files for deletion.
-    func removeSource(_ source: SourceID, at: Timestamp) throws(StoreError) {
-        for row in try all("SELECT sha256 FROM source WHERE id = $1 AND origin = 'upload'", source) {
-            try scheduleDeletion(of: .blob(row.decode()))
-        }
-        try scheduleDeletion(of: .media("\(source)"))
-        try applyRules(of: .source, to: source, at: at)
-    }
-
-    private func removeUploads(ofSpeaker name: String, in project: ProjectID, at: Timestamp) throws(StoreError) {
-        for row in try all(
-            """
-            SELECT DISTINCT sha256 FROM upload
-            WHERE project = $1 AND group_name = $2 AND source IS NULL AND sha256 IS NOT NULL
-            """, project, name)
-        {
-            try scheduleDeletion(of: .blob(row.decode()))
-        }
-        try applyRules(of: .speaker, to: project, named: name, at: at)
     }
 }
 

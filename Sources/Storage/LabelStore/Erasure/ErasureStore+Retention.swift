@@ -7,6 +7,8 @@ package struct ExpiredSource: Sendable, Hashable {
         case media
         /// The whole source, which failed to chunk.
         case draft
+        /// The pictures and recordings in the fields of its tasks.
+        case fields
     }
 
     package let source: Source
@@ -21,6 +23,31 @@ extension ErasureStore {
         }
     }
 
+    /// The sources whose files in fields would be due, or nil unless the project spares such files.
+    package func sparedSources(of project: ProjectID, at: Timestamp) async throws(StoreError) -> [ExpiredSource]? {
+        try await read { (db) throws(StoreError) in
+            guard try db.sparesFieldFiles(project), try !db.project(project).form.fileFields.isEmpty else { return nil }
+            return try db.expiredSources(of: project, at: at, withSpared: true).filter { $0.scope == .fields }
+        }
+    }
+
+    /// Ends the sparing of files in fields.
+    ///
+    /// - Throws: `.conflict` if more sources are due than the manager has seen.
+    package func extendRetention(of project: ProjectID, havingSeen count: Int, by manager: UserID, at: Timestamp)
+        async throws(StoreError)
+    {
+        guard let due = try await sparedSources(of: project, at: at) else { return }
+        guard due.count <= count else {
+            throw StoreError(.conflict, "More files are due than you have seen; look at the list again.", field: "due")
+        }
+        try await write { (db) throws(StoreError) in
+            try db.run("UPDATE project SET spares_field_files = 0 WHERE id = $1", project)
+            db.audit(
+                "retention.extended", "project \(project)", detail: "\(due.count) sources due", by: manager, at: at)
+        }
+    }
+
     /// Erases the expired sources of all projects. Files are only scheduled for deletion; see `erasedFiles(limit:)`.
     ///
     /// - Returns: The number of expired sources.
@@ -30,16 +57,20 @@ extension ErasureStore {
         var count = 0
         for project in projects {
             // The query is slow on large projects and a write blocks annotators, so check in a read first.
-            guard try await !expiredSources(of: project, at: at).isEmpty else { continue }
-            count += try await revoke { (db) throws(StoreError) in
-                // The lock serialises workers. The second one finds nothing left to erase.
-                _ = try db.storageRules(of: project, locking: true)
-                let expired = try db.expiredSources(of: project, at: at)
-                if !expired.isEmpty {
-                    try db.recordRevocations(expired.map(Revocation.init), at: at)
-                    try db.erase(expired, of: project, at: at)
+            let due = Set(try await expiredSources(of: project, at: at).map(\.source.id)).sorted()
+            for batch in due.batches(of: 100) {
+                count += try await revoke { (db) throws(StoreError) in
+                    // The lock serialises workers. The second one finds nothing left to erase.
+                    _ = try db.storageRules(of: project, locking: true)
+                    // An unfinished undo may be about to reopen their tasks, and an unfinished copy needs their files.
+                    guard try db.operations(of: project).isEmpty else { return 0 }
+                    let expired = try db.expiredSources(of: project, among: Array(batch), at: at)
+                    if !expired.isEmpty {
+                        try db.recordRevocations(expired.map(Revocation.init), at: at)
+                        try db.erase(expired, of: project, at: at)
+                    }
+                    return expired.count
                 }
-                return expired.count
             }
         }
         return count
@@ -74,7 +105,22 @@ extension ErasureStore.Transaction {
         """
     }
 
-    fileprivate func expiredSources(of project: ProjectID, at: Timestamp) throws(StoreError) -> [ExpiredSource] {
+    fileprivate func sparesFieldFiles(_ project: ProjectID) throws(StoreError) -> Bool {
+        try exists("SELECT 1 FROM project WHERE id = $1 AND spares_field_files = 1", project)
+    }
+
+    /// - Parameter batch: Sources in ascending order, beyond which none is looked at.
+    fileprivate func expiredSources(
+        of project: ProjectID, among batch: [SourceID] = [], at: Timestamp, withSpared: Bool = false
+    ) throws(StoreError) -> [ExpiredSource] {
+        func sources(where condition: String, _ time: Timestamp) throws(StoreError) -> [Source] {
+            try fetchAll(
+                """
+                SELECT \(Source.columns) FROM source s
+                WHERE s.project = $1 AND s.id BETWEEN $3 AND $4 AND \(condition) ORDER BY s.id
+                """,
+                project, time, batch.first?.value ?? 0, batch.last?.value ?? Int64.max)
+        }
         let rules = try storageRules(of: project).retention
         var expired: [ExpiredSource] = []
         if let days = rules.mediaDays {
@@ -87,19 +133,29 @@ extension ErasureStore.Transaction {
                     COALESCE((\(Self.firstVersion)), CASE WHEN NOT \(Self.hasLabel) THEN (\(Self.lastDecision)) END)
                     """
                 }
-            expired += try sources(
-                in: project,
-                where: """
-                    s.state = 'ready' AND s.origin = 'upload' AND s.media_erased_at IS NULL AND (\(retentionStart)) <= $2
-                    AND NOT EXISTS (
-                        SELECT 1 FROM chunk c JOIN task t ON t.chunk = c.id
-                        WHERE c.source = s.id AND t.state <> 'settled' AND t.discarded = 0)
-                    """, at.earlier(byDays: days)
-            ).map { ExpiredSource(source: $0, scope: .media) }
+            var scopes: [(ExpiredSource.Scope, String)] = [
+                (.media, "s.origin = 'upload' AND s.media_erased_at IS NULL")
+            ]
+            if try !self.project(project).form.fileFields.isEmpty, try !sparesFieldFiles(project) || withSpared {
+                scopes.append(
+                    (
+                        .fields,
+                        "EXISTS (SELECT 1 FROM chunk c JOIN chunk_file f ON f.chunk = c.id WHERE c.source = s.id)"
+                    ))
+            }
+            for (scope, hasFiles) in scopes {
+                expired += try sources(
+                    where: """
+                        s.state = 'ready' AND \(hasFiles) AND (\(retentionStart)) <= $2
+                        AND NOT EXISTS (
+                            SELECT 1 FROM chunk c JOIN task t ON t.chunk = c.id
+                            WHERE c.source = s.id AND t.state <> 'settled' AND t.discarded = 0)
+                        """, at.earlier(byDays: days)
+                ).map { ExpiredSource(source: $0, scope: scope) }
+            }
         }
         if let days = rules.draftDays {
             expired += try sources(
-                in: project,
                 where: """
                     s.state = 'failed'
                     AND COALESCE((SELECT MAX(j.finished_at) FROM job j WHERE j.source = s.id), s.created_at) <= $2
@@ -117,12 +173,12 @@ extension ErasureStore.Transaction {
             let sourceID = entry.source.id
             switch entry.scope {
             case .draft: try removeSource(sourceID, at: at)
+            case .fields: try removeFieldFiles(of: sourceID, under: id)
             case .media:
                 try scheduleDeletion(of: .blob(entry.source.sha256))
                 try scheduleDeletion(of: .media("\(sourceID)"))
-                try recordVersionLosses(of: sourceID, erasure: id)
                 // Chunks without text are the recordings.
-                try recordExportLosses(where: "c.source = $1 AND c.text IS NULL", sourceID)
+                try recordLosses(where: "c.source = $1 AND c.text IS NULL", sourceID, under: id)
                 try run("UPDATE source SET media_erased_at = $2 WHERE id = $1", sourceID, at)
                 try run("DELETE FROM chunk_profile WHERE chunk IN (SELECT id FROM chunk WHERE source = $1)", sourceID)
             }
@@ -141,21 +197,22 @@ extension ErasureStore.Transaction {
         }
     }
 
-    /// Records how many examples each version loses with a source's audio.
-    private func recordVersionLosses(of source: SourceID, erasure: Int64) throws(StoreError) {
-        try run(
-            """
-            INSERT INTO version_erasure (version, erasure, examples)
-            SELECT e.version, CAST($2 AS BIGINT), COUNT(*) FROM chunk c JOIN task t ON t.chunk = c.id
-            JOIN version_example e ON e.task = t.id WHERE c.source = $1 AND c.text IS NULL GROUP BY e.version
-            ON CONFLICT (version, erasure) DO UPDATE SET examples = version_erasure.examples + excluded.examples
-            """, source, erasure)
+    /// A file is deleted once no other task shows it.
+    private func removeFieldFiles(of source: SourceID, under erasure: Int64) throws(StoreError) {
+        let hasFiles = "c.source = $1 AND EXISTS (SELECT 1 FROM chunk_file f WHERE f.chunk = c.id)"
+        let chunks = "SELECT c.id FROM chunk c WHERE \(hasFiles)"
+        try recordLosses(where: hasFiles, source, under: erasure)
+        try run("UPDATE chunk SET files_erased = 1 WHERE id IN (\(chunks))", source)
+        let files: [String] = try fetchAll("DELETE FROM chunk_file WHERE chunk IN (\(chunks)) RETURNING sha256", source)
+        for file in Set(files).sorted() { try scheduleDeletion(of: .blob(file)) }
     }
 }
 
 extension Revocation {
     fileprivate init(_ expired: ExpiredSource) {
-        self.init(expired.scope == .media ? .media : .source, expired.source.id, createdAt: expired.source.createdAt)
+        self.init(
+            expired.scope == .draft ? .source : .media, expired.source.id, createdAt: expired.source.createdAt,
+            details: expired.scope == .fields ? [expired.scope.rawValue] : [])
     }
 }
 

@@ -18,7 +18,7 @@ package struct Tombstone: Sendable, Hashable {
 }
 
 extension ErasureStore {
-    /// Returns a page of a project's erasures, newest first.
+    /// Returns a page of a project's finished erasures, newest first.
     ///
     /// - Parameter before: The ID of the last erasure of the previous page.
     package func tombstones(
@@ -29,7 +29,8 @@ extension ErasureStore {
             return try db.fetchAll(
                 """
                 SELECT \(Tombstone.columns) FROM erasure
-                WHERE project = $1 AND id < $2 ORDER BY id DESC LIMIT $3
+                WHERE project = $1 AND id < $2 AND id NOT IN (SELECT subject FROM operation WHERE kind = 'erasure')
+                ORDER BY id DESC LIMIT $3
                 """, project, before, limit)
         }
     }

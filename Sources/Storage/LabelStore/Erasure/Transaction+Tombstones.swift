@@ -10,42 +10,51 @@ extension ErasureStore.Transaction {
             kind.rawValue, actor, at)
     }
 
-    /// Stores how much an erasure has marked, together with the counts of its earlier `parts`.
-    func countMarked(by id: Int64, sources: Int, adding parts: [Int64]) throws(StoreError) -> DataErasure {
-        func count(_ table: String) throws(StoreError) -> Int {
-            try fetchOne("SELECT COUNT(*) FROM \(table) WHERE task IN (\(DeclaredTable.markedTasks))", id)
-        }
-        var chunks: Int = try fetchOne("SELECT COUNT(*) FROM chunk WHERE erasure = $1", id)
-        var (answers, predictions, examples) = try (count("annotation"), count("prediction"), count("version_example"))
-        for row in try query(parts, { "SELECT chunks, answers, predictions, examples FROM erasure WHERE id IN \($0)" })
-        {
-            let part = try row.decode(Int.self, Int.self, Int.self, Int.self)
-            (chunks, answers) = (chunks + part.0, answers + part.1)
-            (predictions, examples) = (predictions + part.2, examples + part.3)
+    /// Adds what an erasure has marked to its counts.
+    func countMarked(by id: Int64, sources: Int) throws(StoreError) {
+        func count(_ table: String) -> String {
+            "(SELECT COUNT(*) FROM \(table) WHERE task IN (\(DeclaredTable.markedTasks)))"
         }
         try run(
-            "UPDATE erasure SET sources = $2, chunks = $3, answers = $4, predictions = $5, examples = $6 WHERE id = $1",
-            id, sources, chunks, answers, predictions, examples)
-        return DataErasure(
-            id: id, sources: sources, chunks: chunks, answers: answers, predictions: predictions, examples: examples)
+            """
+            UPDATE erasure SET sources = sources + $2,
+                chunks = chunks + (SELECT COUNT(*) FROM chunk c WHERE c.erasure = $1),
+                answers = answers + \(count("annotation")), predictions = predictions + \(count("prediction")),
+                examples = examples + \(count("version_example"))
+            WHERE id = $1
+            """, id, sources)
     }
 
-    /// Deletes the tombstones of an erasure's batches, and counts what versions lost to them for the whole erasure.
-    func replaceTombstones(_ parts: [Int64], by id: Int64) throws(StoreError) {
-        var losses: [VersionID: Int] = [:]
-        for row in try query(
-            parts, { "DELETE FROM version_erasure WHERE erasure IN \($0) RETURNING version, examples" })
-        {
-            let (version, examples) = try row.decode(VersionID.self, Int.self)
-            losses[version, default: 0] += examples
+    /// Records what versions and exports lose with the chunks `c` that meet a condition with the argument `$1`.
+    func recordLosses(where condition: String, _ argument: any SQLConvertible, under erasure: Int64) throws(StoreError)
+    {
+        try run(
+            """
+            INSERT INTO version_erasure (version, erasure, examples)
+            SELECT e.version, CAST($2 AS BIGINT), COUNT(*) FROM chunk c JOIN task t ON t.chunk = c.id
+            JOIN source s ON s.id = c.source JOIN version_example e ON e.task = t.id
+            WHERE \(condition) AND \(VersionExample.hasContent) GROUP BY e.version
+            ON CONFLICT (version, erasure) DO UPDATE SET examples = version_erasure.examples + excluded.examples
+            """, argument, erasure)
+        try recordExportLosses(where: condition, argument)
+    }
+
+    func tombstone(_ id: Int64) throws(StoreError) -> Tombstone? {
+        try fetchFirst("SELECT \(Tombstone.columns) FROM erasure WHERE id = $1", id)
+    }
+
+    /// Adds a finished erasure to the audit log. One that an earlier erasure has left nothing for is forgotten.
+    func completeErasure(_ id: Int64, in project: ProjectID, at: Timestamp) throws(StoreError) {
+        guard let tombstone = try tombstone(id), case let counts = tombstone.erased, !counts.isEmpty else {
+            try run("DELETE FROM erasure WHERE id = $1", id)
+            return
         }
-        for (version, examples) in losses {
-            try run(
-                """
-                INSERT INTO version_erasure (version, erasure, examples) VALUES ($1, $2, $3)
-                ON CONFLICT (version, erasure) DO UPDATE SET examples = version_erasure.examples + excluded.examples
-                """, version, id, examples)
-        }
-        _ = try query(parts) { "DELETE FROM erasure WHERE id IN \($0)" }
+        try run("UPDATE erasure SET created_at = $2 WHERE id = $1", id, max(at, tombstone.at))
+        audit(
+            "data.erased", "project \(project)",
+            detail:
+                "erasure \(id) \(tombstone.kind): \(counts.sources) sources \(counts.chunks) chunks "
+                + "\(counts.answers) answers \(counts.predictions) predictions \(counts.examples) examples",
+            by: tombstone.actor, at: at)
     }
 }

@@ -27,11 +27,6 @@ enum Eligibility {
             = '\(Obstacle.withheld)'
         """
 
-    /// SQL condition: the task has an open flag for private details.
-    static let isWithheld = """
-        EXISTS (SELECT 1 FROM flag f WHERE f.task = t.id AND f.reason = 'private' AND f.resolved_at IS NULL)
-        """
-
     /// SQL condition: the task's text or recording has not expired.
     static let hasContent = """
         EXISTS (SELECT 1 FROM chunk c JOIN source s ON s.id = c.source
@@ -69,7 +64,7 @@ enum Eligibility {
              WHEN \(isInformed(account)) THEN '\(Obstacle.sawAnswers)'
              WHEN \(lacksSkill(account)) THEN '\(Obstacle.lacksSkill)'
              WHEN NOT \(hasContent) THEN '\(Obstacle.noContent)'
-             WHEN \(isWithheld) THEN '\(Obstacle.withheld)' END
+             WHEN \(Privacy.isWithheld) THEN '\(Obstacle.withheld)' END
         """
     }
 

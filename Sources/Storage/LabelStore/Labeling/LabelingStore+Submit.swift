@@ -27,6 +27,7 @@ extension LabelingStore {
                 answer, to: locked.task.id, in: project, asked: db.requiredQuestions(of: locked, in: project))
             if locked.state != .answered {
                 try db.requireAnswerable(locked, by: lockedAnnotator, at: at)
+                try db.requireAsCommitted(answer, to: locked, in: project)
                 try db.rejectRepeat(ofReturned: answer, to: locked)
                 try db.recordSides(isSwapped: isSwapped, of: id, in: project)
             }
@@ -193,10 +194,9 @@ extension LabelingStore.Transaction {
             : [(answer: annotation.answer, key: annotation.key)]
         // The earlier answers are known to have left the task open.
         history.openPrefixLength = task.answers
-        let verdict = TaskVerdict(
-            history, of: project.question,
-            policy: project.policy.allowing(task.maxAnswers, extraAgree: task.extraAgree),
-            experts: project.adjudication.experts)
+        let verdict = try DeferredVote.verdict(
+            on: history, in: project, policy: project.policy.allowing(task.maxAnswers, extraAgree: task.extraAgree),
+            deferringTo: open.deferredVote)
         var counters = task.counters
         counters.answers += 1
         if locked.state == .live { counters.leases -= 1 }

@@ -13,8 +13,8 @@ package struct ServedTask: Sendable, Hashable {
     package let mayGetSuggestion: Bool
     /// The annotator's earlier answer and an expert's remark, if it was sent back.
     package let returned: AnswerReturn?
-    /// The texts to verify, by question and element. nil unless the form has such questions.
-    package let drafts: [String: [[String]]]?
+    /// nil unless the form has texts to verify.
+    package let drafts: OfferedDrafts?
     /// The questions to answer. nil unless the form has grown.
     package let questions: [String]?
 }

@@ -62,7 +62,7 @@ extension TaskDeciding {
         var history = record.history
         history.answers = try withPresentLabels(history.answers, in: project)
         let policy = project.policy.allowing(counters.maxAnswers, extraAgree: task.extraAgree)
-        let verdict = TaskVerdict(history, of: project.question, policy: policy, experts: project.adjudication.experts)
+        let verdict = try DeferredVote.verdict(on: history, in: project, policy: policy, deferringTo: open.deferredVote)
         counters.state = verdict.state
         counters.wanted = verdict.wanted
         if let expert = task.secondLook {

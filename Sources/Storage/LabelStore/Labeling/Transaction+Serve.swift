@@ -121,21 +121,9 @@ extension LabelingStore.Transaction {
             assignment: assignment, form: annotator.form, task: task, chunk: chunk,
             source: source,
             suggestion: suggestion, mayGetSuggestion: try isWithoutSuggestion ? mayGetSuggestion(assignment.id) : false,
-            returned: returned, drafts: try drafts(of: task.id, for: annotator, suggestion: suggestion),
+            returned: returned, drafts: try drafts(with: assignment, for: annotator, suggestion: suggestion),
             questions: try annotator.form.hasGrown
                 ? questions(for: assignment, in: project(annotator.project)).map(\.name) : nil)
     }
 
-    /// Answers to a gold task are never offered, because their number would give it away.
-    private func drafts(
-        of task: TaskID, for annotator: LockedAnnotator, suggestion: Suggestion?
-    ) throws(StoreError) -> [String: [[String]]]? {
-        guard annotator.form.showsDrafts else { return nil }
-        let answers: [String] = try fetchAll(
-            """
-            SELECT a.answer FROM annotation a JOIN task t ON t.id = a.task
-            WHERE a.task = $1 AND a.pause IS NULL AND t.gold = 0 ORDER BY a.id
-            """, task)
-        return FormQuestion(annotator.form, agree: 1).drafts(in: answers + (suggestion.map { [$0.label] } ?? []))
-    }
 }

@@ -29,7 +29,7 @@ enum Schema {
         sql(v60FieldFiles),
         sql(v61ChunkProfiles), sql(v62Similarity), sql(v63TextIndex),
         Migration { (db) throws(StoreError) in try v64ToneLetters(db) },
-        sql(v65FollowUps),
+        sql(v65FollowUps), sql(v66Operations), sql(v67Erasure), sql(v68ChunkHashes), sql(v69CommittedAnswers),
     ]
 
     /// A migration that only runs statements.

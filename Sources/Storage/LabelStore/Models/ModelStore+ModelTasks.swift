@@ -26,7 +26,7 @@ extension LabelingTask {
         """
         FROM task t CROSS JOIN chunk c CROSS JOIN source s
         WHERE t.project = $1 AND \(condition) AND t.id > $2 AND c.id = t.chunk AND s.id = c.source
-            AND (c.text IS NOT NULL OR s.media_erased_at IS NULL) AND NOT \(Eligibility.isWithheld)
+            AND \(VersionExample.hasContent) AND NOT \(Privacy.isWithheld)
             AND NOT EXISTS (SELECT 1 FROM model_task m WHERE m.task = t.id AND m.model = $3)
             AND NOT EXISTS (SELECT 1 FROM prediction p WHERE p.task = t.id AND p.model = $3)
         """
@@ -159,7 +159,7 @@ extension ModelStore.Transaction {
             case .failed(let reason): problem = reason
             case .predicted(let label, let score, let words):
                 // This is the model's best answer, so a score below chance does not mean that it is sure of another.
-                let choices = project.answers.choices
+                let choices = (project.form.plainQuestion?.schema ?? project.answers).choices
                 let uncertainty = score.map {
                     PredictionUncertainty(score: max($0, 1 / Double(choices)), among: choices)
                 }

@@ -1,7 +1,7 @@
 package import QuorumCore
 
 /// The number of tasks that are copied per transaction.
-private let batchSize = 1000
+private let batchSize = ProjectOperation.batchSize(usually: 1000)
 
 /// The tables that hold a project's other settings, with their columns besides `project`.
 private let settingTables: [(table: String, columns: ColumnList)] = [
@@ -27,13 +27,14 @@ extension ProjectStore {
     /// Creates a project with the settings of another. The two are independent from then on.
     ///
     /// Uploads share their blobs. Recordings are queued to be chunked again, so that each project has its own audio
-    /// files to erase. The tasks of texts are added by `copyNextTasks(into:)`.
+    /// files to erase. The tasks of texts are added by an operation. Private tasks are left out.
     ///
     /// - Throws: `.conflict` if the name is taken.
     package func copyProject(
         _ id: ProjectID, as name: String, with options: CopyOptions, by admin: UserID, at: Timestamp
     ) async throws(StoreError) -> Project {
-        try await write { (db) throws(StoreError) in
+        try await OperationStore(database: database).finish(in: id, at: at)
+        return try await write { (db) throws(StoreError) in
             // The locks keep erasures and retention from removing a blob before the copy refers to it.
             let original = try db.lockProjectSettings(id)
             _ = try db.storageRules(of: id, locking: true)
@@ -46,32 +47,32 @@ extension ProjectStore {
                 SELECT CAST($2 AS BIGINT), share, \(db.dialect.random), 0 FROM spot_check_sample WHERE project = $1
                 """, id, copy)
             if options.contains(.members) { try db.copyMembers(of: id, to: copy, by: admin, at: at) }
-            if options.contains(.data) { try db.copySources(of: id, to: copy, at: at) }
+            try db.run(
+                """
+                UPDATE project SET spares_field_files = (SELECT spares_field_files FROM project WHERE id = $1)
+                WHERE id = $2
+                """,
+                id, copy)
+            if options.contains(.data) {
+                try db.copySources(of: id, to: copy, at: at)
+                try db.enqueue(.copy, id.value, in: copy)
+            }
             db.audit("project.copied", "project \(copy)", detail: "from project \(id)", by: admin, at: at)
             return try db.project(copy)
         }
     }
 
-    /// Returns the active projects that still wait for copied tasks.
-    package func unfinishedCopies() async throws(StoreError) -> [ProjectID] {
-        try await readAll(
-            """
-            SELECT DISTINCT p.id FROM source_copy k JOIN source s ON s.id = k.source
-            JOIN project p ON p.id = s.project WHERE p.archived_at IS NULL AND p.deleted_at IS NULL
-            """)
-    }
-
     /// Adds the next batch of tasks to a copied project.
-    ///
-    /// - Returns: Whether more may be left.
-    package func copyNextTasks(into id: ProjectID) async throws(StoreError) -> Bool {
-        try await write { (db) throws(StoreError) in try db.copyNextTasks(into: id) }
+    func copyNextTasks(of operation: ProjectOperation) async throws(StoreError) {
+        try await writeUnmarked { (db) throws(StoreError) in
+            try db.step(operation) { () throws(StoreError) in try db.copyNextTasks(into: operation.project) }
+        }
     }
 }
 
 extension TaskCopying {
     /// Returns the first of a project's sources that is still being copied, with the last ordinal that it has.
-    func nextCopy(into id: ProjectID) throws(StoreError) -> (source: SourceID, original: SourceID, last: Int)? {
+    private func nextCopy(into id: ProjectID) throws(StoreError) -> (source: SourceID, original: SourceID, last: Int)? {
         try first(
             """
             SELECT k.source, k.original, k.last_ordinal FROM source_copy k
@@ -117,21 +118,34 @@ extension ProjectStore.Transaction {
         try copyRows(of: "member_skill", "account, skill", from: original, to: copy)
     }
 
-    /// Copies the sources, except those that failed and recordings whose files were erased.
+    /// SQL for those of project `$1`.
+    private static let sourcesWithPrivateTasks = """
+        SELECT c.source FROM task t JOIN chunk c ON c.id = t.chunk
+        WHERE t.id IN (\(Privacy.flaggedTasks)) AND \(Privacy.isPrivate)
+        """
+
+    /// Copies the sources, except those that failed or are all private, and recordings whose files were erased.
     ///
-    /// A copy has no answers, so only the companions that hold drafts are imported into it.
+    /// A copy has no answers, so only the companions that hold drafts are imported into it. Those of a recording with
+    /// a private task are not, because they have its words and may cut it again.
     fileprivate func copySources(of original: ProjectID, to copy: ProjectID, at: Timestamp) throws(StoreError) {
         let columns = """
             filename, sha256, bytes, kind, group_name, language, licence, consent, uploader, origin, media_erased_at,
-            cutting, splits_channels, warnings, import_as, import_cut, import_model
+            cutting, splits_channels, warnings, import_as, import_cut, import_model, blob_erased_at
             """
         try run(
             """
             INSERT INTO source (project, created_at, state, \(columns))
             SELECT CAST($2 AS BIGINT), CAST($3 AS BIGINT), CASE WHEN kind = 'text' THEN 'ready' ELSE 'queued' END,
                 \(columns)
-            FROM source WHERE project = $1 AND state <> 'failed' AND (kind = 'text' OR media_erased_at IS NULL)
-            AND blob_erased_at IS NULL AND COALESCE(import_as, 'predictions') = 'predictions'
+            FROM source WHERE project = $1 AND state <> 'failed'
+            AND (kind = 'text' OR COALESCE(media_erased_at, blob_erased_at) IS NULL)
+            AND COALESCE(import_as, 'predictions') = 'predictions'
+            AND (id NOT IN (\(Self.sourcesWithPrivateTasks)) OR EXISTS (
+                SELECT 1 FROM chunk c JOIN task t ON t.chunk = c.id
+                WHERE c.source = source.id AND c.replaced_at IS NULL AND NOT \(Privacy.isPrivate)))
+            AND id NOT IN (SELECT k.source FROM companion_recording k
+            WHERE k.recording IN (\(Self.sourcesWithPrivateTasks)))
             ORDER BY id
             """, original, copy, at)
         try run(
@@ -171,7 +185,8 @@ extension ProjectStore.Transaction {
                 c.metadata
             FROM \(pairs) JOIN chunk c ON c.source = o.id JOIN task t ON t.chunk = c.id
             WHERE s.project = $2 AND c.media_key IS NOT NULL AND c.replaced_at IS NULL
-                AND (o.cutting <> 'pauses' OR COALESCE(c.speaker, c.group_name, c.metadata) IS NOT NULL)
+                AND NOT \(Privacy.isPrivate) AND (o.cutting <> 'pauses' OR o.id IN (\(Self.sourcesWithPrivateTasks))
+                    OR COALESCE(c.speaker, c.group_name, c.metadata) IS NOT NULL)
             UNION ALL
             SELECT s.id, g.ordinal, g.start_time, g.end_time, g.channel, g.item, g.speaker, g.group_name, g.metadata
             FROM \(pairs) JOIN source_segment g ON g.source = o.id WHERE s.project = $2
@@ -199,6 +214,7 @@ extension TaskCopying {
             SELECT CAST($2 AS BIGINT), \(columns.map { "c.\($0)" }.joined(separator: ", "))
             FROM chunk c JOIN task t ON t.chunk = c.id
             WHERE c.source = $1 AND c.ordinal > $3 AND c.ordinal <= $4
+                AND c.files_erased = 0 AND NOT \(Privacy.isPrivate)
                 AND NOT EXISTS (SELECT 1 FROM task n WHERE n.project = $5 AND n.item = t.item)
             ORDER BY c.ordinal ON CONFLICT DO NOTHING RETURNING ordinal, id
             """, original, source, last, end, project.id)

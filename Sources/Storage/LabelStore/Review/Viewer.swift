@@ -55,7 +55,7 @@ extension ReviewStore {
     }
 
     /// A refusal is recorded too, because it can tell whether a guess at a label was right.
-    private func recording<Value>(
+    func recording<Value>(
         _ viewer: Viewer?, _ body: (Viewing) async throws(StoreError) -> Value
     ) async throws(StoreError) -> Value {
         let viewing = Viewing(by: viewer?.id)

@@ -15,7 +15,7 @@ extension ChunkContent: RowRecord {
         "c.first_unit, c.end_unit, c.text, c.metadata, \(TextPair.columns), \(audioColumns)"
     private static let audioColumns: ColumnList = """
         c.sample_rate, c.start_time, c.end_time, c.cut, c.confidence, c.media_key, c.peak_dbfs, c.rms_dbfs, \
-        c.channel, c.speaker
+        c.channel, c.speaker, c.media_sha256
         """
 
     init(row: inout Row) throws(StoreError) {
@@ -28,11 +28,12 @@ extension ChunkContent: RowRecord {
             row.skip(Self.audioColumns.count)
         } else {
             row.skip(TextPair.columns.count)
-            self = try .audio(
-                AudioSpan(
-                    sampleRate: row.next(), startSample: start, endSample: end, start: row.next(), end: row.next(),
-                    cut: row.next(), confidence: row.next(), mediaKey: row.next(), peakDBFS: row.next(),
-                    rmsDBFS: row.next(), channel: row.next(), speaker: row.next(), metadata: metadata))
+            var span = try AudioSpan(
+                sampleRate: row.next(), startSample: start, endSample: end, start: row.next(), end: row.next(),
+                cut: row.next(), confidence: row.next(), mediaKey: row.next(), peakDBFS: row.next(),
+                rmsDBFS: row.next(), channel: row.next(), speaker: row.next(), metadata: metadata)
+            span.sha256 = try row.next()
+            self = .audio(span)
         }
     }
 }

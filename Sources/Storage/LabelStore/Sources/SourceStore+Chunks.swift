@@ -124,12 +124,13 @@ extension SourceStore.Transaction {
             try fetchOne(
                 """
                 INSERT INTO chunk (source, ordinal, first_unit, end_unit, sample_rate, start_time, end_time, cut,
-                                   confidence, media_key, peak_dbfs, rms_dbfs, channel, speaker, group_name, metadata)
-                VALUES (\(placeholders(16))) RETURNING id
+                                   confidence, media_key, peak_dbfs, rms_dbfs, channel, speaker, group_name, metadata,
+                                   media_sha256)
+                VALUES (\(placeholders(17))) RETURNING id
                 """,
                 source, ordinal, span.startSample, span.endSample, span.sampleRate, span.start, span.end,
                 span.cut.rawValue, span.confidence, span.mediaKey, span.peakDBFS, span.rmsDBFS, span.channel,
-                details.speaker, details.group, details.metadata)
+                details.speaker, details.group, details.metadata, span.sha256)
         case .text(let span):
             try fetchOne(
                 """

@@ -28,14 +28,34 @@ extension SourceStore {
     /// Returns a page of the audio chunks whose media still exists, with their storage keys.
     ///
     /// - Parameter after: The last chunk of the previous page.
-    package func recordings(after: ChunkID?, limit: Int) async throws(StoreError) -> [(chunk: ChunkID, key: String)] {
+    package func recordings(after: ChunkID?, limit: Int) async throws(StoreError) -> [(
+        chunk: ChunkID, key: String, sha256: String?
+    )] {
         try await read { (db) throws(StoreError) in
             try db.all(
                 """
-                SELECT c.id, c.media_key FROM chunk c JOIN source s ON s.id = c.source
+                SELECT c.id, c.media_key, c.media_sha256 FROM chunk c JOIN source s ON s.id = c.source
                 WHERE c.id > $1 AND c.media_key IS NOT NULL AND s.media_erased_at IS NULL ORDER BY c.id LIMIT $2
                 """, after?.value ?? 0, limit
-            ).decodeAll(ChunkID.self, String.self)
+            ).decodeAll { (row) throws(StoreError) in try (row.next(), row.next(), row.next()) }
         }
+    }
+
+    /// Records the hashes of chunks that were stored without one.
+    package func record(_ hashes: [(chunk: ChunkID, sha256: String)]) async throws(StoreError) {
+        for batch in hashes.batches(of: 1000) {
+            try await write { (db) throws(StoreError) in
+                for (chunk, sha256) in batch {
+                    try db.run(
+                        "UPDATE chunk SET media_sha256 = $2 WHERE id = $1 AND media_sha256 IS NULL", chunk, sha256)
+                }
+            }
+        }
+    }
+
+    /// Whether retention has taken the files in a task's fields. Another task may still have the same ones.
+    package func hasExpiredFiles(_ task: TaskID) async throws(StoreError) -> Bool {
+        try await readExists(
+            "SELECT 1 FROM task t JOIN chunk c ON c.id = t.chunk WHERE t.id = $1 AND c.files_erased = 1", task)
     }
 }

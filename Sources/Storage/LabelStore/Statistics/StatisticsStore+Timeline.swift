@@ -69,14 +69,14 @@ extension StatisticsStore {
                     SELECT COUNT(*) FROM (
                         SELECT id, chunk, barred, allocation, second_look, reopened_after FROM task
                         WHERE state = 'open' AND \(waiting) LIMIT $2
-                    ) t WHERE NOT \(isHeld) AND NOT \(Eligibility.isWithheld) AND NOT EXISTS (
+                    ) t WHERE NOT \(isHeld) AND NOT \(Privacy.isWithheld) AND NOT EXISTS (
                         SELECT 1 FROM membership m WHERE \(isWorker) AND \(Eligibility.memberMayTake))
                     """, project, ProjectTimeline.maxExaminedTasks - stuckTasks, at
                 ).decode(Int.self)
             }
             return ProjectTimeline(
                 periods: periods, tasks: try db.taskCounts(in: project), workers: workers, stuckTasks: stuckTasks,
-                withheldTasks: try db.fetchOne("SELECT COUNT(*) \(TaskFlag.withheldOpenTasks)", project))
+                withheldTasks: try db.fetchOne("SELECT COUNT(*) \(Privacy.undecidedOpenTasks)", project))
         }
     }
 }

@@ -26,7 +26,7 @@ extension StatisticsStore {
             return ProjectTotals(
                 tasks: try db.taskCounts(in: project), sources: sources, versions: versions, members: members,
                 openFlags: openFlags,
-                withheld: try db.one("SELECT COUNT(DISTINCT task) FROM (\(TaskFlag.withheldTasks)) w", project).decode()
+                withheld: try db.one("SELECT COUNT(DISTINCT task) FROM (\(Privacy.undecidedTasks)) w", project).decode()
             )
         }
     }

@@ -25,10 +25,14 @@ struct FrozenContent {
     ///
     /// - Throws: `.conflict` when no task is settled.
     init(of request: FreezeRequest, in db: VersionStore.Transaction) throws(StoreError) {
-        try db.requireNoRelabeling(in: request.project)
         var project = try db.project(request.project)
         let tasks = try SettledTasks(
             of: project, matching: request.filter?.filter, includingGold: request.includesGold, in: db)
+        guard tasks.count > 0 || tasks.withheld == 0 else {
+            throw StoreError(
+                .conflict,
+                "All of these tasks are flagged as private, so there is nothing to freeze; resolve their flags first.")
+        }
         guard tasks.count > 0 || request.filter == nil else {
             throw StoreError(.conflict, "No settled task matches the filter, so there is nothing to freeze; widen it.")
         }

@@ -26,6 +26,9 @@ struct SettledTasks {
     /// The splits that each group's examples were imported with.
     private(set) var importedSplits: [String: Set<Split>] = [:]
 
+    /// The number of tasks that were left out because they are private.
+    private(set) var withheld = 0
+
     var count: Int { positions.count }
     var ids: [TaskID] { positions.map(\.task) }
 
@@ -53,15 +56,22 @@ struct SettledTasks {
             let rows = try db.queryOnce(
                 """
                 SELECT \(Position.columns), \(Self.group), \(ImportedSplit.columns),
-                    CASE WHEN \(isAdmitted) AND \(VersionExample.hasContent) \(requirements) THEN 1 ELSE 0 END
+                    CASE WHEN \(isAdmitted) AND \(VersionExample.hasContent) \(requirements) THEN 1 ELSE 0 END,
+                    CASE WHEN \(Privacy.isWithheld) THEN 1 ELSE 0 END
                 \(query.clauses) ORDER BY t.id LIMIT \(Self.pageSize)
                 """, query.arguments)
             guard !rows.isEmpty else { break }
-            for row in rows {
-                let (position, group, imported, isIncluded) = try row.decode(
-                    Position.self, String.self, ImportedSplit.self, Bool.self)
+            for var row in rows {
+                let (position, group, imported): (Position, String, ImportedSplit) = try (
+                    row.next(), row.next(), row.next()
+                )
+                let (isIncluded, isWithheld): (Bool, Bool) = try (row.next(), row.next())
                 last = position.task
                 guard isIncluded, !partial.contains(position.task) else { continue }
+                guard !isWithheld else {
+                    withheld += 1
+                    continue
+                }
                 positions.append(position)
                 groups[group, default: 0] += 1
                 if let split = imported.split { importedSplits[group, default: []].insert(split) }
@@ -163,6 +173,17 @@ struct SettledTasks {
 }
 
 extension VersionStore {
+    /// The number of tasks that a version leaves out now because of their flags.
+    package func withheldCount(in id: ProjectID, matching filter: TaskFilter?, includingGold: Bool)
+        async throws(StoreError) -> Int
+    {
+        try await read { (db) throws(StoreError) in
+            var filter = filter ?? TaskFilter()
+            filter.isFlagged = filter.isFlagged ?? true
+            return try SettledTasks(of: db.project(id), matching: filter, includingGold: includingGold, in: db).withheld
+        }
+    }
+
     /// The number of gold tasks that no version can include, because they leave out a question.
     package func partialGoldCount(in project: ProjectID) async throws(StoreError) -> Int {
         try await read { (db) throws(StoreError) in try SettledTasks.partialGold(in: db.project(project), db).count }

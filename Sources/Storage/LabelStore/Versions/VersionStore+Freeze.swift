@@ -27,17 +27,18 @@ extension VersionStore {
             filter: filter, admin: admin,
             at: at)
         let start = ContinuousClock.now
-        // Freeze one version at a time, because each needs two connections.
-        return try await database.freezeLock.withLock("") { () async throws(StoreError) -> DatasetVersion in
-            for _ in 0..<maxAttempts {
-                let now = at.advanced(by: ContinuousClock.now - start)
-                if let version = try await self.attemptFreeze(request, at: now) { return version }
+        for _ in 0..<maxAttempts {
+            try await OperationStore(database: database).finish(in: project, at: at)
+            // Freeze one version at a time, because each needs two connections.
+            let version = try await database.freezeLock.withLock("") { () async throws(StoreError) in
+                try await self.attemptFreeze(request, at: at.advanced(by: ContinuousClock.now - start))
             }
-            throw StoreError(
-                .unavailable,
-                "Data in this project kept being erased, relabeled or taken back during freezing; try again in a few "
-                    + "minutes.")
+            if let version { return version }
         }
+        throw StoreError(
+            .unavailable,
+            "Data in this project kept being erased, relabeled or taken back during freezing; try again in a few "
+                + "minutes.")
     }
 
     /// What `freeze` would divide, given the same arguments.
@@ -48,6 +49,7 @@ extension VersionStore {
         let request = FreezeRequest(
             project: project, ratios: ratios, seed: seed, includesGold: includingGold, keepsSplits: keepingSplits,
             filter: filter, admin: admin, at: at)
+        try await OperationStore(database: database).finish(in: project, at: at)
         return try await read { (db) throws(StoreError) in try SplitPreview(of: request, in: db) }
     }
 
@@ -66,11 +68,12 @@ extension VersionStore {
 
     /// Fills the placeholder version `id` from one snapshot and finishes it.
     ///
-    /// - Returns: That version, an existing one with the same content, or nil if data was erased in the meantime.
+    /// - Returns: That version, an existing one with the same content, or nil if an operation came in between.
     private func copy(_ request: FreezeRequest, to id: VersionID) async throws(StoreError) -> DatasetVersion? {
-        let copied: CopiedVersion
+        let copied: CopiedVersion?
         do throws(StoreError) {
             copied = try await read { (db) throws(StoreError) in
+                guard try db.operations(of: request.project).isEmpty else { return nil }
                 let content = try FrozenContent(of: request, in: db)
                 if let existing = try db.version(of: request.project, digest: content.summary.digest) {
                     return .existing(existing)
@@ -84,6 +87,7 @@ extension VersionStore {
             return nil
         }
         switch copied {
+        case nil: return nil
         case .existing(let version): return version
         case .complete(let summary):
             return try await write { (db) throws(StoreError) in try db.finishVersion(id, summary, request) }

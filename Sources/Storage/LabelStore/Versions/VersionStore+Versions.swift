@@ -171,7 +171,7 @@ extension VersionExample {
         + "WHERE g.version = e.version AND g.group_name = e.group_name))"
 
     /// SQL condition: the content of `chunk c` in `source s` still exists. Retention deletes audio but never text.
-    static let hasContent = "(s.media_erased_at IS NULL OR c.text IS NOT NULL)"
+    static let hasContent = "((s.media_erased_at IS NULL OR c.text IS NOT NULL) AND c.files_erased = 0)"
 }
 
 extension DatasetVersion: RowRecord {

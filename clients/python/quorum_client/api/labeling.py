@@ -64,6 +64,24 @@ class CorrectAnswerResponse(TypedDict):
     annotation: CorrectAnswerResponseAnnotation
 
 
+class CommitAnswersRequestAnswerItem(TypedDict):
+    end: int
+    label: str
+    start: int
+
+
+class CommitAnswersRequest(TypedDict):
+    answer: str | int | list[str] | list[CommitAnswersRequestAnswerItem] | dict[str, Any]
+
+
+class _CommitAnswersResponseRequired(TypedDict):
+    drafts: dict[str, Any]
+
+
+class CommitAnswersResponse(_CommitAnswersResponseRequired, total=False):
+    committed: str | None
+
+
 class RenewLeaseResponse(TypedDict):
     assignment: Assignment
 
@@ -220,6 +238,16 @@ class LabelingAPI(Resource):
         annotate.
         """
         return self._transport.request("DELETE", f"/api/v1/assignments/{assignment}/annotation").headers
+
+    def commit_answers(self, assignment: int, body: CommitAnswersRequest) -> CommitAnswersResponse:
+        """Fix the answers to the blind questions, and get the texts to verify.
+
+        `POST /api/v1/assignments/{assignment}/drafts`
+        Project members with one of these roles: annotator, reviewer, manager, owner. API tokens need the scope
+        annotate.
+        """
+        response = self._transport.request("POST", f"/api/v1/assignments/{assignment}/drafts", body)
+        return cast(CommitAnswersResponse, response.body)
 
     def renew_lease(self, assignment: int) -> RenewLeaseResponse:
         """Renew the lease on a task.

@@ -119,6 +119,7 @@ UnchangedTasksReason = Literal[
     "not_found",
     "gold",
     "discarded",
+    "withheld",
     "same_label",
     "invalid_label",
     "already_decided",
@@ -454,6 +455,8 @@ class _ServedTaskRequired(TypedDict):
 
 
 class ServedTask(_ServedTaskRequired, total=False):
+    committed: str | None
+    deferred_drafts: list[str] | None
     drafts: dict[str, Any] | None
     language: str | None
     may_get_suggestion: bool | None

@@ -4,7 +4,7 @@
 from collections.abc import Iterator
 from typing import Literal, TypedDict, cast
 
-from ..transport import Resource, Tagged
+from ..transport import Headers, Resource, Tagged
 from .schemas import (
     Erasure,
     Storage,
@@ -22,7 +22,7 @@ class EraseDataRequest(TypedDict, total=False):
     speaker: str | None
 
 
-class EraseDataResponse(TypedDict):
+class _EraseDataResponseRequired(TypedDict):
     answers: int
     chunks: int
     erased: bool
@@ -31,18 +31,37 @@ class EraseDataResponse(TypedDict):
     sources: int
 
 
+class EraseDataResponse(_EraseDataResponseRequired, total=False):
+    unread_files: int | None
+
+
 class SetQuotaRequest(TypedDict, total=False):
     bytes: int | None
 
 
 class ListExpiredSourcesResponseExpiredItem(TypedDict):
-    erases: Literal["media", "draft"]
+    erases: Literal["media", "draft", "fields"]
     filename: str
     source: int
 
 
 class ListExpiredSourcesResponse(TypedDict):
     expired: list[ListExpiredSourcesResponseExpiredItem]
+
+
+class GetSparedFilesResponseDueItem(TypedDict):
+    erases: Literal["media", "draft", "fields"]
+    filename: str
+    source: int
+
+
+class GetSparedFilesResponse(TypedDict):
+    due: list[GetSparedFilesResponseDueItem]
+    spared: bool
+
+
+class ExtendRetentionRequest(TypedDict):
+    due: int
 
 
 class SetStorageRulesRequestRetention(TypedDict, total=False):
@@ -109,6 +128,23 @@ class StorageAPI(Resource):
         """
         response = self._transport.request("GET", f"/api/v1/projects/{project}/storage/retention")
         return cast(ListExpiredSourcesResponse, response.body)
+
+    def get_spared_files(self, project: int) -> GetSparedFilesResponse:
+        """See which files in fields are spared by retention until a manager confirms.
+
+        `GET /api/v1/projects/{project}/storage/retention/fields`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/storage/retention/fields")
+        return cast(GetSparedFilesResponse, response.body)
+
+    def extend_retention(self, project: int, body: ExtendRetentionRequest) -> Headers:
+        """Let retention delete the files in fields from now on.
+
+        `POST /api/v1/projects/{project}/storage/retention/fields`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        return self._transport.request("POST", f"/api/v1/projects/{project}/storage/retention/fields", body).headers
 
     def set_storage_rules(self, project: int, body: SetStorageRulesRequest, *, if_match: str) -> Tagged[Storage]:
         """Set a project's upload and retention rules.

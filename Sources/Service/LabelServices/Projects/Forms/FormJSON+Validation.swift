@@ -2,6 +2,7 @@ internal import Consensus
 package import QuorumCore
 
 extension FormJSON {
+    private static let maxLabelBytes = 4_000_000
     static let maxNameLength = 64
     static let maxTitleLength = 300
 
@@ -31,6 +32,12 @@ extension FormJSON {
         for (index, draft) in questions.enumerated() {
             try DomainError.prefixingFields(with: "form.questions.\(index)") {
                 form.questions.append(try Self.question(draft, after: form, policy: policy))
+                // A few deep paths expand to a large tree, and each question can have one.
+                guard form.questions.reduce(0, { $1.labels.reduce($0) { $0 + $1.utf8.count } }) <= Self.maxLabelBytes
+                else {
+                    throw DomainError.invalid(
+                        "labels", "With their parents, the form's labels take more than 4 MB; use smaller trees.")
+                }
             }
         }
         guard form.questions.contains(where: { $0.isVoted && !$0.isRetired }) else {

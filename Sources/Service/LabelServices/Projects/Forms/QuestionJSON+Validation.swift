@@ -33,12 +33,17 @@ extension QuestionJSON {
         }
         guard isTree else { return try ProjectDraft.validLabels(counted(input), limits: limits) }
         let labels = try ProjectDraft.validLabels(PathNotation.paths(counted(input)), limits: limits)
+        let nodes = LabelPath.addingAncestors(to: labels, limit: limits.count)
+        guard nodes.count <= limits.count else {
+            throw DomainError.invalid(
+                "labels", "With their parents, these are more than \(limits.count) labels; use a smaller tree.")
+        }
         if let index = labels.firstIndex(where: { !LabelPath.isWellFormed($0) }) {
             throw DomainError.invalid(
                 "labels.\(index)",
                 "\"\(labels[index])\" is no path; join its levels with / alone, as in Fluency/Grammar.")
         }
-        return try counted(LabelPath.addingAncestors(to: labels))
+        return nodes
     }
 
     private static func scale(_ draft: ProjectDraft.Scale?, for kind: TaskKind) throws -> RatingScale? {

@@ -107,12 +107,16 @@ extension ErasureStore.Transaction {
         case .chunks: try replay(ErasedChunks(revocation), in: source, at: at)
         // A source that is not chunked yet has nothing but its media, so the default case erases it entirely.
         case .media where source.state == .ready:
-            guard mediaErasedAt == nil else { return false }
-            try erase([ExpiredSource(source: source, scope: .media)], of: source.project, at: at)
+            let scope = revocation.details.first.flatMap(ExpiredSource.Scope.init) ?? .media
+            guard mediaErasedAt == nil || scope == .fields else { return false }
+            try erase([ExpiredSource(source: source, scope: scope)], of: source.project, at: at)
             try discardWithoutMedia(source, at: at)
         default:
             let kind = revocation.details.first.flatMap(Tombstone.Kind.init)
-            _ = try erase(.source(source.id), as: kind, in: source.project, by: nil, at: at)
+            try lockProject(source.project)
+            let id = try insertTombstone(kind ?? .source, in: source.project, by: nil, at: at)
+            _ = try erase(nil, of: .source(source.id), under: id, in: source.project, at: at)
+            try completeErasure(id, in: source.project, at: at)
         }
         return true
     }

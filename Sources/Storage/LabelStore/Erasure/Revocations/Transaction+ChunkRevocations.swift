@@ -77,7 +77,7 @@ extension ErasureStore.Transaction {
                 "UPDATE chunk SET erasure = $4 WHERE source = $1 AND \(column) BETWEEN $2 AND $3", source.id,
                 range.lowerBound, range.upperBound, id)
         }
-        _ = try countMarked(by: id, sources: 0, adding: [])
+        try countMarked(by: id, sources: 0)
         try removeMarkedTasks(of: id, at: at)
         if erased.clearsGroupName { try run("UPDATE source SET group_name = NULL WHERE id = $1", source.id) }
     }

@@ -82,6 +82,8 @@ extension LabelingStore {
                 UPDATE answer_return SET closed_at = $4
                 WHERE project = $1 AND annotator = $2 AND task = $3 AND closed_at IS NULL
                 """, project, author, annotation.task, at)
+            try db.run(
+                "UPDATE assignment SET committed = NULL WHERE task = $1 AND annotator = $2", annotation.task, author)
             let returnID: AnswerReturn.ID = try db.fetchOne(
                 """
                 INSERT INTO answer_return (project, task, annotator, reviewer, answer, remark, reopened, created_at)

@@ -73,6 +73,7 @@ extension LabelingStore {
             else {
                 throw StoreError.unchangeable
             }
+            try db.requireAsCommitted(answer, to: locked, in: project)
             try db.recordSides(isSwapped: isSwapped, of: id, in: project)
             if case let added = project.form.amendment(of: earlier.answer, submittedAt: earlier.submittedAt),
                 !added.isEmpty

@@ -34,14 +34,17 @@ extension LabelingStore {
                 SELECT COUNT(*) FROM assignment
                 WHERE project = $1 AND annotator = $2 AND state = 'answered' AND expires_at >= $3
                 """, id, annotator, start)
-            let answers =
+            var answers =
                 try db.countedAnswers(of: annotator, in: project, limit: limit, at: at)
                 + db.lateAnswers(of: annotator, in: id, limit: limit)
+            for index in answers.indices.reversed() where try db.isHidden(answers[index].task.id, from: annotator) {
+                answers.remove(at: index)
+            }
             var remarks: [(remark: AnswerReturn, task: LabelingTask, chunk: Chunk)] = []
             for remark in try db.all(
                 "SELECT \(AnswerReturn.columns) \(AnswerReturn.pending) AND s.state <> 'live' ORDER BY r.id LIMIT $3",
                 id, annotator, limit
-            ).decodeAll(AnswerReturn.self) {
+            ).decodeAll(AnswerReturn.self) where try !db.isHidden(remark.task, from: annotator) {
                 let (task, chunk) = try db.content(of: remark.task)
                 remarks.append((remark, task, chunk))
             }

@@ -51,7 +51,7 @@ extension LabelingStore {
                 project: project, labeling: labeling, tasks: revealsGold ? nil : tasks,
                 returned: try db.boundedCount(AnswerReturn.pending, [project, user]),
                 contested: try role.may(.adjudicate) ? db.boundedCount(contested, [project, user]) : 0,
-                withheld: try db.boundedCount(TaskFlag.withheldOpenTasks, [project]))
+                withheld: try db.boundedCount(Privacy.undecidedOpenTasks, [project]))
         }
     }
 

@@ -52,7 +52,7 @@ extension LabelingStore {
         _ body: @escaping @Sendable (Transaction) throws(StoreError) -> Value
     ) async throws(StoreError) -> Value {
         do throws(StoreError) {
-            return try await write(body)
+            return try await writeDeferringVotes(body)
         } catch {
             guard [.leaseExpired, .taskClosed, .conflict].contains(error.code) else { throw error }
             // The refusal rolled its transaction back, so this needs another one.

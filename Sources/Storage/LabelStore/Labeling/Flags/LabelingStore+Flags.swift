@@ -76,19 +76,6 @@ extension LabelingStore {
         }
     }
 
-    /// Whether somebody else has flagged the task as private, and no expert has released it.
-    package func isPrivate(_ task: TaskID, from user: UserID) async throws(StoreError) -> Bool {
-        try await read { (db) throws(StoreError) in
-            let authors: [UserID] = try db.all(
-                """
-                SELECT f.author FROM flag f JOIN task t ON t.id = f.task
-                WHERE f.task = $1 AND f.reason = 'private' AND (f.resolved_at IS NULL OR t.discarded = 1)
-                """, task
-            ).decodeAll()
-            return !authors.isEmpty && !authors.contains(user)
-        }
-    }
-
     /// The comments that experts have shared with everybody who answers the task, oldest first.
     package func sharedComments(on task: TaskID) async throws(StoreError) -> [TaskFlag.Comment] {
         try await read { (db) throws(StoreError) in

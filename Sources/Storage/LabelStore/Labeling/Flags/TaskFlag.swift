@@ -30,13 +30,6 @@ package struct TaskFlag: Sendable {
     /// The limit on a flag's comments, which are always read together.
     static let maxComments = 100
 
-    /// SQL for the tasks of project `$1` that meet `Eligibility.isWithheld`.
-    static let withheldTasks = """
-        SELECT f.task FROM flag f WHERE f.project = $1 AND f.reason = 'private' AND f.resolved_at IS NULL
-        """
-    /// SQL from `FROM` on for those that would otherwise be served.
-    static let withheldOpenTasks = "FROM task t WHERE t.id IN (\(withheldTasks)) AND t.state = 'open'"
-
     package let id: FlagID
     package let task: TaskID
     package let author: UserID

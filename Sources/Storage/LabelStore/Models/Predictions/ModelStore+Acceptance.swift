@@ -110,8 +110,8 @@ extension ModelStore.Transaction {
             """
             SELECT t.id, p.id, p.label, p.answer_key FROM task t JOIN prediction p ON p.task = t.id
             WHERE t.project = $1 AND t.state = 'open' AND t.discarded = 0 AND t.id > $2 AND t.id <= $5
-                AND t.turn IS NULL AND t.answers = 0 AND \(Eligibility.hasContent)
-            AND p.model = $3 AND p.score >= $4
+                AND t.turn IS NULL AND t.answers = 0 AND \(Eligibility.hasContent) AND NOT \(Privacy.isWithheld)
+                AND p.model = $3 AND p.score >= $4
                 AND p.id = (SELECT MAX(q.id) FROM prediction q WHERE q.task = t.id AND q.model = $3)
                 AND NOT EXISTS (SELECT 1 FROM acceptance_task c WHERE c.task = t.id AND c.outcome = 'checked')
             ORDER BY t.id \(dialect.forUpdate(of: "t"))

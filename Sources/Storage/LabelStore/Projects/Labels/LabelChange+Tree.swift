@@ -10,14 +10,19 @@ extension LabelChange {
         case .reorder: return [self]
         case .add(let new):
             known.subtract(new)
-            return [.add(LabelPath.addingAncestors(to: new).filter { !known.contains($0) })]
+            return [
+                .add(LabelPath.addingAncestors(to: new, limit: LabelLimits.tree.count).filter { !known.contains($0) })
+            ]
         case .retire(let chosen):
             return [
                 .retire(chosen + labels.all.filter { !subjects.isDisjoint(with: LabelPath.nodes(to: $0).dropLast()) })
             ]
         case .restore(let chosen):
             return [
-                .restore(LabelPath.addingAncestors(to: chosen).filter { subjects.contains($0) || known.contains($0) })
+                .restore(
+                    LabelPath.addingAncestors(to: chosen, limit: known.count).filter {
+                        subjects.contains($0) || known.contains($0)
+                    })
             ]
         case .rename(_, let target), .merge(_, let target):
             let (moved, ancestors) = (subjects, LabelPath.nodes(to: target).dropLast())

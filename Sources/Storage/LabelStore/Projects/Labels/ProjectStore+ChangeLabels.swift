@@ -2,10 +2,10 @@ internal import Consensus
 package import QuorumCore
 
 /// The number of tasks that are relabeled per transaction.
-private let batchSize = 500
+private let batchSize = ProjectOperation.batchSize(usually: 500)
 
 extension ProjectStore {
-    /// Changes the labels that can be chosen. After a rename or a merge, `relabelNextTasks(in:at:)` rewrites the stored
+    /// Changes the labels that can be chosen. After a rename or a merge, an operation rewrites the stored
     /// answers.
     ///
     /// - Throws: `.invalid` for an impossible change, or `.conflict` while an earlier one is being applied.
@@ -21,47 +21,37 @@ extension ProjectStore {
             guard plan.labels != before else { return }
             try db.save(plan, over: project, at: at)
             if !change.successors.isEmpty {
-                try db.run(
-                    "INSERT INTO relabeling (project, manager, merges) VALUES ($1, $2, $3)", id, manager, plan.merges)
+                let relabeling: Int64 = try db.fetchOne(
+                    "INSERT INTO relabeling (project, manager, merges) VALUES ($1, $2, $3) RETURNING id", id, manager,
+                    plan.merges)
+                try db.enqueue(.relabeling, relabeling, in: id)
             }
             let (action, detail) = plan.change.auditEntry
             db.audit(action, "project \(id)", detail: detail, by: manager, at: at)
         }
     }
 
-    /// Returns the projects whose stored answers still use labels that were renamed or merged.
-    package func unfinishedRelabelings() async throws(StoreError) -> [ProjectID] {
-        try await readAll(
-            """
-            SELECT r.project FROM relabeling r JOIN project p ON p.id = r.project
-            WHERE r.finished_at IS NULL AND p.deleted_at IS NULL
-            """)
-    }
-
     /// Rewrites the answers, decisions, predictions and labels of the next batch of tasks. After a merge, it also
     /// decides these tasks anew. Frozen versions are not affected.
-    ///
-    /// - Returns: Whether more may be left.
-    package func relabelNextTasks(in id: ProjectID, at: Timestamp) async throws(StoreError) -> Bool {
-        try await write { (db) throws(StoreError) in
+    func relabelNextTasks(of operation: ProjectOperation, at: Timestamp) async throws(StoreError) {
+        let (id, relabeling) = (operation.project, operation.subject)
+        try await writeUnmarked { (db) throws(StoreError) in
             let project = try db.lockProjectSettings(id)
-            let row = try db.first(
-                """
-                SELECT id, manager, merges, last_chunk FROM relabeling WHERE project = $1 AND finished_at IS NULL
-                \(db.dialect.forUpdate)
-                """, id)
-            guard let row else { return false }
-            let (relabeling, manager, merges, last) = try row.decode(Int64.self, UserID.self, Bool.self, Int64.self)
-            let successors = try db.projectLabels(of: id).successors
-            guard let range = try db.taskRange(in: id, after: last, limit: batchSize) else {
-                try db.replaceGroupLabels(in: id) { project.question.replacingLabels(in: $0, by: successors) }
-                try db.run("UPDATE relabeling SET finished_at = $2 WHERE id = $1", relabeling, at)
-                return false
+            try db.step(operation) { () throws(StoreError) in
+                let (manager, merges, last) = try db.one(
+                    "SELECT manager, merges, last_chunk FROM relabeling WHERE id = $1", relabeling
+                ).decode(UserID.self, Bool.self, Int64.self)
+                let successors = try db.projectLabels(of: id).successors
+                guard let range = try db.taskRange(in: id, after: last, limit: batchSize) else {
+                    try db.replaceGroupLabels(in: id) { project.question.replacingLabels(in: $0, by: successors) }
+                    try db.run("UPDATE relabeling SET finished_at = $2 WHERE id = $1", relabeling, at)
+                    return false
+                }
+                let tasks = try db.relabel(range, in: project, successors)
+                try db.run("UPDATE relabeling SET last_chunk = $2 WHERE id = $1", relabeling, range.last)
+                if merges { try db.decideMerged(tasks, in: project, by: manager, at: at) }
+                return true
             }
-            let tasks = try db.relabel(range, in: project, successors)
-            try db.run("UPDATE relabeling SET last_chunk = $2 WHERE id = $1", relabeling, range.last)
-            if merges { try db.decideMerged(tasks, in: project, by: manager, at: at) }
-            return true
         }
     }
 }

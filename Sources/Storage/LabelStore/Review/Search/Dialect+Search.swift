@@ -2,9 +2,16 @@
 extension Dialect {
     var isSQLite: Bool { hasSingleWriter }
 
-    /// The imported columns of `chunk c` as JSON. PostgreSQL cannot parse an escaped NUL character, and its `JSONB`
-    /// would refuse the whole row for one number that is out of range.
-    var metadata: String { isSQLite ? "c.metadata" : #"CAST(REPLACE(c.metadata, '\u0000', '\ufffd') AS JSON)"# }
+    /// The imported columns of `chunk c` as JSON. PostgreSQL's `JSONB` would refuse the whole row for one number that
+    /// is out of range.
+    var metadata: String { isSQLite ? Self.metadataText : "CAST(\(Self.metadataText) AS JSON)" }
+
+    /// `c.metadata` without escaped NUL characters, which PostgreSQL cannot parse and at which SQLite ends a text.
+    /// Escaped backslashes are spelled otherwise first, because `u0000` may follow one.
+    static let metadataText = #"""
+        CASE WHEN c.metadata LIKE '%u0000%' THEN REPLACE(REPLACE(c.metadata, '\\', '\u005c'), '\u0000', '\ufffd')
+        ELSE c.metadata END
+        """#
 
     /// A table with a `key` and a `value` for each imported column of `chunk c`.
     var metadataMembers: String { "json_each(\(metadata))" }

@@ -47,7 +47,7 @@ extension ReviewStore.Transaction {
                 SELECT t.id, t.item, \(TaskQuery.group),
                     (SELECT COUNT(*) FROM flag f WHERE f.task = t.id AND f.resolved_at IS NULL),
                     CASE WHEN \(Eligibility.hasSeenAnswers("$2")) THEN 1 ELSE 0 END,
-                    CASE WHEN \(Eligibility.isWithheld) THEN 1 ELSE 0 END,
+                    CASE WHEN \(Privacy.isWithheld) THEN 1 ELSE 0 END,
                     (SELECT COUNT(*) FROM assignment k WHERE k.task = t.id AND k.state = 'skipped'),
                 CASE WHEN t.state = 'open' AND t.second_look IS NOT NULL THEN 1 ELSE 0 END
                 FROM task t JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source

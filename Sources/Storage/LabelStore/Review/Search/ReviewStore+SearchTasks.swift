@@ -43,10 +43,11 @@ extension ReviewStore {
     /// Counts the matches in each state, whichever state the filter asks for. Like the project's progress, the counts
     /// leave out gold tasks.
     package func countTasks(
-        in project: Project, matching filter: TaskFilter
+        in project: Project, matching filter: TaskFilter, for viewer: Viewer? = nil
     ) async throws(StoreError) -> [TaskState: Int] {
-        try await read { (db) throws(StoreError) in
+        try await read(for: viewer) { (db) throws(StoreError) in
             var filter = filter
+            if filter.revealsLabels { try db.showLabels(countedBy: filter, in: project) }
             let indexed = try db.indexedMatches(of: filter, in: project)
             // Each count reads its own range of an index, which is faster than grouping.
             var counts: [TaskState: Int] = [:]
@@ -86,6 +87,24 @@ extension ReviewStore {
                 models: db.all(
                     "SELECT m.name FROM model_debut m WHERE m.project = $1 \(ModelDebut.newestFirst)", project
                 ).decodeAll())
+        }
+    }
+}
+
+extension ReviewStore.Transaction {
+    /// A count among more tasks than this says next to nothing about any one of them.
+    private static let maxTellingCount = 200
+
+    /// Notes the labels that a count gives away: those of the few tasks that it is taken among, or else of its few
+    /// matches.
+    fileprivate func showLabels(countedBy filter: TaskFilter, in project: Project) throws(StoreError) {
+        for var candidate in [filter.withoutLabels, filter] {
+            candidate.state = .settled
+            var query = try TaskQuery(listing: candidate, in: project, db: self)
+            if let indexed = try indexedMatches(of: candidate, in: project) { query.require(among: indexed) }
+            query.require("t.gold = 0")
+            let tasks = try query.page(in: TaskOrder(), after: nil, limit: Self.maxTellingCount + 1, db: self)
+            if tasks.count <= Self.maxTellingCount { return try show(tasks.map(\.task)) }
         }
     }
 }

@@ -68,11 +68,22 @@ package struct TaskFilter: Sendable, Hashable {
 
 /// The filter of a version, with the JSON that the version keeps as its description.
 package struct VersionFilter: Sendable {
-    let filter: TaskFilter
+    package let filter: TaskFilter
     let json: String
 
     package init(_ filter: TaskFilter, json: String) {
         self.filter = filter
         self.json = json
+    }
+}
+
+extension TaskFilter {
+    /// Whether a match says something about a task's label.
+    var revealsLabels: Bool { self != withoutLabels }
+
+    var withoutLabels: TaskFilter {
+        var filter = self
+        (filter.label, filter.differingModel, filter.differingAnnotator) = (nil, nil, nil)
+        return filter
     }
 }

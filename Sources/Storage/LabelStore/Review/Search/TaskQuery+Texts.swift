@@ -5,7 +5,7 @@ internal import QuorumCore
 extension TaskQuery {
     /// Those that have columns of their own.
     mutating func textColumns() -> [String] {
-        let shown = ["c.text"] + (project.kind.hasTextPair ? ["c.option_a", "c.option_b"] : [])
+        let shown = ["c.text"] + (project.form.hasPair ? ["c.option_a", "c.option_b"] : [])
         guard project.kind.answerShape == .text else { return shown }
         join(.consensus)
         return shown + ["d.label"]

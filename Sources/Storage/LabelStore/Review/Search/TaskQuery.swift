@@ -59,6 +59,9 @@ struct TaskQuery {
         }
         if let text = filter.text { try requireText(text, db: db) }
         for column in filter.columns { requireColumn(column) }
+        if try db.exists("SELECT 1 FROM operation WHERE project = $1 AND kind = 'erasure'", project.id) {
+            require("NOT \(Privacy.awaitsErasure)")
+        }
     }
 
     /// The tasks that people see in lists and counts. One that a moved cut has replaced is only found by its number.

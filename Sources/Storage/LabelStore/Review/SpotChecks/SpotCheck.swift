@@ -62,6 +62,6 @@ extension SpotCheck: RowRecord {
     static let waiting = """
         FROM spot_check k CROSS JOIN task t
         WHERE k.project = $1 AND k.checked_at IS NULL AND t.id = k.task AND t.state = 'settled' AND t.gold = 0
-        AND \(Eligibility.hasContent) AND NOT \(Eligibility.isWithheld)
+        AND \(Eligibility.hasContent) AND NOT \(Privacy.isWithheld)
         """
 }

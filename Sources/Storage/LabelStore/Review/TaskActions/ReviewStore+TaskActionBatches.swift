@@ -1,41 +1,21 @@
-package import QuorumCore
+internal import QuorumCore
 
 /// The number of tasks that change per transaction. Everybody's answers wait for one such transaction at most.
-private let batchSize = 100
+private let batchSize = ProjectOperation.batchSize(usually: 100)
 
 extension ReviewStore {
-    /// Returns the projects with an action that is being applied or undone.
-    package func projectsWithUnfinishedActions() async throws(StoreError) -> [ProjectID] {
-        try await read { (db) throws(StoreError) in
-            try db.fetchAll(
-                """
-                SELECT DISTINCT x.project FROM task_action x JOIN project p ON p.id = x.project
-                WHERE x.state IN ('applying', 'undoing') AND p.deleted_at IS NULL AND p.archived_at IS NULL
-                """
-            )
-        }
-    }
 
     /// Applies or undoes an action for its next tasks.
-    ///
-    /// - Parameter id: nil for the project's oldest unfinished action.
-    /// - Returns: Whether more may be left.
-    package func runNextBatch(
-        of id: TaskActionID? = nil, in project: ProjectID, at: Timestamp
-    ) async throws(StoreError) -> Bool {
-        let next = try await read { (db) throws(StoreError) in
-            try db.first(
-                """
-                SELECT id, expert FROM task_action
-                WHERE project = $1 AND state IN ('applying', 'undoing') AND id BETWEEN $2 AND $3 ORDER BY id LIMIT 1
-                """, project, id?.value ?? 0, id?.value ?? .max
-            )?.decode(TaskActionID.self, UserID.self)
+    func runNextBatch(of operation: ProjectOperation, at: Timestamp) async throws(StoreError) {
+        let experts: [UserID] = try await readAll("SELECT expert FROM task_action WHERE id = $1", operation.subject)
+        try await recording(experts.first.map { Viewer($0, at: at) }) { (viewing) throws(StoreError) in
+            try await writeUnmarked { (db) throws(StoreError) in
+                let project = try db.lockProjectSettings(operation.project)
+                try db.step(operation) { () throws(StoreError) in
+                    try db.showing(viewing).runNextBatch(of: TaskActionID(operation.subject), in: project, at: at)
+                }
+            }
         }
-        guard let (action, expert) = next else { return false }
-        try await write(by: expert, at: at) { (db) throws(StoreError) in
-            try db.runNextBatch(of: action, in: db.lockProjectSettings(project), at: at)
-        }
-        return true
     }
 }
 
@@ -74,12 +54,11 @@ struct TaskActionItem {
 }
 
 extension ReviewStore.Transaction {
-    fileprivate func runNextBatch(of id: TaskActionID, in project: Project, at: Timestamp) throws(StoreError) {
+    /// - Returns: Whether more may be left.
+    fileprivate func runNextBatch(of id: TaskActionID, in project: Project, at: Timestamp) throws(StoreError) -> Bool {
         let action: RunningTaskAction = try fetchOne(
             "SELECT \(RunningTaskAction.columns) FROM task_action x WHERE x.id = $1 \(dialect.forUpdate)", id
         )
-        // Another process may have finished it.
-        guard action.state == .applying || action.state == .undoing else { return }
         let items = try all(
             """
             SELECT task, outcome, adjudication FROM task_action_item WHERE task_action = $1 AND task > $2
@@ -104,9 +83,10 @@ extension ReviewStore.Transaction {
                 "task_action.\(action.state.rawValue)", "project \(project.id)",
                 detail: "action \(id): tasks \(first.task) to \(last.task)", by: action.actor, at: at)
         }
-        guard items.count < batchSize else { return }
+        guard items.count < batchSize else { return true }
         // The label and the note stay with each task's decision.
         let state: TaskAction.State = action.state == .applying ? .applied : .undone
         try run("UPDATE task_action SET state = $2, label = '', note = '' WHERE id = $1", id, state.rawValue)
+        return false
     }
 }

@@ -5,7 +5,7 @@ package import QuorumCore
 private let selectionSize = 2000
 
 extension ReviewStore {
-    /// Records an action with the tasks that match its filter now. `runNextBatch` then applies it.
+    /// Records an action with the tasks that match its filter now. `OperationStore` then applies it.
     ///
     /// - Throws: `.invalid` for a label that the project does not have.
     package func beginTaskAction(
@@ -18,16 +18,23 @@ extension ReviewStore {
             let row = try db.one(
                 """
                 INSERT INTO task_action (project, expert, action, label, votes, note, state, created_at)
-                VALUES ($1, $2, $3, $4, $5, $6, 'selecting', $7) RETURNING id
-                """, id, expert, request.kind.rawValue, request.label, request.votes, request.note, at)
+                VALUES ($1, $2, $3, '', $4, '', 'selecting', $5) RETURNING id
+                """, id, expert, request.kind.rawValue, request.votes, at)
             return (project, try row.decode())
         }
-        let selected = try await select(request.filter, in: project, for: action)
+        let selected = try await select(request.filter, in: project, for: action, by: Viewer(expert, at: at))
         var named = TaskFilter()
         named.tasks = request.filter.tasks
         let missing = request.filter == named ? (named.tasks?.count ?? selected) - selected : 0
         try await write { (db) throws(StoreError) in
-            try db.run("UPDATE task_action SET state = 'applying', missing = $2 WHERE id = $1", action, missing)
+            try db.lockProject(id)
+            _ = try db.one(
+                """
+                UPDATE task_action SET state = 'applying', missing = $2, label = $3, note = $4
+                WHERE id = $1 RETURNING id
+                """,
+                action, missing, request.label, request.note)
+            try db.enqueue(.action, action.value, in: id)
             db.audit(
                 "task_action.begun", "project \(id)",
                 detail: "action \(action): \(request.kind.rawValue), \(selected) tasks",
@@ -36,15 +43,28 @@ extension ReviewStore {
         return action
     }
 
-    /// Stops an action if it is still running. `runNextBatch` then takes back what it did.
+    /// Stops an action if it is still running. `OperationStore` then takes back what it did.
+    ///
+    /// An undo that left tasks because of later work can be repeated for those.
     ///
     /// - Throws: `.notFound`, or `.conflict` if it is already undone.
     package func beginUndo(
         of id: TaskActionID, in project: ProjectID, by expert: UserID, at: Timestamp
     ) async throws(StoreError) {
+        // A running action can turn back where it is only if nothing waits for its result.
+        let mayTurnBack = try await read { (db) throws(StoreError) in
+            let last = try db.operations(of: project).last
+            return try db.taskAction(id, in: project, "").state == .applying && last?.kind == .action
+                && last?.subject == id.value
+        }
+        if !mayTurnBack { try await OperationStore(database: database).finish(in: project, at: at) }
         try await write { (db) throws(StoreError) in
+            try db.lockProject(project)
             let state = try db.taskAction(id, in: project, db.dialect.forUpdate).state
-            guard state == .applying || state == .applied else {
+            let hasLeftTasks = try db.exists(
+                "SELECT 1 FROM task_action_item WHERE task_action = $1 AND outcome = $2 LIMIT 1", id,
+                TaskAction.Reason.changedSince.rawValue)
+            guard state == .applying || state == .applied || state == .undone && hasLeftTasks else {
                 throw StoreError(.conflict, "This action has already been undone.")
             }
             try db.run(
@@ -52,7 +72,25 @@ extension ReviewStore {
                 UPDATE task_action SET state = 'undoing', undone_by = $2, last_task = 0, label = '', note = ''
                 WHERE id = $1
                 """, id, expert)
+            if state != .applying { try db.enqueue(.action, id.value, in: project) }
             db.audit("task_action.undone", "project \(project)", detail: "action \(id)", by: expert, at: at)
+        }
+    }
+
+    /// Deletes the actions whose request ended while their tasks were being listed. None of them was acknowledged.
+    package func removeAbandonedActions(at: Timestamp) async throws(StoreError) {
+        let abandoned: [TaskActionID] = try await readAll(
+            "SELECT id FROM task_action WHERE state = 'selecting' AND created_at < $1", at.advanced(by: .seconds(-3600))
+        )
+        for id in abandoned {
+            while try await write({ (db) throws(StoreError) in
+                try db.run(
+                    """
+                    DELETE FROM task_action_item WHERE task_action = $1
+                    AND task IN (SELECT task FROM task_action_item WHERE task_action = $1 LIMIT \(selectionSize))
+                    """, id) > 0
+            }) {}
+            try await writeStatement("DELETE FROM task_action WHERE id = $1", id)
         }
     }
 
@@ -76,7 +114,8 @@ extension ReviewStore {
     /// Lists the action's tasks before any of them changes, because a change can affect what matches.
     ///
     /// - Returns: Their number.
-    private func select(_ filter: TaskFilter, in project: Project, for action: TaskActionID) async throws(StoreError)
+    private func select(_ filter: TaskFilter, in project: Project, for action: TaskActionID, by viewer: Viewer)
+        async throws(StoreError)
         -> Int
     {
         var (count, cursor) = (0, TaskCursor?.none)
@@ -94,6 +133,7 @@ extension ReviewStore {
                     """
                 }.count
             }
+            if filter.revealsLabels { try await recordViewing(of: page.map(\.task), by: viewer) }
             cursor = page.count == selectionSize ? page.last : nil
         } while cursor != nil
         return count

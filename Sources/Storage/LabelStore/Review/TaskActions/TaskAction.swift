@@ -32,6 +32,8 @@ package struct TaskAction: Sendable {
     package enum Reason: String, Error, Sendable, Codable, CaseIterable {
         case notFound = "not_found"
         case gold, discarded
+        /// It is flagged as private, so it gets no label from somebody who may not have looked at it.
+        case withheld
         case sameLabel = "same_label"
         /// The label does not fit this task, such as a span beyond its text.
         case invalidLabel = "invalid_label"

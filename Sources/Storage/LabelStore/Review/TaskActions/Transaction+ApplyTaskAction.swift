@@ -47,6 +47,7 @@ extension ReviewStore.Transaction {
     private func label(
         _ task: LockedTask, _ action: RunningTaskAction, in project: Project, at: Timestamp
     ) throws(StoreError) -> Change {
+        guard try !isWithheld(task.id) else { return .failure(.withheld) }
         let label: String
         do {
             label = try canonicalAnswer(action.label, as: .label, to: task.id, in: project)

@@ -11,9 +11,11 @@ extension ReviewStore.Transaction {
     ) throws(StoreError) -> [TaskActionItem] {
         var (results, changed): ([TaskActionItem], [LockedTask]) = ([], [])
         for item in items {
-            guard let task = tasks[item.task], let outcome = TaskAction.Outcome(rawValue: item.outcome) else {
-                continue
-            }
+            let wasLeft = item.outcome == TaskAction.Reason.changedSince.rawValue
+            guard let task = tasks[item.task],
+                let outcome = wasLeft ? .changed : TaskAction.Outcome(rawValue: item.outcome), outcome != .undone,
+                outcome != .cancelled
+            else { continue }
             var result = TaskAction.Outcome.cancelled.rawValue
             if outcome != .pending {
                 let isUndone = try undo(item, of: action, on: task, at: at)

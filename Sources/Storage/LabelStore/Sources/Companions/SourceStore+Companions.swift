@@ -54,6 +54,10 @@ extension SourceStore {
             let (missing, isDue) = try db.recordings(lackedBy: source, progress)
             try db.link(id, to: progress.recordings + missing)
             try db.run("DELETE FROM companion_name WHERE source = $1", id)
+            try db.run("DELETE FROM companion_speaker WHERE source = $1", id)
+            // Nobody could ask to erase any other name.
+            let speakers = progress.speakers.filter { $0.utf8.count <= 1000 && !$0.containsNUL }
+            try db.insert(speakers.map { [id.sql, $0.sql] }, into: "companion_speaker", ["source", "name"])
             let keys =
                 progress.names.flatMap(RecordingIndex.keys(ofLocation:))
                 + (progress.lacksNamesake ? RecordingIndex.keys(ofCompanion: source.filename) : [])

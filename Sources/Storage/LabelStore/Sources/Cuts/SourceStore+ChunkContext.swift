@@ -35,7 +35,7 @@ extension ChunkTask: RowRecord {
     static let columns: ColumnList = """
         \(Chunk.columns), t.id, \(Chunk.position), \(Chunk.isReplaced),
         CASE WHEN c.replaced_at IS NULL THEN t.discarded ELSE 0 END,
-        CASE WHEN \(Eligibility.isWithheld) THEN 1 ELSE 0 END
+        CASE WHEN \(Privacy.isWithheld) THEN 1 ELSE 0 END
         """
 
     init(row: inout Row) throws(StoreError) {

@@ -1,0 +1,67 @@
+internal import QuorumCore
+
+extension Chunk {
+    /// SQL condition: `chunk c` of `source s` has this speaker or group. Captions and tables of texts have their
+    /// speakers among the metadata.
+    static func isOfSpeaker(_ name: String) -> String {
+        """
+        (\(name) IN (COALESCE(c.group_name, s.group_name), c.speaker,
+            CASE WHEN c.metadata LIKE '%"speaker"%' THEN CAST(json(\(Dialect.metadataText)) ->> 'speaker' AS TEXT) END))
+        """
+    }
+}
+
+extension ErasureSubject {
+    /// The argument `$2` of the conditions below.
+    var value: any SQLConvertible {
+        switch self {
+        case .source(let id): id
+        case .speaker(let name): name
+        }
+    }
+
+    /// SQL condition: `chunk c` of `source s` belongs to the subject.
+    var chunkCondition: String {
+        switch self {
+        case .source: "s.id = $2"
+        case .speaker:
+            // A moved cut can show that a neighbour's replaced chunk has some of the speaker's audio.
+            """
+            (\(Chunk.isOfSpeaker("$2")) OR c.replaced_at IS NOT NULL AND EXISTS (
+                SELECT 1 FROM chunk o WHERE o.source = c.source AND o.original_ordinal IS NOT NULL
+                    AND o.first_unit < c.end_unit AND c.first_unit < o.end_unit
+                    AND COALESCE(o.channel, -1) = COALESCE(c.channel, -1)
+                    AND $2 IN (COALESCE(o.group_name, s.group_name), o.speaker)))
+            """
+        }
+    }
+
+    /// SQL condition: `source s` belongs entirely to the subject, is not cut yet and has some of them, or is a
+    /// companion with their words.
+    var sourceCondition: String {
+        let isCompanion =
+            "EXISTS (SELECT 1 FROM companion_recording k JOIN source r ON r.id = k.recording WHERE k.source = s.id"
+        return switch self {
+        case .source: "(s.id = $2 OR \(isCompanion) AND r.id = $2))"
+        case .speaker:
+            """
+            (NOT EXISTS (SELECT 1 FROM chunk c WHERE c.source = s.id AND \(Chunk.isOfSpeaker("$2")) IS NOT TRUE)
+             AND (s.group_name = $2 OR EXISTS (SELECT 1 FROM chunk c WHERE c.source = s.id)
+                  OR EXISTS (SELECT 1 FROM source_segment g WHERE g.source = s.id AND $2 IN (g.speaker, g.group_name)))
+             OR EXISTS (SELECT 1 FROM companion_speaker k WHERE k.source = s.id AND k.name = $2)
+             OR \(isCompanion) AND (r.group_name = $2 OR r.blob_erased_at IS NOT NULL OR EXISTS (
+                SELECT 1 FROM chunk c WHERE c.source = r.id AND $2 IN (c.group_name, c.speaker)))))
+            """
+        }
+    }
+
+    var kind: Tombstone.Kind { if case .source = self { .source } else { .speaker } }
+
+    var notFoundError: StoreError {
+        switch self {
+        case .source(let id): StoreError(.notFound, "The project has no source \(id).")
+        case .speaker(let name):
+            StoreError(.notFound, "The project has no data for a group named \"\(name)\".", field: "speaker")
+        }
+    }
+}
