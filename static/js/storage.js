@@ -13,7 +13,7 @@ import { TombstoneList } from "./storage/tombstone-list.js";
 import { showUsage } from "./storage/usage.js";
 
 await openProjectPage("storage", async ({ session, api, project, path, notice, may, refreshCounts }) => {
-  const due = new DueList(api, path);
+  const due = new DueList(api, path, { notice, mayConfirm: may("curate") });
   const tombstones = new TombstoneList(api, path, notice);
   const refresh = async () => {
     const [storage] = await Promise.all([api.get(`${path}/storage`), due.load(), tombstones.load()]);

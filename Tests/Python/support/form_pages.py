@@ -46,6 +46,8 @@ def fill_form(page, form: dict, answer: dict) -> None:
             if own is not None:
                 if question.get("each") in timed:
                     _select_segment(slot(page, question["each"]), position, len(value))
+                if question.get("match") == "verify" and page.locator(".draft-gate").is_visible():
+                    page.get_by_role("button", name="Confirm and continue").click()
                 _fill(slot(page, question["name"], position), form, question, own)
 
 

@@ -22,7 +22,8 @@ export class TaskView {
   }
 
   /** Shows a task to answer. */
-  showHeld({ task, returned }, draft) {
+  showHeld({ assignment, task, returned }, draft) {
+    task.assignment = assignment.id;
     const remark = returned && [element("p", {}, t("desk.returned")), returned.remark && quoted(returned.remark)];
     this.#show(task, draft || returned?.answer || task.suggestion || "", { context: remark, tone: "warn" });
     byId("suggested").hidden = !task.suggestion || Boolean(returned);

@@ -5,6 +5,7 @@ import { fieldValues, formAsShown, itemOrder, titleOf } from "../fields/values.j
 import { t } from "../i18n/messages.js";
 import { FormVotes } from "../review/form-votes.js";
 import { SegmentQuestions } from "../segments/segment-questions.js";
+import { DraftGate } from "./draft-gate.js";
 import { FormCursor } from "./form-cursor.js";
 import { FormSlot } from "./form-slot.js";
 import {
@@ -60,6 +61,8 @@ export class FormAnswer {
   #fieldPane = element("div", { class: "form-fields", tabindex: 0, role: "group", "aria-label": t("fields.all") });
   #questionPane = element("div", { class: "form-questions" });
   #cursor;
+  /** @type {any} */
+  #gate = new DraftGate(() => this.#commit());
   /** @type {Map<string, {slots: FormSlot[], used: Map<string, FormSlot>}>} by question; `used` is by a part's key */
   #pools = new Map();
   /** @type {Map<string, SegmentQuestions>} by the question that asks for the segments */
@@ -103,6 +106,7 @@ export class FormAnswer {
   get missingMessage() {
     const slot = this.#missing;
     if (!slot) return this.#unfinishedSegments?.missingMessage ?? "";
+    if (slot === this.#gate) return t("answers.missing.commit");
     return t("answers.missing.form", { question: partTitle(slot.part), hint: slot.widget.missingMessage });
   }
 
@@ -128,7 +132,8 @@ export class FormAnswer {
     this.#form = formAsShown(formAsAsked(this.#project.form, task, this.#options.isLabel), task);
     this.#votes = this.#options.showsVotes ? new FormVotes(this.#project, task) : null;
     for (const { used } of this.#pools.values()) used.clear();
-    this.#update(value || this.#votes?.settled);
+    const fixed = task.committed && JSON.stringify({ ...JSON.parse(value || "{}"), ...JSON.parse(task.committed) });
+    this.#update(fixed || value || this.#votes?.settled);
     this.#cursor.rewind();
   }
 
@@ -153,6 +158,16 @@ export class FormAnswer {
     for (const task of tasks) await new FieldLoader(this.#options.api, this.#form, task).prefetch();
   }
 
+  async #commit() {
+    const [task, names] = [this.#task, this.#task.deferred_drafts];
+    if (this.#missing !== this.#gate) return this.focusMissing();
+    if (this.#unfinishedSegments) return this.#unfinishedSegments.focusMissing();
+    await this.#gate.open(this.#options.api, task, this.draft || "{}");
+    if (task !== this.#task) return;
+    this.show(task, this.draft);
+    this.#cursor.goTo(this.#cursor.slots.find(({ part }) => names.includes(part.question.name)));
+  }
+
   get #unfinishedSegments() {
     return [...this.#segments.values()].find(({ missingMessage }) => missingMessage !== "");
   }
@@ -172,6 +187,7 @@ export class FormAnswer {
     const isOwn = start !== "" && start !== this.#task.suggestion;
     /** @type {FormSlot[][]} neighbouring questions about the same elements are one run */
     const runs = [];
+    let isGated = false;
     this.#values = new Map();
     for (const [number, question] of form.questions.entries()) {
       if (!question.each || question.each !== form.questions[number - 1]?.each) runs.push([]);
@@ -182,17 +198,20 @@ export class FormAnswer {
         this.#values.set(question.name, aboutSegments.values);
         continue;
       }
+      const isDeferred = this.#task.deferred_drafts?.includes(question.name);
       // What somebody has left blank on purpose stays blank.
-      const prefills = !this.#options.isLabel && !(isOwn && question.optional);
+      const prefills = !this.#options.isLabel && !isDeferred && !(isOwn && question.optional);
       const values = partsOf(form, question, fields, this.#values).map((part) => {
         const [value, asked] = [valueAt(initial, question, part.position), isAsked(form, part, this.#values)];
         if (!asked && value === "") return "";
         const slot = this.#slot(part, value, prefills ? part.prefill : "", initial);
-        if (asked && !slot.isEmpty) runs[runs.length - 1].push(slot);
+        if (asked && isDeferred) isGated = true;
+        else if (asked && !slot.isEmpty) runs[runs.length - 1].push(slot);
         return asked ? slot.value : "";
       });
       this.#values.set(question.name, values);
     }
+    if (isGated) runs.push([this.#gate]);
     this.#arrange(runs.flatMap((run) => run.sort((a, b) => this.#rank(a.part) - this.#rank(b.part))));
   }
 
@@ -212,11 +231,23 @@ export class FormAnswer {
     if (used.has(part.key)) slot.followEnds();
     else {
       const around = { votes: this.#votes, fields: this.#fields };
-      slot.show(this.#task, value, { prefill, ...around });
+      slot.show(this.#task, value, { prefill, ...around, suggested: this.#suggestedWords(part.question) });
       if (shapeOf(part.question).isTimed) this.#about(slot).start(this.#task, initial, around);
     }
     used.set(part.key, slot);
     return slot;
+  }
+
+  /**
+   * A model's confidences are about the words of the form's only transcript.
+   *
+   * @param {any} question
+   */
+  #suggestedWords(question) {
+    const { suggestion, suggestion_words } = this.#task;
+    const transcripts = this.#form.questions.filter(({ kind }) => kind === "transcription");
+    if (!suggestion_words || transcripts.length !== 1 || transcripts[0].name !== question.name) return {};
+    return { suggestion: valueAt(readValues(this.#form, suggestion), question), suggestion_words };
   }
 
   /** @param {FormSlot} slot one that asks for segments */

@@ -22,6 +22,7 @@ export class FormSlot {
   #last = { given: "", stored: "" };
   /** An expert reads comments, but writes none. */
   #isReadOnly;
+  #isCommitted = false;
   #task = {};
   /** @type {import("../review/form-votes.js").FormVotes | null} */
   #votes = null;
@@ -74,28 +75,31 @@ export class FormSlot {
 
   /** Whether the keys stop at it. */
   get isOpen() {
-    return !this.#isReadOnly && this.element.open !== false;
+    return !this.#isReadOnly && !this.#isCommitted && this.element.open !== false;
   }
 
   /** @param {boolean} isLocked */
   set isLocked(isLocked) {
-    this.#root.disabled = isLocked;
+    this.#root.disabled = isLocked || this.#isCommitted;
   }
 
   /**
    * @param {any} task
    * @param {string} value
-   * @param {{prefill: string, votes: import("../review/form-votes.js").FormVotes | null, fields: unknown}} options
+   * @param {{prefill: string, votes: import("../review/form-votes.js").FormVotes | null, fields: unknown,
+   *   suggested?: object}} options
    */
-  show({ id, swapped, language, chunk, drafts }, value, { prefill, votes, fields }) {
+  show({ id, swapped, language, chunk, drafts, committed }, value, { prefill, votes, fields, suggested }) {
     const { question, position, index, subject, text } = this.part;
     const offered = question.each ? drafts?.[question.name]?.[position] : drafts?.[question.name];
     this.#task = { id, swapped, language, offered, chunk: { text, duration: chunk.duration } };
     Object.assign(this.#task, { fields, options: this.part.options, details: votes?.standing(this.part)?.details });
     this.#votes = votes;
+    const isCommitted = Object.hasOwn(JSON.parse(committed ?? "{}"), question.name);
+    if (isCommitted !== this.#isCommitted) this.#root.disabled = this.#isCommitted = isCommitted;
     this.#texts = votes && shapeOf(question).isTyped && !this.#isReadOnly ? votes.answers(this.part) : [];
     // With texts to verify, the prefill waits in the field until it is chosen.
-    this.widget.show({ ...this.#task, prefill }, value || (offered?.length ? "" : prefill));
+    this.widget.show({ ...this.#task, ...suggested, prefill }, value || (offered?.length ? "" : prefill));
     // An item or a turn stands right above its questions.
     this.#subject.hidden = subject === "" || index !== undefined;
     this.#subject.replaceChildren(said(subject));

@@ -133,8 +133,7 @@ function sections(project, formSection) {
   const guidelines = fields.guidelinesField(8, isSilentForm ? t("settings.guidelines-hint-form") : undefined);
   chunking.hidden = isSilentForm || kindOf(project).medium === "text";
   const similarity = project.match === "overlap" && fields.similarityField();
-  // The two texts of a comparison are stored in a way that a form cannot take over.
-  const grow = !formSection && !kindOf(project).hasTextPair && element("p", {}, element("a", { href: "?form" }, t("settings.grow")));
+  const grow = !formSection && element("p", {}, element("a", { href: "?form" }, t("settings.grow")));
   return [
     section(t("settings.about"), t("settings.about-text"), name, question, guidelines, grow),
     ...(formSection ? [formSection.element] : []),

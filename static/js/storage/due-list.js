@@ -1,27 +1,56 @@
 import { byId, element, renderIfChanged } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { confirmed } from "../ui/confirm.js";
 import { table } from "../ui/table.js";
 
-/** The files that the retention rules will erase next. */
+/** The files that the retention rules will erase next, and those that they spare until a manager confirms. */
 export class DueList {
   #api;
   #path;
+  #options;
 
-  constructor(api, path) {
+  /** @param {{notice: any, mayConfirm: boolean}} options */
+  constructor(api, path, options) {
     this.#api = api;
-    this.#path = path;
+    this.#path = `${path}/storage/retention`;
+    this.#options = options;
   }
 
   async load() {
-    const { expired } = await this.#api.get(`${this.#path}/storage/retention`);
-    const row = ({ filename, erases }) => [
-      element("bdi", { class: "nowrap" }, filename),
-      t(`storage.erases.${erases}`),
-    ];
-    renderIfChanged(byId("due"), expired, () =>
-      expired.length === 0
-        ? element("p", { class: "muted" }, t("storage.nothing-due"))
-        : table(t("storage.due"), [t("storage.file"), t("storage.to-be-erased")], expired.map(row)),
+    const [{ expired }, fields] = await Promise.all([this.#api.get(this.#path), this.#api.get(`${this.#path}/fields`)]);
+    renderIfChanged(byId("due"), [expired, fields], () =>
+      element("div", { class: "stack" }, list(t("storage.due"), expired), fields.spared && this.#spared(fields.due)),
     );
   }
+
+  /** @param {object[]} due */
+  #spared(due) {
+    const properties = { class: "button", type: "button", on: { click: () => this.#confirm(due) } };
+    return [
+      element("p", { class: "notice warn" }, t("storage.spared.text")),
+      list(t("storage.spared.due"), due),
+      this.#options.mayConfirm && element("div", {}, element("button", properties, t("storage.spared.confirm"))),
+    ];
+  }
+
+  /** @param {object[]} due */
+  async #confirm(due) {
+    if (!(await confirmed(t("storage.spared.confirm"), [t("erasure.final")], t("erasure.erase")))) return;
+    try {
+      await this.#api.post(`${this.#path}/fields`, { due: due.length });
+    } catch (error) {
+      this.#options.notice.show("bad", error.message);
+    }
+    await this.load();
+  }
+}
+
+/**
+ * @param {string} title
+ * @param {any[]} sources
+ */
+function list(title, sources) {
+  if (sources.length === 0) return element("p", { class: "muted" }, t("storage.nothing-due"));
+  const row = ({ filename, erases }) => [element("bdi", { class: "nowrap" }, filename), t(`storage.erases.${erases}`)];
+  return table(title, [t("storage.file"), t("storage.to-be-erased")], sources.map(row));
 }

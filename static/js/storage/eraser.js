@@ -23,6 +23,7 @@ export class Eraser {
     const preview = await this.#api.post(this.#path, subject);
     const warnings = [t("erasure.preview", { counts: describeErasure(preview) }), t("erasure.final")];
     if (preview.examples > 0) warnings.push(t("erasure.versions"));
+    if (preview.unread_files) warnings.push(t("erasure.unread"));
     const title = "speaker" in subject ? t("erasure.speaker-title", { name }) : t("erasure.file-title", { name });
     if (!(await confirmed(title, warnings, t("erasure.erase")))) return null;
     const erased = await this.#api.post(this.#path, { ...subject, confirm: true });

@@ -79,7 +79,8 @@ export function describeUnchanged({ reason, count }) {
 }
 
 /** @param {TaskAction} action */
-export function canUndo({ state, changed }) {
+export function canUndo({ state, changed, unchanged }) {
+  if (state === "undone") return unchanged.some(({ reason }) => reason === "changed_since");
   return state === "applying" || (state === "applied" && changed > 0);
 }
 
