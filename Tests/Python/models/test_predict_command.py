@@ -302,6 +302,18 @@ def test_a_version_of_imported_items_measures_the_model(site, predict, tmp_path)
         assert "tiny: accuracy 50.0 %" in quorum("evaluate", *data, predict.out).stdout
 
 
+def test_a_task_that_was_flagged_as_private_after_freezing_is_not_sent(site, predict, tmp_path):
+    predict.server.respond = judge_mood
+    pd.DataFrame({"id": range(4), "text": TEXTS}).to_csv(tmp_path / "a.csv", index=False)
+    project = mood_project(site)
+    import_file(site, project, tmp_path / "a.csv")
+    freeze(site, project, "sad")
+    first, *_ = site.lead.call("GET", f"/api/v1/projects/{project['id']}/tasks")["tasks"]
+    site.lead.call("POST", f"/api/v1/tasks/{first['id']}/flags", {"reason": "private"})
+    predict(*project_options(site, project), "--version=v1")
+    assert sorted(map(asked, predict.server.requests)) == sorted(TEXTS[1:])
+
+
 def test_a_label_studio_backend_downloads_the_audio_from_the_command(predict, tones):
     refusals = []
 

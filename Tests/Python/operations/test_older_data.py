@@ -10,6 +10,7 @@ import pytest
 from support.exports import lineage_of
 from support.older_data import older_data
 from support.program import quorum_binary
+from support.server import Client, Server, wait_for
 
 # The fixtures have no files, which a backup would miss.
 WITHOUT_FILES = "UPDATE source SET media_erased_at = 1"
@@ -105,3 +106,15 @@ def test_a_newer_database_is_refused(tmp_path):
     data = older_data(44, tmp_path / "data", [], "INSERT INTO schema_version VALUES (1000)")
     done = quorum(*export(data, tmp_path / "out"))
     assert done.returncode == 2 and "made by a newer Quorum" in done.stderr
+
+
+def test_an_upgrade_finishes_a_bulk_action_and_spares_the_files_of_forms(tmp_path, database):
+    unfinished = """
+        INSERT INTO task_action (project, expert, action, label, note, state, created_at)
+        VALUES (1, 1, 'discard', '', '', 'applying', 1);
+        INSERT INTO task_action_item (task_action, task, outcome) SELECT MAX(id), 4, 'pending' FROM task_action"""
+    with Server(older_data(63, tmp_path / "data", database, unfinished), database) as visitor:
+        session = visitor.call("POST", "/api/v1/session", {"name": "lead", "password": "fixture-password"})
+        lead = Client(visitor.base, session["token"])
+        wait_for(lambda: lead.call("GET", "/api/v1/tasks/4")["task"]["state"] == "discarded", "the action")
+        assert lead.call("GET", "/api/v1/projects/4/storage/retention/fields")["spared"]

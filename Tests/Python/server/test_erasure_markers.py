@@ -30,6 +30,7 @@ UNREADABLE = {
     "project.deleted_name",  # has the name only while the project is deleted
     # Only until the job of a copied recording has run; see test_cut_sources.py.
     "source_segment.item", "source_segment.speaker", "source_segment.group_name", "source_segment.metadata",
+    "operation.speaker",  # only until the erasure ends; see test_operations.py
     "task_action.label", "task_action.note",  # emptied when the action has reached its last task
 }
 
@@ -60,6 +61,7 @@ def transcribe(service: Deployment, model_url: str) -> str:
     # A transcript that waits for its recording, and one that is still on its way.
     options = {"model": SPEAKER, "author": SPEAKER, "group": SPEAKER}
     service.upload(root, f"1\n00:00:00,000 --> 00:00:01,000\n{SPEAKER}\n".encode(), f"{SPEAKER} later.srt", **options)
+    service.upload(root, f"WEBVTT\n\n00:00.000 --> 00:01.000\n<v {SPEAKER}>Hello\n".encode(), "unheard.vtt")
     start_upload(service, root, SPEAKER, filename=f"{SPEAKER}.srt", **options)
     assert service.upload(root, f"no sound of {SPEAKER}".encode() * 20, f"{SPEAKER}.mp3", group=SPEAKER)["failure"]
     service.upload(root, bursts(1), "other.wav", group="Other")
@@ -152,10 +154,13 @@ def fill_in(service: Deployment) -> str:
     """A form with a comment, frozen before its label is renamed."""
     questions = [
         {"name": "pet", "kind": "classification", "labels": [PROJECT, "dog"]},
-        {"name": "note", "kind": "text", "match": "none"}]
+        {"name": "note", "kind": "text", "match": "none"},
+        {"name": "breed", "kind": "text", "when": {"pet": ["dog"]}}]
     form = {"fields": [{"name": "text"}], "questions": questions}
     root = service.project(f"{PROJECT} form", {USER: "annotator"}, kind="form", labels=[], form=form)
     service.load(root, [{"text": "Which pet?"}])
+    held = service.call("POST", f"{root}/assignments", by=USER)["assignment"]["id"]
+    service.call("POST", f"/assignments/{held}/drafts", {"answer": {"pet": PROJECT}}, by=USER)
     service.answer(root, USER, {"pet": PROJECT, "note": f"Says {USER}"})
     service.export(service.freeze(root))
     change = {"action": "rename", "question": "pet", "labels": [PROJECT], "to": f"{PROJECT} too", "confirm": True}
@@ -234,7 +239,7 @@ def test_no_marker_outlives_its_erasure(service):
 
 def test_erasure_reaches_what_a_place_holds():
     subjects = {
-        "nothing personal": set(), "setting": {"project"}, "identity": {"user"},
+        "nothing personal": set(), "setting": {"project"}, "identity": {"user"}, "erasure subject": {"speaker"},
         "note": {"speaker", "source", "user", "project"}, "anything": {"speaker", "source", "user", "project"},
     }
     for place, entry in inventory().items():

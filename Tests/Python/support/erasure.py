@@ -8,6 +8,7 @@ import sqlite3
 import subprocess
 import urllib.parse
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from support import backups
@@ -23,10 +24,10 @@ def inventory() -> dict[str, dict]:
 
 
 class Deployment:
-    def __init__(self, folder: Path, postgres: str | None, storage=None):
+    def __init__(self, folder: Path, postgres: str | None, storage=None, **environment: str):
         self.folder, self.data, self.postgres, self.storage = folder, folder / "data", postgres, storage
         self.database = ["--database", postgres] if postgres else []
-        self.environment = storage.environment if storage else {}
+        self.environment = (storage.environment if storage else {}) | environment
         self.running = contextlib.ExitStack()
         self.ids: dict[str, int] = {}
         self.tokens: dict[str, str] = {}
@@ -44,6 +45,19 @@ class Deployment:
         """A server runs its maintenance when it starts."""
         self.running.close()
         self.start()
+
+    def kill(self) -> None:
+        self.server.process.kill()
+        self.running.close()
+
+    def interrupt_erasure(self, root: str, **subject) -> None:
+        """Kills the server as soon as it has recorded the erasure."""
+        before = self.sql("SELECT COUNT(*) FROM erasure")
+        with ThreadPoolExecutor(1) as pool:
+            request = pool.submit(self.erase, root, **subject)
+            while not request.done() and self.sql("SELECT COUNT(*) FROM erasure") == before:
+                pass
+            self.kill()
 
     def client(self, name: str = "lead") -> Client:
         if name not in self.tokens:
@@ -175,13 +189,13 @@ class Deployment:
         with contextlib.suppress(AssertionError):
             # Files come first, because a long query would put the scrub off until the next round.
             wait_for(lambda: not (self.files_with(marker) or self.columns_with(marker)), "maintenance", seconds=45)
-        assert self.places_with(marker) == set()
+        assert not (places := self.places_with(marker)), places
         assert self.call("GET", "/audit/verification")["is_intact"]
 
 
 @contextlib.contextmanager
-def deployment(folder: Path, database: str, storage=None) -> Iterator[Deployment]:
+def deployment(folder: Path, database: str, storage=None, **environment: str) -> Iterator[Deployment]:
     with postgres_database() if database == "postgres" else contextlib.nullcontext() as url:
-        running = Deployment(folder, url, storage)
+        running = Deployment(folder, url, storage, **environment)
         with running.running:
             yield running

@@ -56,8 +56,7 @@ QUERIES = TASK_PARTS | {
     "background_work": """
         SELECT id FROM job WHERE state IN ('queued', 'running')
         UNION ALL SELECT id FROM model_run WHERE state IN ('queued', 'running')
-        UNION ALL SELECT id FROM task_action WHERE state IN ('applying', 'undoing')
-        UNION ALL SELECT id FROM relabeling WHERE finished_at IS NULL UNION ALL SELECT source FROM source_copy""",
+        UNION ALL SELECT id FROM operation""",
 }
 
 

@@ -97,6 +97,15 @@ def claim_suggestion(history: History):
     history.call(person, "claim_suggestion", assignment=assignment)
 
 
+@step(5)
+def commit_answers(history: History):
+    """The whole answer follows, since any other could now be refused."""
+    person, assignment, task = lease(history, "live")
+    body = {"answer": history.answer(task, accuracy=1, may_be_outdated=False)}
+    history.get(person, "commit_answers", body, assignment=assignment)
+    history.call(person, "submit_answer", body, assignment=assignment)
+
+
 @step(12)
 def release_tasks(history: History):
     person, assignment, _ = lease(history, "live")

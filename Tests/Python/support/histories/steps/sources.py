@@ -140,6 +140,12 @@ def set_storage_rules(history: History):
 
 
 @step(0.5)
+def extend_retention(history: History):
+    due = history.get(history.admin, "get_spared_files")["due"]
+    history.call(history.member(*MANAGERS), "extend_retention", {"due": len(due)})
+
+
+@step(0.5)
 def set_quota(history: History):
     history.call(history.admin, "set_quota", {"bytes": 1000})
     add_tasks(history)
