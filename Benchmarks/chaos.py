@@ -3,7 +3,8 @@
     python Benchmarks/chaos.py SECONDS --database URL_OF_AN_EMPTY_POSTGRESQL_DATABASE [--people 6] [--seed N]
 
 Every process has a data folder of its own, as on machines of their own. People answer through both servers, files are
-uploaded through both and cut by the workers, versions are frozen and exported. At the end everything is counted: what
+uploaded through both and cut by the workers, versions are frozen and exported, tasks are labeled in bulk and
+erased. At the end everything is counted: what
 was acknowledged is there once, no task has an answer too many, all jobs are done, every object of the storage is
 accounted for, and the record of who did what verifies.
 """
@@ -20,7 +21,7 @@ from pathlib import Path
 import kill_rounds
 import labeling_store as store
 from chaos_checks import Database, check_chunks, check_files, check_record, media_verify, wait_for_jobs
-from chaos_load import Exporter, Load, Person, Service, Transcriber, Uploader, wait_until
+from chaos_load import Curator, Exporter, Load, Person, Service, Transcriber, Uploader, wait_until
 from chaos_processes import Process, is_ready, kill_now_and_then
 from common import ROOT, require_binary
 
@@ -70,12 +71,16 @@ def run(options: argparse.Namespace, folder: Path, files: Storage) -> None:
         recordings = wait_until(lambda: service.call(lead, "POST", "projects", {
             "name": "Recordings", "kind": "transcription", "guidelines": "", "labels": [], "policy": "1/1",
             "chunking": {"min": 0.3, "max": 1.5, "pause": 0.2}}), "a project", 10)["id"]
+        curated = wait_until(lambda: service.call(lead, "POST", "projects", {
+            "name": "Curated", "kind": "classification", "labels": ["yes", "no"], "policy": "1/1",
+        }), "a project", 10)["id"]
         stop = threading.Event()
         people = [Person(service, stop, project.number, token, options.seed + number)
                   for number, token in enumerate(project.tokens)]
         uploaders = [Uploader(service, stop, recordings, lead, number) for number in range(UPLOADERS)]
         loads = [*people, *uploaders, Exporter(service, stop, recordings, lead),
-                 Transcriber(service, stop, recordings, lead)]
+                 Transcriber(service, stop, recordings, lead),
+                 Curator(service, stop, curated, lead, options.tasks // 400)]
         for load in loads:
             load.start()
         kill_now_and_then(processes, options.seconds, options.pause, options.seed, stop)
@@ -131,6 +136,7 @@ def report(
         "seconds": options.seconds, "kills": sum(process.kills for process in processes),
         "answers": len(confirmed), "uploads": len(uploads), "chunks": chunks, "exports": exports, "jobs": attempts[0],
         "attempts_at_jobs": attempts[1], "broken_off": attempts[2], "requests_repeated": unsure, "objects": objects,
+        "erasures": sum(load.rounds for load in loads if isinstance(load, Curator)),
         "strays": len(survey["strays"]), "seconds_until_idle": round(settled, 1), "lost": 0, "doubled": 0,
     }))
 

@@ -173,6 +173,37 @@ class Transcriber(Load):
                 time.sleep(0.05)
 
 
+class Curator(Load):
+    """Labels a project's tasks in bulk, overrules that for one speaker, and erases another, all without waiting."""
+
+    SPEAKERS = ("kept", "discarded", "erased")
+
+    def __init__(self, service: Service, stop: threading.Event, project: int, token: str, tasks_each: int):
+        super().__init__(service, stop)
+        self.root, self.token, self.tasks_each, self.rounds = f"projects/{project}", token, tasks_each, 0
+
+    def step(self) -> None:
+        self.rounds += 1
+        _, discarded, erased = names = [f"{speaker} {self.rounds}" for speaker in self.SPEAKERS]
+        rows = "".join(f"{name} {number},{name}\n" for name in names for number in range(self.tasks_each))
+        self.post("imports?filename=rows.csv", f"text,group\n{rows}".encode())
+        self.post("task-actions", {"action": "label", "label": "yes", "filter": {"state": "open"}})
+        self.post("task-actions", {"action": "discard", "filter": {"group": discarded}})
+        try:
+            self.post("erasures", {"speaker": erased, "confirm": True})
+        except ValueError as error:
+            # An attempt whose answer was lost has finished by itself.
+            if ": 404 " not in str(error):
+                raise
+        counts = self.surely(self.token, "GET", f"{self.root}/task-search/counts")["counts"]
+        assert counts["open"] == 0 and counts["settled"] == counts["discarded"] == self.rounds * self.tasks_each, counts
+        erasures = self.surely(self.token, "GET", f"{self.root}/erasures?limit=200")["erasures"]
+        assert [erasure["chunks"] for erasure in erasures] == [self.tasks_each] * min(self.rounds, 200), erasures
+
+    def post(self, path: str, body: object) -> None:
+        self.surely(self.token, "POST", f"{self.root}/{path}", body)
+
+
 def wait_until(condition: Callable[[], Found], what: str, seconds: float) -> Found:
     end = time.monotonic() + seconds
     while time.monotonic() < end:

@@ -101,6 +101,32 @@ class Scenario:
         self.transcripts()
         self.parts()
         self.items()
+        self.expansions()
+        self.votes()
+
+    def expansions(self) -> None:
+        """Markdown and trees that are far larger than their bytes."""
+        wide = "|a" * 500 + "\n" + "|-" * 500 + "\n" + "x\n" * 1000
+        links = f"[a]: /{'x' * 2000}\n\n{'[a] ' * 500}"
+        for name, text in [("tables", wide), ("links", links), ("prose", self.text(4000))]:
+            self.send(f"render_markdown, {name}", "POST", "markdown", {"texts": [text] * self.size(4, 190)})
+        labels = [f"{number}/{'a/' * 140}z" for number in range(self.size(3, 70))]
+        question = {"name": "topic", "kind": "classification", "match": "path", "labels": labels}
+        form = {"fields": [{"name": "text"}], "questions": [question]}
+        self.send("read_form, deep tree", "POST", "forms", {"source": json.dumps(form)})
+
+    def votes(self) -> None:
+        """Coreference, in which every pair of a group is voted on."""
+        count = self.size(20, 500)
+        questions = [
+            {"name": "mentions", "kind": "span", "labels": ["m"]},
+            {"name": "same", "kind": "relations", "on": "mentions", "symmetric": True, "transitive": True}]
+        root = self.project("coreference", "form", "3/3", form={"fields": [{"name": "text"}], "questions": questions})
+        self.prepare(Call("POST", f"{root}/imports", self.lead, table([{"text": "it " * count}]), filename="it.jsonl"))
+        mentions = [{"start": 3 * number, "end": 3 * number + 2, "label": "m"} for number in range(count)]
+        links = [{"from": number, "to": number + 1} for number in range(count - 1)]
+        for token in list(self.people.values())[:3]:
+            self.answer("coreference", root, token, {"mentions": mentions, "same": links})
 
     def accounts(self) -> None:
         password = self.letters(self.size(16, 1024))
