@@ -10,7 +10,16 @@ extension TLSConfiguration {
             .flatMap { $0.split(separator: ":").map(String.init) }
         var configuration = makeClientConfiguration()
         // A stale variable must not break the requests that the system's authorities allow.
-        configuration.additionalTrustRoots = Set(paths).sorted().filter { access($0, R_OK) == 0 }.map { .file($0) }
+        configuration.additionalTrustRoots = Set(paths).sorted().flatMap(files)
+            .filter { (try? NIOSSLCertificate.fromPEMFile($0)) != nil }.map { .file($0) }
         return configuration
     }()
+
+    /// NIOSSL takes no folder as an additional root, so this lists the files that `openssl rehash` has linked in it.
+    private static func files(at path: String) -> [String] {
+        var found = glob_t()
+        defer { globfree(&found) }
+        guard glob(path + "/????????.[0-9]*", 0, nil, &found) == 0 else { return [path] }
+        return (0..<Int(found.gl_pathc)).compactMap { found.gl_pathv[$0].map { String(cString: $0) } }
+    }
 }

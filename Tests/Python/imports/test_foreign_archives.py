@@ -20,6 +20,7 @@ def service(tmp_path_factory):
 @pytest.mark.parametrize(("encoding", "names"), [
     ("cp932", ["会議の録音", "インタビュー"]), ("cp932", ["録音"]), ("gbk", ["会议的记录", "中国人"]),
     ("cp949", ["회의 기록", "인사하기"]), ("cp866", ["запись", "Встреча"]), ("cp437", ["Größe", "café crème"]),
+    ("cp932", ["インタビュー"]), ("cp437", ["Größe"]),
 ])
 def test_names_in_the_code_page_of_windows(service, encoding, names):
     raw = {str(number) * len(name.encode(encoding)) + ".wav": f"{name}.wav" for number, name in enumerate(names)}

@@ -119,6 +119,13 @@ def test_a_certificate_in_the_environment_is_trusted(tls_model, tmp_path, variab
         assert problem_of(tls_model, tmp_path, HTTPS_PROXY=proxy.address, **variables) is None
 
 
+def test_a_folder_of_certificates_is_trusted_beside_a_file_that_has_none(tls_model, tmp_path):
+    (tmp_path / "0123abcd.0").symlink_to("tls.pem")
+    variables = {"SSL_CERT_DIR": str(tmp_path), "SSL_CERT_FILE": __file__}
+    with ForwardProxy(tls_model.url) as proxy:
+        assert problem_of(tls_model, tmp_path, HTTPS_PROXY=proxy.address, **variables) is None
+
+
 def test_a_proxy_that_fails_is_named_and_not_bypassed(tls_model, tmp_path):
     with ForwardProxy() as proxy:
         assert f"did not connect to {HOST}" in problem_of(tls_model, tmp_path, HTTPS_PROXY=proxy.url)

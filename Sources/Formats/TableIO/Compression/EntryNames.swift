@@ -38,9 +38,7 @@ struct EntryNames {
             let name = bytes(of: entry)
             if String(validating: name, as: UTF8.self) == nil { sample += name + [0x0A] }
         }
-        // In the languages of code page 437, most accented letters stand alone among ASCII ones.
-        let neighbours = Swift.zip(sample, sample.dropFirst()).count { $0 >= 0x80 && $1 >= 0x80 }
-        guard 3 * neighbours > sample.count(where: { $0 >= 0x80 }) else { return nil }
+        guard !looksLatin(sample) else { return nil }
         let letters = { (text: String) in text.unicodeScalars.filter { !$0.isASCII }.map(\.value) }
         // Kana and the common kanji of Shift JIS start with a byte that the other code pages use for rare characters.
         if let text = decoded(sample, from: "windows-932"),
@@ -59,6 +57,16 @@ struct EntryNames {
         var name = [CChar](repeating: 0, count: 64)
         guard icu_detect_encoding(text, Int32(clamping: text.count), &name, 64) > 0 else { return nil }
         return codePages[String(decoding: name.prefix { $0 != 0 }.map(UInt8.init(bitPattern:)), as: UTF8.self)]
+    }
+
+    /// In Latin scripts, accented letters are the lesser part of their words.
+    private static func looksLatin(_ sample: [UInt8]) -> Bool {
+        let high = sample.filter { $0 >= 0x80 }
+        let words = sample.split { $0 < 0x40 }.filter { $0.contains { $0 >= 0x80 } }
+        let areFew = high.count < 3 || 5 * high.count <= 2 * words.joined().count
+        let neighbours = Swift.zip(sample, sample.dropFirst()).count { $0 >= 0x80 && $1 >= 0x80 }
+        let areLettersOf437 = high.allSatisfy { $0 <= 0xA5 || $0 == 0xE1 }
+        return areFew && (areLettersOf437 || 3 * neighbours < high.count)
     }
 
     private static func bytes(of entry: OpaquePointer) -> [UInt8] {
