@@ -85,8 +85,8 @@ static void turn_html_into_text(cmark_node *document) {
 }
 
 static const char *render(const char *utf8, size_t length, int heading_offset, bool shows_raw_html) {
-    // Output is sanitised unless CMARK_OPT_UNSAFE is set.
-    const int options = CMARK_OPT_HARDBREAKS | CMARK_OPT_VALIDATE_UTF8;
+    // Output is sanitised unless CMARK_OPT_UNSAFE is set. A single tilde means "about" or "to", as in 3~5 days.
+    const int options = CMARK_OPT_HARDBREAKS | CMARK_OPT_VALIDATE_UTF8 | CMARK_OPT_STRIKETHROUGH_DOUBLE_TILDE;
     cmark_gfm_core_extensions_ensure_registered();
     cmark_parser *parser = cmark_parser_new_with_mem(options, &allocator);
     for (size_t i = 0; i < sizeof extensions / sizeof *extensions; ++i) {

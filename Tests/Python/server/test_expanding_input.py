@@ -24,6 +24,10 @@ def test_markdown_that_would_grow_a_thousandfold_stays_small(crew, text):
     assert after == "<p><del>Then</del> <strong>this</strong></p>\n"
 
 
+def test_single_tildes_strike_nothing_through(crew):
+    assert rendered(crew, "3~5 days, or 1~2 weeks") == ["<p>3~5 days, or 1~2 weeks</p>\n"]
+
+
 def test_large_ordinary_markdown_is_rendered(crew):
     table = "|a" * 30 + "|\n" + "|:-:" * 30 + "|\n" + ("|1" * 30 + "|\n") * 300
     prose = "- An *item* with `code` and a [link](https://example.org).\n" * 3000
