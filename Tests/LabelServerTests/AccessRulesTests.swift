@@ -84,9 +84,8 @@ import Testing
         GET /api/v1/projects/:project/sources: results, read
         GET /api/v1/projects/:project/split-ties: results, read
         GET /api/v1/projects/:project/spot-checks: results, annotate read
-        GET /api/v1/projects/:project/storage/retention: results, read
         GET /api/v1/projects/:project/storage/retention/fields: results, read
-        POST /api/v1/projects/:project/storage/retention/fields: curate, manage
+        GET /api/v1/projects/:project/storage/retention: results, read
         GET /api/v1/projects/:project/storage: results, read
         GET /api/v1/projects/:project/task-actions/:action: adjudicate, annotate read
         GET /api/v1/projects/:project/task-actions: adjudicate, annotate read
@@ -141,9 +140,9 @@ import Testing
         PATCH /api/v1/projects/:project/webhooks/:webhook: curate, manage
         PATCH /api/v1/projects/:project: curate, manage
         POST /api/v1/assignments/:assignment/annotation: label, annotate
+        POST /api/v1/assignments/:assignment/drafts: label, annotate
         POST /api/v1/assignments/:assignment/heartbeat: label, annotate
         POST /api/v1/assignments/:assignment/suggestion: label, annotate
-        POST /api/v1/assignments/:assignment/drafts: label, annotate
         POST /api/v1/data-checks/:check/corrections: admin, manage
         POST /api/v1/data-checks/:check/files: admin, manage
         POST /api/v1/data-checks/:check/project: admin, manage
@@ -186,6 +185,7 @@ import Testing
         POST /api/v1/projects/:project/sources: curate, manage
         POST /api/v1/projects/:project/split-ties: curate, manage
         POST /api/v1/projects/:project/spot-checks/leases: adjudicate, annotate
+        POST /api/v1/projects/:project/storage/retention/fields: curate, manage
         POST /api/v1/projects/:project/task-actions: adjudicate, annotate
         POST /api/v1/projects/:project/uploads: curate, manage
         POST /api/v1/projects/:project/versions/:version/evaluation: results, read

@@ -11,7 +11,7 @@ import Testing
         ("echo 'error: broken' >&2; exit 2", "broken"),
         // The input file is the first string in the file of arguments.
         (#"echo "error: $(cut -d '"' -f 2 "${2#*=}") is bad" >&2; exit 2"#, "song.wav is bad"),
-        ("echo '{\"error\":{\"message\":\"as told\"}}'; exit 2", "as told"),
+        ("echo '{\"error\":{\"code\":\"bad\",\"message\":\"as told\"}}'; exit 2", "as told"),
     ])
     func failureIsReportedAndAffectsOnlyThatJob(script: String, reason: String) async throws {
         let program = try StubExecutable(script)

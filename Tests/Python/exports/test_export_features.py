@@ -5,6 +5,7 @@ import io
 import json
 import math
 import shutil
+import sqlite3
 import subprocess
 import tarfile
 from functools import cache
@@ -154,10 +155,13 @@ def test_truncation_is_reported(project, tmp_path, kind, truncates):
 @pytest.mark.parametrize("damage", [
     lambda flac: flac[:20], lambda flac: flac[:len(flac) // 2], lambda flac: flac[:9000] + bytes(50) + flac[9050:],
 ], ids=["header", "truncated", "overwritten"])
-def test_a_damaged_recording_is_named(project, tmp_path, damage):
+def test_a_damaged_recording_without_a_hash_is_named(project, tmp_path, damage):
     copy = dataclasses.replace(project, data=shutil.copytree(project.data, tmp_path / "data"))
     longest = max(copy.data.glob("media/**/*.flac"), key=lambda path: path.stat().st_size)
     longest.write_bytes(damage(longest.read_bytes()))
+    with sqlite3.connect(copy.data / "quorum.sqlite") as database:
+        database.execute("UPDATE chunk SET media_sha256 = NULL")
+    database.close()
     done = copy.export("parquet", tmp_path / "out", "--features", "wav2vec2", *NO_GATE)
     assert done.returncode == 2
     assert '"31 s.wav"' in done.stderr and "cannot be decoded" in done.stderr

@@ -80,10 +80,12 @@ def test_a_profile_is_used_unless_it_is_outdated_or_incomplete(service):
 
 
 @ON_SQLITE
-def test_a_changed_file_is_measured_again(service):
+def test_a_changed_file_without_a_hash_is_measured_again(service):
     speech = Speech(service, leaks=False)
     assert speech.gate()["verdict"] == "pass"
     first, second = speech.files()
+    # With its hash, the file would be refused as damaged.
+    service.sql("UPDATE chunk SET media_sha256 = NULL")
     second.write_bytes(first.read_bytes())
     assert speech.gate()["verdict"] == "fail"
 

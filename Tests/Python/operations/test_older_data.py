@@ -116,5 +116,5 @@ def test_an_upgrade_finishes_a_bulk_action_and_spares_the_files_of_forms(tmp_pat
     with Server(older_data(63, tmp_path / "data", database, unfinished), database) as visitor:
         session = visitor.call("POST", "/api/v1/session", {"name": "lead", "password": "fixture-password"})
         lead = Client(visitor.base, session["token"])
-        wait_for(lambda: lead.call("GET", "/api/v1/tasks/4")["task"]["state"] == "discarded", "the action")
+        wait_for(lambda: lead.call("GET", "/api/v1/tasks/4")["state"] == "discarded", "the action")
         assert lead.call("GET", "/api/v1/projects/4/storage/retention/fields")["spared"]

@@ -23,7 +23,7 @@ export class TaskView {
 
   /** Shows a task to answer. */
   showHeld({ assignment, task, returned }, draft) {
-    task.assignment = assignment.id;
+    task.assignment = assignment;
     const remark = returned && [element("p", {}, t("desk.returned")), returned.remark && quoted(returned.remark)];
     this.#show(task, draft || returned?.answer || task.suggestion || "", { context: remark, tone: "warn" });
     byId("suggested").hidden = !task.suggestion || Boolean(returned);

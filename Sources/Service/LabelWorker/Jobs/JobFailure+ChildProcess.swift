@@ -67,7 +67,7 @@ extension ChildProcessRunner.Result {
     package var ranOutOfSpace: Bool {
         guard let error = reportedError, error.isServiceFailure || error.code == "unreadable" else { return false }
         return error.code == "media_full"
-            || ["No space left on device", "Disk quota exceeded", "disk is full"].contains {
+            || ["No space left on device", "Disk quota exceeded", "disk is full", "not enough disk space"].contains {
                 error.message.contains($0)
             }
     }
