@@ -292,6 +292,13 @@ CREATE TABLE chunk_profile (
     profile TEXT NOT NULL
 );
 
+-- Somebody whose words an imported transcript has in a chunk, for erasing them.
+CREATE TABLE chunk_speaker (
+    chunk INTEGER NOT NULL REFERENCES chunk (id) ON DELETE CASCADE,
+    name TEXT NOT NULL,
+    PRIMARY KEY (chunk, name)
+);
+
 -- The hashed names of the recordings that an uploaded transcript waits for.
 CREATE TABLE companion_name (
     source INTEGER NOT NULL REFERENCES source (id) ON DELETE CASCADE,
@@ -922,6 +929,7 @@ CREATE TABLE source (
     import_model TEXT,
     import_author TEXT,
     waits_for TEXT CHECK (waits_for IN ('recording', 'timed_words')),
+    omits_private INTEGER NOT NULL DEFAULT 0,
     UNIQUE (project, sha256)
 );
 CREATE INDEX source_content ON source (sha256);
@@ -1215,6 +1223,7 @@ CREATE TABLE version (
     unfinished INTEGER NOT NULL DEFAULT 0 CHECK (unfinished IN (0, 1)),
     task_filter TEXT,
     keeps_splits INTEGER NOT NULL DEFAULT 0 CHECK (keeps_splits IN (0, 1)),
+    contested INTEGER NOT NULL DEFAULT 0,
     UNIQUE (project, name),
     UNIQUE (project, digest)
 );

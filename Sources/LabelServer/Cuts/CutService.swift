@@ -59,6 +59,7 @@ struct CutService: Sendable {
             return .conflict("One of the two chunks is a gold task, so its cuts cannot be moved.")
         case .discarded:
             return .conflict("One of the two chunks was discarded, and would come back; undo that decision first.")
+        case .withheld: return .conflict("One of the two chunks is flagged as private; decide on that flag first.")
         case .checked:
             return .conflict("The label of one of the two chunks was spot-checked; undo that check first.")
         case .needsExpert, nil: return .conflict("One of the two tasks has just changed; try again.")

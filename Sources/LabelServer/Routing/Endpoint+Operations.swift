@@ -3,16 +3,14 @@ import LabelStore
 import QuorumCore
 
 extension Endpoint {
-    /// The calls that decide tasks, or change what an operation depends on.
+    /// The calls that decide or download tasks, or change what an operation depends on.
     ///
     /// Erasing joins the list at once. Freezing, copying and undoing an action wait in the store.
     private static let decisions: Set = [
         "act_on_tasks", "adjudicate_task", "correct_label", "undo_adjudication", "apply_group_action",
-        "undo_group_action",
-        "record_spot_check", "undo_spot_check", "return_answer", "accept_predictions", "undo_acceptance",
-        "change_labels",
-        "update_project", "resolve_flag", "reopen_flag", "import_file", "import_previewed_file", "delete_source",
-        "set_archived",
+        "undo_group_action", "record_spot_check", "undo_spot_check", "return_answer", "accept_predictions",
+        "undo_acceptance", "change_labels", "update_project", "resolve_flag", "reopen_flag", "import_file",
+        "import_previewed_file", "delete_source", "set_archived", "download_tasks",
     ]
 
     /// Finishes the operations that were acknowledged before this call, as far as it depends on them.

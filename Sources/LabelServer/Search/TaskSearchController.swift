@@ -103,7 +103,7 @@ struct TaskSearchController: Controller {
         return cursor
     }
 
-    /// Streams the matches in ID order. Each page is recorded as seen before it is sent.
+    /// Streams the matches in ID order, without private ones. Each page is recorded as seen before it is sent.
     private func download(_ request: Request, _ context: MemberContext) async throws -> Response {
         let filter = try filters.filter(of: request).validated()
         let revealing = try request[reveal] == .true
@@ -131,7 +131,9 @@ struct TaskSearchController: Controller {
                 let page = try await search.search(
                     filter, order: TaskOrder(), after: cursor, limit: Self.downloadPageSize, revealing: revealing,
                     isBulk: true, for: context)
-                pending += try await blocking { try download.lines(of: page.tasks, names: names) }
+                let withheld = try await store.labeling.privateTasks(among: page.tasks.map(\.detail.task.id))
+                let tasks = page.tasks.filter { !withheld.contains($0.detail.task.id) }
+                pending += try await blocking { try download.lines(of: tasks, names: names) }
                 if !pending.isEmpty { try await writer.write(ByteBuffer(bytes: pending)) }
                 (pending, cursor) = ([], page.next)
             } while cursor != nil

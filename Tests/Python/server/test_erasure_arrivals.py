@@ -19,6 +19,9 @@ NAME, WORDS = "Ysolde", "marzipan"
 CAPTIONS = (
     f"WEBVTT\n\n00:00.000 --> 00:01.200\n<v {NAME}>I like {WORDS}.\n\n00:01.800 --> 00:03.000\n<v Tam>Good.\n").encode()
 SPEECH = {"kind": "transcription", "labels": [], "chunking": {"min": 1, "max": 2.5, "pause": 0.3}}
+TURNS = {"kind": "form", "labels": [], "form": {
+    "fields": [{"name": "audio", "type": "audio"}],
+    "questions": [{"name": "turns", "kind": "segments"}, {"name": "words", "kind": "transcription", "each": "turns"}]}}
 PICTURES = {"kind": "form", "labels": [], "form": {
     "fields": [{"name": "image", "type": "image"}],
     "questions": [{"name": "pet", "kind": "classification", "labels": ["cat", "dog"]}]}}
@@ -48,6 +51,7 @@ def test_nothing_of_a_speaker_is_left_however_it_arrived(service):
     service.upload(texts, CAPTIONS, "visit.vtt")
     service.upload(texts, zipped({"inner.vtt": CAPTIONS.replace(b"Good", b"Fine")}), "captions.zip")
     service.load(texts, [{"text": f"More {WORDS}", "speaker": NAME}, {"text": "Yes.", "speaker": "Tam"}])
+    service.load(texts, [{"text": f"Less {WORDS}", "Speaker": f"{NAME} "}], "other.jsonl")
     manifest = f"file_name,text,speaker\n{NAME}_1.wav,{WORDS},{NAME}\n{WORDS}.wav,missing,{NAME}\n"
     service.upload(talks, zipped({f"{NAME}_1.wav": bursts(1), "metadata.csv": manifest}), f"{NAME}.zip")
     service.upload(talks, CAPTIONS, "later.vtt", cut="speakers")
@@ -69,6 +73,16 @@ def test_nothing_of_a_speaker_is_left_however_it_arrived(service):
     for root in (texts, f"/projects/{copy}"):
         assert sorted(task["chunk"]["text"] for task in tasks(service, root)) == ["Fine.", "Good.", "Yes."]
     service.restore(backup)
+    service.assert_erased(f"{NAME}|{WORDS}")
+
+
+@pytest.mark.parametrize("settings", [SPEECH, TURNS], ids=["transcript", "turns"])
+def test_a_speaker_is_erased_from_a_task_with_several_voices(service, settings):
+    root = service.project(f"Shared {settings['kind']}", **settings)
+    service.upload(root, bursts(2), "talk.wav", cut="whole")
+    service.upload(root, CAPTIONS, "talk.vtt")
+    assert len(tasks(service, root)) == 1
+    assert service.erase(root, speaker=NAME)["chunks"] == 1
     service.assert_erased(f"{NAME}|{WORDS}")
 
 

@@ -5,6 +5,7 @@ With batches of one task, a request leaves most of its operation unfinished.
 
 import pytest
 
+from support.cuts import download
 from support.erasure import deployment
 from support.histories.interleaving import run_interleaved
 from support.run_size import quick_or_whole
@@ -56,6 +57,11 @@ class Project:
 @pytest.fixture
 def project(service, request) -> Project:
     return Project(service, request.node.name)
+
+
+def test_a_download_has_the_results_of_earlier_actions(project):
+    project.act("discard")
+    assert b"row" not in download(project.service.client(), f"/api/v1{project.root}/task-search/download?format=table")
 
 
 def test_a_version_has_the_results_of_earlier_actions(project):

@@ -5,6 +5,7 @@ import json
 import pytest
 
 from support.crew import Project
+from support.cuts import download
 from support.form_imports import zipped
 from support.pictures import encoded, scene
 from support.server import wait_for
@@ -27,6 +28,16 @@ def test_labeling_all_matches_leaves_a_private_task(crew):
     flag(project, project.take("ann"))
     action = project.call("rae", "POST", "/task-actions", {"action": "label", "label": "cat", "filter": {}})
     assert [(entry["reason"], entry["count"]) for entry in action["unchanged"]] == [("withheld", 1)]
+    assert [task["state"] for task in project.tasks()] == ["open", "settled", "settled"]
+
+
+def test_settling_a_group_leaves_a_private_task(crew):
+    project = crew.texts(3, columns={"text": "The very same words"})
+    project.call("rae", "POST", "/groups", {"basis": "text"})
+    flag(project, {"task": project.tasks()[0]}, "rae")
+    for act in ({"action": "confirm"}, {"action": "settle", "label": "cat"}):
+        [group] = project.call("rae", "GET", "/groups")["groups"]
+        project.call("rae", "POST", f"/groups/{group['id']}/acts", act | {"revision": group["revision"]})
     assert [task["state"] for task in project.tasks()] == ["open", "settled", "settled"]
 
 
@@ -65,6 +76,35 @@ def test_a_copy_of_a_recording_lacks_its_private_part(crew):
     flag(project, {"task": second}, "rae")
     starts = [task["chunk"]["start"] for task in (first, third)]
     assert [chunk["start"] for chunk in copied_chunks(project)] == pytest.approx(starts, abs=0.001)
+
+
+def test_cutting_a_copy_again_does_not_bring_the_private_part_back(crew):
+    project = crew.recording(3, "2/3")
+    flag(project, {"task": project.tasks()[1]}, "rae")
+    for _ in range(2):
+        project.id = project.call("lead", "POST", "/copies", {"name": f"Copy of {project.id}", "data": True})["id"]
+        chunks = [task["chunk"] for task in wait_for(project.tasks, "the copy")]
+        assert len(chunks) == 2
+    path = "/imports?filename=tones.vtt&as=predictions&cut=segments&model=m"
+    with pytest.raises(AssertionError, match="cut"):
+        project.call("lead", "POST", path, b"WEBVTT\n\n00:00.000 --> 00:04.000\nAll of it\n", content_type="text/vtt")
+    assert [task["chunk"] for task in project.tasks()] == chunks
+
+
+def test_a_cut_does_not_move_into_a_private_task(crew):
+    project = crew.recording(2, "2/3")
+    first, second = project.tasks()
+    flag(project, {"task": second}, "rae")
+    with pytest.raises(AssertionError, match="409 .*flagged as private"):
+        crew.call("lead", "POST", f"/tasks/{first['id']}/cut", {"edge": "end", "sample": 32_000})
+
+
+@pytest.mark.parametrize("format", ["table", "csv", "jsonl"])
+def test_a_download_lacks_a_private_task(crew, format):
+    project = crew.texts(2)
+    flag(project, {"task": project.tasks()[0]}, "rae")
+    content = download(crew.site.lead, f"/api/v1/projects/{project.id}/task-search/download?format={format}")
+    assert b"Text 1" in content and b"Text 0" not in content
 
 
 def test_the_desk_forgets_a_task_that_somebody_else_flagged(crew):

@@ -60,6 +60,7 @@ struct RecordingMatcher {
             project.asksForSegments
             ? try await segmentItems(for: contributions)
             : try await items(for: contributions.filter { hasText || $0.isWhole }, mayAdjustCuts: cut == nil)
+        if case .add = context.pass { try await store.sources.record(voices: voices(in: contributions)) }
         if case .add = context.pass, let language = answers.lazy.compactMap(\.language).first,
             work.source.details.language == nil, !items.isEmpty,
             try await store.sources.fillIn(language: language, of: file.source)
@@ -112,6 +113,26 @@ struct RecordingMatcher {
         }
         if case .add = context.pass { try await store.sources.fillIn(speakers: speakers) }
         return items.sorted { $0.key < $1.key }.map(\.value)
+    }
+
+    /// Who speaks in each task. A task that was cut for one speaker stays theirs if others talk over them.
+    private func voices(in contributions: [Contribution]) -> [TaskID: Set<String>] {
+        var voices: [TaskID: Set<String>] = [:]
+        for contribution in contributions where contribution.utterances.contains(where: { $0.speaker != nil }) {
+            guard !tasks.chunks.isEmpty else { break }
+            for (chunk, share) in zip(tasks.chunks, deal(contribution).shares) {
+                let isDealt = !project.asksForSegments && share.undividedRow == nil
+                let heard =
+                    isDealt
+                    ? share.parts
+                    : contribution.utterances.filter {
+                        $0.time.overlaps(chunk.time)
+                            && (chunk.channel == nil || [nil, chunk.channel].contains($0.channel))
+                    }
+                voices[chunk.task, default: []].formUnion(heard.compactMap(\.speaker).filter { $0 != chunk.speaker })
+            }
+        }
+        return voices
     }
 
     private mutating func contribution(_ answer: RecordingAnswer) -> Contribution? {

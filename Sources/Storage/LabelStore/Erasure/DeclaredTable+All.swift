@@ -274,6 +274,9 @@ extension DeclaredTable {
             "chunk_file", [.nothingPersonal: "sha256"],
             .delete(with: .tasks, where: "chunk IN (SELECT id FROM chunk WHERE erasure = $1)")),
         DeclaredTable(
+            "chunk_speaker", [.item: "name"],
+            .delete(with: .tasks, where: "chunk IN (SELECT id FROM chunk WHERE erasure = $1)")),
+        DeclaredTable(
             "chunk_profile", [.item: "profile", .nothingPersonal: "stamp"],
             .delete(with: .tasks, where: "chunk IN (SELECT id FROM chunk WHERE erasure = $1)")),
         DeclaredTable(

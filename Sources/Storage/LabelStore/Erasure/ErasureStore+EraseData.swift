@@ -99,6 +99,8 @@ extension ErasureStore {
                 return true
             }
         }
+        // A restore must not bring this batch back. A failure is retried later, and `erase` reports it.
+        if let log = database.revocationLog { try? await publishRevocations(to: log) }
     }
 
     /// The number of uploads whose speakers are not known yet, because no worker has read them.

@@ -4,10 +4,17 @@ extension Chunk {
     /// SQL condition: `chunk c` of `source s` has this speaker or group. Captions and tables of texts have their
     /// speakers among the metadata.
     static func isOfSpeaker(_ name: String) -> String {
-        """
-        (\(name) IN (COALESCE(c.group_name, s.group_name), c.speaker,
-            CASE WHEN c.metadata LIKE '%"speaker"%' THEN CAST(json(\(Dialect.metadataText)) ->> 'speaker' AS TEXT) END))
-        """
+        let cells = ["speaker", "Speaker", "SPEAKER"].map { "json(\(Dialect.metadataText)) ->> '\($0)'" }
+        return """
+            (\(name) IN (COALESCE(c.group_name, s.group_name), c.speaker,
+                CASE WHEN LOWER(c.metadata) LIKE '%"speaker"%'
+                THEN TRIM(CAST(COALESCE(\(cells.joined(separator: ", "))) AS TEXT)) END) OR \(hasVoice(of: name)))
+            """
+    }
+
+    /// SQL condition: an imported transcript has this speaker's words in `chunk c`, perhaps among others'.
+    fileprivate static func hasVoice(of name: String) -> String {
+        "EXISTS (SELECT 1 FROM chunk_speaker voice WHERE voice.chunk = c.id AND voice.name = \(name))"
     }
 }
 
@@ -50,7 +57,8 @@ extension ErasureSubject {
                   OR EXISTS (SELECT 1 FROM source_segment g WHERE g.source = s.id AND $2 IN (g.speaker, g.group_name)))
              OR EXISTS (SELECT 1 FROM companion_speaker k WHERE k.source = s.id AND k.name = $2)
              OR \(isCompanion) AND (r.group_name = $2 OR r.blob_erased_at IS NOT NULL OR EXISTS (
-                SELECT 1 FROM chunk c WHERE c.source = r.id AND $2 IN (c.group_name, c.speaker)))))
+                SELECT 1 FROM chunk c WHERE c.source = r.id
+                AND ($2 IN (c.group_name, c.speaker) OR \(Chunk.hasVoice(of: "$2"))))))
             """
         }
     }

@@ -122,6 +122,7 @@ extension ProjectStore.Transaction {
     private static let sourcesWithPrivateTasks = """
         SELECT c.source FROM task t JOIN chunk c ON c.id = t.chunk
         WHERE t.id IN (\(Privacy.flaggedTasks)) AND \(Privacy.isPrivate)
+        UNION SELECT p.id FROM source p WHERE p.project = $1 AND p.omits_private = 1
         """
 
     /// Copies the sources, except those that failed or are all private, and recordings whose files were erased.
@@ -135,9 +136,9 @@ extension ProjectStore.Transaction {
             """
         try run(
             """
-            INSERT INTO source (project, created_at, state, \(columns))
+            INSERT INTO source (project, created_at, state, omits_private, \(columns))
             SELECT CAST($2 AS BIGINT), CAST($3 AS BIGINT), CASE WHEN kind = 'text' THEN 'ready' ELSE 'queued' END,
-                \(columns)
+                CASE WHEN id IN (\(Self.sourcesWithPrivateTasks)) THEN 1 ELSE 0 END, \(columns)
             FROM source WHERE project = $1 AND state <> 'failed'
             AND (kind = 'text' OR COALESCE(media_erased_at, blob_erased_at) IS NULL)
             AND COALESCE(import_as, 'predictions') = 'predictions'
@@ -153,6 +154,12 @@ extension ProjectStore.Transaction {
             INSERT INTO job (project, kind, source, created_at)
             SELECT project, 'chunk', id, created_at FROM source WHERE project = $1 AND state = 'queued' ORDER BY id
             """, copy)
+        // A text's copy does not need the upload, and must not keep its private parts from being erased.
+        try run(
+            """
+            UPDATE source SET blob_erased_at = $2
+            WHERE project = $1 AND omits_private = 1 AND kind = 'text' AND origin = 'upload'
+            """, copy, at)
         try copySegments(of: original, to: copy)
         try run(
             """

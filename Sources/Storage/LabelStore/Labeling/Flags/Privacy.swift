@@ -2,7 +2,7 @@ package import QuorumCore
 
 /// The one rule for which tasks are private. Its SQL conditions are about `task t`.
 ///
-/// Serving, labeling in bulk, accepting predictions, sending to a model, freezing and copying all ask it.
+/// Serving, labeling in bulk, accepting predictions, sending to a model, freezing, downloading and copying ask it.
 enum Privacy {
     /// Somebody has flagged the task as private and no expert has decided, or it waits to be erased.
     static let isWithheld = "(EXISTS (\(flags) AND f.resolved_at IS NULL) OR \(awaitsErasure))"

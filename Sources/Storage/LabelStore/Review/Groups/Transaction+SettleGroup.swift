@@ -24,7 +24,7 @@ extension ReviewStore.Transaction {
         var unsettledCount = 0
         for task in tasks.values.sorted(by: { $0.id < $1.id }) where task.isUndecided {
             let isOpenToExperts = task.state == .contested || project.adjudication.experts == 1
-            guard isOpenToExperts, !decided.contains(task.id) else {
+            guard isOpenToExperts, !decided.contains(task.id), try !isWithheld(task.id) else {
                 unsettledCount += 1
                 continue
             }

@@ -29,6 +29,8 @@ package enum CutObstacle: Sendable {
     case gold
     /// The new task would bring back the audio.
     case discarded
+    /// Private audio would pass to the other task.
+    case withheld
     /// A spot check has confirmed or corrected a label.
     case checked
     /// An annotator may not answer one of the tasks, or would void other people's work.
@@ -109,6 +111,7 @@ extension SourceStore.Transaction {
         if try exists("SELECT 1 FROM spot_check WHERE task IN ($1, $2) AND checked_at IS NOT NULL", before, after) {
             return .checked
         }
+        for task in tasks where try isWithheld(task.id) { return .withheld }
         if mover.isExpert { return nil }
         for task in tasks {
             let annotator = try annotator(mover.id, in: task.project)
@@ -142,6 +145,9 @@ extension SourceStore.Transaction {
             metadata: old.audio?.metadata)
         let chunk = try insert(NewChunk(.audio(span), details), of: source, ordinal: ordinal)
         try run("UPDATE chunk SET original_ordinal = $2 WHERE id = $1", chunk, old.position)
+        try run(
+            "INSERT INTO chunk_speaker SELECT CAST($2 AS BIGINT), name FROM chunk_speaker WHERE chunk = $1",
+            old.chunk.id, chunk)
         try run("UPDATE chunk SET replaced_at = $2 WHERE id = $1", old.chunk.id, at)
         let (barred, allocation) = try one("SELECT barred, allocation FROM task WHERE id = $1", old.task).decode(
             Int64.self, Int64.self)

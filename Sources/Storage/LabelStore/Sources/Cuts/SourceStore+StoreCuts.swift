@@ -73,7 +73,7 @@ extension SourceStore {
     /// Whether a source's tasks may be replaced, because nobody has worked on them and its file still exists.
     package func mayRecut(_ source: SourceID) async throws(StoreError) -> Bool {
         try await read { (db) throws(StoreError) in
-            guard try !db.hasWork(on: source) else { return false }
+            guard try !db.hasWork(on: source), try !db.omitsPrivateParts(source) else { return false }
             return try db.exists(
                 "SELECT 1 FROM source WHERE id = $1 AND media_erased_at IS NULL AND blob_erased_at IS NULL", source)
         }
@@ -140,6 +140,10 @@ extension SourceStore.Transaction {
             source)
     }
 
+    fileprivate func omitsPrivateParts(_ source: SourceID) throws(StoreError) -> Bool {
+        try exists("SELECT 1 FROM source WHERE id = $1 AND omits_private = 1", source)
+    }
+
     fileprivate func refusal(of change: SourceChange, _ rules: StorageRules) throws(StoreError) -> StoreError? {
         if (change.before?.source.state ?? .failed) == .failed {
             do throws(StoreError) {
@@ -147,6 +151,12 @@ extension SourceStore.Transaction {
             } catch {
                 return error
             }
+        }
+        if change.before != nil, !change.chunks.isEmpty, try omitsPrivateParts(change.id) {
+            return StoreError(
+                .conflict,
+                "\"\(change.file.filename)\" was copied without its private parts, which cutting it again would "
+                    + "bring back; keep its cuts.")
         }
         if change.replacesTasks {
             // Lock the tasks to keep new answers out.

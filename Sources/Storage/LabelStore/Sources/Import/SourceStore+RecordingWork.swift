@@ -50,6 +50,22 @@ extension SourceStore {
         }
     }
 
+    /// Records everybody who speaks in each task, so that erasing one of them finds it.
+    package func record(voices: [TaskID: Set<String>]) async throws(StoreError) {
+        guard voices.values.contains(where: { !$0.isEmpty }) else { return }
+        try await write { (db) throws(StoreError) in
+            for (task, names) in voices.sorted(by: { $0.key < $1.key }) {
+                for name in names.sorted() where !name.containsNUL {
+                    try db.run(
+                        """
+                        INSERT INTO chunk_speaker (chunk, name) SELECT chunk, CAST($2 AS TEXT) FROM task WHERE id = $1
+                        ON CONFLICT DO NOTHING
+                        """, task, name)
+                }
+            }
+        }
+    }
+
     /// Records the speakers of tasks that have none, and are in no frozen version.
     package func fillIn(speakers: [TaskID: String]) async throws(StoreError) {
         guard !speakers.isEmpty else { return }

@@ -38,7 +38,7 @@ extension VersionStore.Transaction {
         let rows = try all(
             """
             SELECT t.id FROM source s JOIN chunk c ON c.source = s.id JOIN task t ON t.chunk = c.id
-            WHERE s.project = $1 AND $2 IN (\(SettledTasks.group), c.speaker)
+            WHERE s.project = $1 AND ($2 = \(SettledTasks.group) OR \(Chunk.isOfSpeaker("$2")))
             """, project, name)
         guard !rows.isEmpty else {
             throw StoreError(
