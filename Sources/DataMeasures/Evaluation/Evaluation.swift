@@ -1,3 +1,4 @@
+internal import Consensus
 package import DatasetReader
 internal import QuorumCore
 internal import Scoring
@@ -39,8 +40,12 @@ package struct Evaluation {
         let keys = [data.roles.text?.column, "a", "source", "source_sha256"].compactMap { $0 }
             .filter { $0 != truth.column.name }
         let files = try predictions.map {
-            try PredictionTable(
+            var file = try PredictionTable(
                 $0.translatingIDs(options.details, unlessItHas: keys), target: truth.column.name)
+            if let question, let parent = form?.regions(of: question)?.settings, let column = file.table[parent.name] {
+                file.regions = (question.name, column)
+            }
+            return file
         }
         let matches = try files.map { file in
             let match = try PredictionMatch(file, data, splits: [index], areTexts: truth.kind == .text)

@@ -12,6 +12,8 @@ struct PredictionTable {
     let table: Table
     let answers: Column
     let model: String?
+    /// The question, and the column with the spans or segments that its answers refer to by position.
+    var regions: (question: String, column: Column)?
 
     init(_ path: String, column: String?, target: String) throws {
         try self.init(ModelPredictions(path: path, column: column), target: target)
@@ -53,7 +55,12 @@ struct PredictionTable {
         return column?.name == answers.name ? nil : column?.name
     }
 
-    func answer(_ row: Int) -> String { answers.text(row) ?? "" }
+    func answer(_ row: Int) -> String {
+        let cell = answers.text(row) ?? ""
+        guard let (question, column) = regions, let own = TrueAnswers.list(cell) else { return cell }
+        let marked = column.text(row).flatMap(TrueAnswers.list) ?? []
+        return JSONTree.object([question: .array(own), column.name: .array(marked)]).json
+    }
 
     /// The words of a transcribed chunk with their times in the recording, or nil if the model gave none.
     func timedWords(_ row: Int) -> [(word: String, time: Double)]? {

@@ -71,12 +71,16 @@ package struct VoteTable: Sendable {
         ]
         // A missing transcript could mean silence or no answer, so the user has to decide.
         var answers = try columns.require(names.label, mayBeEmpty: true, mayBeMissing: !options.exactLabels)
-        if structure == nil, let detected = VoteStructure(detectedIn: answers, tasks: voteColumns[0]) {
+        let detected = structure == nil ? VoteStructure(detectedIn: answers, tasks: voteColumns[0]) : nil
+        if let detected, detected != .rankings {
             structure = detectsLists ? detected : nil
             notes.append(
                 detectsLists
                     ? "read as \(detected.description), whose parts are voted on; --kind chooses another reading"
                     : "answers were compared as a whole; the method majority votes on each part of a list")
+        }
+        if structure ?? detected == .answers(.relations) {
+            try Self.requireSameEnds(in: source, task: names.task, path: path)
         }
         if !options.exactLabels, structure == nil {
             let read = found.labels()
@@ -99,7 +103,7 @@ package struct VoteTable: Sendable {
             }
             answers = read.column
             notes += read.notes
-        } else if ColumnName.snakeCased(names.label) == "ranking" {
+        } else if detected == .rankings || ColumnName.snakeCased(names.label) == "ranking" {
             notes.append("answers were compared as a whole; --method copeland combines rankings pair by pair")
         }
         voteColumns.append(answers)
@@ -110,6 +114,26 @@ package struct VoteTable: Sendable {
         }
         (tasks, workers, labels) = (codes[0], codes[1], codes[2])
         coded = CodedVotes(items: tasks.codes[0], workers: workers.codes[0], labels: labels.codes[0])
+    }
+
+    /// Relations name their ends by position, so the votes on a task must list the same spans or segments.
+    private static func requireSameEnds(in table: Table, task: String, path: String) throws(DatasetError) {
+        guard let tasks = table[task] else { return }
+        for column in table.columns {
+            guard case .answers(let kind)? = VoteStructure(detectedIn: column, tasks: tasks),
+                kind == .span || kind == .segments
+            else { continue }
+            var ends: [String: [JSONTree]] = [:]
+            for row in 0..<table.rowCount {
+                guard let task = tasks.text(row), let own = column.text(row).flatMap(QuestionRule.list),
+                    ends.updateValue(own, forKey: task) ?? own != own
+                else { continue }
+                throw DatasetError(
+                    "malformed", path,
+                    "the votes on task '\(task)' list different '\(column.name)', so their relations cannot be "
+                        + "compared by position; import the file into a project that asks for both")
+            }
+        }
     }
 
     private static func missingColumnsError(

@@ -164,6 +164,8 @@ public struct Dataset: Sendable {
         public let areTranscripts: Bool
         /// The question of a form that they answer.
         package var question: QuestionSettings?
+        /// The share of tasks whose votes are missing because people disagreed on them.
+        package var contestedShare = 0.0
 
         public init(
             table: Table, task: String = "task", worker: String = "worker", label: String = "label", origin: String,
@@ -209,6 +211,8 @@ public struct Dataset: Sendable {
     /// Set if the rows are the tasks of a form.
     package internal(set) var form: Form?
     var votesByQuestion: [String: Table] = [:]
+    /// `Votes.contestedShare` for each question.
+    package var contestedShare = 0.0
 
     public init(
         splits: [Split], votes: Votes? = nil, roles: ColumnRoles, reference: Split? = nil, source: String? = nil,

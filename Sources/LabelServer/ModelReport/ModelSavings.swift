@@ -113,6 +113,11 @@ struct ProjectSavings: Sendable {
         model.speakers.add(comparison, to: task.speaker)
         // Comparing only some questions would understate the errors of accepted labels.
         guard let score = prediction.score, isWhole, form.questions.count == 1 || !task.isGold else { return }
+        if form.hasGrown, let label = task.label.map(form.values) {
+            guard form.questions.allSatisfy({ !$0.isVoted || $0.isRetired || label.covers($0, of: form) }) else {
+                return
+            }
+        }
         var evidence = [ModelEvidence.all]
         if task.answers.allSatisfy({ $0.shown == nil }) {
             evidence.append(.noDraft)

@@ -136,7 +136,7 @@ struct QualityJSON: Codable, Sendable, NamedSchema {
     }
 
     /// How well annotators agree with each other.
-    let agreement: Agreement
+    var agreement: Agreement
     /// The accuracy of each annotator.
     var annotators: [Annotator]
     /// The accuracy of each model.

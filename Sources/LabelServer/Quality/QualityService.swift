@@ -29,6 +29,12 @@ struct QualityService: Sendable {
                 try await measure(project)
             }
         }
+        // A sole question about each turn or item is measured by element.
+        if project.form.mainQuestion == nil, project.questions.count(where: \.isVoted) == 1,
+            let own = quality.questions?.compactMap(\.agreement).first
+        {
+            quality.agreement = own
+        }
         let names = try await store.accounts.userNames()
         let pauses = try await store.labeling.pauses(in: id)
         let reasons = Dictionary(uniqueKeysWithValues: pauses.map { ($0.annotator, $0.reason) })

@@ -31,8 +31,10 @@ struct ItemFields {
     var missingRecording: ImportError {
         ImportError(
             "missing_column", path, field: project.form.fields[0].name,
-            "no column names recordings, and this is an audio project; give each row its recording or its task number"
-                + (project.form.plainKind == .transcription ? ", or keep only start, end and text" : ""))
+            project.form.plainKind == .transcription
+                ? "this is an audio project; give each row its recording or its task number, or keep only start, end "
+                    + "and text"
+                : "no column names recordings; add one, and import the table together with them")
     }
 
     /// Identifies an item by its ID, its task number, or a hash of its content, in that order.

@@ -20,11 +20,14 @@ extension MeasureInput {
         let note =
             media == nil && version.hasRecordings
             ? "recordings are in another storage; set its credentials as for quorum serve" : nil
+        let contested = Double(version.version.contestedCount)
+        let share = contested / (contested + Double(version.version.exampleCount))
         if version.form.encoding == .object {
             self.init(
                 form: version.form, splits: splits, folder: copies ?? media.map { MediaFolder(path: $0).storageRoot },
                 votes: version.votesByQuestion, source: source,
                 recordingsNote: note)
+            contestedShare = share
             return
         }
         let isTranscription = version.project.kind.answerShape == .text
@@ -39,6 +42,7 @@ extension MeasureInput {
             table: version.votes, origin: "the version's votes, normalised as the project's quorum does",
             areTranscripts: isTranscription)
         votes.question = version.project.questions[0]
+        votes.contestedShare = share
         self.init(
             splits: splits, votes: votes,
             roles: roles, source: source, recordingsNote: note,

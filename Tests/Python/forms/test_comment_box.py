@@ -96,3 +96,13 @@ def test_comparisons_with_answers_can_grow(crew):
     project.send("ann", "POST", served, {"fruit": marked})
     assert json.loads(project.tasks()[0]["consensus"]["label"]) == {"label": "a", "fruit": marked}
     assert project.call("lead", "GET", "/versions/v1")["digest"] == digest
+
+
+def test_a_comment_box_relabels_nothing(crew):
+    project = crew.texts(2, "1/1")
+    _, second = (project.answer("ann", "cat")["task"]["id"] for _ in range(2))
+    project.freeze()
+    project.call("lead", "POST", "/task-actions", {"action": "label", "label": "dog", "tasks": [second]})
+    add_question(project, COMMENT)
+    diff = project.call("lead", "GET", f"/versions/{project.freeze()}/diff")
+    assert (diff["unchanged"], diff["relabeled"]["count"]) == (1, 1)

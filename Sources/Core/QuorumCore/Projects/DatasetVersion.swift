@@ -12,6 +12,8 @@ public struct DatasetVersion: Sendable, Hashable {
     public let exampleCount: Int
     /// The number of examples erased since then. Erasure is the only way a version changes.
     public let erasedCount: Int
+    /// The contested tasks that it left out. They are not counted for a version of filtered tasks.
+    package var contestedCount = 0
     public let createdAt: Timestamp
 
     public init(

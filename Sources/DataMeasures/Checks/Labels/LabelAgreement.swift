@@ -32,15 +32,24 @@ struct LabelAgreement: InMemoryCheck {
         let answers = (0..<Int32(labels.count)).map { labels.value($0) }
         let figure = Self.agreement(of: votes, coded, answers: answers)
         if figure.metric.givesPartialCredit {
-            return .measured(measurement(figure, coded, tasks, data.settings.exampleLimit))
+            return .measured(measurement(figure, of: votes, coded, tasks, data.settings.exampleLimit))
         }
         let scale = answers.compactMap { Double($0) }.filter(\.isFinite)
         let isNumeric = !votes.areTranscripts && (votes.question?.options ?? []).isEmpty && scale.count == answers.count
         let findings = AgreementFindings(coded, figure, scale: isNumeric ? scale : nil) { workers.value($0) }
-        let verdict = figure.value.map(verdict) ?? Verdict(warns: figure.whole.observed != 1)
+        let verdict = figure.value.map { self.verdict(of: $0, votes) } ?? Verdict(warns: figure.whole.observed != 1)
+        var summary = summary(figure, coded) + contestedNote(votes)
+        if verdict != .pass, votes.question == nil, isNumeric, figure.metric == .nominal,
+            let ordinal = QuestionAgreement(coded, keys: answers, metric: .ordinal).value,
+            self.verdict(of: ordinal, votes) < verdict
+        {
+            summary +=
+                "; if the numbers are a scale and not classes, alpha is \(Wording.decimal(ordinal)): "
+                + "name the column 'rating'"
+        }
         return .measured(
             Measurement(
-                verdict: verdict, summary: summary(figure, coded), advice: Self.advice,
+                verdict: verdict, summary: summary, advice: Self.advice,
                 values: findings.value(compared: votes.areTranscripts ? "normalised transcripts" : "labels"),
                 examples: examples(coded, tasks, labels, data.settings.exampleLimit),
                 figures: figures(findings, coded),
@@ -60,20 +69,29 @@ struct LabelAgreement: InMemoryCheck {
         return QuestionAgreement(coded, keys: answers, metric: .init(ofColumn: votes.label, answers))
     }
 
-    private func verdict(of coefficient: Double) -> Verdict {
-        coefficient >= Self.reliableAlpha ? .pass : coefficient >= Self.tentativeAlpha ? .warn : .fail
+    /// Leaving out contested tasks raises the figure, so it passes only if it would with chance agreement on those.
+    private func verdict(of coefficient: Double, _ votes: Dataset.Votes) -> Verdict {
+        if coefficient * (1 - votes.contestedShare) >= Self.reliableAlpha { return .pass }
+        return coefficient >= Self.tentativeAlpha ? .warn : .fail
     }
 
-    private func measurement(_ found: QuestionAgreement, _ coded: CodedVotes, _ tasks: ValueCodes, _ limit: Int)
-        -> Measurement
-    {
+    private func contestedNote(_ votes: Dataset.Votes) -> String {
+        guard votes.contestedShare > 0 else { return "" }
+        return "; this may be too high, because the \(Wording.percent(votes.contestedShare)) of tasks that were still "
+            + "contested are left out"
+    }
+
+    private func measurement(
+        _ found: QuestionAgreement, of votes: Dataset.Votes, _ coded: CodedVotes, _ tasks: ValueCodes, _ limit: Int
+    ) -> Measurement {
         let (alpha, mean) = (found.metric == .similarity ? found.value : nil, found.meanSimilarity ?? 1)
         let lead = alpha.map { "alpha \(Wording.decimal($0)) by similarity; " } ?? ""
         let worst = found.tasks.filter { $0.similarity < 1 }.sorted { $0.similarity < $1.similarity }.prefix(limit)
         return Measurement(
-            verdict: verdict(of: alpha ?? mean),
+            verdict: verdict(of: alpha ?? mean, votes),
             summary: "\(lead)two answers have a mean similarity of \(Wording.decimal(mean)) "
-                + "(\(Wording.count(coded.voteCount, "vote")) on \(Wording.count(coded.itemCount, "task")))",
+                + "(\(Wording.count(coded.voteCount, "vote")) on \(Wording.count(coded.itemCount, "task")))"
+                + contestedNote(votes),
             advice: Self.advice,
             values: [
                 "items": .integer(coded.itemCount), "annotations": .integer(coded.voteCount),
@@ -85,7 +103,7 @@ struct LabelAgreement: InMemoryCheck {
             figures: [],
             findings: [
                 Finding(
-                    verdict: verdict(of: alpha ?? mean), size: .init(1 - (alpha ?? mean), unit: "1 - alpha")
+                    verdict: verdict(of: alpha ?? mean, votes), size: .init(1 - (alpha ?? mean), unit: "1 - alpha")
                 )
             ])
     }

@@ -12,7 +12,7 @@ package enum VoteStructure: Sendable, Equatable {
     /// Lists with an answer for each turn, item or span.
     case elements
 
-    /// Recognises lists among the answers. nil if there are none, or if they seem to be rankings.
+    /// Recognises lists among the answers. nil if there are none.
     ///
     /// - Parameter tasks: The task of each answer.
     init?(detectedIn answers: Column, tasks: Column) {
@@ -36,14 +36,19 @@ package enum VoteStructure: Sendable, Equatable {
         let areSentences = 2 * parts.count { $0.text?.split(separator: " ").count ?? 0 > 3 } > parts.count
         if haveEqualLengths, repeats || areSentences && Set(parts.map(\.json)).count > byTask.count {
             self = .elements
-        } else if byTask.allSatisfy({ Set($0.map(Set.init)).count == 1 }),
-            byTask.contains(where: { Set($0).count > 1 }),
-            ColumnName.snakeCased(answers.name).contains(/rank|order/)
-        {
-            return nil
+        } else if Self.areRankings(byTask, column: answers.name) {
+            self = .rankings
         } else {
             self = .answers(.multilabel)
         }
+    }
+
+    /// Whether each task's lists differ only in their order. Unlike sets of labels, they are also all of one length.
+    private static func areRankings(_ byTask: [[[String]]], column: String) -> Bool {
+        guard byTask.allSatisfy({ Set($0.map(Set.init)).count == 1 }) else { return false }
+        let reordered = byTask.count { Set($0).count > 1 }
+        if ColumnName.snakeCased(column).contains(/rank|order/) { return reordered > 0 }
+        return reordered >= 3 && Set(byTask.joined().map(\.count)).count == 1
     }
 
     /// What has to match in a project that asks for such answers.

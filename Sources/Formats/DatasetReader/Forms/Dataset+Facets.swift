@@ -71,6 +71,7 @@ extension Dataset {
             Votes(table: $0, origin: "the version's votes on \(name)", areTranscripts: isText)
         }
         votes?.question = question
+        votes?.contestedShare = contestedShare
         return Dataset(
             splits: splits, votes: votes, roles: roles, source: source, recordingsNote: recordingsNote,
             comparisonNote: comparisonNote, bookkeeping: bookkeeping.subtracting([name]))

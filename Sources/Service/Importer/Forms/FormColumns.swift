@@ -110,6 +110,12 @@ struct FormColumns {
     /// A row's whole answer, as `ItemFields.answer` reads it.
     func answer(_ row: Int) -> String? {
         var values = answers(row)
+        // The column `label` may hold whole answers even if a question has that name.
+        if values.count == 1, let whole = values["label"]?.decoded.members, !whole.isEmpty,
+            whole.keys.allSatisfy({ form[question: $0] != nil })
+        {
+            return JSONTree.object(whole).json
+        }
         if let label = roles.label?.cell(row) {
             guard !values.isEmpty, let main = form.mainQuestion, JSONTree(label)?.members == nil else { return label }
             values[main.name] = .string(label)

@@ -46,10 +46,10 @@ package struct VersionDiff: Sendable {
 
 extension VersionDiff {
     /// Counts one example and returns the ways in which it changed.
-    mutating func count(before: State?, after: State?) -> [Kind] {
+    mutating func count(before: State?, after: State?, areEqual: (String, String) -> Bool) -> [Kind] {
         var kinds: [Kind] = []
         if let before, let after {
-            if before.label != after.label { kinds.append(.relabeled) }
+            if !areEqual(before.label, after.label) { kinds.append(.relabeled) }
             if before.split != after.split {
                 kinds.append(.moved)
                 moves[Move(from: before.split, to: after.split), default: 0] += 1

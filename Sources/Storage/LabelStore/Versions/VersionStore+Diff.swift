@@ -1,3 +1,4 @@
+internal import Consensus
 package import QuorumCore
 
 extension VersionStore {
@@ -12,6 +13,11 @@ extension VersionStore {
         pageSize: Int = 4096
     ) async throws(StoreError) -> VersionDiff {
         var diff = VersionDiff(base: base, version: version)
+        let (old, new) = (try await project(of: base.id).form, try await project(of: version.id).form)
+        // A form that has grown spells the same answers differently.
+        func areEqual(_ before: String, _ after: String) -> Bool {
+            before == after || old != new && old.values(in: before).members == new.values(in: after).members
+        }
         var cursor = TaskID(0)
         while true {
             let page = try await read { [cursor] (db) throws(StoreError) in
@@ -22,7 +28,7 @@ extension VersionStore {
             var listed: [VersionDiff.Kind: [ExamplePair]] = [:]
             // `diff.count` tallies every pair. Only the first `maxExamples` of each kind are listed.
             for pair in page {
-                for kind in diff.count(before: pair.before, after: pair.after)
+                for kind in diff.count(before: pair.before, after: pair.after, areEqual: areEqual)
                 where diff.counts[kind, default: 0] <= maxExamples {
                     listed[kind, default: []].append(pair)
                 }

@@ -144,13 +144,15 @@ extension VersionStore.Transaction {
         let number: Int = try fetchOne(
             "SELECT COUNT(*) FROM version WHERE project = $1 AND unfinished = 0", request.project)
         let name = "v\(number + 1)"
+        let contested: Int = try fetchOne(
+            "SELECT COUNT(*) FROM task WHERE project = $1 AND state = 'contested'", request.project)
         let finished = try run(
             """
             UPDATE version SET name = $2, digest = $3, parent = $4, examples = $5, task_filter = $6, created_at = $7,
-                keeps_splits = $8, unfinished = 0
+                keeps_splits = $8, contested = $9, unfinished = 0
             WHERE id = $1
             """, id, name, summary.digest, summary.parent, summary.examples, request.filter?.json, request.at,
-            request.keepsSplits)
+            request.keepsSplits, request.filter == nil ? contested : 0)
         guard finished == 1 else { return nil }
         try enqueueWebhookEvent(
             .versionFrozen, in: request.project,

@@ -1,0 +1,92 @@
+"""No figure looks better because of what it leaves out, or depends on the order in which parts are listed."""
+
+import itertools
+import json
+
+import pytest
+
+from support.form_imports import lines
+from support.forms import FormTeam, choice
+from support.lifecycle import quorum
+
+TEXT = [{"name": "text"}]
+ENTITIES = [{"start": 0, "end": 3, "label": "person"}, {"start": 14, "end": 18, "label": "place"}]
+LINKED = {"entities": ENTITIES, "links": [{"from": 0, "to": 1, "label": "in"}]}
+REORDERED = {"entities": ENTITIES[::-1], "links": [{"from": 1, "to": 0, "label": "in"}]}
+
+
+def items(count: int) -> list[dict]:
+    return [{"id": n, "text": f"Text {n}"} for n in range(count)]
+
+
+def frozen(team: FormTeam) -> list:
+    version = team.call("lead", "POST", f"{team.path}/versions", {"ratios": {"train": 1, "validation": 0, "test": 0}})
+    return ["--data", team.site.data, "--project", team.id, "--version", version["name"]]
+
+
+def agreement(*arguments) -> dict:
+    [check] = json.loads(quorum("measure", *arguments, "--checks", "labels.agreement", "--json", "-").stdout)["checks"]
+    return check
+
+
+def test_labels_without_an_added_question_do_not_justify_accepting_it(site):
+    team = FormTeam(site, [choice("label")], items(4), TEXT, "1/1")
+    team.import_rows([{"id": n, "annotator": "old", "label": "yes"} for n in range(2)], "&as=annotations")
+    team.change_form(questions=[choice("label"), choice("toxic")])
+    whole = {"label": "yes", "toxic": "yes"}
+    team.import_rows([{"id": 2, "annotator": "old"} | whole], "&as=annotations")
+    team.import_rows([{"id": n, "model": "m", "score": 0.9, "label": whole} for n in range(4)], "&as=predictions")
+    [model] = team.call("lead", "GET", f"{team.path}/model/report")["models"]
+    assert (model["acceptance"]["labels"], model["acceptance"]["waiting"]) == (1, 1)
+
+
+@pytest.mark.parametrize("contested, verdict", [(1, "pass"), (10, "warn")])
+def test_agreement_does_not_pass_by_leaving_out_contested_tasks(site, contested, verdict):
+    team = FormTeam(site, [choice("safe")], items(20), TEXT, "2/2")
+    team.import_rows([
+        {"id": n, "annotator": f"old {person}", "safe": ["yes", "no"][person if n < contested else n % 2]}
+        for n in range(20) for person in range(2)], "&as=annotations")
+    check = agreement(*frozen(team))
+    assert check["verdict"] == verdict and "still contested" in check["summary"]
+
+
+def test_a_sole_question_about_each_item_has_one_figure(site):
+    question = {"name": "stars", "kind": "rating", "each": "replies"}
+    team = FormTeam(site, [question], [{"replies": ["a", "b", "c"]}], [{"name": "replies", "list": True}])
+    team.vote({"stars": [1, 3, 5]}, {"stars": [1, 3, 4]})
+    quality = team.call("lead", "GET", f"{team.path}/quality")
+    assert quality["agreement"] == quality["questions"][0]["agreement"]
+
+
+def test_relations_are_scored_between_the_models_own_entities(site, tmp_path):
+    team = FormTeam(site, [
+        {"name": "entities", "kind": "span", "labels": ["person", "place"]},
+        {"name": "links", "kind": "relations", "on": "entities", "labels": ["in"]}])
+    team.vote(LINKED, LINKED)
+    version = frozen(team)
+    for answer, expected in [(REORDERED, 1), (LINKED | {"entities": ENTITIES[::-1]}, 0)]:
+        (tmp_path / "model.jsonl").write_text(lines({"text": "Ada met Bo in Oslo"} | answer))
+        done = quorum("evaluate", *version, "--question", "links", tmp_path / "model.jsonl", "--json", "-")
+        assert json.loads(done.stdout)["scores"][0]["value"] == expected
+
+
+def test_relations_between_different_entities_are_not_voted_on(tmp_path):
+    votes = tmp_path / "votes.jsonl"
+    for second, status in [(LINKED, 0), (REORDERED, 2)]:
+        votes.write_text(lines({"task": 1, "worker": "a"} | LINKED, {"task": 1, "worker": "b"} | second))
+        done = quorum("consensus", votes, "--label", "links", "--out", "-")
+        assert done.returncode == status, done.stderr
+    assert "list different 'entities'" in done.stderr
+
+
+def test_opposite_rankings_are_not_taken_for_equal_sets(tmp_path):
+    (tmp_path / "votes.jsonl").write_text(lines(*(
+        {"task": task, "worker": f"w{step}", "label": order[::step]}
+        for task, order in enumerate(itertools.permutations(range(4))) for step in (1, -1))))
+    assert agreement(tmp_path / "votes.jsonl")["verdict"] == "fail"
+
+
+def test_numbers_that_agree_as_a_scale_get_that_figure_too(tmp_path):
+    (tmp_path / "votes.jsonl").write_text(lines(*(
+        {"task": task, "worker": f"w{shift}", "label": task % 8 + shift} for task in range(40) for shift in (0, 1))))
+    assert "if the numbers are a scale" in agreement(tmp_path / "votes.jsonl")["summary"]
