@@ -28,7 +28,7 @@ def test_names_in_the_code_page_of_windows(service, encoding, names):
     archive = zipped({name: bursts(number) for number, name in enumerate(raw, 1)} | {"metadata.csv": manifest})
     for placeholder, name in raw.items():
         archive = archive.replace(placeholder.encode(), name.encode(encoding))
-    root = service.project(names[0], kind="transcription", labels=[])
+    root = service.project(" ".join(names), kind="transcription", labels=[])
     service.call("POST", f"{root}/imports", archive, filename="corpus.zip")
     assert {source["filename"] for source in service.call("GET", f"{root}/sources")["sources"]} == set(raw.values())
 

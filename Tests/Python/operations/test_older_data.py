@@ -109,11 +109,12 @@ def test_a_newer_database_is_refused(tmp_path):
 
 
 def test_an_upgrade_finishes_a_bulk_action_and_spares_the_files_of_forms(tmp_path, database):
-    unfinished = """
+    changes = """
+        UPDATE project SET form = REPLACE(form, '"text"}],', '"text"},{"name":"photo","type":"image"}],') WHERE id = 4;
         INSERT INTO task_action (project, expert, action, label, note, state, created_at)
         VALUES (1, 1, 'discard', '', '', 'applying', 1);
         INSERT INTO task_action_item (task_action, task, outcome) SELECT MAX(id), 4, 'pending' FROM task_action"""
-    with Server(older_data(63, tmp_path / "data", database, unfinished), database) as visitor:
+    with Server(older_data(63, tmp_path / "data", database, changes), database) as visitor:
         session = visitor.call("POST", "/api/v1/session", {"name": "lead", "password": "fixture-password"})
         lead = Client(visitor.base, session["token"])
         wait_for(lambda: lead.call("GET", "/api/v1/tasks/4")["state"] == "discarded", "the action")

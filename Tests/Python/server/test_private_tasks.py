@@ -36,7 +36,7 @@ def test_settling_a_group_leaves_a_private_task(crew):
     project.call("rae", "POST", "/groups", {"basis": "text"})
     flag(project, {"task": project.tasks()[0]}, "rae")
     for act in ({"action": "confirm"}, {"action": "settle", "label": "cat"}):
-        [group] = project.call("rae", "GET", "/groups")["groups"]
+        [group] = (entry["group"] for entry in project.call("rae", "GET", "/groups")["groups"])
         project.call("rae", "POST", f"/groups/{group['id']}/acts", act | {"revision": group["revision"]})
     assert [task["state"] for task in project.tasks()] == ["open", "settled", "settled"]
 

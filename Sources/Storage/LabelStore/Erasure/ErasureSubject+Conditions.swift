@@ -58,7 +58,7 @@ extension ErasureSubject {
              OR EXISTS (SELECT 1 FROM companion_speaker k WHERE k.source = s.id AND k.name = $2)
              OR \(isCompanion) AND (r.group_name = $2 OR r.blob_erased_at IS NOT NULL OR EXISTS (
                 SELECT 1 FROM chunk c WHERE c.source = r.id
-                AND ($2 IN (c.group_name, c.speaker) OR \(Chunk.hasVoice(of: "$2"))))))
+                AND ($2 IN (c.group_name, c.speaker) OR \(Chunk.hasVoice(of: "$2")))))))
             """
         }
     }
