@@ -6,9 +6,9 @@ extension Chunk {
     static func isOfSpeaker(_ name: String) -> String {
         let cells = ["speaker", "Speaker", "SPEAKER"].map { "json(\(Dialect.metadataText)) ->> '\($0)'" }
         return """
-            (\(name) IN (COALESCE(c.group_name, s.group_name), c.speaker,
-                CASE WHEN LOWER(c.metadata) LIKE '%"speaker"%'
-                THEN TRIM(CAST(COALESCE(\(cells.joined(separator: ", "))) AS TEXT)) END) OR \(hasVoice(of: name)))
+            (CASE WHEN LOWER(c.metadata) LIKE '%"speaker"%'
+                THEN TRIM(CAST(COALESCE(\(cells.joined(separator: ", "))) AS TEXT)) END = \(name)
+             OR \(name) IN (COALESCE(c.group_name, s.group_name), c.speaker) OR \(hasVoice(of: name)))
             """
     }
 

@@ -13,10 +13,11 @@ enum Privacy {
     /// The task is private, and user `$2` is not among those who flagged it.
     static let isHiddenFromUser = "(\(isPrivate) AND NOT EXISTS (\(flags) AND f.author = $2))"
 
+    /// It is one flat query, because it stands deep inside others, and SQLite's parser has a small stack.
     static let awaitsErasure = """
-        EXISTS (SELECT 1 FROM operation o WHERE o.project = t.project AND o.kind = 'erasure' AND EXISTS (
-            SELECT 1 FROM chunk c JOIN source s ON s.id = c.source
-            WHERE c.id = t.chunk AND (s.id = o.source OR \(Chunk.isOfSpeaker("o.speaker")))))
+        EXISTS (SELECT 1 FROM operation o CROSS JOIN chunk c CROSS JOIN source s
+            WHERE o.project = t.project AND o.kind = 'erasure' AND c.id = t.chunk AND s.id = c.source
+            AND (\(Chunk.isOfSpeaker("o.speaker")) OR s.id = o.source))
         """
 
     /// SQL for the tasks of project `$1` that were ever flagged as private, and for those whose flag is open.
