@@ -81,6 +81,9 @@ def unfinished_copy(service: Deployment, name: str, speaker: str) -> str:
     service.sql(f"DELETE FROM task WHERE chunk IN (SELECT id FROM chunk WHERE {later})")
     service.sql(f"DELETE FROM chunk WHERE {later}")
     service.sql(f"INSERT INTO source_copy (source, original, last_ordinal) VALUES ({source}, {original}, 1)")
+    service.sql(
+        "INSERT INTO operation (project, kind, subject) "
+        f"SELECT {copy}, 'copy', project FROM source WHERE id = {original}")
     return f"/projects/{copy}"
 
 

@@ -1,6 +1,7 @@
 """A server without users, together with its clock and its database."""
 
 import contextlib
+import functools
 import subprocess
 from pathlib import Path
 
@@ -29,8 +30,9 @@ class Deployment:
         self.api = Api(self.server.port)
         self.running.callback(self.api.connection.close)
 
-    @property
+    @functools.cached_property
     def setup_token(self) -> str:
+        """Its file is deleted once it has been used."""
         return set_up_token(self.server.data)
 
     def quorum(self, *arguments, check: bool = True) -> subprocess.CompletedProcess:
