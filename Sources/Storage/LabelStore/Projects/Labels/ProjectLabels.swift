@@ -22,15 +22,18 @@ package struct ProjectLabels: Sendable, Hashable {
 
     /// Validates an answer and returns its stored form, with former names replaced by the present ones.
     ///
-    /// - Parameter allowedRetired: The retired labels that the answer may use.
+    /// - Parameters:
+    ///   - project: With the `current` labels. Setting a thousand of them for each answer would slow an import down.
+    ///   - allowedRetired: The retired labels that the answer may use.
     func canonical(
         _ answer: String, in context: AnswerContext, in project: Project, allowing allowedRetired: some Sequence<String>
     ) throws(AnswerError) -> String {
         let renamed = project.question.replacingLabels(in: answer, by: successors)
         // Only the retired labels that the answer uses are added, because error messages list the valid labels.
         let used = retired.isEmpty ? [] : project.question.labels(in: renamed)
-        let labels = used.isEmpty ? current : current + allowedRetired.filter(used.contains)
-        return try project.withLabels(labels).question.canonical(renamed, in: context)
+        let added = used.isEmpty ? [] : allowedRetired.filter(used.contains)
+        return try (added.isEmpty ? project : project.withLabels(current + added)).question.canonical(
+            renamed, in: context)
     }
 }
 
@@ -91,7 +94,8 @@ extension TaskDeciding {
         let firstServed: Timestamp? = try fetchOne("SELECT MIN(created_at) FROM assignment WHERE task = $1", task)
         let allowed = labels.retired.filter { _, since in firstServed.map { $0 <= since } ?? false }
         do {
-            return try labels.canonical(answer, in: context, in: project, allowing: allowed.keys)
+            return try labels.canonical(
+                answer, in: context, in: project.withLabels(labels.current), allowing: allowed.keys)
         } catch {
             throw StoreError(.invalid, error.message, field: error.field)
         }

@@ -40,6 +40,7 @@ extension PredictionWriting {
     ) throws(StoreError) -> [ValidatedItem] {
         let existing = try existing(items, in: project.id)
         let labels = try projectLabels(of: project.id)
+        let project = project.withLabels(labels.current)
         var checked: [ValidatedItem] = []
         checked.reserveCapacity(items.count)
         for item in items {
