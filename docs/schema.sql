@@ -514,7 +514,8 @@ CREATE TABLE invitation (
     created_by INTEGER NOT NULL REFERENCES account (id),
     created_at INTEGER NOT NULL,
     expires_at INTEGER NOT NULL,
-    invitee TEXT
+    invitee TEXT,
+    uses_left INTEGER
 );
 CREATE INDEX invitation_project ON invitation (project, id);
 
@@ -548,6 +549,15 @@ CREATE INDEX job_project ON job (project, id);
 CREATE INDEX job_source ON job (source) WHERE source IS NOT NULL;
 CREATE INDEX job_version ON job (version, id) WHERE version IS NOT NULL;
 CREATE INDEX job_waiting ON job (id) WHERE state IN ('queued', 'running');
+
+-- Somebody who has used a team link, and waits for approval.
+CREATE TABLE join_request (
+    project INTEGER NOT NULL REFERENCES project (id),
+    account INTEGER NOT NULL REFERENCES account (id),
+    created_at INTEGER NOT NULL,
+    PRIMARY KEY (project, account)
+);
+CREATE INDEX join_request_account ON join_request (account);
 
 -- What a label means, as annotators read it beside the label.
 CREATE TABLE label_description (
@@ -1361,6 +1371,7 @@ CREATE TABLE version_vote (
     annotation INTEGER NOT NULL REFERENCES annotation (id),
     frozen_answer TEXT,
     frozen_key TEXT,
+    frozen_knew_others INTEGER,
     PRIMARY KEY (version, annotation)
 );
 CREATE INDEX version_vote_annotation ON version_vote (annotation);

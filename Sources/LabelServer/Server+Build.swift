@@ -101,6 +101,7 @@ func buildControllers(
         UserController(store: store, accounts: accounts),
         TokenController(store: store),
         MemberController(store: store),
+        JoinRequestController(store: store),
         InvitationController(store: store, accounts: accounts),
         ProjectController(store: store),
         MarkdownController(),

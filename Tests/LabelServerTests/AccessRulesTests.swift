@@ -43,6 +43,7 @@ import Testing
         GET /api/v1/data-checks: admin, read
         GET /api/v1/deleted-projects: user, read
         GET /api/v1/identities: user
+        GET /api/v1/join-requests: user
         GET /api/v1/login: anybody
         GET /api/v1/model-audio/:task/:file: anybody
         GET /api/v1/model-audio/:task/audio.flac: anybody
@@ -65,6 +66,7 @@ import Testing
         GET /api/v1/projects/:project/imported-splits: results, read
         GET /api/v1/projects/:project/invitations: people, read
         GET /api/v1/projects/:project/jobs: results, read
+        GET /api/v1/projects/:project/join-requests: people, read
         GET /api/v1/projects/:project/labels: results, read
         GET /api/v1/projects/:project/lineage: results, read
         GET /api/v1/projects/:project/member-candidates: people, read
@@ -174,6 +176,7 @@ import Testing
         POST /api/v1/projects/:project/import-previews: curate, manage
         POST /api/v1/projects/:project/imports: curate, manage
         POST /api/v1/projects/:project/invitations: people, manage
+        POST /api/v1/projects/:project/join-requests/:user: people, manage
         POST /api/v1/projects/:project/label-changes: curate, manage
         POST /api/v1/projects/:project/lookups/recording: results, read
         POST /api/v1/projects/:project/lookups/text: results, read

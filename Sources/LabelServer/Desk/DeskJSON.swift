@@ -18,8 +18,10 @@ struct DeskJSON: Codable, Sendable, NamedSchema {
         let submittedAt: DateTime
         /// False if the answer came too late and was only kept.
         let counted: Bool
-        /// Whether it can be corrected or withdrawn.
+        /// Whether it can be corrected.
         let changeable: Bool
+        /// Whether it can also be taken back.
+        let withdrawable: Bool
     }
 
     struct Remark: Codable, Sendable {
@@ -53,7 +55,8 @@ struct DeskJSON: Codable, Sendable, NamedSchema {
             Answer(
                 assignment: $0.assignment, task: json($0.task, $0.chunk, $0.answer, submittedAt: $0.submittedAt),
                 answer: $0.answer,
-                submittedAt: $0.submittedAt.dateTime, counted: $0.isCounted, changeable: $0.isChangeable)
+                submittedAt: $0.submittedAt.dateTime, counted: $0.isCounted, changeable: $0.allowedChange != .nothing,
+                withdrawable: $0.allowedChange == .correctionOrWithdrawal)
         }
         remarks = history.remarks.map {
             Remark(

@@ -30,7 +30,8 @@ struct InvitationController: Controller {
             response: .json(InvitationJSON.self, status: .created)
         ) { _, context, input in
             let (invitation, secret) = try await InvitationService(store: store).invite(
-                to: context.project, as: input.role, name: input.name, hours: input.hours, by: context.user,
+                to: context.project, as: input.role, name: input.name, hours: input.hours, uses: input.uses,
+                by: context.user,
                 actorRole: context.role)
             return InvitationJSON(invitation, by: context.user.name, secret: secret)
         }
@@ -56,7 +57,7 @@ struct InvitationController: Controller {
             let (pending, project) = try await store.accounts.invitation(tokenHash: Secret(input.token).hash, at: .now)
             return InvitationPreviewJSON(
                 project: project, role: pending.invitation.role, name: pending.invitee,
-                expiresAt: pending.invitation.expiresAt.dateTime)
+                expiresAt: pending.invitation.expiresAt.dateTime, needsApproval: pending.usesLeft == nil ? nil : true)
         }
 
         Endpoint(
@@ -87,6 +88,7 @@ private struct InvitationInput: Decodable, ConstrainedSchema {
     static let constraints: [String: JSONSchema] = [
         "role": .cases(of: ProjectRole.self),
         "hours": .range(InvitationService.lifetimeHours),
+        "uses": .range(InvitationService.teamSizes),
     ]
 
     /// The role that the invited person gets in the project.
@@ -95,6 +97,8 @@ private struct InvitationInput: Decodable, ConstrainedSchema {
     let name: String?
     /// How long the link is valid. The default is a week.
     let hours: Int?
+    /// Makes it a team link for this many annotators, each of whom a manager must approve.
+    let uses: Int?
 }
 
 private struct TokenInput: Decodable {

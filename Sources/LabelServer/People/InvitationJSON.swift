@@ -15,6 +15,8 @@ struct InvitationJSON: Codable, Sendable, NamedSchema {
     let createdAt: DateTime
     /// When the link stops working.
     let expiresAt: DateTime
+    /// How many more people can use it. Only present for a team link.
+    let usesLeft: Int?
     /// The secret of the invitation link. Only present when the invitation is created.
     let token: String?
 
@@ -26,6 +28,7 @@ struct InvitationJSON: Codable, Sendable, NamedSchema {
         createdBy = inviter
         createdAt = invitation.createdAt.dateTime
         expiresAt = invitation.expiresAt.dateTime
+        usesLeft = pending.usesLeft
         token = secret?.text
     }
 }
@@ -40,4 +43,6 @@ struct InvitationPreviewJSON: Codable, Sendable {
     @Nullable var name: String?
     /// When the link stops working.
     let expiresAt: DateTime
+    /// Whether a manager must approve each person. Only present for a team link.
+    let needsApproval: Bool?
 }

@@ -1,4 +1,4 @@
-/// A single-use invitation to join a project.
+/// An invitation to join a project.
 public struct Invitation: Sendable, Hashable {
     public let id: InvitationID
     public let project: ProjectID

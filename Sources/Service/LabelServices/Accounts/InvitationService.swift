@@ -4,6 +4,7 @@ package import QuorumCore
 /// Creates invitations to projects.
 package struct InvitationService: Sendable {
     package static let lifetimeHours = 1...720
+    package static let teamSizes = 1...1000
     private static let defaultLifetimeHours = 168
 
     let store: LabelStore
@@ -12,9 +13,10 @@ package struct InvitationService: Sendable {
 
     /// - Parameters:
     ///   - hours: The invitation's lifetime, or nil for one week.
+    ///   - uses: Makes it a team link for this many annotators, each of whom needs approval.
     ///   - actorRole: Limits which roles can be granted.
     package func invite(
-        to project: ProjectID, as role: String, name: String? = nil, hours: Int?, by actor: User,
+        to project: ProjectID, as role: String, name: String? = nil, hours: Int?, uses: Int? = nil, by actor: User,
         actorRole: ProjectRole
     ) async throws -> (PendingInvitation, Secret) {
         let invitee = try FieldRules.optionalName(name, field: "name", maxLength: User.maxNameLength)
@@ -23,12 +25,20 @@ package struct InvitationService: Sendable {
         guard Self.lifetimeHours.contains(hours) else {
             throw DomainError.invalid("hours", "An invitation can be valid for 1 to 720 hours, not \(hours).")
         }
+        if let uses {
+            guard Self.teamSizes.contains(uses) else {
+                throw DomainError.invalid("uses", "A team link can be for 1 to 1000 people, not \(uses).")
+            }
+            guard role == .annotator else {
+                throw DomainError.invalid("role", "A team link is for annotators; change a role after approval.")
+            }
+        }
         let secret = Secret()
         let now = Timestamp.now
         let invitation = try await store.accounts.invite(
-            to: project, as: role, invitee: invitee, tokenHash: secret.hash,
+            to: project, as: role, invitee: invitee, uses: uses, tokenHash: secret.hash,
             expiresAt: now.advanced(by: .seconds(hours * 3600)), by: actor.id, at: now)
-        return (PendingInvitation(invitation, invitee: invitee), secret)
+        return (PendingInvitation(invitation, invitee: invitee, usesLeft: uses), secret)
     }
 }
 

@@ -67,14 +67,14 @@ extension AccountStore {
         tokenHash: String, as identity: ExternalIdentity, named name: String, at: Timestamp
     ) async throws(StoreError) -> (user: User, project: ProjectID) {
         try await write { (db) throws(StoreError) in
-            let invitation = try db.redeemInvitation(tokenHash: tokenHash, at: at)
+            let redeemed = try db.redeemInvitation(tokenHash: tokenHash, at: at)
             if let user = try db.user(with: identity) {
-                try db.accept(invitation, by: user.id, at: at)
-                return (user, invitation.project)
+                try db.accept(redeemed, by: user.id, at: at)
+                return (user, redeemed.invitation.project)
             }
             let user = try db.insertUser(with: identity, named: name, at: at)
-            try db.join(user.id, by: invitation, at: at)
-            return (user, invitation.project)
+            try db.join(user.id, by: redeemed, at: at)
+            return (user, redeemed.invitation.project)
         }
     }
 }

@@ -5,28 +5,33 @@ package struct PendingInvitation: Sendable {
     package let invitation: Invitation
     /// The name of the person that it is for, if the inviter gave one.
     package let invitee: String?
+    /// How many more people can use a team link. nil for an invitation of one person, who needs no approval.
+    package let usesLeft: Int?
 
-    package init(_ invitation: Invitation, invitee: String?) {
+    package init(_ invitation: Invitation, invitee: String?, usesLeft: Int?) {
         self.invitation = invitation
         self.invitee = invitee
+        self.usesLeft = usesLeft
     }
 }
 
 extension AccountStore {
-    /// Creates a single-use invitation to a project. Only the token's hash is stored.
+    /// Creates an invitation to a project. Only the token's hash is stored.
     ///
-    /// - Parameter invitee: The name of the person that it is for. It is kept only as long as the invitation.
+    /// - Parameters:
+    ///   - invitee: The name of the person that it is for. It is kept only as long as the invitation.
+    ///   - uses: Makes it a team link for this many people.
     package func invite(
-        to project: ProjectID, as role: ProjectRole, invitee: String? = nil, tokenHash: String,
+        to project: ProjectID, as role: ProjectRole, invitee: String? = nil, uses: Int? = nil, tokenHash: String,
         expiresAt: Timestamp, by actor: UserID, at: Timestamp
     ) async throws(StoreError) -> Invitation {
         try await write { (db) throws(StoreError) in
             try db.run("DELETE FROM invitation WHERE expires_at <= $1", at)
             let id: InvitationID = try db.fetchOne(
                 """
-                INSERT INTO invitation (token_hash, project, role, created_by, created_at, expires_at, invitee)
-                VALUES ($1, $2, $3, $4, $5, $6, $7) RETURNING id
-                """, tokenHash, project, role.rawValue, actor, at, expiresAt, invitee)
+                INSERT INTO invitation (token_hash, project, role, created_by, created_at, expires_at, invitee, uses_left)
+                VALUES ($1, $2, $3, $4, $5, $6, $7, $8) RETURNING id
+                """, tokenHash, project, role.rawValue, actor, at, expiresAt, invitee, uses)
             db.audit("invitation.made", "project \(project)", detail: "invitation \(id) \(role)", by: actor, at: at)
             return Invitation(
                 id: id, project: project, role: role, createdBy: actor, createdAt: at, expiresAt: expiresAt)
@@ -74,9 +79,9 @@ extension AccountStore {
     /// - Throws: `.notFound` if it is no longer valid, or `.conflict` if the user is already a member.
     package func accept(tokenHash: String, by user: UserID, at: Timestamp) async throws(StoreError) -> ProjectID {
         try await write { (db) throws(StoreError) in
-            let invitation = try db.redeemInvitation(tokenHash: tokenHash, at: at)
-            try db.accept(invitation, by: user, at: at)
-            return invitation.project
+            let redeemed = try db.redeemInvitation(tokenHash: tokenHash, at: at)
+            try db.accept(redeemed, by: user, at: at)
+            return redeemed.invitation.project
         }
     }
 
@@ -87,10 +92,10 @@ extension AccountStore {
         tokenHash: String, asNew name: String, passwordHash: String, at: Timestamp
     ) async throws(StoreError) -> (user: User, project: ProjectID) {
         try await write { (db) throws(StoreError) in
-            let invitation = try db.redeemInvitation(tokenHash: tokenHash, at: at)
+            let redeemed = try db.redeemInvitation(tokenHash: tokenHash, at: at)
             let user = try db.insertUser(name: name, passwordHash: passwordHash, role: .member, by: nil, at: at)
-            try db.join(user.id, by: invitation, at: at)
-            return (user, invitation.project)
+            try db.join(user.id, by: redeemed, at: at)
+            return (user, redeemed.invitation.project)
         }
     }
 }
@@ -106,17 +111,23 @@ extension AccountStore.Transaction {
     }
 
     /// Adds an existing user to the project of a redeemed invitation.
-    func accept(_ invitation: Invitation, by user: UserID, at: Timestamp) throws(StoreError) {
-        guard try role(of: user, in: invitation.project) == nil else {
+    func accept(_ redeemed: PendingInvitation, by user: UserID, at: Timestamp) throws(StoreError) {
+        guard try role(of: user, in: redeemed.invitation.project) == nil else {
             throw StoreError(
                 .conflict, "You are already a member of this project; someone else can still use the link.")
         }
-        try join(user, by: invitation, at: at)
+        try join(user, by: redeemed, at: at)
     }
 
-    /// Adds a new member and logs the invitation, so that the inviter can be traced.
-    func join(_ user: UserID, by invitation: Invitation, at: Timestamp) throws(StoreError) {
-        try addMember(user, to: invitation.project, as: invitation.role, by: user, at: at)
+    /// Adds a member, or with a team link a request to become one. The log names the invitation, so that the inviter
+    /// can be traced.
+    func join(_ user: UserID, by redeemed: PendingInvitation, at: Timestamp) throws(StoreError) {
+        let invitation = redeemed.invitation
+        if redeemed.usesLeft == nil {
+            try addMember(user, to: invitation.project, as: invitation.role, by: user, at: at)
+        } else {
+            try addJoinRequest(of: user, to: invitation.project, at: at)
+        }
         audit(
             "invitation.accepted", "project \(invitation.project)", detail: "invitation \(invitation.id)", by: user,
             at: at)
@@ -133,22 +144,26 @@ extension AccountStore.Transaction {
         return true
     }
 
-    /// Consumes an invitation. If several requests redeem it concurrently, only one succeeds.
-    func redeemInvitation(tokenHash: String, at: Timestamp) throws(StoreError) -> Invitation {
-        let invitation = try invitation(tokenHash: tokenHash, at: at).invitation
-        guard try remove(invitation.id, at: at) else {
+    /// Takes one use of an invitation. If several requests compete for the last, only one succeeds.
+    func redeemInvitation(tokenHash: String, at: Timestamp) throws(StoreError) -> PendingInvitation {
+        let pending = try invitation(tokenHash: tokenHash, at: at)
+        let id = pending.invitation.id
+        if try run("UPDATE invitation SET uses_left = uses_left - 1 WHERE id = $1 AND uses_left > 1", id) == 1 {
+            return pending
+        }
+        guard try remove(id, at: at) else {
             throw StoreError(.notFound, "Someone else has just used this invitation; ask for a new one.")
         }
-        return invitation
+        return pending
     }
 }
 
 extension PendingInvitation: RowRecord {
     /// Columns of `invitation i`.
-    static let columns: ColumnList = "\(Invitation.columns), i.invitee"
+    static let columns: ColumnList = "\(Invitation.columns), i.invitee, i.uses_left"
 
     init(row: inout Row) throws(StoreError) {
-        try self.init(row.next(), invitee: row.next())
+        try self.init(row.next(), invitee: row.next(), usesLeft: row.next())
     }
 }
 

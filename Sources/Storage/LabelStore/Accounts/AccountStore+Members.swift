@@ -95,6 +95,7 @@ extension AccessChanging {
         try run(
             "INSERT INTO membership (account, project, role, since) VALUES ($1, $2, $3, $4)", user, project,
             role.rawValue, at)
+        try run("DELETE FROM join_request WHERE project = $1 AND account = $2", project, user)
         audit("member.added", "project \(project)", detail: "user \(user) \(role)", by: actor, at: at)
     }
 }

@@ -34,7 +34,7 @@ extension AccountStore.Transaction {
 
 extension AccessChanging {
     func deleteCredentials(of user: UserID) throws(StoreError) {
-        for table in ["session", "api_token", "identity"] {
+        for table in ["session", "api_token", "identity", "join_request"] {
             try run("DELETE FROM \(table) WHERE account = $1", user)
         }
         try run("DELETE FROM invitation WHERE created_by = $1", user)

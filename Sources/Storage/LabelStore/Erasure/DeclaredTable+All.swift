@@ -359,6 +359,7 @@ extension DeclaredTable {
             mentions: [Mention(in: "invitee", effect: .set("invitee = NULL")) { _ in [.user: "invitee IS NOT NULL"] }]),
         DeclaredTable("preference", [.identity: "name value"], deleteWithUser),
         DeclaredTable("member_skill", [.setting: "skill"], deleteWithUser),
+        DeclaredTable("join_request", [:], deleteWithUser),
         DeclaredTable("membership", [.nothingPersonal: "role"], deleteWithUser),
         // The control character keeps the new `name_key` apart from real user names.
         DeclaredTable(

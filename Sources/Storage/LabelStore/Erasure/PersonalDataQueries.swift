@@ -28,6 +28,7 @@ enum PersonalDataQueries {
         Query("identity", "i.issuer i.subject i.connected_at", "FROM identity i WHERE i.account = $1 ORDER BY i.id"),
         Query("preference", "p.name p.value", "FROM preference p WHERE p.account = $1 ORDER BY p.name"),
         Query("membership", "m.project m.role m.since", "FROM membership m WHERE m.account = $1 ORDER BY m.project"),
+        Query("join request", "r.project r.created_at", "FROM join_request r WHERE r.account = $1 ORDER BY r.project"),
         Query("skill", "k.project k.skill", "FROM member_skill k WHERE k.account = $1 ORDER BY k.project, k.skill"),
         Query("allocation", "p.allocation", "FROM allocation_person p WHERE p.account = $1 ORDER BY p.allocation"),
         Query(

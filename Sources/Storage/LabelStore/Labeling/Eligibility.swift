@@ -58,10 +58,10 @@ enum Eligibility {
     }
 
     /// SQL for the first `Obstacle` that is stored with the task, or null.
-    private static func obstacle(for account: String) -> String {
+    private static func obstacle(for account: String, informedIf informed: String? = nil) -> String {
         """
         CASE WHEN t.barred = \(account) THEN '\(Obstacle.ownUpload)'
-             WHEN \(isInformed(account)) THEN '\(Obstacle.sawAnswers)'
+             WHEN \(informed ?? isInformed(account)) THEN '\(Obstacle.sawAnswers)'
              WHEN \(lacksSkill(account)) THEN '\(Obstacle.lacksSkill)'
              WHEN NOT \(hasContent) THEN '\(Obstacle.noContent)'
              WHEN \(Privacy.isWithheld) THEN '\(Obstacle.withheld)' END
@@ -79,6 +79,16 @@ enum Eligibility {
 
     /// A query for the obstacle to user `$2` keeping task `$1`.
     fileprivate static let toKeeping = "SELECT \(obstacle(for: "$2")) FROM task t WHERE t.id = $1"
+
+    /// Like `toKeeping`, for a user who has been shown the task's answers.
+    fileprivate static let toCorrecting =
+        "SELECT \(obstacle(for: "$2", informedIf: hasOthersAnswers)) FROM task t WHERE t.id = $1"
+
+    private static let hasOthersAnswers = """
+        EXISTS (SELECT 1 FROM annotation WHERE task = $1 AND annotator <> $2
+                UNION ALL SELECT 1 FROM uncounted_answer WHERE task = $1 AND annotator <> $2
+                UNION ALL SELECT 1 FROM adjudication WHERE task = $1 AND expert <> $2)
+        """
 
     /// A query for the obstacle to user `$2` taking task `$1` at the time `$3`.
     fileprivate static let toTaking = """
@@ -128,6 +138,13 @@ extension LockedAnnotator {
 }
 
 extension Leasing {
+    /// Whether nothing keeps the author from a task that they have answered, except having seen their own answer.
+    func mayCorrect(_ task: LockedTask, _ author: LockedAnnotator, at: Timestamp) throws(StoreError) -> Bool {
+        guard let obstacle = try obstacle(to: task, for: author, isHeld: true, at: at) else { return true }
+        guard obstacle == .sawAnswers, !task.isGold else { return false }
+        return try one(Eligibility.toCorrecting, task.id, author.id).decode(Eligibility.Obstacle?.self) == nil
+    }
+
     /// Returns why the annotator may not answer the task, or nil if they may. Whether the task has room for another
     /// answer is a separate question.
     ///

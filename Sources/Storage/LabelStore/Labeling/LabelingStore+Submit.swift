@@ -153,6 +153,12 @@ extension LabelingStore.Transaction {
         return (annotation, .open)
     }
 
+    func voteKey(of answer: String, in project: Project) throws(StoreError) -> String {
+        let key = project.key(of: answer)
+        guard !key.isEmpty else { throw StoreError(.invalid, "The answer has no visible characters; enter it again.") }
+        return key
+    }
+
     private func takeLabel(of task: TaskID) throws(StoreError) -> StoredLabel? {
         let row = try first("SELECT \(StoredLabel.columns) FROM consensus d WHERE d.task = $1", task)
         try run("DELETE FROM consensus WHERE task = $1", task)
@@ -162,8 +168,7 @@ extension LabelingStore.Transaction {
     private func insert(
         _ answer: String, to locked: LockedAssignment, in project: Project, at: Timestamp
     ) throws(StoreError) -> Annotation {
-        let key = project.key(of: answer)
-        guard !key.isEmpty else { throw StoreError(.invalid, "The answer has no visible characters; enter it again.") }
+        let key = try voteKey(of: answer, in: project)
         let (id, isSecondAttempt) = try one(
             """
             INSERT INTO annotation (task, annotator, assignment, answer, answer_key, submitted_at, prediction)

@@ -30,7 +30,7 @@ enum Schema {
         sql(v61ChunkProfiles), sql(v62Similarity), sql(v63TextIndex),
         Migration { (db) throws(StoreError) in try v64ToneLetters(db) },
         sql(v65FollowUps), sql(v66Operations), sql(v67Erasure), sql(v68ChunkHashes), sql(v69CommittedAnswers),
-        sql(v70Voices), sql(v71ContestedCount),
+        sql(v70Voices), sql(v71ContestedCount), sql(v72TeamLinks), sql(v73FrozenBlindness),
     ]
 
     /// A migration that only runs statements.

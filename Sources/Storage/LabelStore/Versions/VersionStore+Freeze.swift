@@ -115,8 +115,10 @@ private enum CopiedVersion: Sendable {
 extension VersionStore.Transaction {
     /// Inserts a placeholder version that stays hidden until it is finished.
     ///
-    /// - Parameter at: The start of this attempt. Authors can no longer change their earlier answers.
+    /// - Parameter at: The start of this attempt. Authors can no longer withdraw their earlier answers.
     fileprivate func beginVersion(_ request: FreezeRequest, at: Timestamp) throws(StoreError) -> VersionID {
+        // Waits for the transactions that have called `holdOffFreezing`.
+        try lockProject(request.project)
         try requireActive(request.project)
         var random = SystemRandomNumberGenerator()
         let name = "unfinished-\(random.next())-\(random.next())"
@@ -174,5 +176,16 @@ extension VersionStore.Transaction {
 extension ExportTracing {
     func lastErasure(in project: ProjectID) throws(StoreError) -> Int64 {
         try fetchOne("SELECT COALESCE(MAX(id), 0) FROM erasure WHERE project = $1", project)
+    }
+}
+
+extension LabelingStore.Transaction {
+    /// Keeps a freeze from starting until this transaction ends. One that is under way has read the answers but not yet
+    /// stored its votes, so it could not keep an answer that changes now.
+    func holdOffFreezing(_ project: ProjectID) throws(StoreError) {
+        try lockProject(project)
+        guard try !exists("SELECT 1 FROM version WHERE project = $1 AND unfinished = 1", project) else {
+            throw StoreError(.taskClosed, "A version is being frozen; correct this answer again when it is done.")
+        }
     }
 }

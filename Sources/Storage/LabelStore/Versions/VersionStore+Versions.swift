@@ -145,7 +145,8 @@ extension ExampleRow: RowRecord {
 
 extension VersionVote: RowRecord {
     /// Columns of `annotation a` and `version_vote o`.
-    static let columns: ColumnList = "a.id, a.task, a.annotator, \(answerAndKey), a.knew_others"
+    static let columns: ColumnList =
+        "a.id, a.task, a.annotator, \(answerAndKey), COALESCE(o.frozen_knew_others, a.knew_others)"
     /// The answer and its key as they were frozen. A key is kept only if it differs from its answer.
     static let answerAndKey =
         "COALESCE(o.frozen_answer, a.answer), COALESCE(o.frozen_key, o.frozen_answer, a.answer_key)"

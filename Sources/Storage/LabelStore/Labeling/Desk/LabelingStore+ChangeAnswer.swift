@@ -19,7 +19,10 @@ extension LabelingStore {
             if let second = try db.secondAnswer(to: locked.task, by: annotator) {
                 return try db.withdraw(second, to: locked, in: project, until: at.advanced(by: lease), at: at)
             }
-            guard try db.isChangeable(annotation, to: locked.task, by: author, in: project, at: at) else {
+            guard
+                try db.allowedChange(of: annotation, to: locked.task, by: author, in: project, at: at)
+                    == .correctionOrWithdrawal
+            else {
                 throw StoreError.unchangeable
             }
             if case let added = project.form.amendment(of: annotation.answer, submittedAt: annotation.submittedAt),
@@ -68,11 +71,9 @@ extension LabelingStore {
                 return try db.addSecondAnswer(answer, to: again, in: project, at: at).0
             }
             guard earlier.answer != answer else { return earlier }
-            guard locked.state == .answered,
-                try db.isChangeable(earlier, to: locked.task, by: author, in: project, at: at)
-            else {
-                throw StoreError.unchangeable
-            }
+            let change = try db.allowedChange(of: earlier, to: locked.task, by: author, in: project, at: at)
+            guard locked.state == .answered, change != .nothing else { throw StoreError.unchangeable }
+            if change == .correction { try db.holdOffFreezing(project.id) }
             try db.requireAsCommitted(answer, to: locked, in: project)
             try db.recordSides(isSwapped: isSwapped, of: id, in: project)
             if case let added = project.form.amendment(of: earlier.answer, submittedAt: earlier.submittedAt),
@@ -86,6 +87,9 @@ extension LabelingStore {
                     db.annotation(of: id) ?? earlier, by: answer, to: db.lockAssignment(id, of: annotator), in: project,
                     answeredAt: locked.assignment.expiresAt, at: at
                 ).0
+            }
+            if change == .correction {
+                return try db.correctInPlace(earlier, to: answer, of: locked, in: project, at: at)
             }
             try db.retract(earlier, of: locked, as: .corrected, in: project, by: annotator, until: at, at: at)
             let (annotation, _) = try db.add(

@@ -10,7 +10,7 @@ package struct DeskHistory: Sendable {
         package let submittedAt: Timestamp
         /// False for a late answer.
         package let isCounted: Bool
-        package let isChangeable: Bool
+        package let allowedChange: AnswerChange
     }
 
     package let form: Form
@@ -77,12 +77,12 @@ extension LabelingStore.Transaction {
             let (assignment, annotation, locked) = try row.decode(AssignmentID.self, Annotation.self, LockedTask.self)
             let (task, chunk) = try content(of: annotation.task)
             let second = try secondAnswer(to: locked, by: annotator)
-            let isChangeable = try isChangeable(annotation, to: locked, by: author, in: project, at: at)
+            let change = try allowedChange(of: annotation, to: locked, by: author, in: project, at: at)
             answers.append(
                 DeskHistory.Answer(
                     assignment: assignment, task: task, chunk: chunk, answer: second?.answer ?? annotation.answer,
                     submittedAt: second?.submittedAt ?? annotation.submittedAt, isCounted: true,
-                    isChangeable: second?.isChangeable ?? isChangeable))
+                    allowedChange: second.map { $0.isChangeable ? .correctionOrWithdrawal : .nothing } ?? change))
         }
         return answers
     }
@@ -103,7 +103,7 @@ extension LabelingStore.Transaction {
             answers.append(
                 DeskHistory.Answer(
                     assignment: assignment, task: task, chunk: chunk, answer: late.answer,
-                    submittedAt: late.submittedAt, isCounted: false, isChangeable: false))
+                    submittedAt: late.submittedAt, isCounted: false, allowedChange: .nothing))
         }
         return answers
     }

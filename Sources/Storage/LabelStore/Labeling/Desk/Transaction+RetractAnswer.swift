@@ -14,6 +14,14 @@ private let isReviewed = """
                 AND d.method IN ('\(ConsensusLabel.adjudicated)', '\(ConsensusLabel.predicted)')))
     """
 
+/// What an author may still do with an answer.
+package enum AnswerChange: Sendable {
+    case nothing
+    /// A version may refer to the answer, or its author can no longer lease the task, so its row has to stay.
+    case correction
+    case correctionOrWithdrawal
+}
+
 extension LabelingStore {
     /// Returns all tasks whose state the annotator may still be able to sway by changing an answer, and some more.
     /// Nothing that they are shown may depend on these tasks' labels.
@@ -43,24 +51,28 @@ extension LabelingStore.Transaction {
     ) throws(StoreError) -> Bool {
         guard task.secondLook != author.id else { return false }
         guard try obstacle(to: task, for: author, isHeld: true, at: at) == nil else { return false }
+        guard try isUnreviewedVote(annotation) else { return false }
+        return try !exists("SELECT 1 FROM version_vote WHERE annotation = $1 LIMIT 1", annotation.id)
+    }
+
+    private func isUnreviewedVote(_ annotation: Annotation) throws(StoreError) -> Bool {
         // A first answer that is not known to be blind was imported.
-        return try exists(
+        try exists(
             """
             SELECT 1 FROM annotation a JOIN task t ON t.id = a.task
             WHERE a.id = $1 AND a.pause IS NULL AND t.discarded = 0 AND NOT \(isReviewed)
             AND (a.knew_others = 0 OR \(UncountedAnswer.exists(task: "a.task", annotator: "a.annotator")))
-            AND NOT EXISTS (SELECT 1 FROM version_vote v WHERE v.annotation = a.id)
             """, annotation.id)
     }
 
-    /// Whether the author may correct or withdraw an answer.
+    /// How the author may change an answer.
     ///
     /// This must not depend on the other answers, or trying one's own would reveal them. A freeze or a pause therefore
-    /// makes all earlier answers final, although it only touches those to settled or to unsettled tasks.
-    func isChangeable(
-        _ annotation: Annotation, to task: LockedTask, by author: LockedAnnotator, in project: Project, at: Timestamp
-    ) throws(StoreError) -> Bool {
-        if task.isGold, project.gold.givesFeedback { return false }
+    /// affects all earlier answers, although it only touches those to settled or to unsettled tasks.
+    func allowedChange(
+        of annotation: Annotation, to task: LockedTask, by author: LockedAnnotator, in project: Project, at: Timestamp
+    ) throws(StoreError) -> AnswerChange {
+        if task.isGold, project.gold.givesFeedback { return .nothing }
         // Of an answer that a follow-up has joined, only that can change.
         let isAmended = !project.form.amendment(of: annotation.answer, submittedAt: annotation.submittedAt).isEmpty
         let answeredAt: Timestamp =
@@ -69,21 +81,58 @@ extension LabelingStore.Transaction {
                 "SELECT s.expires_at FROM annotation a JOIN assignment s ON s.id = a.assignment WHERE a.id = $1",
                 annotation.id)
             : annotation.submittedAt
-        let (laterEvents, laterAnswers) = try one(
+        let (laterVersions, laterPauses, laterAnswers) = try one(
             """
-            SELECT (SELECT COUNT(*) FROM version WHERE project = $1 AND created_at >= $3)
-                + (SELECT COUNT(*) FROM pause WHERE project = $1 AND annotator = $2 AND created_at >= $3),
+            SELECT (SELECT COUNT(*) FROM version WHERE project = $1 AND created_at >= $3),
+                   (SELECT COUNT(*) FROM pause WHERE project = $1 AND annotator = $2 AND created_at >= $3),
                 (SELECT COUNT(*) FROM (
                     SELECT 1 FROM assignment WHERE project = $1 AND annotator = $2 AND state = 'answered'
                     AND expires_at > $3 LIMIT \(changeableCount)) s)
             """, project.id, author.id, answeredAt
-        ).decode(Int.self, Int.self)
+        ).decode(Int.self, Int.self, Int.self)
         let isRecent = at < answeredAt.advanced(by: undoPeriod) || laterAnswers < changeableCount
-        guard isRecent, laterEvents == 0 else { return false }
-        guard isAmended else { return try isRetractable(annotation, to: task, by: author, at: at) }
-        guard answeredAt > annotation.submittedAt, try obstacle(to: task, for: author, isHeld: true, at: at) == nil
-        else { return false }
-        return try exists("SELECT 1 FROM task t WHERE t.id = $1 AND t.discarded = 0 AND NOT \(isReviewed)", task.id)
+        guard isRecent, laterPauses == 0 else { return .nothing }
+        if isAmended {
+            guard answeredAt > annotation.submittedAt, try obstacle(to: task, for: author, isHeld: true, at: at) == nil,
+                try exists("SELECT 1 FROM task t WHERE t.id = $1 AND t.discarded = 0 AND NOT \(isReviewed)", task.id)
+            else { return .nothing }
+            return laterVersions == 0 ? .correctionOrWithdrawal : .correction
+        }
+        if laterVersions == 0, try isRetractable(annotation, to: task, by: author, at: at) {
+            return .correctionOrWithdrawal
+        }
+        guard task.secondLook != author.id, try mayCorrect(task, author, at: at), try isUnreviewedVote(annotation)
+        else { return .nothing }
+        return .correction
+    }
+
+    /// Corrects an answer in its row, and decides the task again. Versions keep the vote that they were frozen with.
+    func correctInPlace(
+        _ earlier: Annotation, to answer: String, of locked: LockedAssignment, in project: Project, at: Timestamp
+    ) throws(StoreError) -> Annotation {
+        let (task, author) = (locked.task, earlier.annotator)
+        _ = try voteKey(of: answer, in: project)
+        try record(
+            UncountedAnswer(
+                annotator: author, answer: earlier.answer, reason: .corrected, submittedAt: earlier.submittedAt,
+                recordedAt: at), to: task)
+        if !task.isGold { try run("DELETE FROM consensus WHERE task = $1", task.id) }
+        try run(
+            """
+            UPDATE version_vote SET frozen_knew_others = (SELECT knew_others FROM annotation WHERE id = $1)
+            WHERE annotation = $1 AND frozen_knew_others IS NULL
+            """, earlier.id)
+        try replace(earlier.answer, by: answer, in: .answers, rows: [earlier.id.value], of: project)
+        try markIfNotBlind(earlier.id, of: locked)
+        audit("annotation.corrected", "annotation \(earlier.id)", detail: "task \(task.id)", by: author, at: at)
+        let corrected = try annotation(of: locked.assignment.id) ?? earlier
+        if task.isGold {
+            try run("DELETE FROM gold_answer WHERE annotation = $1", earlier.id)
+            try grade(corrected, in: project, at: at)
+        } else {
+            try decideAgain(task, in: project, by: author, at: at)
+        }
+        return corrected
     }
 
     /// Whether the annotator withdrew their answer from a task that the other votes settle without it. They may answer
@@ -153,8 +202,14 @@ extension LabelingStore.Transaction {
         )
         guard !task.isGold else { return }
         try run("UPDATE task SET state = 'open', answers = answers - 1, leases = leases + 1 WHERE id = $1", task.id)
+        try decideAgain(task, in: project, by: actor, at: at)
+    }
+
+    private func decideAgain(_ task: LockedTask, in project: Project, by actor: UserID, at: Timestamp)
+        throws(StoreError)
+    {
         let state = try decide([task], in: project, by: actor, at: at)[task.id]
-        // The other answers alone may give another label.
+        // A task that stays settled may have another label.
         if task.state == .settled, state == .settled {
             try enqueueWebhookEvent(.settled, of: task.id, in: project.id, at: at)
         }
