@@ -36,7 +36,7 @@ struct ResultController: Controller {
 
         Endpoint(
             .get, "projects/:project/versions/:version/findings.json", name: "get_findings",
-            summary: "Get the tasks behind the warnings and failures of a version's report",
+            summary: "Get the tasks that the checks of a version's report flag",
             access: .member(.results, scopes: [.read]),
             response: .file("application/json")
         ) { request, context in

@@ -74,7 +74,7 @@ struct DataCheckCommand: ParsableCommand {
             try Findings(of: report, rowsIn: output + "/rows", about: input, tasks: nil)
                 .write(to: output + "/findings.json")
             var outcome = DataCheck.Outcome()
-            if let doubted = try DoubtedRows(of: report, rowsIn: output + "/rows", about: input) {
+            if let doubted = try DoubtedRows(rowsIn: output + "/rows", about: input) {
                 try doubted.write(to: output + "/doubted")
                 (outcome.doubtedRows, outcome.doubtedTasks) = (doubted.cells.joined().count, doubted.cells.count)
             }

@@ -33,12 +33,12 @@ struct DoubtedRows: Codable {
     private let spellings: [String: String]
 
     /// Returns nil if no label is doubted, or the labels are not classes that one can choose from.
-    init?(of report: Report, rowsIn folder: String, about input: Dataset) throws {
+    init?(rowsIn folder: String, about input: Dataset) throws {
         guard let column = input.roles.label?.column, !input.roles.schema.isMultiLabel, input.votes == nil,
             input.roles.audio == nil
         else { return nil }
-        let rows = try Findings.labelChecks.filter { (report[check: $0]?.verdict ?? .skipped) > .pass }
-            .flatMap { try FlaggedRows(of: $0, in: folder, about: input).rows() }.distinct
+        let rows = try Findings.labelChecks.flatMap { try FlaggedRows(of: $0, in: folder, about: input).rows() }
+            .distinct
         guard !rows.isEmpty else { return nil }
         files = input.splits.flatMap { $0.files.map(\.path) }.distinct
         let classes = try files.lazy.compactMap { try Self.classLabels(in: $0) }.first

@@ -3,7 +3,7 @@ import DatasetReader
 import Foundation
 import QuorumCore
 
-/// `findings.json`: the rows behind a report's warnings and failures, as the report's page shows and repairs them.
+/// `findings.json`: the rows that a report's checks flag, whatever their verdicts, as its page shows and repairs them.
 struct Findings: Encodable {
     struct Finding: Encodable {
         /// The numbers of flagged rows: in all, by split, by kind of flaw and by column.
@@ -54,7 +54,7 @@ struct Findings: Encodable {
     ///   - folder: The folder with the flagged rows.
     ///   - tasks: For a version, the task of each row of each split.
     init(of report: Report, rowsIn folder: String, about input: Dataset, tasks: [[TaskID]]?) throws {
-        for check in report.checks where check.verdict > .pass {
+        for check in report.checks where check.verdict != .skipped {
             let flagged = try FlaggedRows(of: check.id, in: folder, about: input)
             guard !flagged.lines.isEmpty else { continue }
             func count(by key: (FlaggedRows.Line) -> String?) -> [String: Int] {

@@ -95,6 +95,7 @@ def test_the_page_shows_both_examples_with_what_they_share(tmp_path, new_page):
     page = new_page(tmp_path.as_uri())
     page.goto((tmp_path / "report.html").as_uri())
     finding = page.locator("article").first
+    finding.locator("summary").first.click()
     left, right = finding.locator(".pairs li").first.locator("> div").all()
     assert left.locator("mark").inner_text() == right.locator("mark").inner_text()
     assert "<b>Really</b>" in right.inner_text()

@@ -1,9 +1,9 @@
-"""A data set from elsewhere goes from its files to a report, to people, and back."""
+"""A dataset from elsewhere goes from its files to a report, to people, and back."""
 
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import log_in
+from support.browser import log_in, open_finding
 from support.data_checks import TEST, TRAIN, as_csv
 from support.gate import sentence
 from support.topics import mislabeled, tickets
@@ -24,21 +24,21 @@ def download(page, name: str) -> bytes:
 def test_splits_are_checked_cleaned_and_corrected(site, new_page):
     page = new_page(site.base)
     log_in(page, "lead", "/")
-    page.get_by_role("link", name="Check a data set").click()
+    page.get_by_role("link", name="Check a dataset").click()
     drop(page, **{"reviews_train.csv": as_csv(TRAIN), "reviews_test.csv": as_csv(TEST)})
     expect(page.get_by_role("heading", level=1)).to_contain_text("Do not train on this yet.")
     expect(page.get_by_role("article", name="Copies across splits")).to_contain_text("2 of 12, 17%")
     assert download(page, "test-cleaned.csv").replace(b'"', b"") == as_csv(TEST[2:])
 
     expect(page.get_by_role("article", name="Conflicting labels")).to_contain_text("row 31")
-    page.get_by_role("button", name="Send the doubted rows to people").click()
+    page.get_by_role("button", name="Send these rows to people").click()
     page.get_by_role("button", name="Create the project").click()
     page.get_by_role("link", name="Start labeling").click()
     expect(page.get_by_text(TRAIN[3][1])).to_be_visible()
     page.keyboard.press("2")
     page.keyboard.press("Enter")
-    page.get_by_role("link", name="Download").click()
-    page.get_by_role("link", name="Get the corrected data set").click()
+    page.get_by_role("link", name="Export").click()
+    page.get_by_role("link", name="Get the corrected dataset").click()
     page.get_by_role("button", name="Get the corrected files").click()
     corrected = [*TRAIN[:31], ["31", TRAIN[31][1], "yes", ""]]
     assert download(page, "reviews_train-corrected.csv") == as_csv(corrected)
@@ -58,13 +58,12 @@ def test_a_settings_file_adds_rules_and_accepts_findings(site, new_page):
     page = new_page(site.base)
     log_in(page, "lead", "/check")
     drop(page, **{"train.csv": as_csv(TRAIN), "test.csv": as_csv(TEST), "quorum.yaml": settings})
-    finding = page.get_by_role("article", name="Ranges")
+    finding = open_finding(page, "Ranges")
     expect(finding).to_contain_text("'id' is not at most 110 in 1 row of test")
     finding.get_by_text("Accept this finding").click()
     expect(finding.get_by_text("- {check: rules.range, column: id, splits: [test], size: 1")).to_be_visible()
     expect(page.get_by_text("<b>The vendor's samples.").first).to_be_visible()
     expect(page.get_by_role("article", name="Copies across splits")).to_have_count(0)
-    expect(page.get_by_text("not enough for a warning")).to_have_count(0)
 
     page.get_by_text("Splits and columns").click()
     page.get_by_label("Also remove the rows that break a rule").check()
@@ -77,13 +76,30 @@ def test_wrong_labels_go_to_people_without_probabilities(site, new_page):
     page = new_page(site.base)
     log_in(page, "lead", "/check")
     drop(page, **{"tickets.csv": mislabeled(right).to_csv(index=False).encode()})
-    finding = page.get_by_role("article", name="Likely wrong labels")
+    finding = open_finding(page, "Likely wrong labels")
     expect(finding.get_by_role("listitem").filter(has_text=right.text[0])).to_contain_text(right.label[0])
-    expect(page.get_by_role("region", name="Doubted labels")).not_to_contain_text("Other wrong labels are not found")
-    page.get_by_role("button", name="Send the doubted rows to people").click()
+    expect(page.get_by_role("region", name="Likely wrong labels")).not_to_contain_text(
+        "Other wrong labels are not found")
+    page.get_by_role("button", name="Send these rows to people").click()
     page.get_by_role("button", name="Create the project").click()
     page.get_by_role("link", name="Start labeling").click()
     expect(page.get_by_text(right.text[0])).to_be_visible()
+
+
+def test_wrong_labels_go_to_people_although_they_are_too_few_for_a_warning(site, new_page):
+    rows = tickets(400)
+    rows.loc[0, "label"] = next(label for label in rows.label if label != rows.label[0])
+    page = new_page(site.base)
+    log_in(page, "lead", "/check")
+    drop(page, **{"few.csv": rows.to_csv(index=False).encode()})
+    finding = page.get_by_role("article", name="Likely wrong labels")
+    expect(finding).to_contain_text("Too few to warn")
+    expect(finding).to_be_in_viewport()
+    finding.get_by_role("link", name="Send to people").click()
+    page.get_by_role("button", name="Send these rows to people").click()
+    page.get_by_role("button", name="Create the project").click()
+    page.get_by_role("link", name="Start labeling").click()
+    expect(page.locator("#answer")).to_contain_text(rows.text[0])
 
 
 def test_a_check_that_passes_says_what_it_found(site, new_page):
@@ -92,8 +108,9 @@ def test_a_check_that_passes_says_what_it_found(site, new_page):
     log_in(page, "lead", "/check")
     drop(page, **{"train.csv": as_csv(rows), "test.csv": as_csv([[f"9{row[0]}", *row[1:]] for row in TEST[2:]])})
     expect(page.get_by_text("Rows removed: 1.")).to_be_visible()
-    expect(page.locator(".other-checks")).to_contain_text("Duplicates (2 examples, not enough for a warning)")
-    expect(page.get_by_role("region", name="Doubted labels")).to_contain_text("Other wrong labels are not found")
+    page.get_by_text("checks passed").click()
+    expect(open_finding(page, "Duplicates").get_by_text(sentence(-1))).to_have_count(2)
+    expect(page.get_by_role("region", name="Likely wrong labels")).to_contain_text("Other wrong labels are not found")
 
 
 @pytest.mark.slow
@@ -113,5 +130,5 @@ def test_guessed_splits_and_columns_can_be_changed(site, new_page):
 
     page.get_by_role("button", name="Delete the files").click()
     page.get_by_role("dialog").get_by_role("button", name="Delete the files").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("Check a data set")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Check a dataset")
     assert not list(site.data.glob("checks/*/files/one.csv"))

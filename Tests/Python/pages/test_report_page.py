@@ -6,7 +6,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import log_in
+from support.browser import log_in, open_finding
 from support.gate import Project, items, sentence
 from support.measure import measure
 from support.program import REPOSITORY
@@ -36,7 +36,7 @@ def test_copies_are_discarded_with_undo_and_the_next_version_is_fit(site, new_pa
     project = Project(site.lead, site.data).add_items(items(leaks=True, count=26)).freeze()
     page = open_report(site, new_page, project)
     expect(page.get_by_role("heading", level=1)).to_contain_text("Do not train on this yet.")
-    finding = page.get_by_role("article", name=COPIES)
+    finding = open_finding(page, COPIES)
     expect(finding).to_contain_text("2 of 26, 7.7%")
     assert not re.search(r"--[a-z]|leakage\.[a-z]|[0-9a-f]{12}", page.locator("main").inner_text())
 
@@ -59,7 +59,7 @@ def test_copies_that_are_kept_together_move_to_training(site, new_page):
     others = [{"text": sentence(row), "group": f"cy-{row}", "label": ["no", "yes"][row % 2]} for row in range(10, 18)]
     project = Project(site.lead, site.data).add_items(items(leaks=True) + others).freeze()
     page = open_report(site, new_page, project)
-    page.get_by_role("article", name=COPIES).get_by_role("button", name="Keep them in one split").click()
+    open_finding(page, COPIES).get_by_role("button", name="Keep them in one split").click()
     check_next_version(page, COPIES)
     expect(page.get_by_role("region", name="Kept in one split")).to_contain_text("4 tasks")
     page.get_by_role("link", name="See what changed under Versions").click()
@@ -72,8 +72,8 @@ def test_doubted_labels_are_asked_again(site, new_page):
     rows = items(leaks=False)
     project = Project(site.lead, site.data).add_items([*rows, rows[0] | {"label": "yes"}]).freeze()
     page = open_report(site, new_page, project)
-    finding = page.get_by_role("article", name="Conflicting labels")
-    finding.get_by_role("button", name="Ask again about 2 tasks").click()
+    finding = open_finding(page, "Conflicting labels")
+    finding.get_by_role("button", name="Send 2 tasks to people").click()
     expect(finding).to_contain_text("2 tasks are waiting for a new decision.")
     expect(page.get_by_role("article", name="Duplicates", exact=True)).to_contain_text("have different labels")
     # Nobody else is in the project, so the tasks come back to the lead.
@@ -115,7 +115,7 @@ def test_a_rarer_spelling_of_a_label_leads_to_merging(site, new_page):
     project = Project(site.lead, site.data, labels=("no", "yes", "Yes"))
     project.add_items([*items(leaks=False), {"text": sentence(99), "group": "ada", "label": "Yes"}]).freeze()
     page = open_report(site, new_page, project)
-    merge = page.get_by_role("article", name="Inconsistent values").get_by_role("link", name="Merge the labels")
+    merge = open_finding(page, "Inconsistent values").get_by_role("link", name="Merge the labels")
     expect(merge).to_be_visible()
     expect(page.get_by_role("button", name="Discard")).to_have_count(0)
     merge.click()
@@ -130,11 +130,11 @@ def test_low_agreement_says_what_experts_have_decided(site, new_page):
     project.add_answers("di", [others[row["label"]] if at < 3 else row["label"] for at, row in enumerate(rows)])
     project.call("POST", "task-actions", {"action": "label", "label": "no", "filter": {"state": "contested"}})
     page = open_report(site, new_page, project.freeze())
-    finding = page.get_by_role("article", name="Low agreement")
+    finding = open_finding(page, "Low agreement")
     expect(finding).to_contain_text("does not change them")
     expect(finding).to_contain_text("Nothing is left to decide")
-    expect(finding.get_by_role("link", name="Download anyway")).to_be_visible()
-    finding.get_by_role("link", name="An expert has decided 3 tasks").click()
+    expect(finding.get_by_role("link", name="Export anyway")).to_be_visible()
+    finding.get_by_role("link", name="A reviewer has decided 3 tasks").click()
     expect(page.locator("tbody tr")).to_have_count(3)
 
 
@@ -145,7 +145,7 @@ def test_a_stopped_export_leads_to_the_recordings_in_german(site, new_page):
     page = new_page(site.base, locale="de-DE")
     log_in(page, "lead", f"/projects/{project.id}/versions")
     page.get_by_role("link", name="Aufgaben im Bericht ansehen und beheben").click()
-    finding = page.get_by_role("article", name="Gleiche Aufnahmen in mehreren Splits")
+    finding = open_finding(page, "Gleiche Aufnahmen in mehreren Splits")
     expect(page.locator("#status")).to_contain_text("nicht mit ihrem Ton verglichen")
     with page.expect_response(re.compile("/audio$")) as played:
         finding.get_by_role("button", name=re.compile("abspielen")).first.click()

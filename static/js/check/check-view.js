@@ -1,7 +1,7 @@
 import { byId, element, renderIfChanged } from "../dom.js";
 import { formatDate, formatList } from "../i18n/format.js";
 import { t, translateServerMessage } from "../i18n/messages.js";
-import { verdictsOf } from "../report/checks.js";
+import { COPY_CHECKS, isAlarm, LABEL_CHECKS, verdictsOf } from "../report/checks.js";
 import { progressOf, reportBody, reportSummary, showVerdict } from "../report/report-view.js";
 import { confirmed } from "../ui/confirm.js";
 import { dropZone } from "../ui/drop-zone.js";
@@ -148,7 +148,7 @@ export class CheckView {
     byId("subject").hidden = false;
     byId("subject").textContent = fileNames(check.files);
     if (!outcome) this.#report = null;
-    else this.#report ??= await this.#loadReport();
+    else this.#report ??= await this.#loadReport(outcome);
     const report = this.#report;
     if (report) {
       showVerdict(byId("headline"), report);
@@ -163,9 +163,6 @@ export class CheckView {
       setupForm(check, report, (settings) => this.#run(settings)),
     );
     this.#showDropZone(project === null ? "more" : null);
-    // A data set with one split is probably waiting for its other files.
-    const above = byId(report && report.inputs.length > 1 ? "report" : "setup");
-    if (above.nextElementSibling !== byId("drop")) above.after(byId("drop"));
     this.#showKeeping(check);
     if (state === "checking" || state === "correcting") this.#timer = setTimeout(() => this.load(), BUSY_INTERVAL_MS);
   }
@@ -179,7 +176,8 @@ export class CheckView {
     });
   }
 
-  async #loadReport() {
+  /** @param {any} outcome */
+  async #loadReport(outcome) {
     const results = `${this.#path}/results`;
     const [report, findings] = await Promise.all(
       ["report.json", "findings.json"].map((name) => this.#api.get(`${results}/${name}`)),
@@ -192,8 +190,13 @@ export class CheckView {
       locate: ({ file, row }) =>
         files.size > 0 ? t("check.file-row", { file: String(file), row }) : t("check.row", { row }),
       numbering: t("check.numbering"),
-      actions: ({ id }, rows) =>
-        rows ? element("p", {}, link(`rows/${id}.csv`, t("check.flagged-rows", { count: rows.rows }))) : null,
+      actions: ({ id, verdict }, rows) => {
+        const list = rows && link(`rows/${id}.csv`, t("check.flagged-rows", { count: rows.rows }));
+        const step = LABEL_CHECKS.includes(id) ? outcome.doubted_tasks > 0 && "doubted"
+          : COPY_CHECKS.test(id) && isAlarm(verdict) && outcome.cleaned && "cleaned";
+        if (!step) return { main: list };
+        return { main: element("a", { class: "button", href: `#${step}` }, t(`check.step.${step}`)), more: list };
+      },
     });
     const copies = [link("report.html", t("report.save-page")), link("report.json", t("report.save-json"))];
     byId("report").replaceChildren(...body, element("p", { class: "row" }, copies));
@@ -207,8 +210,8 @@ export class CheckView {
     const context = { api: this.#api, path: this.#path, onChange, failureText, report: this.#report };
     const hasModel = (verdictsOf(this.#report?.checks ?? [])["labels.errors"] ?? "skipped") !== "skipped";
     renderIfChanged(byId("outcomes"), [check, counts?.tasks], () => [
-      cleanedSection(context, check),
-      doubtedSection(context, check, counts?.tasks, hasModel),
+      element("div", { id: "cleaned" }, cleanedSection(context, check)),
+      element("div", { id: "doubted" }, doubtedSection(context, check, counts?.tasks, hasModel)),
     ]);
   }
 

@@ -29,6 +29,12 @@ import { hasMessage, t } from "../i18n/messages.js";
 
 /** With fewer examples in all, the checks can find little, so that their silence is no verdict. */
 export const MIN_EXAMPLES = 50;
+/** The checks whose rows people can decide. */
+export const LABEL_CHECKS = ["labels.conflicts", "labels.errors"];
+
+/** The checks that find copies, which cleaning removes. */
+export const COPY_CHECKS = /^duplicates\.|overlap$|^leakage\.(audio|oversampling|semantic)$/;
+
 /** The checks that compare the examples of different splits. */
 const LEAKAGE_CHECKS = ["leakage.exact_overlap", "leakage.near_overlap", "leakage.audio"];
 /** Examples of any shape can have pictures, so only this reason for skipping shows that there are none. */
@@ -104,25 +110,6 @@ export function leakageGap({ checks, inputs, settings }) {
 /** @param {Report} report */
 export function isTooSmall({ inputs }) {
   return inputs.reduce((sum, { rows }) => sum + rows, 0) < MIN_EXAMPLES;
-}
-
-/**
- * How many rows a check that passes has found all the same. `findings.json` has only those of alarms.
- *
- * @param {Check} check
- */
-export function toleratedRows({ id, values }) {
-  /** @type {Map<string, number>} */
-  const bySplit = new Map();
-  // A count of flagged rows comes with an interval. The comparisons of one split find mostly the same rows.
-  for (const count of [values.splits, values.pairs, values.columns].flat()) {
-    if (!count?.rows_interval && !count?.surplus_interval) continue;
-    if (id === "duplicates.exact" && count.variant === "features") continue;
-    const split = count.split ?? count.from;
-    bySplit.set(split, Math.max(bySplit.get(split) ?? 0, count.rows ?? 0, count.contained_rows ?? 0));
-  }
-  const sum = [...bySplit.values()].reduce((total, rows) => total + rows, 0);
-  return bySplit.get("all") ?? [values.odd, values.outliers, values.issues].find(Number.isInteger) ?? sum;
 }
 
 /**

@@ -35,7 +35,7 @@ export async function disagreementAdvice({ api, path, project, may }, version) {
     may("adjudicate") && link("spot-checks", t("disagreement.spot-check")),
     may("curate") && link("download", t("disagreement.download")),
   ];
-  return element(
+  const more = element(
     "div",
     { class: "stack" },
     element("p", {}, t("disagreement.stays")),
@@ -45,4 +45,7 @@ export async function disagreementAdvice({ api, path, project, may }, version) {
     element("p", {}, t(isAllDecided ? "disagreement.all-decided" : "disagreement.decide")),
     element("div", { class: "row" }, steps),
   );
+  const href = `${pageURL(project, "tasks", { tasks: undecided.join(",") })}#review`;
+  const text = t("disagreement.review", { count: undecided.length });
+  return { main: undecided.length > 0 && element("a", { class: "button", href }, text), more };
 }

@@ -5,6 +5,7 @@ import { actOnTasks } from "../tasks/task-actions.js";
 import { deleteIfPresent, withAction } from "../ui/row-action.js";
 import { verdict } from "../ui/status.js";
 import { showToast } from "../ui/toast.js";
+import { COPY_CHECKS } from "./checks.js";
 import { comparesTranscripts } from "./report-view.js";
 
 /**
@@ -20,7 +21,6 @@ import { comparesTranscripts } from "./report-view.js";
 const TASKS_PER_LINK = 500;
 const TASKS_PER_ACTION = 10_000;
 const TASKS_PER_TIE = 2000;
-const COPY_CHECKS = /^duplicates\.|overlap$|^leakage\.(audio|oversampling|semantic)$/;
 /** The flaws that leave nothing to learn from, by check. Other flagged tasks may be good, or need only a new label. */
 const USELESS = new Map([
   ["stats.audio", ["silent", "unreadable"]],
@@ -33,9 +33,11 @@ const PLACES = {
 
 /** What can be done about one finding of a version: see its tasks, and repair it. */
 export class Repairs {
-  element = element("div", { class: "stack" });
+  main = element("div");
+  more = element("div", { class: "stack" });
   #page;
   #onChange;
+  #open;
   #buttons = element("div", { class: "stack" });
   /** @type {Repair[]} */
   #repairs = [];
@@ -56,8 +58,10 @@ export class Repairs {
     const tasks = rows?.tasks;
     this.#page = page;
     this.#onChange = onChange;
-    this.element.append(this.#buttons, tasks ? this.#taskLinks(tasks.all) : this.#placeLink(check.id));
-    if (mergesLabels(check, report) && page.project.labels.length > 0) this.element.prepend(this.#mergeLink());
+    this.more.append(this.#buttons, tasks ? this.#taskLinks(tasks.all) : this.#placeLink(check.id));
+    const [place, query] = PLACES[check.id] ?? ["tasks", tasks ? { tasks: tasks.all.slice(0, TASKS_PER_LINK) } : {}];
+    this.#open = element("a", { class: "button", href: pageURL(page.project, place, query) }, t(`report.open.${place}`));
+    if (mergesLabels(check, report) && page.project.labels.length > 0) this.more.prepend(this.#mergeLink());
     if (!rows || !tasks) return;
     const isCopy = COPY_CHECKS.test(check.id) && !comparesTranscripts(check, report);
     const isUseless = Object.keys(rows.kinds).every((kind) => USELESS.get(check.id)?.includes(kind));
@@ -70,7 +74,7 @@ export class Repairs {
       this.#taskAction("ask", "more_votes", tasks.doubted),
     ].filter(({ count }) => count > 0);
     if (this.#repairs.length === 0 && !mergesLabels(check, report) && page.may("adjudicate")) {
-      this.element.append(element("p", { class: "hint" }, t("repair.by-hand")));
+      this.more.append(element("p", { class: "hint" }, t("repair.by-hand")));
     }
   }
 
@@ -92,10 +96,13 @@ export class Repairs {
       const buttons = offered.map(({ name, count, run }) =>
         withAction(element("button", { class: "button", type: "button" }, t(`repair.${name}`, { count })), run),
       );
-      if (mayRepair && made.length > 0) buttons.push(nextStep());
+      if (mayRepair && made.length > 0) buttons.unshift(nextStep());
+      // Nobody should discard conflicting copies without having read the warning.
+      const needsReading = this.#hidesConflict && made.length === 0;
+      this.main.replaceChildren((!needsReading && buttons.shift()) || this.#open);
       return [
         ...made.map(({ name, count }) => element("p", {}, verdict("pass", t(`repair.${name}.done`, { count })))),
-        ...(this.#hidesConflict && made.length === 0 ? [element("p", {}, t("repair.conflict"))] : []),
+        ...(needsReading ? [element("p", {}, t("repair.conflict"))] : []),
         element("div", { class: "row", hidden: buttons.length === 0 }, buttons),
         ...[...offered, ...made]
           .filter(({ name }) => name === "ask" || (name === "tie" && made.length === 0))

@@ -1,10 +1,11 @@
 // Draws a report from its JSON, for a project's version and for a data set from elsewhere.
 
 import { element, renderIfChanged } from "../dom.js";
-import { formatCount, formatList, formatUnit } from "../i18n/format.js";
+import { formatCount, formatList, formatRate, formatUnit } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { verdict } from "../ui/status.js";
 import {
+  LABEL_CHECKS,
   MIN_EXAMPLES,
   describeCheck,
   isAlarm,
@@ -13,7 +14,6 @@ import {
   leakageGap,
   reasonForSkipping,
   splitName,
-  toleratedRows,
 } from "./checks.js";
 import { evidence } from "./evidence.js";
 import { exampleList } from "./examples.js";
@@ -22,10 +22,9 @@ import { exampleList } from "./examples.js";
  * @typedef {import("./checks.js").Report} Report
  * @typedef {import("./checks.js").Check} Check
  * @typedef {import("./checks.js").Rows} Rows
- * @typedef {import("./examples.js").Origin & {actions: (check: Check, rows?: Rows) => Node | null}} Subject
+ * @typedef {{main?: Node | false, more?: Node | false}} Actions `main` stands in the finding's line
+ * @typedef {import("./examples.js").Origin & {actions: (check: Check, rows?: Rows) => Actions}} Subject
  */
-
-const MAX_NAMED_FINDINGS = 3;
 
 /**
  * Whether to train on the data. Data that is too small, or whose leakage was not checked, is never fit.
@@ -57,20 +56,14 @@ export function showVerdict(heading, report) {
 }
 
 /**
- * The paragraphs below the headline: the main findings, and what the checks could not tell.
+ * The paragraphs below the headline, which say what the checks could not tell.
  *
  * @param {Report} report
  * @param {"version" | "files"} subject
  */
 export function reportSummary(report, subject) {
-  const found = alarms(report);
   const gap = leakageGap(report);
-  const links = found.slice(0, MAX_NAMED_FINDINGS).map(({ id }, index) => [
-    index > 0 && " · ",
-    element("a", { href: `#finding-${index + 1}` }, describeCheck(id, "name")),
-  ]);
   return [
-    found.length > 0 && [t(found.length > MAX_NAMED_FINDINGS ? "report.start-with" : "report.found"), " ", links],
     gap && t(gap === "one-split" ? `report.gap.one-split.${subject}` : `report.gap.${gap}`),
     isTooSmall(report) && fitnessOf(report) !== "fail" && t("report.gap.small", { minimum: MIN_EXAMPLES }),
     report.settings_file && t("report.settings-used", { name: report.settings_file }),
@@ -84,9 +77,23 @@ export function reportSummary(report, subject) {
  * @param {Subject} subject
  */
 export function reportBody(report, findings, subject) {
-  const sections = alarms(report).map((check) => finding(check, findings.checks[check.id], report, subject));
-  for (const [index, section] of sections.entries()) section.id = `finding-${index + 1}`;
-  return [compared(report), ...sections, ...accepted(report), otherChecks(report)];
+  const line = (/** @type {Check} */ check) => finding(check, findings.checks[check.id], report, subject);
+  const minor = report.checks.filter((check) =>
+    check.verdict === "pass" && findings.checks[check.id] && !check.findings?.some((each) => each.accepted));
+  // A few wrong labels are worth correcting, so they are not folded away with the rest.
+  const listed = [...alarms(report), ...minor.filter(({ id }) => LABEL_CHECKS.includes(id))];
+  const passed = report.checks.filter((check) => check.verdict === "pass" && !listed.includes(check));
+  const clean = passed.filter((check) => !minor.includes(check)).map(({ id }) => describeCheck(id, "name"));
+  return [
+    ...listed.map(line),
+    ...accepted(report),
+    ...fold("pass", passed.length, [
+      passed.filter((check) => minor.includes(check)).map(line),
+      element("ul", {}, clean.map((name) => element("li", {}, name))),
+    ]),
+    ...skippedChecks(report),
+    compared(report),
+  ];
 }
 
 /**
@@ -145,11 +152,10 @@ function formatDuration(seconds) {
 function finding(check, rows, report, subject) {
   const name = describeCheck(check.id, "name");
   const repeats = report.checks.filter((other) => other.cause === check.id && isAlarm(other.verdict));
+  const { main, more } = subject.actions(check, rows);
   const explanation = element(
     "div",
     { class: "stack" },
-    element("p", {}, verdict(check.verdict, t(`report.mark.${check.verdict}`))),
-    element("h2", {}, name),
     element("p", {}, describeCheck(check.id, "meaning")),
     isDeclared(check.id) && element("p", { lang: "en", dir: "ltr" }, check.summary),
     comparesTranscripts(check, report) && element("p", {}, t("report.transcripts")),
@@ -159,13 +165,26 @@ function finding(check, rows, report, subject) {
         { class: "muted" },
         t("report.repeats", { findings: formatList(repeats.map(({ id }) => describeCheck(id, "name"))) }),
       ),
-    element("p", { class: "advice" }, element("b", {}, t("report.advice")), " ", describeCheck(check.id, "advice")),
-    subject.actions(check, rows),
-    report.settings_file && linesToAccept(check),
+    more,
+    report.settings_file && isAlarm(check.verdict) && linesToAccept(check),
   );
   const examples = rows && exampleList(rows.examples, subject);
   const figures = element("div", { class: "stack" }, evidence(check, rows, report), examples);
-  return element("article", { class: `finding ${check.verdict}`, "aria-label": name }, explanation, figures);
+  const total = report.inputs.reduce((sum, input) => sum + input.rows, 0);
+  const size = rows && [element("b", {}, t("report.rows", { count: rows.rows })), " ", formatRate(rows.rows / total)];
+  const summary = element(
+    "summary",
+    {},
+    verdict(check.verdict, t(`report.mark.${check.verdict}`)),
+    element("div", {}, element("h2", {}, name), element("p", { class: "note muted" }, describeCheck(check.id, "advice"))),
+    element("span", { class: "number" }, size),
+  );
+  return element(
+    "article",
+    { class: `finding ${check.verdict}`, "aria-label": name },
+    element("details", {}, summary, element("div", { class: "evidence" }, explanation, figures)),
+    element("div", { class: "main-action" }, main),
+  );
 }
 
 /** @param {Check} check */
@@ -205,27 +224,19 @@ export function comparesTranscripts({ id }, { settings }) {
 }
 
 /** @param {Report} report */
-function otherChecks(report) {
+function skippedChecks(report) {
   /** @param {string[]} ids */
   const names = (ids) => ids.map((id) => describeCheck(id, "name"));
   const skipped = report.checks.filter((check) => check.verdict === "skipped").map(({ id }) => id);
-  const passed = report.checks.filter((check) => check.verdict === "pass").map((check) => {
-    const count = check.findings?.some((each) => each.accepted) ? 0 : toleratedRows(check);
-    const found = count > 0 && [" ", element("span", { class: "muted" }, t("report.tolerated", { count }))];
-    return element("li", {}, describeCheck(check.id, "name"), found);
-  });
   const reasons = [...new Set(skipped.map((id) => reasonForSkipping(id, report)))].map((reason) => {
     const ids = skipped.filter((id) => reasonForSkipping(id, report) === reason);
     return [element("dt", {}, reason), element("dd", { class: "muted" }, names(ids).join(" · "))];
   });
-  /** @type {(kind: "pass" | "skipped", count: number, list: HTMLElement) => HTMLElement | false} */
-  const part = (kind, count, list) =>
-    count > 0 &&
-    element("div", { class: "stack" }, element("h2", {}, verdict(kind, t(`report.others.${kind}`, { count }))), list);
-  return element(
-    "section",
-    { class: "other-checks" },
-    part("pass", passed.length, element("ul", {}, passed)),
-    part("skipped", skipped.length, element("dl", {}, reasons)),
-  );
+  return fold("skipped", skipped.length, element("dl", {}, reasons));
+}
+
+/** @type {(kind: "pass" | "skipped", count: number, content: unknown) => HTMLElement[]} */
+function fold(kind, count, content) {
+  const summary = element("summary", {}, verdict(kind, t(`report.others.${kind}`, { count })));
+  return count > 0 ? [element("details", { class: "other-checks" }, summary, content)] : [];
 }

@@ -166,10 +166,10 @@ export class VersionReport {
       // A long answer is cut off, and is then no longer JSON.
       labelText: (label) => (project.kind === "form" || label.endsWith("…") ? label : answerText(project, label)),
       actions: (check, rows) => {
-        if (check === agreement) return disagreement;
+        if (check === agreement && disagreement) return disagreement;
         const finding = { version: version.name, report, check, rows, doubted };
         repairs.push(new Repairs(this.#page, finding, this.#reload));
-        return repairs[repairs.length - 1].element;
+        return repairs[repairs.length - 1];
       },
     });
     byId("report").replaceChildren(...body);

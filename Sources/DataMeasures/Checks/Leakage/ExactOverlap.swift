@@ -259,8 +259,8 @@ struct ExactOverlap: Check {
             return "No single numeric column separates the rows well enough to search them. Drop near-constant "
                 + "columns, or set leakage.exact_overlap.tolerance to 0 to compare numbers exactly."
         }
-        return "Memorisation inflates the scores on \(from). Drop these rows from "
-            + "\(data.splits[worst.other].name), or split again and keep duplicates together."
+        return "Memorisation inflates the scores on \(from). Drop these rows from \(from), "
+            + "or split again and keep duplicates together."
     }
 
     /// Charts the share of each split's rows that are in each other split, after normalisation if there is text.

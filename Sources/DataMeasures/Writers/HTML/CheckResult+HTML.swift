@@ -1,5 +1,5 @@
 extension CheckResult {
-    /// An article for a warning or failure, a collapsed line for a pass, or a list item for a skipped check.
+    /// A collapsed article for a warning or failure, a collapsed line for a pass, or a list item for a skipped check.
     ///
     /// - Parameters:
     ///   - repeats: The checks that have this alarm as their cause.
@@ -12,18 +12,19 @@ extension CheckResult {
             let others: HTML? = repeats.isEmpty ? nil : "<h3>With the same cause</h3>\(repeats.map { $0.html() })"
             let status = verdict == .fail ? "Failed" : "Warning"
             return """
-                <article class="finding" id="\(id)">
+                <article id="\(id)"><details>
+                <summary><span class="verdict \(verdict.rawValue)">\(status)</span> <h2>\(title)</h2> \
+                <span class="soft">\(summary)</span></summary>
+                <div class="finding">
                 <div>
-                <p class="verdict \(verdict.rawValue)">\(status)</p>
-                <h2>\(title)</h2>
-                <p>\(summary)</p>
                 \(advice)
                 \(command)
                 <p class="soft"><code>\(id)</code></p>
                 </div>
                 <div>\(evidence)
                 \(others)</div>
-                </article>
+                </div>
+                </details></article>
                 """
         case .pass, .warn, .fail:
             return """

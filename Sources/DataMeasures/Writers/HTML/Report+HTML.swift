@@ -7,12 +7,12 @@ extension Report {
         let findings = alarms.map { $0.html(repeats: repeats(of: $0), repair: repair(of: $0)) }
         let body: HTML = """
             \(header)
-            \(splitsSection)
-            \(comparisonSection)
             \(findings)
+            \(comparisonSection)
             \(acceptanceSection)
             \(passedSection)
             \(skippedSection)
+            \(splitsSection)
             \(inputsSection)
             """
         return HTML.page(title: title, body).bytes
