@@ -13,7 +13,7 @@ struct PageController: Sendable {
     static let pages = [
         "/": "index.html", "/login": "login.html", "/login/callback": "callback.html", "/setup": "setup.html",
         "/invitation": "invitation.html", "/account": "account.html", "/audit": "audit.html",
-        "/password-reset": "password-reset.html", "/new": "new.html", "/check": "check.html",
+        "/password-reset": "password-reset.html", "/new": "new.html", "/check": "check.html", "/manual": "manual.html",
         "/projects/:project": "project/progress.html",
         "/annotate/:project": "annotate.html", "/adjudicate/:project": "adjudicate.html",
         "/groups/:project": "groups.html", "/storage/:project": "storage.html", "/webhooks/:project": "webhooks.html",

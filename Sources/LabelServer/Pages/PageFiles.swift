@@ -12,7 +12,7 @@ import QuorumCore
 actor PageFiles {
     struct File: Sendable {
         let content: [UInt8]
-        /// nil for a font, which is compressed already.
+        /// nil for a font or an image, which is compressed already.
         let gzipped: [UInt8]?
     }
 
@@ -57,8 +57,11 @@ actor PageFiles {
     }
 
     private static func list(_ folder: String) -> [Entry] {
-        let paths = (try? FileManager.default.subpathsOfDirectory(atPath: folder + "/")) ?? []
-        return paths.sorted().compactMap { path in
+        // In a checkout the manual is a symbolic link, which the listing of its parent does not follow.
+        let paths = ["", "manual/"].flatMap { part in
+            ((try? FileManager.default.subpathsOfDirectory(atPath: "\(folder)/\(part)")) ?? []).map { part + $0 }
+        }
+        return Set(paths).sorted().compactMap { path in
             var info = stat()
             guard path.split(separator: "/").allSatisfy({ String($0).isSafePathComponent }),
                 stat("\(folder)/\(path)", &info) == 0, info.st_mode & S_IFMT == S_IFREG
@@ -84,7 +87,7 @@ actor PageFiles {
                 let page = String(decoding: content, as: UTF8.self)
                 content = Array(page.replacingOccurrences(of: "=\"/static/", with: "=\"/static/@\(hash)/").utf8)
             }
-            let gzipped = path.hasSuffix(".woff2") ? nil : content.gzipped()
+            let gzipped = [".woff2", ".png"].contains(where: path.hasSuffix) ? nil : content.gzipped()
             files[path] = File(content: content, gzipped: gzipped)
         }
         return Snapshot(hash: hash, files: files, listing: listing)

@@ -64,7 +64,9 @@ extension QuestionSettings {
         ])
         members["when"] = .object(when.mapValues(JSONTree.init(strings:)))
         members["agree"] = agree.map { .number("\($0)") }
-        for (name, value) in [("on", on), ("prefill", prefill), ("each", self.each), ("role", role)] {
+        for (name, value) in [
+            ("on", on), ("prefill", prefill), ("each", self.each), ("role", role), ("about", wording.about),
+        ] {
             members[name] = value.map(JSONTree.string)
         }
         if matching.match == .median { members["tolerance"] = .number("\(matching.tolerance)") }
@@ -105,6 +107,7 @@ extension QuestionSettings {
         }
         wording.question = tree["title"]?.text ?? ""
         wording.labelDescriptions = tree["label_descriptions"]?.members?.compactMapValues(\.text) ?? [:]
+        wording.about = tree["about"]?.text
         wording.lowestRating = tree["scale_ends"]?["lowest"]?.text ?? ""
         wording.highestRating = tree["scale_ends"]?["highest"]?.text ?? ""
         agree = tree["agree"]?.integer

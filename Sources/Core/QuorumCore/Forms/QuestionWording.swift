@@ -9,6 +9,8 @@ package struct QuestionWording: Sendable, Hashable {
     /// What the lowest and the highest rating mean, or empty.
     package var lowestRating = ""
     package var highestRating = ""
+    /// The field under which the question stands, such as one of two replies.
+    package var about: String?
 
     package init() {}
 }

@@ -22,6 +22,7 @@ extension ChatForm {
                     ? "Extract every word or phrase of \(subject) that a label applies to. \(ChatWording.quoting)"
                     : "Give the \(question.kind.rawValue) of \(subject).")
         }
+        if let field = question.wording.about { lines.append("This is about \(field.quoted).") }
         if let prefill = question.prefill { lines.append("Start from \(prefill.quoted), and correct it.") }
         if question.matching.match == .path {
             lines.append("The labels are paths in a tree. Choose the most specific that you are sure of.")

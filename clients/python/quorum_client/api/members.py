@@ -4,18 +4,22 @@
 from typing import TypedDict, cast
 
 from ..transport import Headers, Resource, Tagged
-from .schemas import Allocation, AllocationBasis, Invitation, Member, MemberRole, Session, SkilledMember
+from .schemas import Allocation, AllocationBasis, Invitation, JoinRequest, Member, MemberRole, Session, SkilledMember
 
 
 class PreviewInvitationRequest(TypedDict):
     token: str
 
 
-class PreviewInvitationResponse(TypedDict):
+class _PreviewInvitationResponseRequired(TypedDict):
     expires_at: str
     name: str | None
     project: str
     role: MemberRole
+
+
+class PreviewInvitationResponse(_PreviewInvitationResponseRequired, total=False):
+    needs_approval: bool | None
 
 
 class AcceptInvitationAsNewUserRequest(TypedDict):
@@ -30,6 +34,10 @@ class AcceptInvitationRequest(TypedDict):
 
 class AcceptInvitationResponse(TypedDict):
     project: int
+
+
+class ListOwnJoinRequestsResponse(TypedDict):
+    requests: list[JoinRequest]
 
 
 class ListAllocationsResponse(TypedDict):
@@ -59,6 +67,15 @@ class _CreateInvitationRequestRequired(TypedDict):
 class CreateInvitationRequest(_CreateInvitationRequestRequired, total=False):
     hours: int | None
     name: str | None
+    uses: int | None
+
+
+class ListJoinRequestsResponse(TypedDict):
+    requests: list[JoinRequest]
+
+
+class DecideJoinRequestRequest(TypedDict):
+    approved: bool
 
 
 class ListMemberCandidatesResponse(TypedDict):
@@ -114,6 +131,15 @@ class MembersAPI(Resource):
         """
         response = self._transport.request("POST", "/api/v1/invitation/membership", body)
         return cast(AcceptInvitationResponse, response.body)
+
+    def list_own_join_requests(self) -> ListOwnJoinRequestsResponse:
+        """List the projects that you wait to join.
+
+        `GET /api/v1/join-requests`
+        Any logged-in user. API tokens are not accepted.
+        """
+        response = self._transport.request("GET", "/api/v1/join-requests")
+        return cast(ListOwnJoinRequestsResponse, response.body)
 
     def list_allocations(self, project: int) -> ListAllocationsResponse:
         """List a project's allocations with their progress.
@@ -176,6 +202,23 @@ class MembersAPI(Resource):
         Project members with one of these roles: manager, owner. API tokens need the scope manage.
         """
         return self._transport.request("DELETE", f"/api/v1/projects/{project}/invitations/{invitation}").headers
+
+    def list_join_requests(self, project: int) -> ListJoinRequestsResponse:
+        """List the people who wait for approval.
+
+        `GET /api/v1/projects/{project}/join-requests`
+        Project members with one of these roles: manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/join-requests")
+        return cast(ListJoinRequestsResponse, response.body)
+
+    def decide_join_request(self, project: int, user: int, body: DecideJoinRequestRequest) -> Headers:
+        """Approve somebody as an annotator, or decline them.
+
+        `POST /api/v1/projects/{project}/join-requests/{user}`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        return self._transport.request("POST", f"/api/v1/projects/{project}/join-requests/{user}", body).headers
 
     def list_member_candidates(self, project: int, *, q: str | None = None) -> ListMemberCandidatesResponse:
         """Find users whom you can add to a project, by part of their name.

@@ -474,6 +474,7 @@ class DeskAnswersItem(TypedDict):
     counted: bool
     submitted_at: str
     task: ServedTask
+    withdrawable: bool
 
 
 class DeskRemarksItem(TypedDict):
@@ -641,6 +642,7 @@ class _FormQuestionRequired(TypedDict):
 
 
 class FormQuestion(_FormQuestionRequired, total=False):
+    about: str | None
     agree: int | None
     collar: int | None
     each: str | None
@@ -832,6 +834,7 @@ class _InvitationRequired(TypedDict):
 
 class Invitation(_InvitationRequired, total=False):
     token: str | None
+    uses_left: int | None
 
 
 class Job(TypedDict):
@@ -852,6 +855,14 @@ class Job(TypedDict):
     state: JobState
     verdict: GateVerdict | None
     version: str | None
+
+
+class JoinRequest(TypedDict):
+    created_at: str
+    name: str
+    project: int
+    project_name: str
+    user: int
 
 
 class LabelHistoryDecisionsItem(TypedDict):

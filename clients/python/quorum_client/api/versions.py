@@ -315,7 +315,7 @@ class VersionsAPI(Resource):
         )
 
     def get_findings(self, project: int, version: str) -> Any:
-        """Get the tasks behind the warnings and failures of a version's report.
+        """Get the tasks that the checks of a version's report flag.
 
         `GET /api/v1/projects/{project}/versions/{version}/findings.json`
         Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.

@@ -36,6 +36,9 @@ extension QuestionJSON {
             }
         }
         question.on = try Self.reference(on, "on", among: subjects) ?? subjects.first
+        let hasPlace = question.each != nil || question.on != nil || question.kind.hasTextPair
+        question.wording.about = try Self.reference(
+            about, "about", among: hasPlace ? [] : form.fields.filter { !$0.isList }.map(\.name))
         question.prefill = try Self.reference(
             prefill, "prefill", among: question.kind.answerShape == .text ? texts : [])
         question.options = try optionFields(of: question, in: form)

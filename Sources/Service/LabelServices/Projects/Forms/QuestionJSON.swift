@@ -45,6 +45,8 @@ struct QuestionJSON: Codable, Sendable, NamedSchema, ConstrainedSchema {
     var normalisation: [String]?
     /// How many answers must match, if not as many as the project's policy says.
     var agree: Int?
+    /// The field under which the question stands. If replies change places, it moves along.
+    var about: String?
     /// The field to mark or transcribe. For relations, the question, chat or list whose parts they link.
     var on: String?
     /// What is compared, ranked or chosen from: several fields, or one list.
@@ -71,7 +73,8 @@ extension QuestionJSON {
         let (wording, matching) = (question.wording, question.matching)
         self.init(
             name: question.name, kind: question.kind.rawValue, title: wording.question, match: matching.match.rawValue,
-            agree: question.agree, on: question.on, prefill: question.prefill, optional: question.isOptional,
+            agree: question.agree, about: wording.about, on: question.on, prefill: question.prefill,
+            optional: question.isOptional,
             each: question.each, role: question.role, earlierTasks: question.earlierTasks?.rawValue,
             retired: question.isRetired ? true : nil)
         if !question.labels.isEmpty { (labels, labelDescriptions) = (question.labels, wording.labelDescriptions) }
