@@ -1,28 +1,27 @@
-// Starts a project from its files or from a job of the gallery. One button creates the project and fills it.
+// Starts a project from its files or from a template. One button creates the project and fills it.
 
 import { isFormFile, readFormFile } from "./builder/form-file.js";
-import { galleryItems, loadJob } from "./builder/gallery.js";
+import { galleryItems, loadTemplate } from "./builder/gallery.js";
 import { byId } from "./dom.js";
 import { setTitle } from "./frame/header.js";
-import { pageURL } from "./frame/project-nav.js";
 import { Session } from "./frame/session.js";
 import { formatList } from "./i18n/format.js";
 import { t } from "./i18n/messages.js";
 import { useKeysOf } from "./keys/keys.js";
 import { lacksRecordings, readFiles } from "./new/dropped-files.js";
-import { FormStep } from "./new/form-step.js";
-import { Launch } from "./new/launch.js";
-import { freeName, propose } from "./new/proposal.js";
-import { ProposalForm } from "./new/proposal-form.js";
-import { contentOf, jobFor, needsForm, proposeForm } from "./new/proposed-form.js";
-import { ProjectForm } from "./projects/project-form.js";
+import { freeName } from "./new/proposal.js";
+import { proposeForm, templateFor } from "./new/proposed-form.js";
+import { keepChoices, keepFiles, keptSetup } from "./new/setup-draft.js";
+import { SetupForm } from "./new/setup-form.js";
 import { ALONE } from "./projects/quorums.js";
 import { dropZone } from "./ui/drop-zone.js";
 import { shownName } from "./ui/folders.js";
 import { Notice } from "./ui/notice.js";
 
 /** @typedef {import("./new/dropped-files.js").Dropped} Dropped */
-/** @typedef {import("./new/form-step.js").Start} Start */
+/** @typedef {import("./new/setup-form.js").Start} Start */
+
+const SETUP = "?setup";
 
 const session = await Session.open();
 const { api } = session;
@@ -36,11 +35,23 @@ let takenNames = [];
 const texts = { title: t("upload.drop"), hint: t("start.formats"), button: t("upload.choose") };
 const onFiles = (/** @type {File[]} */ files) => whileReading(() => open(files));
 byId("choosing").prepend(dropZone({ ...texts, folderButton: t("upload.choose-folder"), onFiles }));
-byId("gallery").append(...galleryItems((job) => whileReading(() => openJob(job))));
-byId("own-form").addEventListener("click", () => whileReading(() => openJob("")));
-const emptyProject = new ProjectForm(api, (project) => location.assign(pageURL(project, "sources")));
-byId("empty-project").addEventListener("click", () => emptyProject.open());
+byId("gallery").append(...galleryItems((template) => whileReading(() => openTemplate(template))));
+byId("own-form").addEventListener("click", () => whileReading(() => openTemplate("")));
+addEventListener("popstate", () => location.hash === "#main" || followAddress());
+await followAddress();
 byId("main").classList.remove("waiting");
+
+/** Back leads from the set-up to the gallery. Forward and a reload bring the set-up back. */
+async function followAddress() {
+  const kept = location.search === SETUP ? await keptSetup() : null;
+  if (!kept?.start) return showStep(null);
+  const { start, dropped, lostFiles } = kept;
+  await whileReading(async () => {
+    const samples = start.template && !lostFiles ? (await loadTemplate(start.template)).samples : undefined;
+    await showSetup(dropped, { ...start, samples });
+  });
+  if (lostFiles) notice.show("warn", t("start.drop-again"));
+}
 
 /** @param {() => Promise<void>} work */
 async function whileReading(work) {
@@ -69,15 +80,13 @@ async function open(files, start = null, dropped = null) {
   const formFile = candidates[(await Promise.all(candidates.map(isFormFile))).indexOf(true)];
   if (formFile) {
     const { name, policy, ...plan } = await readFormFile(api, formFile);
-    const quorum = policy && policy !== ALONE ? { policy, isTeam: true } : {};
+    const quorum = policy && policy !== ALONE ? { policy, values: { people: "team" } } : {};
     start = { ...plan, ...quorum, name: name || formFile.name.replace(/\.\w+$/, "") };
   }
   const data = files.filter((file) => file !== formFile);
   if (data.length > 0) dropped = await readData(data);
-  if (start) showForm(dropped, start);
-  else if (dropped && jobFor(dropped)) await openJob(jobFor(dropped), dropped);
-  else if (dropped && !needsForm(dropped)) showProposal(dropped);
-  else await openJob("", dropped);
+  if (start) await showSetup(dropped, start);
+  else await openTemplate(dropped ? templateFor(dropped) : "", dropped);
 }
 
 /** @param {File[]} files */
@@ -92,35 +101,28 @@ async function readData(files) {
 }
 
 /**
- * @param {string} job one of the gallery's, or "" for a form of one's own
+ * @param {string} template one of the gallery's, or "" for what the files suggest
  * @param {Dropped | null} dropped
  */
-async function openJob(job, dropped = null) {
-  const wasChoosing = document.activeElement?.matches("[name='job']");
-  showForm(dropped, job ? await loadJob(job) : proposeForm(dropped, dropped ? propose(dropped, takenNames) : {}));
-  if (wasChoosing) document.getElementsByName("job")[0].focus();
+async function openTemplate(template, dropped = null) {
+  const wasChoosing = document.activeElement?.matches("[name='template']");
+  await showSetup(dropped, template ? await loadTemplate(template) : proposeForm(dropped));
+  if (wasChoosing) document.getElementsByName("template")[0].focus();
 }
 
-/** @param {Dropped} dropped */
-function showProposal(dropped) {
-  showStep(headlineOf(dropped));
-  new ProposalForm(api, dropped, propose(dropped, takenNames), {
-    launch: new Launch(api, dropped),
-    onForm: ({ settings, isAlone }) =>
-      showForm(dropped, { ...proposeForm(dropped, settings), policy: settings.policy, isTeam: !isAlone }),
-    onCancel: () => showStep(null),
-  });
-}
-
-/** @type {(dropped: Dropped | null, start: Start) => void} */
-function showForm(dropped, start) {
-  showStep(dropped ? headlineOf(dropped) : start.name || t("builder.build"));
-  const fitsOneKind = dropped && contentOf(dropped).fields.every(({ type }) => type !== "image");
-  new FormStep(api, dropped, { ...start, name: freeName(start.name ?? "", takenNames) }, {
+/** @type {(dropped: Dropped | null, start: Start) => Promise<void>} */
+async function showSetup(dropped, start) {
+  await keepFiles(dropped);
+  if (location.search !== SETUP) history.pushState(null, "", SETUP);
+  showStep(dropped ? headlineOf(dropped) : start.name || t("projects.new"));
+  new SetupForm(api, dropped, { ...start, name: freeName(start.name ?? "", takenNames) }, {
     onFiles: (files, current) => whileReading(() => open(files, current, dropped)),
-    onJob: (job) => whileReading(() => openJob(job, dropped)),
-    onOneQuestion: fitsOneKind ? () => showProposal(dropped) : null,
-    onCancel: () => showStep(null),
+    onTemplate: (template) => whileReading(() => openTemplate(template, dropped)),
+    onCancel() {
+      keepChoices(null);
+      history.replaceState(null, "", location.pathname);
+      showStep(null);
+    },
   });
 }
 

@@ -1,6 +1,6 @@
 // A project's general settings, and the actions that copy, archive and delete it.
 
-import { describePolicy, kindOf } from "./answers/kinds.js";
+import { describeQuestions } from "./answers/kinds.js";
 import { transcriptionAidsForm } from "./answers/transcription-aids-form.js";
 import { byId, element } from "./dom.js";
 import { setTitle } from "./frame/header.js";
@@ -24,7 +24,7 @@ await openProjectPage("settings", async (page) => {
 });
 
 function showProject(project) {
-  byId("headline").replaceChildren(describePolicy(project), element("span", {}, kindOf(project).name));
+  byId("headline").replaceChildren(t("nav.settings"), element("span", {}, describeQuestions(project)));
   byId("project-name").replaceChildren(element("bdi", {}, project.name));
   setTitle(t("page.settings"), project.name);
 }

@@ -11,6 +11,7 @@ from support.form_pages import answer_form, open_form, slot
 from support.forms import FormTeam, choice
 from support.gallery import GALLERY, JOBS
 
+FIRST = "Which label fits?"
 CHAT = [{"role": "user", "content": "Is it far?"}, {"role": "assistant", "content": "Two miles."}]
 
 
@@ -31,13 +32,16 @@ def part(page, title: str):
     """Unfolds a field or a question."""
     entry = page.locator(".form-parts > details", has=page.locator(f"summary bdi:text-is('{title}')"))
     if entry.get_attribute("open") is None:
-        entry.locator("summary").click()
+        entry.locator("summary").first.click()
+    for fold in entry.locator("details:not([open]) > summary").all():
+        fold.click()
     return entry
 
 
 def saved_file(page) -> dict:
+    page.get_by_text("More options").click()
     with page.expect_download() as download:
-        page.get_by_role("button", name="Download the form").click()
+        page.get_by_role("button", name="Export questions").click()
     return json.loads(download.value.path().read_text())
 
 
@@ -52,11 +56,11 @@ def test_a_file_of_chats_gets_a_form_that_can_be_tried_while_it_is_built(site, p
     drop(page, "chats.jsonl", [{"messages": CHAT}])
     task = page.locator("#first-task")
     expect(task.get_by_text("Two miles.", exact=True)).to_be_visible()
-    part(page, "label").get_by_label("Labels").fill("good\nbad")
+    part(page, FIRST).get_by_label("Labels").fill("good\nbad")
     page.get_by_role("button", name="Add a question").click()
     page.keyboard.type("Why?")
     part(page, "Why?").get_by_label("Labels").fill("rude\nwrong")
-    part(page, "Why?").get_by_label("Make it depend on").select_option(label="label")
+    part(page, "Why?").get_by_label("Make it depend on").select_option(label=FIRST)
     part(page, "Why?").get_by_role("checkbox", name="bad").check()
     part(page, "Why?").get_by_role("checkbox", name="good").uncheck()
     expect(task.get_by_text("rude")).to_be_hidden()
@@ -67,16 +71,16 @@ def test_a_file_of_chats_gets_a_form_that_can_be_tried_while_it_is_built(site, p
     page.set_viewport_size(NARROW)
     assert layout_faults_of(page) == []
 
-    part(page, "label").get_by_role("button", name="Remove").click()
+    part(page, FIRST).get_by_role("button", name="Remove").click()
     page.get_by_role("button", name="Undo").click()
     page.expected.append("422")
-    part(page, "label").get_by_label("Column in exports").fill("votes")
+    part(page, FIRST).get_by_label("Column in exports").fill("votes")
     page.get_by_role("button", name="Start labeling").click()
     expect(part(page, "votes").get_by_role("alert")).to_contain_text("already have a column")
     part(page, "votes").get_by_label("Column in exports").fill("verdict")
     form = started(site, page)
     assert [(field["name"], field["type"]) for field in form["fields"]] == [("messages", "chat")]
-    assert form["questions"][1]["when"] == {"verdict": ["bad"]}
+    assert (form["questions"][1]["name"], form["questions"][1]["when"]) == ("why", {"verdict": ["bad"]})
 
 
 @pytest.mark.slow
@@ -85,6 +89,7 @@ def test_a_job_finds_its_columns_and_they_can_be_reassigned(site, page):
     expect(page.locator("#first-task")).to_contain_text("lighthouse")
     drop(page, "own.jsonl", [{"Query": "Who rang?", "passage": "Ada rang twice.", "source": "Ada did."}])
     expect(page.locator("#first-task")).to_contain_text("Ada rang twice.")
+    page.get_by_text("Headings, types and order").click()
     part(page, "Passage").get_by_label("Column").select_option(label="source")
     expect(page.locator("#first-task")).to_contain_text("Ada did.")
     form = started(site, page)
@@ -146,8 +151,8 @@ def test_sources_take_a_table_with_the_pictures_that_it_names(site, page):
 def test_rankings_options_trees_and_relations_can_be_built(site, page):
     replies = [f"You could get there by {means} in less than half an hour." for means in ("bus", "bike", "taxi")]
     drop(page, "replies.jsonl", [{"messages": CHAT, "replies": replies}])
-    part(page, "label").get_by_label("Labels").fill("good\nbad/rude")
-    part(page, "label").get_by_label("They form a tree").check()
+    part(page, FIRST).get_by_label("Labels").fill("good\nbad/rude")
+    part(page, FIRST).get_by_label("They form a tree").check()
     for title, kind in [("Order", "Ranking"), ("Links", "Relations"), ("Worst", "Classification")]:
         page.get_by_role("button", name="Add a question").click()
         page.keyboard.type(title)
@@ -194,3 +199,41 @@ def test_an_open_desk_learns_of_an_added_question(site, new_page):
     answer_form(desk, team.project["form"], {"safe": "yes", "kind": "no"})
     expect(slot(desk, "new")).to_be_visible()
     assert team.votes()[1] == ['{"kind":"no","safe":"yes"}']
+
+
+def test_the_set_up_survives_a_reload_and_one_question_takes_one_key(site, page):
+    rows = [{"subject": f"Order {n}", "message": f"Where is my parcel number {n}?", "town": "Oslo"} for n in range(3)]
+    drop(page, "tickets.jsonl", rows)
+    page.get_by_label("Labels, one per line").fill("late\nlost")
+    for column in rows[0]:
+        page.get_by_role("checkbox", name=column).check()
+    page.get_by_role("checkbox", name="town").uncheck()
+    page.reload()
+    expect(page.locator("#first-task")).to_contain_text("Order 0")
+    page.go_back()
+    expect(page.locator("#gallery")).to_be_visible()
+    page.go_forward()
+    assert {field["name"] for field in started(site, page)["fields"]} == {"subject", "message"}
+    for row in rows:
+        expect(page.locator("#answer")).to_contain_text(row["message"])
+        with page.expect_response("**/annotation") as sent:
+            page.keyboard.press("2")
+        assert sent.value.ok and "lost" in sent.value.request.post_data
+    assert page.evaluate("indexedDB.databases()") == []
+
+
+@pytest.mark.parametrize("template", ["Compare two replies", "Rank replies"])
+def test_a_template_finds_the_chat_and_its_replies(site, page, template):
+    page.get_by_role("button", name=template).click()
+    expect(page.locator("#headline")).to_have_text(template)
+    drop(page, "pairs.jsonl", [{"messages": CHAT[:1], "response_a": "Two miles.", "response_b": "No."}])
+    expect(page.locator("#first-task")).to_contain_text("Is it far?")
+    form = started(site, page)
+    assert (form["fields"][0]["name"], form["fields"][0]["type"]) == ("messages", "chat")
+    assert form["questions"][0]["options"] == ["response_a", "response_b"]
+
+
+def test_a_recording_whose_speakers_are_marked_stays_whole(page):
+    page.get_by_role("button", name="Speakers and their words").click()
+    page.locator("#proposal .drop input").set_input_files(GALLERY / "speaker-turns-1.mp3")
+    expect(page.locator("[name=cut]")).to_have_value("whole")

@@ -38,6 +38,7 @@ ANSWERS: dict[str, list[dict]] = {
     "check-transcript": [
         {"verdict": "has mistakes", "corrected": "Please leave the parcel next door."}, {"verdict": "correct"},
         {"verdict": "cannot be understood"}],
+    "classify-text": [{"label": label} for label in ("billing", "delivery", "account")],
     "compare-replies": [
         {"better": "a", "reason": "more correct"}, {"better": "b", "reason": "follows the prompt"}, {"better": "tie"}],
     "entailment": [{"label": "entailment"}, {"label": "neutral"}, {"label": "contradiction"}],
@@ -49,6 +50,7 @@ ANSWERS: dict[str, list[dict]] = {
     "moderate": [
         {"violation": "yes", "rules": ["insult"], "severity": 2},
         {"violation": "yes", "rules": ["spam"], "severity": 1}, {"violation": "no"}],
+    "named-entities": [{"entities": span(0, 11, "person")}, {"entities": span(0, 6, "organisation")}, {"entities": []}],
     "post-edit": [
         {"adequacy": 2, "edited": "I get a new phone tomorrow."},
         {"adequacy": 3, "edited": "The bookshop is closed on Mondays."},
@@ -58,6 +60,9 @@ ANSWERS: dict[str, list[dict]] = {
     "rate-chat": [
         {"helpful": [4, 5], "solved": "yes"}, {"helpful": [1], "solved": "no", "problems": ["wrong facts"]},
         {"helpful": [2], "solved": "no", "problems": ["needless refusal"]}],
+    "rate-replies": [
+        {"helpful_a": a, "helpful_b": b, "better": better}
+        for a, b, better in [(5, 1, "a"), (2, 5, "b"), (4, 4, "tie")]],
     "relations": [
         {"entities": span(0, 9, "person") + span(18, 25, "organisation") + span(41, 47, "place"),
          "relations": [{"from": 0, "to": 1, "label": "founded"}, {"from": 1, "to": 2, "label": "based in"}]},
@@ -72,6 +77,7 @@ ANSWERS: dict[str, list[dict]] = {
         {"turns": turns(200, 1400, 2200, 3400), "words": ["Is this seat free?", "Yes, please sit down."]},
         {"turns": turns(200, 1300, 2200, 3200), "words": ["When do we leave?", "Right after lunch."]},
         {"turns": turns(200, 1500, 1300, 2600), "words": ["I think we should wait.", "No, let us go now."]}],
+    "transcribe": [{"words": words} for words in ("one", "two", "three")],
     "translation-errors": [
         {"errors": span(3, 7, "error") + span(29, 34, "error"),
          "category": ["Accuracy/Mistranslation", "Fluency/Grammar"], "severity": ["major", "minor"]},
@@ -107,7 +113,8 @@ class LabeledJob:
         """Returns the path of a project in which all three must agree."""
         log_in(page, "lead", "/new")
         page.locator(f"#gallery [value={job}]").click()
-        page.locator("#proposal .drop input").set_input_files([GALLERY / f"{job}.jsonl", *GALLERY.glob(f"{job}-*")])
+        media = [GALLERY / row[name] for row in self.rows for name in ("audio", "image") if name in row]
+        page.locator("#proposal .drop input").set_input_files([GALLERY / f"{job}.jsonl", *media])
         # The job's own title may contain the name of its file.
         expect(page.locator("#headline")).not_to_have_text(json.loads((GALLERY / f"{job}.json").read_text())["name"])
         expect(page.locator("#headline")).to_contain_text(job)

@@ -2,9 +2,9 @@
 
 /** @typedef {import("./outline.js").Field} Field */
 
-/** Names that data sets use for the same thing. */
+/** Names that datasets use for the same thing. */
 const SYNONYMS = [
-  ["question", "query", "prompt", "instruction", "input", "userinput"],
+  ["question", "query", "prompt", "instruction", "input", "userinput", "messages", "conversation", "conversations", "chat"],
   ["answer", "response", "reply", "output", "completion"],
   ["context", "contexts", "passage", "passages", "sources", "documents", "retrievedcontexts"],
   ["replya", "responsea", "answera", "response1", "a", "chosen"],
@@ -45,10 +45,13 @@ export function matchColumns(outline, proposed) {
   const rules = [
     (field, column) => field.name === column.name,
     (field, column) => plain(field) === plain(column),
-    (field, column) => SYNONYMS.some((names) => names.includes(plain(field)) && names.includes(plain(column))),
+    (field, column) => field.type === "chat" && column.type === "chat",
+    (field, column) => (field.type !== "chat" || column.type === "chat") &&
+      SYNONYMS.some((names) => names.includes(plain(field)) && names.includes(plain(column))),
     (field, column) =>
       proposed.fields.includes(column) && content(field) === content(column) && !field.list === !column.list,
   ];
+  spreadLists(outline, columnsOf(proposed));
   const [waiting, free] = [new Set(outline.fields), new Set(columnsOf(proposed))];
   for (const fits of rules) {
     for (const field of waiting) {
@@ -67,4 +70,18 @@ export function matchColumns(outline, proposed) {
     if (outline.fields.some(({ name }) => name === question.name)) question.name = outline.freeName(question.name);
   }
   outline.mend();
+}
+
+/**
+ * A list of options becomes several fields if the table has no list, but columns such as `response_1` and `response_2`.
+ *
+ * @type {(outline: import("./outline.js").Outline, columns: Field[]) => void}
+ */
+function spreadLists({ fields, questions }, columns) {
+  const replies = columns.filter((column) => /^(response|reply|answer|output|completion)(\d+|[a-h])$|^(chosen|rejected)$/.test(plain(column)));
+  const list = fields.find((field) => field.list && questions.some(({ options }) => options.includes(field)));
+  if (!list || replies.length < 2 || columns.some((column) => column.list || column.name === list.name)) return;
+  const spread = replies.map(({ name }) => ({ name, type: list.type }));
+  fields.splice(fields.indexOf(list), 1, ...spread);
+  for (const question of questions) if (question.options.includes(list)) question.options = [...spread];
 }

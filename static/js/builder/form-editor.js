@@ -1,7 +1,7 @@
 import { element } from "../dom.js";
 import { titleOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
-import { columns } from "../settings/controls.js";
+import { checkbox, columns, folded } from "../settings/controls.js";
 import { showToast } from "../ui/toast.js";
 import { kindOfQuestion, Outline } from "./outline.js";
 import { PartInputs } from "./part-inputs.js";
@@ -43,6 +43,14 @@ export class FormEditor {
     if (this.locked.size > 0) this.element.prepend(element("p", { class: "notice" }, t("builder.locked")));
   }
 
+  /** @param {{kind: string}} answers its new kind, with labels or a scale */
+  replaceFirstQuestion(answers) {
+    Object.assign(this.outline.questions[0], { match: undefined, tolerance: undefined, scale_ends: undefined }, answers);
+    this.outline.mend();
+    this.show(this.outline);
+    this.#onChange();
+  }
+
   /**
    * The name of the input that shows the server's error about a path.
    *
@@ -60,13 +68,27 @@ export class FormEditor {
     const parts = this.outline[section];
     const add = { class: "button", type: "button", name: `add-${section}`, on: { click: () => this.#add(section) } };
     const mayAdd = parts.length < MAX_PARTS;
-    return element(
-      "div",
-      { class: "stack" },
-      element(this.#heading, {}, t(`builder.${section}`)),
+    const list = [
       element("div", { class: "form-parts" }, parts.map((part) => this.#entry(section, part))),
       mayAdd && element("p", {}, element("button", add, t(`builder.add.${section}`))),
-    );
+    ];
+    const content = section === "fields" && this.columns ? this.#columnChoice(this.columns, list) : list;
+    return element("div", { class: "stack tight" }, element(this.#heading, {}, t(`builder.${section}`)), content);
+  }
+
+  /** @type {(all: Field[], settings: unknown) => HTMLElement[]} a checkbox for each column, above the fields' settings */
+  #columnChoice(all, settings) {
+    const { fields } = this.outline;
+    const boxes = all.map((column, index) => {
+      const field = fields.find(({ name }) => name === column.name);
+      const box = checkbox(`show.${index}.column`, element("bdi", {}, column.name), Boolean(field));
+      box.control.disabled = fields.length === (field ? 1 : MAX_PARTS);
+      box.addEventListener("input", () => (field ? this.outline.remove(field) : fields.push({ ...column })));
+      return box;
+    });
+    const fold = folded(t("builder.field-details"), settings);
+    fold.open = Boolean(this.element.querySelector(".cards + [open]")) || fields.some(({ name }) => !name);
+    return [element("div", { class: "cards", role: "group", "aria-label": t("builder.fields") }, boxes), fold];
   }
 
   /** @type {(section: Section, part: any) => HTMLDetailsElement} */
@@ -76,15 +98,18 @@ export class FormEditor {
     const settings =
       section === "fields"
         ? this.#fieldInputs(part, inputs)
-        : questionInputs(part, this.outline.candidates(part), inputs);
+        : questionInputs(part, this.outline, inputs);
     const growth = section === "questions" && this.locked.size > 0 && this.#growthInput(part, path);
     const actions = !this.locked.has(part) && this.#actions(section, part, path);
+    const [before, isOnly] = [this.#entries.get(part), section === "questions" && this.outline.questions.length === 1];
     const entry = element(
       "details",
-      { open: Boolean(this.#entries.get(part)?.open) || !part.name || part.labels?.length === 0 },
+      { open: Boolean(before?.open) || isOnly || !part.name || part.labels?.length === 0 },
       summary(section, part),
       element("div", { class: "stack" }, settings, growth, actions),
     );
+    entry.classList.toggle("only", isOnly);
+    if (before?.querySelector("[open]")) entry.querySelector("details").open = true;
     this.#entries.set(part, entry);
     return entry;
   }
@@ -150,9 +175,10 @@ export class FormEditor {
     const { outline } = this;
     const unused = this.columns?.find(({ name }) => !outline.parts.some((part) => part.name === name));
     const field = { name: this.columns ? "" : outline.freeName("text"), type: "text", ...unused };
-    const question = { name: outline.freeName("label"), kind: "classification", options: [], when: new Map() };
+    const question = { name: outline.freeName("question"), kind: "classification", options: [], when: new Map() };
     /** @type {any} */
     const part = section === "fields" ? field : question;
+    outline.unnamed.add(question);
     for (const entry of this.#entries.values()) entry.open = false;
     this.#changed(part, `form.${section}.${outline[section].push(part) - 1}.title`);
   }

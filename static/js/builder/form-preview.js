@@ -30,7 +30,7 @@ export class FormPreview {
     const form = outline.form((part) => `part-${parts.indexOf(part)}`);
     const sides = comparedFields(form);
     [...form.fields, ...form.questions].forEach((part, index) => {
-      if (part.list || !sides.includes(part.name)) part.title = titleOf(parts[index]) || "…";
+      if (part.list || !sides.includes(part.name)) part.title = titleOf({ ...parts[index], about: null }) || "…";
     });
     const values = outline.fields.map((field, index) => {
       const cell = row[field.name] ?? (field.list ? [null, null] : null);
@@ -41,7 +41,7 @@ export class FormPreview {
     });
     form.questions = form.questions.filter(canBeShown).map(withDefaults);
     const project = { id: 0, kind: "form", answer_shape: "form", labels: [], form };
-    const task = { id: 0, chunk: { fields: Object.fromEntries(values) } };
+    const task = { id: 0, swapped: false, chunk: { fields: Object.fromEntries(values) } };
     // Choices outlast an edit of other questions, so that one that depends on them stays in view.
     const lasting = form.questions.filter(({ on, prefill }) => !on && !prefill);
     const keys = lasting.map((each) => [each.name, JSON.stringify(each)]);

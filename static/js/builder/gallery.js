@@ -1,38 +1,41 @@
-// The jobs in static/gallery. Each has its form in JOB.json, and sample rows in JOB.jsonl.
+// The templates in static/gallery. Each has its form in NAME.json, and sample rows in NAME.jsonl.
 
 import { UNREACHABLE } from "../api.js";
 import { element } from "../dom.js";
 import { holdsFiles } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 
-export const JOBS = [
-  "rate-chat", "compare-replies", "check-rag", "write-reply", "question-answering", "entailment",
-  "post-edit", "intent-slots", "moderate", "check-transcript", "listening-test", "check-caption",
-  "rank-replies", "relations", "translation-errors", "speaker-turns", "sound-events",
-];
+export const TEMPLATES = {
+  classify: ["classify-text", "moderate", "entailment", "intent-slots", "check-caption"],
+  mark: ["named-entities", "relations", "question-answering", "translation-errors", "post-edit"],
+  judge: ["compare-replies", "rate-replies", "rank-replies", "rate-chat", "check-rag", "write-reply"],
+  listen: ["transcribe", "check-transcript", "speaker-turns", "sound-events", "listening-test"],
+};
 
 /** @typedef {{row: Record<string, any>, files: File[]}} Samples the first row, and the table with the files it names */
-/** @typedef {import("./form-file.js").Plan & {job?: string, samples?: Samples}} Start what a form is built from */
+/** @typedef {import("./form-file.js").Plan & {template?: string, samples?: Samples}} Start what a form is built from */
 
-/** @param {(job: string) => void} onChoose */
+/** @param {(template: string) => void} onChoose */
 export function galleryItems(onChoose) {
-  return JOBS.map((job) => {
-    const name = element("strong", {}, t(`gallery.name.${job}`));
-    const text = element("span", { class: "muted" }, t(`gallery.text.${job}`));
-    const properties = { type: "button", value: job, on: { click: () => onChoose(job) } };
+  const item = (/** @type {string} */ template) => {
+    const name = element("strong", {}, t(`gallery.name.${template}`));
+    const text = element("span", { class: "muted" }, t(`gallery.text.${template}`));
+    const properties = { type: "button", value: template, on: { click: () => onChoose(template) } };
     return element("li", {}, element("button", properties, name, " ", text));
-  });
+  };
+  return Object.entries(TEMPLATES).flatMap(([group, names]) =>
+    [element("h3", {}, t(`gallery.group.${group}`)), element("ul", {}, names.map(item))]);
 }
 
-/** @type {(job: string) => Promise<Start>} */
-export async function loadJob(job) {
-  const [settings, table] = await Promise.all([load(`${job}.json`), load(`${job}.jsonl`)]);
+/** @type {(template: string) => Promise<Start>} */
+export async function loadTemplate(template) {
+  const [settings, table] = await Promise.all([load(`${template}.json`), load(`${template}.jsonl`)]);
   /** @type {Start} */
   const plan = JSON.parse(await settings.text());
   const rows = (await table.text()).trim().split("\n").map((line) => JSON.parse(line));
   const names = plan.form.fields.filter(holdsFiles).flatMap(({ name }) => rows.flatMap((row) => row[name]));
   const files = [table, ...(await Promise.all(names.map(load)))];
-  return { ...plan, job, name: t(`gallery.name.${job}`), samples: { row: rows[0], files } };
+  return { ...plan, template, name: t(`gallery.name.${template}`), samples: { row: rows[0], files } };
 }
 
 /** @param {string} name */

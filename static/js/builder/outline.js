@@ -21,7 +21,7 @@ export const QUESTION_KINDS = {
   ranking: { name: t("kind.name.ranking"), shape: "ranking", minLabels: 2 },
   relations: { name: t("kind.name.relations"), shape: "relations", mayHaveLabels: true },
 };
-const REFERENCES = ["each", "on", "prefill"];
+const REFERENCES = ["each", "on", "prefill", "about"];
 
 /** @type {(question: Question) => Record<string, any>} */
 export const kindOfQuestion = ({ kind }) => QUESTION_KINDS[kind];
@@ -29,6 +29,9 @@ export const isChoice = (/** @type {Question} */ { kind }) => kind === "classifi
 export const hasElements = (/** @type {Field} */ { type, list }) => list || type === "chat";
 
 export class Outline {
+  /** The added questions whose columns are named after their titles. */
+  unnamed = new WeakSet();
+
   /** @param {FormJSON} form */
   constructor(form) {
     const { fields, questions } = structuredClone(form);
@@ -101,6 +104,7 @@ export class Outline {
     return {
       each: hasTextPair || shape === "segments" || shape === "relations" ? [] : [...lists, ...regions],
       on: subjects[question.kind] ?? [],
+      about: question.each || hasTextPair || subjects[question.kind] ? [] : this.fields.filter(({ list }) => !list),
       prefill: shape === "text" ? texts : [],
       options: hasTextPair || shape === "ranking" || isChoice(question) ? this.fields : [],
       when: earlier.filter((other) => hasChoices(other) && isAlongside(other)),
@@ -142,9 +146,9 @@ export class Outline {
     const parts = this.fields.includes(part) ? this.fields : this.questions;
     const index = parts.indexOf(part);
     const referring = this.questions.flatMap((question) => {
-      const { each, role, on, prefill, options, when } = question;
-      const refers = [each, on, prefill, ...options, ...when.keys()].includes(part);
-      return refers ? [[question, { each, role, on, prefill, options, when: new Map(when) }]] : [];
+      const { each, role, on, prefill, about, options, when } = question;
+      const refers = [each, on, prefill, about, ...options, ...when.keys()].includes(part);
+      return refers ? [[question, { each, role, on, prefill, about, options, when: new Map(when) }]] : [];
     });
     parts.splice(index, 1);
     return () => {

@@ -3,10 +3,10 @@
 import { element } from "../dom.js";
 import { titleOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
-import { columns, lines } from "../settings/controls.js";
+import { columns, folded, lines } from "../settings/controls.js";
 import { matchingInputs } from "./matching-inputs.js";
 import { optionInputs } from "./option-inputs.js";
-import { answersTo, kindOfQuestion, MAX_SCALE, QUESTION_KINDS } from "./outline.js";
+import { answersTo, isChoice, kindOfQuestion, MAX_SCALE, QUESTION_KINDS } from "./outline.js";
 
 /** @typedef {import("./outline.js").Question} Question */
 /** @typedef {import("./part-inputs.js").PartInputs} PartInputs */
@@ -21,10 +21,11 @@ const titled = (/** @type {any[]} */ parts) => parts.map((part) => [part, titleO
 
 /**
  * @param {Question} question
- * @param {Record<string, any[]>} candidates
+ * @param {import("./outline.js").Outline} outline
  * @param {PartInputs} inputs
  */
-export function questionInputs(question, candidates, inputs) {
+export function questionInputs(question, outline, inputs) {
+  const candidates = outline.candidates(question);
   const { shape, mayHaveLabels } = kindOfQuestion(question);
   const kinds = Object.entries(QUESTION_KINDS).map(([kind, { name }]) => [kind, name]);
   const setKind = (/** @type {string} */ kind) => {
@@ -34,7 +35,7 @@ export function questionInputs(question, candidates, inputs) {
   };
   const labels = {
     tag: "textarea",
-    rows: 4,
+    rows: 3,
     required: !mayHaveLabels,
     hint: mayHaveLabels ? t(`builder.without-labels.${shape}`) : undefined,
     disabled: false,
@@ -42,21 +43,37 @@ export function questionInputs(question, candidates, inputs) {
     set: (/** @type {string} */ text) => (question.labels = lines(text)),
   };
   const agree = { min: 1, max: 101, disabled: false, hint: t("builder.agree-hint") };
+  const name = inputs.text("name", t("builder.question-name"), { maxlength: 64, required: true });
+  const options = optionInputs(question, candidates.options, inputs);
+  const setTitle = (/** @type {string} */ title) => {
+    // The column is named after the question, until somebody chooses another name.
+    const input = /** @type {HTMLInputElement} */ (name.querySelector("input"));
+    const wanted = columnName(title);
+    if (!input.disabled && outline.unnamed.has(question) && wanted !== question.name) {
+      input.value = question.name = outline.freeName(wanted);
+    }
+    question.title = title;
+  };
+  name.addEventListener("input", () => outline.unnamed.delete(question));
   return [
-    inputs.text("title", t("builder.question"), { maxlength: 300, disabled: false }),
     columns(
+      inputs.text("title", t("builder.question"), { maxlength: 300, disabled: false, set: setTitle }),
       inputs.choice("kind", t("builder.kind"), kinds, { set: setKind }),
-      inputs.text("name", t("builder.question-name"), { maxlength: 64, required: true }),
     ),
-    optionInputs(question, candidates.options, inputs),
+    !isChoice(question) && options,
     (mayHaveLabels || Boolean(question.labels)) && inputs.text("labels", t("new-project.labels"), labels),
     shape === "number" && scaleInputs(question, inputs),
-    candidates.match.length > 0 && matchInput(question, candidates.match, inputs),
     subjectInputs(question, candidates, inputs),
-    matchingInputs(question, inputs),
     conditionInputs(question, candidates.when, inputs),
-    question.match !== "none" && inputs.number("agree", t("settings.agree"), agree),
-    inputs.toggle("optional", t("builder.may-be-blank")),
+    folded(
+      t("builder.details"),
+      name,
+      isChoice(question) && options,
+      candidates.match.length > 0 && matchInput(question, candidates.match, inputs),
+      matchingInputs(question, inputs),
+      question.match !== "none" && inputs.number("agree", t("settings.agree"), agree),
+      inputs.toggle("optional", t("builder.may-be-blank")),
+    ),
   ];
 }
 
@@ -82,12 +99,13 @@ function matchInput(question, matches, inputs) {
 }
 
 /** @type {(question: Question, candidates: Record<string, any[]>, inputs: PartInputs) => HTMLElement | false} */
-function subjectInputs(question, { each, on, prefill }, inputs) {
+function subjectInputs(question, { each, on, prefill, about }, inputs) {
   const repeats = each.map((part) => [part, repetitionText(part)]);
   const starts = [[undefined, t("builder.no-prefill")], ...titled(prefill)];
   const shown = [
     each.length > 0 && inputs.choice("each", t("builder.each"), [[undefined, t("builder.once")], ...repeats]),
     question.each?.type === "chat" && inputs.text("role", t("builder.role"), { hint: t("builder.role-hint") }),
+    about.length > 2 && inputs.choice("about", t("builder.on"), [[undefined, t("builder.whole-task")], ...titled(about)]),
     on.length > 1 && inputs.choice("on", t("builder.on"), titled(on)),
     prefill.length > 0 && inputs.choice("prefill", t("builder.prefill"), starts),
   ].filter(Boolean);
@@ -120,4 +138,9 @@ function conditionInputs({ when }, parents, inputs) {
 export function repetitionText(part) {
   const unit = part.kind === "segments" ? "segment" : part.kind ? "span" : part.type === "chat" ? "turn" : "item";
   return t(`builder.each-of.${unit}`, { name: titleOf(part) });
+}
+
+/** @param {string} title */
+function columnName(title) {
+  return title.toLowerCase().match(/[\p{L}\p{M}\p{N}]{1,14}/gu)?.slice(0, 4).join("_") ?? "question";
 }

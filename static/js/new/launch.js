@@ -2,6 +2,7 @@ import { KINDS } from "../answers/kinds.js";
 import { byId, element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
+import { ALONE } from "../projects/quorums.js";
 import { importOptions, uploadOptions, waitUntilCut } from "../sources/cutting.js";
 import { takesSegments } from "../sources/form-sources.js";
 import { importOutcome } from "../sources/import-result.js";
@@ -15,7 +16,7 @@ const POLL_INTERVAL_MS = 500;
 /** Files that take longer to cut go on in the background, once one of them has become tasks. */
 const PATIENCE_MS = 10_000;
 
-/** @typedef {import("./proposal-form.js").Choices} Choices */
+/** @typedef {import("./project-request.js").Request & {upload: Record<string, string>}} Choices */
 /** @typedef {{notices: HTMLElement[], isComplete: boolean, hasFailures?: boolean}} Outcome */
 
 /** Creates the project, adds the files, and goes on to the next page unless there is something to tell. */
@@ -25,6 +26,7 @@ export class Launch {
   #dropped;
   /** @type {{id: number} | null} */
   #project = null;
+  #settings = "";
 
   /**
    * @param {import("../api.js").API} api
@@ -46,25 +48,26 @@ export class Launch {
    * @param {() => void} onCreate
    */
   async run(choices, onCreate) {
-    const { form } = choices.settings;
-    if (this.#project && form) {
+    // The questions may have been edited since the last attempt.
+    if (this.#project && JSON.stringify(choices.settings) !== this.#settings) {
       const { etag } = await this.#api.getWithETag(this.#path);
-      await this.#api.patch(this.#path, { form }, etag);
+      await this.#api.patch(this.#path, choices.settings.form ? { form: choices.settings.form } : choices.settings, etag);
     }
     const project = (this.#project ??= await this.#api.post("/projects", choices.settings));
+    this.#settings = JSON.stringify(choices.settings);
     onCreate();
     const adding = this.#dropped.sort === "table" ? this.#import(choices) : this.#upload(choices);
     const { notices, isComplete, hasFailures } = await adding;
     const { tasks } = await this.#api.get(`${this.#path}/counts`);
     byId("proposal").hidden = true;
-    const work = choices.isAlone ? "annotate" : "people";
+    const work = choices.settings.policy === ALONE ? "annotate" : "people";
     const rest = tasks.contested > 0 ? "adjudicate" : tasks.settled > 0 ? "download" : "sources";
     const page = tasks.open > 0 ? work : rest;
     if (isComplete) return location.assign(pageURL(project, page));
     const names = {
       sources: t("progress.next.action.sources"),
       adjudicate: t("progress.next.action.adjudicate"),
-      download: t("nav.download"),
+      download: t("nav.export"),
       annotate: t("start.label"),
       people: t("start.invite"),
     };

@@ -1,6 +1,5 @@
 // Proposes a project's settings from the files that it starts with.
 
-import { KINDS } from "../answers/kinds.js";
 import { TEAM } from "../projects/quorums.js";
 
 const MAX_NAME_LENGTH = 90;
@@ -21,15 +20,14 @@ const MAX_VOTES = 101;
 
 /**
  * @param {import("./dropped-files.js").Dropped} dropped
- * @param {string[]} takenNames those of the existing projects
  * @returns {Proposal}
  */
-export function propose({ sort, files, previews: [preview] }, takenNames) {
-  const name = freeName(files[0].name.replace(/(\.tar)?\.\w+$/, "").slice(0, MAX_NAME_LENGTH), takenNames);
+export function propose({ sort, files, previews: [preview] }) {
+  const name = files[0].name.replace(/(\.tar)?\.\w+$/, "").slice(0, MAX_NAME_LENGTH);
   const plain = { name, columns: {}, labels: [], labelColumn: "" };
   if (!preview) return { ...plain, kind: sort === "recording" ? "transcription" : "classification" };
   const { roles, values } = preview;
-  const columns = { a: roles.a ?? "", b: roles.b ?? "", id: roles.id ?? "", group: roles.group ?? "" };
+  const columns = { a: roles.a ?? "", b: roles.b ?? "" };
   if (bringsAnswers(preview)) {
     const [question] = preview.questions;
     const kind = preview.kinds[0] ?? (preview.media === "audio" ? "transcription" : "classification");
@@ -68,19 +66,6 @@ export function answersTo({ kinds, labels, scale, votes }) {
 export function teamPolicy(votes) {
   const max = Math.min(votes, MAX_VOTES);
   return max > 3 ? `${Math.floor(max / 2) + 1}/${max}` : TEAM;
-}
-
-/**
- * The kinds of question that can be asked about these files.
- *
- * @param {import("./dropped-files.js").Dropped} dropped
- * @returns {string[]}
- */
-export function kindsFor({ sort, previews: [preview] }) {
-  const medium = preview?.media ?? (sort === "recording" ? "audio" : "text");
-  return Object.entries(KINDS)
-    .filter(([, kind]) => (kind.medium ?? medium) === medium && (sort === "table" || !kind.hasTextPair))
-    .map(([name]) => name);
 }
 
 /**

@@ -3,7 +3,7 @@
 import { holdsFiles } from "../fields/values.js";
 import { sortOf } from "../sources/file-sorts.js";
 import { filesIn } from "../ui/folders.js";
-import { answersTo, bringsAnswers } from "./proposal.js";
+import { answersTo, bringsAnswers, propose, teamPolicy } from "./proposal.js";
 
 /** @typedef {import("./dropped-files.js").Dropped} Dropped */
 
@@ -12,16 +12,16 @@ import { answersTo, bringsAnswers } from "./proposal.js";
  *
  * @param {Dropped} dropped
  */
-export function needsForm({ previews: [preview] }) {
+function needsForm({ previews: [preview] }) {
   return Boolean(preview?.form?.needed) && (!bringsAnswers(preview) || preview.tool === "picture");
 }
 
 /**
- * The job of the gallery that these files are made for, or "".
+ * The template that these files are made for, or "".
  *
  * @param {Dropped} dropped
  */
-export function jobFor({ files, companions, previews: [preview] }) {
+export function templateFor({ files, companions, previews: [preview] }) {
   const others = [...files.flatMap(filesIn), ...companions].filter((file) => sortOf(file) !== "recording");
   // Beside a transcript, turns are more likely meant to cut the recording.
   const areTurns = others.length > 0 && others.every(({ name }) => /\.rttm$/i.test(name));
@@ -45,24 +45,34 @@ export function contentOf({ sort, files, sample, previews: [preview] }) {
     const transcript = { name: "transcript", type: "text" };
     return { fields: [...fields, transcript], first: { ...values, transcript: cell(roles.text) } };
   }
+  if (preview?.media === "text" && preview.columns.includes(preview.roles.text ?? preview.roles.a ?? "text")) {
+    const { columns, rows, roles } = preview;
+    const names = [roles.text ?? "text", roles.a, roles.b].filter((name) => columns.includes(name));
+    return { fields: names.map(textField), first: Object.fromEntries(names.map((name) => [name, rows[0]?.[columns.indexOf(name)]])) };
+  }
   const type = sort === "recording" || preview?.media === "audio" ? "audio" : "text";
   return { fields: [{ name: type, type }], first: { [type]: type === "text" ? sample || null : files[0].name } };
 }
 
-/**
- * @param {Dropped | null} dropped
- * @param {Record<string, any>} settings those of a project of one kind, which become the first question
- * @returns {import("../builder/gallery.js").Start}
- */
-export function proposeForm(dropped, { name, kind = "classification", question: title, labels, scale }) {
-  const found = dropped ? contentOf(dropped).fields : [];
-  const fields = found.length > 0 ? found : [{ name: "text", type: "text" }];
-  const preview = dropped?.previews[0];
+/** @type {(dropped: Dropped | null) => import("./setup-form.js").Start} */
+export function proposeForm(dropped) {
+  if (!dropped) return { form: { fields: [textField("text")], questions: [{ name: "label", kind: "classification" }] } };
+  const [preview] = dropped.previews;
+  const { name, columns, labelColumn, votes = 0, ...proposed } = propose(dropped);
   // Answers find their questions by name.
-  const answered = (preview && bringsAnswers(preview) ? preview.questions : []).map((question) => {
-    const answers = answersTo(question);
-    return { name: question.name, kind: answers.kind, labels: answers.labels, scale: answers.scale };
-  });
-  const questions = answered.length > 0 ? answered : [{ name: "label", kind, title, labels, scale }];
-  return { name, form: { fields, questions } };
+  const answered = (bringsAnswers(preview) ? preview.questions : []).map((question) =>
+    ({ ...answersTo(question), name: question.name, votes: undefined }));
+  const questions = answered.length > 0 ? answered : [{ name: "label", ...proposed }];
+  const isPair = proposed.kind === "pairwise";
+  const own = preview?.tool ? [] : [columns.text, ...(isPair ? [columns.a, columns.b] : [])].filter(Boolean).map(textField);
+  const found = contentOf(dropped).fields;
+  const main = found.slice(0, isPair ? 3 : 1).map((field) => (field.type === "markdown" ? textField(field.name) : field));
+  const fields = needsForm(dropped) || answered.length > 1 ? found : own.length > 0 ? own : main;
+  const values = { people: votes > 1 ? "team" : "alone", label_column: labelColumn };
+  return { name, policy: teamPolicy(votes), values, form: { fields: fields.length > 0 ? fields : [textField("text")], questions } };
+}
+
+/** @param {string} name */
+function textField(name) {
+  return { name, type: "text" };
 }

@@ -38,6 +38,10 @@ export function columns(...fields) {
   return element("div", { class: "columns" }, fields);
 }
 
+export function folded(summary, ...content) {
+  return element("details", {}, element("summary", {}, summary), element("div", { class: "stack" }, content));
+}
+
 /** One topic of a page of settings. */
 export function section(title, explanation, ...content) {
   return element(

@@ -1,4 +1,4 @@
-// The settings that the form for a new project and the settings page have in common, with their defaults.
+// The inputs for a project's settings.
 
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
@@ -28,7 +28,8 @@ export function scaleEndFields(scale) {
   return columns(end("lowest"), end("highest"));
 }
 
-export function guidelinesField(rows, hint = t("settings.guidelines-hint")) {
+export function guidelinesField(rows) {
+  const hint = t("settings.guidelines-hint");
   return field("guidelines", t("settings.guidelines"), { tag: "textarea", rows, dir: "auto", hint });
 }
 

@@ -1,11 +1,12 @@
 import { kindOf } from "../answers/kinds.js";
 import { byId, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { ALONE } from "../projects/quorums.js";
 import { Form } from "../ui/form.js";
 import { Notice } from "../ui/notice.js";
 import { showToast } from "../ui/toast.js";
 import { FormDraft } from "../ui/unsaved.js";
-import { field, lines, section } from "./controls.js";
+import { field, folded, lines, section } from "./controls.js";
 import { FormSection } from "./form-section.js";
 import * as fields from "./project-fields.js";
 
@@ -130,16 +131,19 @@ function sections(project, formSection) {
   const errorKinds = field("error_kinds", t("settings.error-kinds"), { tag: "textarea", rows: 4, dir: "auto" });
   const chunking = section(t("settings.chunking"), t("settings.chunking-text"), fields.chunkingFields());
   const isSilentForm = Boolean(formSection) && !project.form.fields.some(({ type }) => type === "audio");
-  const guidelines = fields.guidelinesField(8, isSilentForm ? t("settings.guidelines-hint-form") : undefined);
+  const guidelines = fields.guidelinesField(8);
   chunking.hidden = isSilentForm || kindOf(project).medium === "text";
   const similarity = project.match === "overlap" && fields.similarityField();
-  const grow = !formSection && element("p", {}, element("a", { href: "?form" }, t("settings.grow")));
+  const grow = !formSection && element("p", {}, element("a", { class: "button", href: "?form" }, t("settings.grow")));
+  const forTeams = [
+    section(t("settings.quorum"), t("settings.quorum-text"), fields.quorumFields(), similarity),
+    section(t("settings.gold"), t("settings.gold-text"), fields.goldFields()),
+  ];
   return [
     section(t("settings.about"), t("settings.about-text"), name, question, guidelines, grow),
     ...(formSection ? [formSection.element] : []),
-    section(t("settings.quorum"), t("settings.quorum-text"), fields.quorumFields(), similarity),
+    ...(project.policy === ALONE ? [folded(t("settings.for-teams"), forTeams)] : forTeams),
     section(t("settings.dispatch"), t("settings.dispatch-text"), fields.dispatchFields(), errorKinds),
-    section(t("settings.gold"), t("settings.gold-text"), fields.goldFields()),
     chunking,
   ];
 }

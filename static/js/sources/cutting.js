@@ -50,8 +50,12 @@ export function updateCuttingFields({ cut, as, author }, form) {
     option.hidden = option.disabled = takesSegments(form) && TRANSCRIPT_CUTS.includes(option.value);
     if (option.disabled && option.selected) cut.value = "";
   }
-  const hasSpeakers = form?.questions.some(({ kind, labels }) => kind === "segments" && !labels?.length);
-  if (form) cut.options[0].text = hasSpeakers ? t("cut.pauses-or-whole") : t("cut.pauses");
+  if (form) cut.options[0].text = marksSpeakers(form) ? t("cut.pauses-or-whole") : t("cut.pauses");
+}
+
+/** @param {{questions: any[]}} form */
+export function marksSpeakers({ questions }) {
+  return questions.some(({ kind, labels }) => kind === "segments" && !labels?.length);
 }
 
 /**
