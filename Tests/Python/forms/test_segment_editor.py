@@ -61,9 +61,11 @@ def pauses_of(team: FormTeam) -> list[list[int]]:
 def test_a_minute_of_two_speakers_by_keyboard_alone(site, new_page):
     team = dialogue(site, [TURNS, WORDS], 60)
     page = ready(open_form(new_page(site.base), "ann", team.id))
-    page.keyboard.type("n\nzero\nn2\none\nrBo\n")
+    for keys, typed in [("Alt+Shift+n", "zero"), ("Alt+Shift+n 2", "one"), ("Alt+Shift+r", "Bo")]:
+        press(page, keys)
+        page.keyboard.type(typed + "\n")
     expect(page.locator(".segment-status")).to_contain_text("Segment 2 of 2: Bo")
-    press(page, "m 1" + " ArrowDown ArrowDown 1" * 3)
+    press(page, "Alt+Shift+m 1" + " ArrowDown ArrowDown 1" * 3)
     check_look(page, "segments")
 
     page.reload()
@@ -84,7 +86,7 @@ def test_a_minute_of_two_speakers_by_keyboard_alone(site, new_page):
 
     expect(page.locator("#own-answers")).to_contain_text(": zero | Bo 0:07")
     press(page, "Alt+ArrowUp")
-    press(ready(page), "ArrowDown ArrowUp a a f")
+    press(ready(page), "ArrowDown ArrowUp Alt+Shift+a Alt+Shift+a Alt+Shift+f")
     submit(page)
     answer["turns"][0]["start"] -= 20
     answer["turns"][0]["end"] += 10
@@ -100,17 +102,18 @@ def test_words_follow_splits_joins_and_undoing_in_a_suggestion(site, new_page):
     page.add_init_script("localStorage['quorum.player'] = JSON.stringify({autoplay: false})")
     ready(open_form(page, "ann", team.id))
     words, status = page.locator(".about-segment textarea"), page.locator(".segment-status")
-    press(page, "ArrowDown j")
+    press(page, "ArrowDown Alt+Shift+j")
     expect(words).to_have_value("aa bb dd ee")
-    press(page, "x")
+    press(page, "Alt+t")
     expect(status).to_contain_text("Move the playhead into a segment")
-    press(page, "Alt+k x")
+    press(page, "Alt+k Alt+t")
     expect(words).to_have_value("bb dd ee")
     press(page, "Alt+k Enter End ArrowLeft ArrowLeft Alt+t")
     expect(words).to_have_value("ee")
-    press(page, "Escape Delete Control+z Shift+ArrowDown Alt+k i Alt+k 3 o Enter z Escape l")
+    press(page, "Escape Delete Control+z Shift+ArrowDown Alt+k Alt+Shift+i Alt+k 3 Alt+Shift+o z Escape Alt+r")
     expect(status).to_contain_text("S3 0:06.000–0:08.000")
-    expect(page.get_by_role("button", name="Loop segment")).to_have_attribute("aria-pressed", "true")
+    expect(page.get_by_role("button", name="Loop segment", include_hidden=True)).to_have_attribute(
+        "aria-pressed", "true")
     page.wait_for_function("() => audio.currentTime > 7.5 && audio.currentTime < 8 && !audio.paused")
     page.wait_for_function("() => audio.currentTime < 7")
     submit(page)
@@ -154,6 +157,20 @@ def test_a_finger_and_the_mouse_mark_events_whose_label_decides_what_is_asked(si
         {"start": pytest.approx(3000, abs=60), "end": 12_000, "label": "noise"}]}]
 
 
+def test_typing_after_drawing_on_the_waveform_writes_the_transcript(site, new_page):
+    team = dialogue(site, [TURNS, WORDS], 12)
+    page = ready(open_form(new_page(site.base), "ann", team.id))
+    sound, lines = page.locator(".segment-cover"), page.locator(".transcript-list .said")
+    for left, text in [(400, "I didn't know you were there."), (100, "Hello")]:
+        sound.drag_to(sound, source_position={"x": left, "y": 30}, target_position={"x": left + 90, "y": 30})
+        page.keyboard.type(text)
+    expect(lines).to_have_text(["Hello", "I didn't know you were there."])
+    lines.last.click()
+    page.keyboard.type(" Sorry.")
+    submit(page)
+    assert answers(team)[0]["words"] == ["Hello", "I didn't know you were there. Sorry."]
+
+
 def test_pauses_are_estimated_for_a_chunk_that_lacks_them(site, new_page):
     team = dialogue(site, [TURNS], 12)
     older = team.call("lead", "GET", f"/tasks/{team.tasks()[0]['id']}/peaks")
@@ -175,7 +192,7 @@ def test_the_expert_compares_lanes_and_starts_from_one(site, new_page):
     page = new_page(site.base)
     log_in(page, "lead", f"/adjudicate/{team.id}")
     expect(ready(page).get_by_role("img", name="differences: 1")).to_have_count(3)
-    press(page, "c")
+    press(page, "Alt+Shift+c")
     expect(page.locator(".segment-status")).to_contain_text("Difference: S1")
     page.get_by_role("button", name="Start from: Answer 2").click()
     expect(page.get_by_role("img", name="Answer 2, differences: 0")).to_be_visible()
@@ -228,7 +245,7 @@ def test_an_hour_is_edited_without_an_element_for_each_segment(site, new_page, c
         page.locator("#own-answers button, .segment-board").first.wait_for()
         press(page, first_keys)
         ready(page).get_by_role("application").focus()
-        for keys in ["ArrowDown ArrowDown a f j Alt+k x 2 Delete Control+z Enter 0 h i Escape c v v", "- " * 7] * 2:
+        for keys in ["ArrowDown ArrowDown a f j Alt+k Alt+t 2 Delete Control+z Enter 0 h i Escape c v v", "- " * 7] * 2:
             press(page, keys)
         expect(ready(page).locator(".segment-tape canvas")).to_have_attribute("data-view", "0.00-3600.00")
         page.locator("[data-track]").first.drag_to(page.locator("[data-track]").last)

@@ -38,11 +38,12 @@ export function useKeysOf(user) {
  * @param {boolean} [options.repeats] whether holding the key repeats the action
  * @param {() => void} [options.onRelease] called when the key comes up again
  * @param {HTMLElement} [options.within] limits the binding to while this element is shown, which may be in a dialog
+ * @param {() => boolean} [options.isListed] whether the shortcuts dialog shows it now
  * @param {string} [options.name] replaces the action's name in the shortcuts dialog
  */
-export function bindKey(action, handler, { when = () => true, repeats = false, onRelease, within, name } = {}) {
+export function bindKey(action, handler, { when = () => true, isListed = () => true, ...options } = {}) {
   if (!(action in ACTIONS)) throw new Error(`There is no action "${action}".`);
-  const binding = { action, handler, when, repeats, onRelease, within, name };
+  const binding = { action, handler, when, isListed, ...options };
   bindings.add(binding);
   return () => bindings.delete(binding);
 }
@@ -71,7 +72,7 @@ export function addToShortcuts(within, render) {
 /** Lists the actions that this page has bound, and lets the person change their keys. Returns the dialog. */
 export function openShortcuts() {
   const isOnPage = ({ within }) => within?.isConnected ?? true;
-  const bound = [...bindings].filter(isOnPage);
+  const bound = [...bindings].filter((binding) => isOnPage(binding) && binding.isListed());
   const actions = Object.keys(ACTIONS).flatMap((action) => bound.find((each) => each.action === action) ?? []);
   const sections = new Set(dialogSections.filter(isOnPage).map(({ render }) => render));
   return showShortcutsDialog(actions, [...sections].map((render) => render()));

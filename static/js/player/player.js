@@ -169,10 +169,10 @@ export class Player extends EventTarget {
   #bindKeys(actions) {
     const when = () => this.#task !== null;
     for (const [action, handler] of Object.entries(actions)) {
-      bindKey(action, handler, { when, repeats: REPEATING_ACTIONS.has(action) });
+      bindKey(action, handler, { when, isListed: when, repeats: REPEATING_ACTIONS.has(action) });
     }
     const onRelease = () => this.#transport.pause();
-    bindKey("play-while-held", () => this.#reportFailure(this.#transport.play()), { when, onRelease });
+    bindKey("play-while-held", () => this.#reportFailure(this.#transport.play()), { when, isListed: when, onRelease });
   }
 
   async #loadNeighbours() {

@@ -69,7 +69,6 @@ export class AnswerLanes {
     const used = tracksOf([timeline, ...compared].flatMap(({ segments }) => segments));
     const tracks = [...new Set([...timeline.tracks, ...used])];
     const rows = tracks.filter((track) => used.includes(track));
-    const written = timeline.questions.find(({ isTyped }) => isTyped)?.name ?? "";
     this.element.style.setProperty("--rows", rows.length);
     compared.forEach(({ segments, differing }, index) => {
       const canvas = this.element.children[index].lastChild;
@@ -77,7 +76,7 @@ export class AnswerLanes {
         ({ start, end, row: rows.indexOf(track), color: colors.ink, opacity: 0.3 }));
       const boxes = segments.map(({ start, end, track, answers }) => ({
         start, end, row: rows.indexOf(track), color: colors.track(tracks.indexOf(track)), border: 1,
-        text: answers[written] || track,
+        text: answers[timeline.writtenQuestion] || track,
       }));
       canvas.ariaLabel = t("segments.differences", { name: this.#versions[index].name, number: differing.length });
       drawLane(canvas, [...shades, ...boxes], { view, colors, rows: rows.length });

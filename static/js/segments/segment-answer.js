@@ -11,6 +11,7 @@ import { TimeAxis } from "./time-axis.js";
 import { Timeline } from "./timeline.js";
 import { Toolbar } from "./toolbar.js";
 import { TrackLanes } from "./track-lanes.js";
+import { TranscriptList } from "./transcript-list.js";
 
 /** A form's preview has no recording. */
 const PREVIEW_SECONDS = 10;
@@ -51,6 +52,9 @@ export class SegmentAnswer {
   unfinished = new Set();
   /** @type {(target: Node) => boolean} */
   isInQuestions = () => false;
+  /** Puts the cursor into the selected segment's text, if it has one. */
+  focusWords = () => this.focus();
+  transcript = new TranscriptList(this);
   #root;
   #board;
   #lanes;
@@ -124,6 +128,15 @@ export class SegmentAnswer {
     this.#board.focus({ preventScroll: true });
   }
 
+  /**
+   * Where segments have words, a letter is never a command.
+   *
+   * @param {KeyboardEvent} event
+   */
+  isTyping({ key, altKey, ctrlKey, metaKey }) {
+    return this.timeline.writtenQuestion !== "" && /^(\p{L}|Dead|Process)$/u.test(key) && !(altKey || ctrlKey || metaKey);
+  }
+
   /** @param {string} digit */
   press(digit) {
     if (document.activeElement?.matches("[type=number], select")) return false;
@@ -150,6 +163,7 @@ export class SegmentAnswer {
     this.#frame = requestAnimationFrame(() => {
       const colors = this.#palette.read();
       this.#toolbar.show();
+      this.transcript.draw();
       for (const lanes of [this.#lanes, this.answerLanes]) lanes.draw(colors);
     });
   }
@@ -157,6 +171,8 @@ export class SegmentAnswer {
   /** @param {KeyboardEvent} event */
   #pressKey(event) {
     const isInField = /** @type {HTMLElement} */ (event.target).matches("[type=number], select");
+    // The letter then lands in the text.
+    if (event.target === this.#board && this.isTyping(event) && this.timeline.selected) return this.focusWords();
     if (isInField && ["Enter", "Escape"].includes(event.key)) this.focus();
     else if (event.key === "Escape" && (this.timeline.selected || this.axis.anchor !== null)) {
       this.axis.anchor = null;

@@ -1,6 +1,6 @@
 import { FormSlot } from "../answers/form-slot.js";
 import { isAsked, isComment, valueAt } from "../answers/forms.js";
-import { shapeOf } from "../answers/shapes.js";
+import { shapeOf } from "../answers/question-shapes.js";
 import { titleOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 import { isComposing } from "../keys/key-names.js";
@@ -53,6 +53,12 @@ export class SegmentQuestions {
     });
     this.#editor.timeline.addEventListener("select", onSelect);
     this.#editor.isInQuestions = (target) => this.slots.some(({ element }) => element.contains(target));
+    this.#editor.focusWords = () => {
+      const { writtenQuestion } = this.#editor.timeline;
+      const slot = cursor.slots.find(({ part }) => part.question.name === writtenQuestion) ?? parent;
+      cursor.goTo(slot);
+      slot.widget.focus();
+    };
     cursor.detours.push((slot) => this.#leadOn(slot));
   }
 

@@ -51,7 +51,6 @@ export class TimeAxis extends EventTarget {
     changeDefault("spectrogram", true);
     this.#tape.showsSpectrogram = settings.spectrogram;
     onPreferencesChange(() => (this.#tape.showsSpectrogram = settings.spectrogram));
-    scrubber.addEventListener("select", (/** @type {any} */ { detail }) => player.transport.setLoop(true, detail));
     player.addEventListener("change", () => this.#follow());
     player.addEventListener("zoom", (/** @type {CustomEvent} */ { detail }) => this.zoom(detail));
   }

@@ -45,6 +45,11 @@ export class Timeline extends EventTarget {
     return this.labels.length === 0;
   }
 
+  /** The name of the question that takes a segment's words, or "". */
+  get writtenQuestion() {
+    return this.questions.find(({ isTyped }) => isTyped)?.name ?? "";
+  }
+
   get isAnswered() {
     return this.#state.segments !== null;
   }

@@ -1,12 +1,13 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { isTypingKey, keyOf } from "../keys/key-names.js";
+import { keysOf } from "../keys/keymap.js";
 import { bindKey, keyHint } from "../keys/keys.js";
 
 /** The other commands are folded away. */
 const ALWAYS_SHOWN = [
-  "segment-take", "segment-difference", "segment-next-speech", "segment-all-speech", "segment-begin", "segment-finish",
-  "segment-split", "segment-join", "segment-delete", "segment-play", "segment-loop", "undo-span",
+  "segment-take", "segment-difference", "segment-next-speech", "segment-all-speech", "segment-split", "segment-join",
+  "segment-delete", "segment-play", "undo-span",
 ];
 
 /** Gives each of the editor's commands its key, and a button that shows the key. */
@@ -34,6 +35,10 @@ export class Toolbar {
   }
 
   show() {
+    for (const hint of this.#editor.timeline.writtenQuestion ? this.element.querySelectorAll("[data-avoided='']") : []) {
+      const letter = keysOf(hint.dataset.action).find((/** @type {string} */ key) => /^(Shift\+)?[A-Z]$/.test(key));
+      if (letter) hint.replaceWith(keyHint(hint.dataset.action, letter));
+    }
     for (const [button, isOn] of this.#switches) button.ariaPressed = String(isOn());
   }
 
@@ -48,6 +53,7 @@ export class Toolbar {
     // A segment's questions keep the keys for typing, choosing and undoing.
     const when = (/** @type {KeyboardEvent} */ event) => {
       const target = /** @type {HTMLElement} */ (event.target);
+      if (editor.isTyping(event)) return false;
       // A preview leaves the arrow keys to its page.
       if (target === document.body) return !editor.axis.sound.hidden;
       if (editor.element.contains(target) && !target.matches("input, select")) return true;

@@ -1,5 +1,5 @@
 import { element, renderIfChanged } from "../dom.js";
-import { digitHint } from "../review/answer-groups.js";
+import { digitHint } from "../answers/option.js";
 import { colorClass, drawLane } from "./lane.js";
 import { edgesOf, snapped } from "./snapping.js";
 
@@ -28,11 +28,15 @@ export class TrackLanes {
   constructor(editor) {
     this.#editor = editor;
     editor.axis.followWheelOver(this.element);
+    // The waveform acts as the lane of the current track.
+    const cover = element("div", { class: "segment-cover", on: this.#listeners(() => editor.timeline.track) });
+    editor.axis.sound.append(cover);
+    editor.axis.followWheelOver(cover);
   }
 
   /** @param {import("./lane.js").Colors} colors */
   draw(colors) {
-    const { timeline: { tracks, track, segments, selected, questions }, axis, unfinished } = this.#editor;
+    const { timeline: { tracks, track, segments, selected, writtenQuestion }, axis, unfinished } = this.#editor;
     const { view } = axis;
     renderIfChanged(this.element, tracks, () => tracks.map((name, index) => this.#lane(name, index)));
     const pauses = (view.end - view.start > MAX_VIEW_WITH_PAUSES ? [] : (axis.pauses ?? []))
@@ -40,13 +44,12 @@ export class TrackLanes {
     const dragged = this.#dragged && { id: 0, answers: {}, ...this.#grip?.segment, ...this.#dragged };
     /** @type {Segment[]} */
     const shown = dragged ? [...segments.filter(({ id }) => id !== dragged.id), dragged] : segments;
-    const written = questions.find(({ isTyped }) => isTyped)?.name ?? "";
     axis.highlight(dragged ?? selected);
     tracks.forEach((name, index) => {
       const [button, canvas] = this.element.children[index].children;
       button.ariaPressed = name === track;
       const boxes = shown.filter((each) => each.track === name).map(({ id, start, end, answers }) => ({
-        start, end, color: colors.track(index), text: answers[written], isDashed: unfinished.has(id),
+        start, end, color: colors.track(index), text: answers[writtenQuestion], isDashed: unfinished.has(id),
         border: id === selected?.id ? 3 : 1, opacity: unfinished.has(id) ? 0.08 : 0.25,
       }));
       drawLane(canvas, [...pauses, ...boxes], { view, colors });
@@ -61,21 +64,26 @@ export class TrackLanes {
       this.#editor.focus();
     };
     const name = { class: "lane-name", type: "button", tabindex: -1, title: track, on: { click } };
-    const on = {
-      pointerdown: (/** @type {PointerEvent} */ event) => this.#press(event, track),
-      pointermove: (/** @type {PointerEvent} */ event) => this.#move(event, track),
-      pointerup: () => this.#release(),
-      lostpointercapture: () => {
-        this.#grip = this.#dragged = null;
-        this.#editor.redraw();
-      },
-    };
+    const on = this.#listeners(() => track);
     return element(
       "div",
       { class: `lane ${colorClass(index)}` },
       element("button", name, element("bdi", {}, track), digitHint(index)),
       element("canvas", { "aria-hidden": "true", dataset: { track }, on }),
     );
+  }
+
+  /** @param {() => string} track */
+  #listeners(track) {
+    return {
+      pointerdown: (/** @type {PointerEvent} */ event) => this.#press(event, track()),
+      pointermove: (/** @type {PointerEvent} */ event) => this.#move(event, track()),
+      pointerup: () => this.#release(),
+      lostpointercapture: () => {
+        this.#grip = this.#dragged = null;
+        this.#editor.redraw();
+      },
+    };
   }
 
   /** @param {PointerEvent} event */
@@ -141,8 +149,9 @@ export class TrackLanes {
     if (!this.#grip) return;
     const { time, track, segment } = this.#grip;
     if (this.#dragged && segment) timeline.change(this.#dragged);
-    else if (this.#dragged) timeline.add([this.#dragged], track);
-    else {
+    else if (this.#dragged) {
+      if (timeline.add([this.#dragged], track)) this.#editor.focusWords();
+    } else {
       if (!segment) timeline.chooseTrack(track);
       axis.seek(time);
     }
