@@ -149,7 +149,7 @@ lint: ## Lint Swift, Python, shell and JavaScript, and type-check Python and new
 	@swift format lint --strict --recursive --parallel --configuration .swift-format $(SWIFT_PATHS)
 	@.venv/bin/ruff check --quiet
 	@.venv/bin/shellcheck --external-sources $$(find Benchmarks Tests clients deploy examples packaging scripts -name '*.sh') .ci/run
-	@.venv/bin/oxlint --format unix static
+	@.venv/bin/oxlint --format unix static/js
 	@scripts/check-page-types.sh
 	@.venv/bin/mypy --no-error-summary Benchmarks
 	@.venv/bin/mypy --no-error-summary clients/python/quorum_client clients/python/quorum_data scripts/demo scripts/*.py

@@ -92,7 +92,8 @@ class Component:
 
 def find(inputs: Inputs, libraries: dict[str, Library]) -> list[Component]:
     found = [
-        *_libraries(inputs, libraries), *_swift_packages(inputs), _swift_runtime(), _speech_model(inputs), *_fonts()
+        *_libraries(inputs, libraries), *_swift_packages(inputs), _swift_runtime(), _speech_model(inputs), *_fonts(),
+        _katex(),
     ]
     return sorted(found, key=lambda component: component.name)
 
@@ -201,6 +202,13 @@ def _speech_model(inputs: Inputs) -> Component:
         "silero-vad", version, "MIT", f"pkg:pypi/silero-vad@{version}", files, texts,
         url="https://github.com/snakers4/silero-vad",
     )
+
+
+def _katex() -> Component:
+    version = debian.installed_version("libjs-katex")
+    package = Package("libjs-katex", version, "node-katex", version)
+    texts = {"copyright": debian.copyright_file(package.name)}
+    return _packaged(package, ["share/quorum/static/vendor/katex.js"], texts)
 
 
 def _fonts() -> Iterator[Component]:

@@ -88,15 +88,16 @@ function showFrame() {
   const name = mayOpen(project, "progress")
     ? element("a", { href: pageURL(project, "progress") }, project.name)
     : project.name;
-  const shortcuts = element("button", { class: "button quiet", type: "button", id: "shortcuts" }, t("desk.shortcuts"));
   setTitle(project.name);
   showHeader(
     element("h1", { class: "project-name", id: "project-name" }, element("bdi", {}, name)),
     element("p", { class: "note number", id: "tasks-left", hidden: true }),
     element("p", { class: "note muted number", id: "counter" }),
-    element("div", { class: "row desk-tools" }, shortcuts, accountLinks(session)),
+    accountLinks(session, { topic: "annotator", onShortcuts: openShortcuts }),
   );
   byId("guidelines").hidden = project.guidelines.trim() === "";
+  // On a narrow screen they stand above the task, and would push it out of sight.
+  byId("guidelines").open = matchMedia("(min-width: 64rem)").matches;
   showMarkdown(byId("guidelines-text"), project.guidelines_html);
 }
 
@@ -114,7 +115,7 @@ function bindActions(desk, flags, input) {
   bindButton("skip", (key) => (key === "Escape" ? desk.escape() : desk.skip()), hasTask);
   bindButton("flag", () => flagTask(desk, flags, input), hasTask);
   bindButton("undo", () => desk.undo());
-  bindButton("shortcuts", () => openShortcuts());
+  bindKey("shortcuts", () => openShortcuts());
   if (shapeOf(project).isTranscript) bindButton("silence", () => submitSilence(desk, input), () => desk.isEditable);
   bindKey("history", () => desk.openPrevious());
   if (byId("guidelines").hidden) return;

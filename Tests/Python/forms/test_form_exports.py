@@ -205,7 +205,7 @@ def test_the_pages_offer_what_fits(site, replies, new_page):
     expect(page.get_by_label("The whole dataset")).to_be_checked()
     page.get_by_label("Preference tuning: better").check()
     with page.expect_download():
-        page.get_by_role("button", name="Download").click()
+        page.get_by_role("button", name="Export").click()
     expect(page.locator("#warnings")).to_contain_text("4 (question not asked)")
     page.goto(f"{site.base}{replies.path}/versions")
     page.locator("[name=format]").select_option("sklearn")

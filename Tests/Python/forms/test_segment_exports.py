@@ -123,4 +123,4 @@ def test_the_download_page_offers_speakers_and_words(site, talks, new_page):
     expect(page.get_by_label("Sound events")).to_have_count(0)
     page.get_by_label("Whisper: words").check()
     with page.expect_download():
-        page.get_by_role("button", name="Download").click()
+        page.get_by_role("button", name="Export").click()

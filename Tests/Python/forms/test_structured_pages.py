@@ -56,6 +56,7 @@ def test_replies_are_ranked_as_they_are_shown(site, new_page):
     page.reload()
     rows = slot(page, "order").locator("li")
     expect(rows.locator(".rank-place")).to_have_text(list("1123"))
+    rows.last.evaluate("(row) => row.scrollIntoView({ block: 'center' })")
     for is_cancelled in (True, False):
         target = point(rows.first, 0.1)
         page.mouse.move(**point(rows.last, 0.5))

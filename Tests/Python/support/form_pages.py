@@ -48,14 +48,16 @@ def fill_form(page, form: dict, answer: dict) -> None:
                     _select_segment(slot(page, question["each"]), position, len(value))
                 if question.get("match") == "verify" and page.locator(".draft-gate").is_visible():
                     page.get_by_role("button", name="Confirm and continue").click()
-                _fill(slot(page, question["name"], position), form, question, own)
+                _fill(slot(page, question["name"], position), question, own)
 
 
 def answer_form(page, form: dict, answer: dict) -> None:
     """Answers the task on the desk, and waits until the server has accepted it."""
-    fill_form(page, form, answer)
     with page.expect_response("**/annotation") as sent:
-        page.locator("#submit").click()
+        task = page.locator("#answer-form").get_attribute("data-task")
+        fill_form(page, form, answer)
+        if page.locator(f"#answer-form[data-task='{task}']").is_visible():
+            page.locator("#submit").click()
         expect(page.locator("#answer-problem")).to_have_text("")
     assert sent.value.ok, sent.value.text()
 
@@ -74,12 +76,12 @@ def answers(team: FormTeam) -> list[dict]:
     return [json.loads(answer) for votes in team.votes() for answer in votes]
 
 
-def _fill(place, form: dict, question: dict, value) -> None:
+def _fill(place, question: dict, value) -> None:
     expect(place).to_be_visible()
     inputs = place.locator("[type=radio], [type=checkbox]")
     values = inputs.evaluate_all("(inputs) => inputs.map(({ value }) => value)")
     if question["kind"] == "pairwise":
-        place.get_by_role("radio", name=f"{_side(form, question, value)} is better", exact=True).check()
+        inputs.nth(values.index(_position_of(place.page, value))).click()
     elif question["kind"] == "segments" and value:
         for segment in value:
             _mark_segment(place, segment)
@@ -103,7 +105,10 @@ def _fill(place, form: dict, question: dict, value) -> None:
         place.locator("textarea").fill(value)
     else:
         for choice in (value or [""]) if isinstance(value, list) else [str(value)]:
-            inputs.nth(values.index(choice)).check()
+            control = inputs.nth(values.index(choice))
+            # A radio button may submit, and is then not checked any more.
+            if control.get_attribute("type") == "radio" or not control.is_checked():
+                control.click()
 
 
 def _mark_segment(place, segment: dict) -> None:
@@ -129,8 +134,12 @@ def _rank(place, tiers: list[list[int]]) -> None:
                 row.press("=")
 
 
-def _side(form: dict, question: dict, value: str) -> str:
-    if value == "tie":
-        return "Neither"
-    titles = {field["name"]: field.get("title") for field in form["fields"] if not field.get("list")}
-    return titles.get(question["options"][0 if value == "a" else -1]) or value.upper()
+def _position_of(page, side: str) -> str:
+    """The choice that stands for an imported side, in the order in which the server has the task shown."""
+    if "/annotate/" not in page.url:
+        return side
+    path = f"/api/v1/projects/{page.url.rpartition('/')[2]}/assignments?take=10"
+    served = page.request.post(path, headers={"X-Quorum-Request": "1"}).json()
+    swapped = {str(each["task"]["id"]): each["task"]["swapped"] for each in [served, *served.get("upcoming", [])]}
+    task = page.locator("#answer-form").get_attribute("data-task")
+    return {"a": "b", "b": "a"}.get(side, side) if swapped[task] else side

@@ -116,6 +116,7 @@ export class Desk {
     const own = history.answers.find(({ counted }) => counted);
     if (!own) return showToast(t("desk.nothing-to-undo"));
     if (!own.changeable) return showToast(t("desk.own.closed"));
+    if (own.withdrawable === false) return this.open(own);
     drafts.save(own.task.id, own.answer);
     history.remove(own);
     const held = { assignment: own.assignment, task: own.task, withdrawn: own.answer };

@@ -1,5 +1,6 @@
 import { answerText } from "../answers/shapes.js";
 import { byId, element, renderIfChanged } from "../dom.js";
+import { textOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 import { keyHint } from "../keys/keys.js";
 import { said, saidInOneLine } from "../ui/said.js";
@@ -43,7 +44,10 @@ export class HistoryView {
   #row(own, distance) {
     const [isOpened, isNext] = [distance === 0, distance === 1];
     const { chunk, language } = own.task;
-    const text = chunk.text ? saidInOneLine(excerpt(chunk.text), { language }) : null;
+    // Chats often start alike, and differ in their last request.
+    const turns = [chunk.fields?.[this.#project.form.fields[0].name]].flat();
+    const gist = textOf(turns.findLast((turn) => turn?.role === "user")) || chunk.text;
+    const text = gist ? saidInOneLine(excerpt(gist), { language }) : null;
     const content = element(
       "span",
       { class: "stack" },

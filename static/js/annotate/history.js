@@ -5,6 +5,7 @@
  * @property {string} answer
  * @property {boolean} counted false if it came too late
  * @property {boolean} changeable
+ * @property {boolean} [withdrawable] false if it can only be corrected
  */
 
 const MAX_ANSWERS = 10;
@@ -29,7 +30,7 @@ export class AnswerHistory extends EventTarget {
     this.#path = `/projects/${project.id}`;
     this.#outbox = outbox;
     setInterval(() => document.hidden || this.refresh(), REFRESH_INTERVAL_MS);
-    // A download in another tab makes the answers final.
+    // An export in another tab limits what can be changed.
     document.addEventListener("visibilitychange", () => document.hidden || this.refresh());
   }
 

@@ -51,7 +51,7 @@ export class TaskView {
 
   hide() {
     for (const id of ["tape", "player", "answer-form"]) byId(id).hidden = true;
-    byId("main").classList.remove("wide");
+    byId("desk").classList.remove("wide");
     this.#player.unload();
     this.#textContext.show(null);
     this.#flags.show(null);
@@ -103,8 +103,8 @@ export class TaskView {
     const form = byId("answer-form");
     const parent = (!isLocked && form.querySelector(".answer-input > .chosen-labels")) || form;
     if (byId("actions").parentElement !== parent) parent.append(byId("actions"));
-    const needsWidth = ".passage:not([hidden]) ~ * .label-list.long, .form-fields:not([hidden]), .segment-editor";
-    byId("main").classList.toggle("wide", form.querySelector(needsWidth) !== null);
+    const needsWidth = ".passage:not([hidden]) ~ * .label-list.long, .task-items, .segment-editor";
+    byId("desk").classList.toggle("wide", form.querySelector(needsWidth) !== null);
   }
 }
 

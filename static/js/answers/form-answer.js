@@ -1,7 +1,7 @@
 import { element } from "../dom.js";
 import { FieldLoader } from "../fields/field-loader.js";
 import { FieldsView } from "../fields/fields-view.js";
-import { fieldValues, formAsShown, itemOrder, titleOf } from "../fields/values.js";
+import { fieldValues, formAsShown, itemOrder, questionTitle, sideOrder } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 import { FormVotes } from "../review/form-votes.js";
 import { SegmentQuestions } from "../segments/segment-questions.js";
@@ -11,7 +11,7 @@ import { FormSlot } from "./form-slot.js";
 import {
   commonPart, formAsAsked, isAsked, markedField, partTitle, partsOf, questionAsProject, readValues, valueAt, writeValues,
 } from "./forms.js";
-import { answerText, shapeOf } from "./shapes.js";
+import { answerText, shapeOf } from "./question-shapes.js";
 
 /**
  * @typedef {import("./forms.js").Part} Part
@@ -48,7 +48,7 @@ export class FormAnswer {
       const texts = (values.get(question.name) ?? []).map((value, position) =>
         value === "" ? "–" : answerText(own, value, parts[position], { about }),
       );
-      return `${titleOf(question).replace(/(?<![?:؟？])$/, ":")} ${texts.join(" | ")}`;
+      return `${questionTitle(form, question).replace(/(?<![?:؟？])$/, ":")} ${texts.join(" | ")}`;
     });
     return lines.join(" · ") || t("answers.form.blank");
   }
@@ -58,7 +58,7 @@ export class FormAnswer {
   #project;
   #form;
   #options;
-  #fieldPane = element("div", { class: "form-fields", tabindex: 0, role: "group", "aria-label": t("fields.all") });
+  #fieldPane = element("div", { class: "form-fields", role: "group", "aria-label": t("fields.all") });
   #questionPane = element("div", { class: "form-questions" });
   #cursor;
   /** @type {any} */
@@ -79,9 +79,9 @@ export class FormAnswer {
   /**
    * @param {{form: import("./forms.js").Form}} project
    * @param {{api: any, player?: any, root: HTMLElement, onChange: () => void, isLabel?: boolean,
-   *   showsVotes?: boolean}} options
+   *   onSubmit?: () => void, showsVotes?: boolean}} options
    */
-  constructor(project, { api, player, root, onChange, isLabel = false, showsVotes = false }) {
+  constructor(project, { api, player, root, onChange, onSubmit, isLabel = false, showsVotes = false }) {
     this.#project = project;
     this.#form = project.form;
     this.#cursor = new FormCursor(root, this.#fieldPane, () => this.#task?.chunk.duration > 0);
@@ -89,10 +89,20 @@ export class FormAnswer {
       this.#update();
       onChange();
     };
-    this.#options = { api, player, isLabel, showsVotes, onChange: changed, onChosen: () => this.#cursor.moveOn() };
+    const asked = this.#form.questions.filter(({ retired }) => !retired);
+    const isSingle = asked.length === 1 && !asked[0].each;
+    this.#options = {
+      api, player, isLabel, showsVotes, onChange: changed, onChosen: () => this.#cursor.moveOn(),
+      // With one question, a choice is the whole answer.
+      onSubmit: isSingle && !showsVotes ? onSubmit : undefined,
+    };
     const panes = element("div", { class: "form-panes" }, this.#fieldPane, this.#questionPane);
-    panes.classList.toggle("has-segments", this.#form.questions.some((question) => shapeOf(question).isTimed));
+    panes.classList.toggle("single", isSingle);
     this.parts = [element("div", { class: "form-answer" }, panes)];
+  }
+
+  get text() {
+    return this.#fieldPane;
   }
 
   get value() {
@@ -126,7 +136,6 @@ export class FormAnswer {
       this.#fields = new FieldsView(this.#options.api, this.#form, task);
       this.#fieldPane.replaceChildren(this.#fields.element);
       this.#fieldPane.hidden = this.#fields.element.childElementCount === 0;
-      this.#fieldPane.scrollTop = 0;
     }
     this.#task = task;
     this.#form = formAsShown(formAsAsked(this.#project.form, task, this.#options.isLabel), task);
@@ -190,7 +199,8 @@ export class FormAnswer {
     let isGated = false;
     this.#values = new Map();
     for (const [number, question] of form.questions.entries()) {
-      if (!question.each || question.each !== form.questions[number - 1]?.each) runs.push([]);
+      const previous = form.questions[number - 1];
+      if (question.about ? !previous?.about : !question.each || question.each !== previous?.each) runs.push([]);
       const aboutSegments = this.#segments.get(question.each)
         ?.ask(commonPart(form, question, fields, this.#values), this.#values);
       if (aboutSegments) {
@@ -256,6 +266,7 @@ export class FormAnswer {
     const form = { cursor: this.#cursor, options: this.#options, onSelect: () => this.#update() };
     const questions = this.#segments.get(name) ?? new SegmentQuestions(this.#project, slot, form);
     this.#segments.set(name, questions);
+    this.#questionPane.after(slot.widget.transcript.element);
     return questions;
   }
 
@@ -265,6 +276,7 @@ export class FormAnswer {
    * @param {Part} part
    */
   #rank({ question, index, position }) {
+    if (question.about) return sideOrder(this.#form).indexOf(question.about);
     if (index === undefined) return position;
     return itemOrder(this.#form, question.each, this.#task.chunk.fields[question.each].length).indexOf(index);
   }
@@ -280,7 +292,7 @@ export class FormAnswer {
     const previous = new Map();
     for (const { element: node, part: { question, index, text } } of slots) {
       const marked = markedField(this.#form, question);
-      const field = question.each ?? marked;
+      const field = question.each ?? question.about ?? marked;
       const place = this.#fields?.place(field, index) ?? this.#questionPane;
       node.classList.toggle("shows-field", text !== "" && marked === field);
       const next = previous.has(place) ? previous.get(place).nextSibling : place.firstChild;

@@ -17,7 +17,7 @@ export class FormCursor {
 
   /**
    * @param {HTMLElement} root
-   * @param {HTMLElement} fields the pane in which they scroll
+   * @param {HTMLElement} fields the pane that shows them
    * @param {() => boolean} hasPlayer whether the page plays the task's main recording
    */
   constructor(root, fields, hasPlayer) {
@@ -100,10 +100,6 @@ export class FormCursor {
     if (key === "Enter" && keysOf("submit").includes(key) && !target.matches("button, a, summary")) {
       // At the last question, the key is left to the page, which submits.
       if (event.repeat || this.#advance()) event.preventDefault();
-    } else if ((key === "PageDown" || key === "PageUp") && !target.matches("textarea")) {
-      const before = this.#fields.scrollTop;
-      this.#fields.scrollBy(0, (key === "PageDown" ? 0.85 : -0.85) * this.#fields.clientHeight);
-      if (this.#fields.scrollTop !== before) event.preventDefault();
     }
   }
 

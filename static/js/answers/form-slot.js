@@ -1,9 +1,9 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { digitHint } from "../review/answer-groups.js";
 import { said } from "../ui/said.js";
 import { isComment, partTitle, questionAsProject, storedValue } from "./forms.js";
-import { shapeOf } from "./shapes.js";
+import { digitHint } from "./option.js";
+import { shapeOf } from "./question-shapes.js";
 
 /** One part of a form on the page, with its votes for an expert. Widgets bind keys, so slots are used again. */
 export class FormSlot {
@@ -33,9 +33,9 @@ export class FormSlot {
    * @param {any} project
    * @param {import("./forms.js").Part} part
    * @param {{api: any, player?: any, isLabel: boolean, showsVotes: boolean, onChange: () => void,
-   *   onChosen: () => void}} options
+   *   onChosen: () => void, onSubmit?: () => void}} options
    */
-  constructor(project, part, { api, player, isLabel, showsVotes, onChange, onChosen }) {
+  constructor(project, part, { api, player, isLabel, showsVotes, onChange, onChosen, onSubmit }) {
     const { question } = part;
     const Widget = shapeOf(question);
     this.part = part;
@@ -46,7 +46,8 @@ export class FormSlot {
       onChange();
     };
     const options = { api, player, showsVotes, root: this.#root, isInForm: true, onChange: this.#onChange, onChosen };
-    this.widget = new Widget(questionAsProject(project, question), options);
+    // Under its field, the question need not name it.
+    this.widget = new Widget(questionAsProject(project, { ...question, about: null }), { ...options, onSubmit });
     const clear = { class: "button quiet small", type: "button", on: { click: () => this.#take("") } };
     this.#clear = element("button", clear, t("answers.form.clear"));
     const optional = element("p", { class: "row note muted slot-optional" }, t("answers.form.optional"), this.#clear);
@@ -101,7 +102,7 @@ export class FormSlot {
     // With texts to verify, the prefill waits in the field until it is chosen.
     this.widget.show({ ...this.#task, ...suggested, prefill }, value || (offered?.length ? "" : prefill));
     // An item or a turn stands right above its questions.
-    this.#subject.hidden = subject === "" || index !== undefined;
+    this.#subject.hidden = subject === "" || index !== undefined || Boolean(question.about);
     this.#subject.replaceChildren(said(subject));
     if (subject) this.element.ariaLabel = partTitle(this.part);
     if (votes) {

@@ -1,9 +1,9 @@
 // Reads and writes the answers to a form, and works out what it asks of a task.
 
 import { optionsOf } from "../fields/options.js";
-import { itemTitle, optionFields, textOf, titleOf } from "../fields/values.js";
+import { fieldTitle, itemTitle, optionFields, textOf, titleOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
-import { shapeOf } from "./shapes.js";
+import { shapeOf } from "./question-shapes.js";
 import { isWithin } from "./trees/label-tree.js";
 
 /**
@@ -178,7 +178,7 @@ export function partsOf(form, question, fields, values) {
   const parent = regionQuestion(form, question);
   const regions = parent ? valueAt(values, parent) : "";
   /** @type {{subject: string, key?: string, index?: number, item?: any}[]} */
-  let elements = [{ subject: "" }];
+  let elements = [{ subject: question.about ? fieldTitle(form, question.about) : "" }];
   if (parent) {
     const named = (regions && shapeOf(parent).regionsIn?.(regions, textOf(fields.get(parent.on)))) || [];
     elements = named.map(({ key, text }) => ({ key, subject: text }));
@@ -207,7 +207,8 @@ export function commonPart(form, question, fields, values) {
 
 /** @param {Part} part */
 export function partTitle({ question, subject }) {
-  return subject ? t("answers.form.about", { question: titleOf(question), subject }) : titleOf(question);
+  const title = titleOf({ ...question, about: null });
+  return subject ? t("answers.form.about", { question: title, subject }) : title;
 }
 
 /**

@@ -2,7 +2,9 @@ import { element } from "../dom.js";
 import { bindDigits, bindKey } from "../keys/keys.js";
 import { said } from "../ui/said.js";
 import { shapeOf } from "./shapes.js";
-import { TextFit } from "./text-fit.js";
+
+/** The longest text, in characters, that gets each size of type. Longer ones are "long". */
+const SIZES = { short: 160, medium: 500 };
 
 /**
  * Creates the input for a project's answers, of whatever kind.
@@ -32,13 +34,11 @@ class AnswerInput {
   #root = element("fieldset", { class: "answer-input", role: "none" });
   #passage = element("div", { class: "passage", hidden: true });
   #widget;
-  #fit;
 
   constructor(project, { container, afterText = null, onChange = () => {}, onSubmit = null, ...options }) {
     const Widget = shapeOf(project);
     this.#widget = new Widget(project, { ...options, root: this.#root, onChange: () => onChange(this.draft), onSubmit });
     this.#root.append(this.#passage, ...this.#widget.parts);
-    this.#fit = new TextFit(this.#root, [this.#passage, this.#widget.text].filter(Boolean));
     if (afterText) this.#passage.after(afterText);
     if (this.#widget.press) bindDigits(this.#root, (digit) => !this.isLocked && this.#widget.press(digit));
     container.replaceChildren(this.#root);
@@ -83,7 +83,8 @@ class AnswerInput {
     this.#passage.hidden = text === "";
     this.#passage.replaceChildren(said(text, { language, tag: "p" }));
     this.#widget.show({ ...task, chunk }, value);
-    this.#fit.show(task.id);
+    const length = text.length + (this.#widget.text?.textContent.length ?? 0);
+    this.#root.dataset.length = Object.entries(SIZES).find(([, max]) => length <= max)?.[0] ?? "long";
   }
 
   focus() {

@@ -3,13 +3,13 @@ import { hasMessage, t } from "../i18n/messages.js";
 export const PAIR_LABELS = { a: t("kind.pair.a"), b: t("kind.pair.b"), tie: t("kind.pair.tie") };
 
 function kind(id, properties) {
-  return { name: t(`kind.name.${id}`), description: t(`kind.description.${id}`), ...properties };
+  return { name: t(`kind.name.${id}`), ...properties };
 }
 
 /**
  * The kinds of task. `shapes.js` says how each is answered.
  *
- * - `name`, `description`: shown to the user.
+ * - `name`: shown to the user.
  * - `shape`: the answer shape, which the form for a new project needs before the server has sent it.
  * - `medium`, `hasTextPair`, `minLabels`: as in the server's `TaskKind`.
  * - `fixedLabels`: the labels that the question itself defines, with their display texts.
@@ -42,9 +42,14 @@ export function swapSides(choice) {
   return { a: "b", b: "a" }[choice] ?? choice;
 }
 
+/** What a project asks, in a few words: its first question, or else that question's kind. */
+export function describeQuestions({ form: { questions: [first] } }) {
+  return first.title || kindOf(first).name;
+}
+
 /** The project's kind with its labels or scale, in one line. */
 export function describeKind(project) {
-  const { name } = kindOf(project);
+  const name = project.kind === "form" ? describeQuestions(project) : kindOf(project).name;
   const { labels, scale } = project;
   if (labels.length > MAX_LISTED_LABELS) return t("kind.with-label-count", { name, count: labels.length });
   if (labels.length > 0) return t("kind.with-labels", { name, labels: labels.join(", ") });

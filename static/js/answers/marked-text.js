@@ -53,6 +53,10 @@ export class MarkedText {
     return this.#text.slice(range);
   }
 
+  occurrences(range) {
+    return this.#text.occurrences(range);
+  }
+
   show(text, language) {
     this.#text = new TextUnits(text);
     this.element.lang = languageTag(language);
@@ -103,13 +107,16 @@ export class MarkedText {
     if (pointerType !== "touch") addEventListener("pointerup", (event) => this.#endSelecting(event), { once: true });
   }
 
-  /** Shows what the selection has snapped to. A click marks the word under it. */
+  /** Shows what the selection has snapped to. A click marks the innermost span under it, or else the word. */
   #endSelecting({ altKey }) {
     this.#isExact ||= altKey;
     const range = this.#selectedRange();
     if (!range) return;
     this.#isSelected = true;
-    this.#setMark(range.start === range.end ? this.#text.wordAt(range.start) : this.#fitted(range));
+    const [span] = this.#spans.filter(({ start, end }) => start <= range.start && range.start <= end)
+      .sort((a, b) => a.end - a.start - (b.end - b.start));
+    const clicked = span ? { start: span.start, end: span.end } : this.#text.wordAt(range.start);
+    this.#setMark(range.start === range.end ? clicked : this.#fitted(range));
     const { words } = this.#text;
     if (this.#mark === null) return;
     this.#anchor = words.findIndex((word) => word.end > this.#mark.start);

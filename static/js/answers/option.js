@@ -7,6 +7,11 @@ export function digitBadge(code) {
   return code ? element("kbd", { "aria-hidden": "true", dir: "ltr" }, code) : null;
 }
 
+/** The digit that chooses a row. */
+export function digitHint(index) {
+  return index < 9 && digitBadge(index + 1);
+}
+
 /**
  * A radio button or checkbox in a row that can be clicked. `fullText` names it where `text` is only its end.
  *

@@ -1,6 +1,6 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { addToShortcuts, bindKey } from "../keys/keys.js";
+import { addToShortcuts, bindKey, keyHint } from "../keys/keys.js";
 import { fixedKeyList } from "../keys/shortcuts-dialog.js";
 import { chip } from "./chosen-labels.js";
 import { EditHistory } from "./edit-history.js";
@@ -54,6 +54,7 @@ export class SpanAnswer {
   #none;
   #onChange;
   #buttons = new Map();
+  #latest = null;
   /** The label that every new mark gets, also in the next task, or null. */
   #picked = null;
   /** What is picked when no other label is: the sole label of a form's question, or null. */
@@ -82,7 +83,10 @@ export class SpanAnswer {
     const none = option({ type: "checkbox", value: "", text: t("answers.spans.none"), code });
     this.#none = none.control;
     this.#none.addEventListener("change", () => this.#commit(this.#none.checked ? [] : null));
-    const controls = [this.#status, this.#list.element, none, this.#chips];
+    const repeat = { class: "button small push", type: "button", on: { click: () => this.#markAll() } };
+    const markAll = element("button", repeat, t("keys.action.mark-all"), keyHint("mark-all"));
+    const controls = [this.#status, this.#list.element, element("div", { class: "row span-tools" }, none, markAll), this.#chips];
+    bindKey("mark-all", () => this.#markAll(), { within: root });
     this.parts = [question(project, t("answers.question.spans"), this.text, ...controls)];
     bindKey("undo-span", () => this.#travel(-1), { within: root, repeats: true });
     bindKey("redo-span", () => this.#travel(1), { within: root, repeats: true });
@@ -141,7 +145,7 @@ export class SpanAnswer {
     this.#announce("");
   }
 
-  /** A click on a span only marks it, so that it can be deleted. */
+  /** A click on a span only marks it, so that it can be relabeled or deleted. */
   #applyPicked(isClick) {
     const { mark } = this.#text;
     if (this.#picked === null || this.#root.disabled) return;
@@ -157,12 +161,27 @@ export class SpanAnswer {
     this.#text.clearMark();
   }
 
+  /** A mark that is exactly a span changes that span's label. */
   #add(label) {
     const { mark } = this.#text;
-    const isSame = (span) => span.start === mark.start && span.end === mark.end && span.label === label;
-    const spans = [...this.#spans.filter((span) => !isSame(span)), { ...mark, label }];
+    this.#latest = { ...mark, label };
     this.#announce(t("answers.spans.added", { text: this.#text.textOf(mark), label }));
-    this.#commit(spans.sort((a, b) => a.start - b.start || a.end - b.end || (a.label < b.label ? -1 : 1)));
+    this.#commit([...this.#spans.filter((span) => !this.#isMarked(span)), this.#latest]);
+  }
+
+  #isMarked({ start, end }) {
+    return start === this.#text.mark?.start && end === this.#text.mark.end;
+  }
+
+  /** Repeats the marked or the latest span wherever its text has no span yet. */
+  #markAll() {
+    const model = this.#spans.find((span) => this.#isMarked(span)) ?? this.#spans.find((span) => span === this.#latest);
+    if (!model || this.#root.disabled) return this.#announce(t("answers.spans.none-selected"));
+    const isFree = ({ start, end }) => !this.#spans.some((span) => span.start < end && start < span.end);
+    const added = this.#text.occurrences(model).filter(isFree).map((range) => ({ ...range, label: model.label }));
+    this.#announce(t("answers.spans.repeated", { count: added.length }));
+    if (added.length > 0) this.#commit([...this.#spans, ...added]);
+    this.focus();
   }
 
   #remove(span) {
@@ -174,7 +193,7 @@ export class SpanAnswer {
   }
 
   #commit(spans) {
-    this.#history.push(spans);
+    this.#history.push(spans && spans.sort((a, b) => a.start - b.start || a.end - b.end || (a.label < b.label ? -1 : 1)));
     this.#draw();
     this.#onChange();
   }

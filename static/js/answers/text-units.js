@@ -29,6 +29,21 @@ export class TextUnits {
     return word ? { start: word.start, end: word.end } : null;
   }
 
+  /** Every range with the same text. Unless the given range cuts a word, those that do are left out. */
+  occurrences(range) {
+    const wanted = this.#codePoints.slice(range.start, range.end);
+    const isInWord = new Uint8Array(this.length + 1);
+    for (const { start, end } of this.words) isInWord.fill(1, start + 1, end);
+    const cutsWord = ({ start, end }) => isInWord[start] || isInWord[end];
+    const found = [];
+    for (let start = 0; start + wanted.length <= this.length; start += 1) {
+      const other = { start, end: start + wanted.length };
+      if (start < found.at(-1)?.end || (cutsWord(other) && !cutsWord(range))) continue;
+      if (wanted.every((point, index) => point === this.#codePoints[start + index])) found.push(other);
+    }
+    return found;
+  }
+
   /** Shrinks a range to exclude leading and trailing white space. */
   trim({ start, end }) {
     while (start < end && /\s/u.test(this.#codePoints[start])) start += 1;

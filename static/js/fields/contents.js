@@ -3,6 +3,7 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { showMarkdown } from "../ui/markdown.js";
+import { showFormulas } from "./formulas.js";
 
 /**
  * @param {HTMLElement} container
@@ -12,8 +13,9 @@ import { showMarkdown } from "../ui/markdown.js";
 export function showText(container, text, html) {
   container.classList.toggle("markdown", Boolean(html));
   container.classList.toggle("prose", !html);
-  if (html) showMarkdown(container, html, fitIntoTask);
-  else container.textContent = text;
+  if (!html) return container.replaceChildren(text);
+  showMarkdown(container, html, fitIntoTask);
+  showFormulas(container, text);
 }
 
 /** @param {HTMLElement} body */

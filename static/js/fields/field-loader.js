@@ -1,3 +1,4 @@
+import { withoutFormulas } from "./formulas.js";
 import { fieldValues, holdsFiles, textOf } from "./values.js";
 
 /** Enough for the held tasks and the recent answers. */
@@ -77,7 +78,7 @@ export class FieldLoader {
       let length = 0;
       const end = missing.findIndex((text) => (length += text.length) > MAX_MARKDOWN);
       const texts = missing.splice(0, end < 0 ? Infinity : end);
-      const { html } = await this.#api.post("/markdown", { texts });
+      const { html } = await this.#api.post("/markdown", { texts: texts.map((text) => withoutFormulas(text).text) });
       texts.forEach((text, index) => this.#held.html.set(text, html[index]));
     }
   }

@@ -60,17 +60,13 @@ export class FieldsView {
   }
 
   /**
-   * Marks the field or item that the person is at, and scrolls the fields to it. Without one, removes the mark.
+   * Marks the field or item that the person is at. Without one, removes the mark.
    *
    * @param {[string, number?]} [place]
    */
   point(place) {
-    const [part, pane] = [place && this.place(...place)?.parentElement, this.element.parentElement];
     this.element.querySelector(".pointed")?.classList.remove("pointed");
-    if (!part) return;
-    part.classList.add("pointed");
-    const [own, room] = [part, pane].map((node) => node.getBoundingClientRect());
-    if (own.top < room.top || own.bottom > room.bottom) pane.scrollTop += own.top - room.top;
+    if (place) this.place(...place)?.parentElement?.classList.add("pointed");
   }
 
   /** @type {(url: string, title: string) => HTMLElement | null} */

@@ -8,9 +8,19 @@ import { hasMessage, t } from "../i18n/messages.js";
  * @typedef {{fields: Field[], questions: any[]} & Shuffle} Form
  */
 
-/** @param {{name: string, title?: string}} item a field or a question */
-export function titleOf({ name, title }) {
-  return title || name;
+/**
+ * @param {{name: string, title?: string, kind?: string, about?: any}} item a field or a question
+ * @returns {string}
+ */
+export function titleOf({ name, title, kind, about }) {
+  const usual = kind === "classification" ? "answers.question.label" : `kind.name.${kind}`;
+  const own = title || (kind && name === "label" ? t(usual) : name);
+  return about ? t("answers.form.about", { question: own, subject: about.name ?? about }) : own;
+}
+
+/** @type {(form: Form, question: any) => string} names its field as that is shown */
+export function questionTitle(form, question) {
+  return titleOf({ ...question, about: question.about && fieldTitle(form, question.about) });
 }
 
 /**
@@ -93,6 +103,8 @@ export function itemOrder(form, name, length) {
  * @param {string} name
  */
 export function fieldTitle(form, name) {
+  const pair = pairByPosition(form);
+  if (pair.length === 2 && pair.includes(name)) return positionName(form, pair.indexOf(name));
   const shuffled = shuffledSides(form);
   const side = [...new Set([...shuffled, ...comparedFields(form)])].filter((other) => !isList(form, other)).indexOf(name);
   const title = !shuffled.includes(name) && form.fields.find((field) => field.name === name)?.title;
@@ -100,8 +112,7 @@ export function fieldTitle(form, name) {
 }
 
 /**
- * The name of an item or a turn. It stays with the item if the sides are swapped, so comments can refer to it. After a
- * shuffle, that would give the original order away.
+ * The name of an item or a turn. One that changes places is named by its position, which hides the original order.
  *
  * @param {Form} form
  * @param {string} name of its field
@@ -113,6 +124,7 @@ export function itemTitle(form, name, index, item) {
     const key = `fields.role.${item.role}`;
     return [index + 1, hasMessage(key) ? t(key) : item.role, item.name].filter(Boolean).join(" · ");
   }
+  if (isList(form, name) && pairByPosition(form).includes(name)) return positionName(form, index);
   return comparedFields(form).includes(name) ? letter(shuffledItems(form, name)?.indexOf(index) ?? index) : String(index + 1);
 }
 
@@ -124,6 +136,27 @@ export function letter(index) {
 /** @type {(form: Form, name: string) => boolean} */
 function isList(form, name) {
   return form.fields.some((field) => field.name === name && field.list);
+}
+
+/**
+ * The compared fields, if an annotator sees them named by position. They keep their names while a question refers to one
+ * of them in its words, as "How good is Reply A?" does, because it would be answered about the wrong one.
+ *
+ * @param {Form} form
+ */
+function pairByPosition({ swapped, fields, questions }) {
+  const names = typeof swapped === "boolean" ? swappedFields({ swapped: true, fields, questions }) : [];
+  const known = fields.filter(({ name }) => names.includes(name)).flatMap(({ name, title }) => [name, title || name]);
+  const words = (/** @type {string} */ text) => ` ${text.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, " ")} `;
+  const namesSide = (/** @type {string} */ text) =>
+    /\b[AB]\b|_[ab]$/.test(text) || known.some((name) => name.length > 1 && words(text).includes(words(name)));
+  const others = questions.filter(({ kind }) => kind !== "pairwise");
+  return others.some(({ name, title, labels = [] }) => [title || name, ...labels].some(namesSide)) ? [] : names;
+}
+
+/** @type {(form: Form, index: number) => string} */
+function positionName({ swapped }, index) {
+  return t(swapped === (index === 1) ? "fields.first" : "fields.second");
 }
 
 /** @param {Form} form */

@@ -89,7 +89,8 @@ export class MemberList {
     if (isTyped || hasQuestions) {
       const summary = t("review.answer-count", { count: task.annotations.length, different: groups.length });
       const details = element("details", { class: "answers" }, element("summary", { class: "muted" }, summary));
-      details.addEventListener("toggle", () => details.append(answerGroups(this.#project, task)), { once: true });
+      const list = () => details.append(answerGroups(this.#project, task, { describe: answerText }));
+      details.addEventListener("toggle", list, { once: true });
       return details;
     }
     const labels = groups.map(({ answer, annotations }) =>

@@ -1,4 +1,4 @@
-import { answerText, shapeOf } from "../answers/shapes.js";
+import { answerText, shapeOf } from "../answers/question-shapes.js";
 import { element } from "../dom.js";
 import { formatCount } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
@@ -14,6 +14,7 @@ const MAX_DOTS = 5;
  * @param {object} project
  * @param {object} task an item of `GET /projects/:project/tasks`
  * @param {object} [options]
+ * @param {typeof answerText} [options.describe] needed for whole forms, whose own parts use this list
  * @param {boolean} [options.showNames]
  * @param {(annotation: object) => Node | Node[] | null} [options.actions] shown beside each name
  * @param {string} [options.reference] the answer to compare with; the default is the task's label
@@ -23,7 +24,7 @@ const MAX_DOTS = 5;
 export function answerGroups(project, task, options = {}) {
   const { showNames = false, actions, reference = task.consensus?.label ?? "", onChoose, hint } = options;
   const groups = groupAnswers(task.annotations);
-  const contents = markedAnswers(project, task, groups, reference);
+  const contents = markedAnswers(project, task, groups, reference, options.describe ?? answerText);
   const rows = groups.map(({ answer, annotations, isSetAside }, index) => {
     const parts = [
       voteCount(annotations.length),
@@ -57,11 +58,6 @@ export function groupAnswers(annotations) {
     .sort((a, b) => a.isSetAside - b.isSetAside);
 }
 
-/** The digit that chooses a row. */
-export function digitHint(index) {
-  return index < 9 && element("kbd", { "aria-hidden": "true" }, index + 1);
-}
-
 /** A number of votes as dots. */
 export function voteCount(count) {
   const name = { role: "img", "aria-label": t("review.votes", { count }) };
@@ -74,11 +70,11 @@ function largestFirst(items, keyOf) {
   return [...Map.groupBy(items, keyOf).values()].sort((a, b) => b.length - a.length);
 }
 
-function markedAnswers(project, task, groups, reference) {
+function markedAnswers(project, task, groups, reference, describe) {
   const answers = groups.map(({ answer }) => answer);
   // Comments and verified texts are not meant to share their words.
-  const isCompared = shapeOf(project).isTyped && !["none", "verify"].includes(project.match);
-  if (!isCompared) return answers.map((answer) => answerText(project, answer, task.chunk));
+  const isCompared = shapeOf(project)?.isTyped && !["none", "verify"].includes(project.match);
+  if (!isCompared) return answers.map((answer) => describe(project, answer, task.chunk));
   return reference === "" ? markDisagreements(answers) : answers.map((answer) => markAgainst(answer, reference));
 }
 

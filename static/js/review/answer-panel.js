@@ -1,9 +1,10 @@
 import { returnAnswer } from "../annotate/return-answer.js";
-import { shapeOf } from "../answers/shapes.js";
+import { digitHint } from "../answers/option.js";
+import { answerText, shapeOf } from "../answers/shapes.js";
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { bindDigits } from "../keys/keys.js";
-import { answerGroups, digitHint, groupAnswers } from "./answer-groups.js";
+import { answerGroups, groupAnswers } from "./answer-groups.js";
 
 const SHOWS_NAMES = "quorum.review.shows-names";
 
@@ -67,6 +68,7 @@ export class AnswerPanel {
     const hint = (index) => this.#takesDigits && digitHint(index);
     this.#list.replaceChildren(
       answerGroups(this.#project, this.#task, {
+        describe: answerText,
         showNames: this.#showsNames.checked,
         actions: (annotation) => this.#returnButton(annotation),
         reference: this.#reference,

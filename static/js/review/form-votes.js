@@ -2,7 +2,7 @@ import {
   isAsked, isComment, linkedQuestion, partOptions, partsOf, partTitle, questionAsProject, readValues, regionQuestion,
   valueAt, writeValues,
 } from "../answers/forms.js";
-import { answerText, shapeOf } from "../answers/shapes.js";
+import { answerText, shapeOf } from "../answers/question-shapes.js";
 import { element } from "../dom.js";
 import { fieldValues } from "../fields/values.js";
 import { t } from "../i18n/messages.js";

@@ -1,0 +1,85 @@
+"""Replies, formulas, spans and guidelines on the labeling screen."""
+
+import pytest
+from playwright.sync_api import expect
+
+from support.browser import NARROW
+from support.form_pages import SELECT, answers, check_look, open_form, press, slot
+from support.forms import FormTeam, choice
+
+BETTER = {"name": "better", "kind": "pairwise", "options": ["old", "new"]}
+REPLIES = [{"prompt": f"Prompt {n}", "old": "Poor reply", "new": "Fine reply"} for n in range(12)]
+
+
+def rating(name: str, **settings) -> dict:
+    return {"name": name, "kind": "rating", "scale": {"lowest": 1, "highest": 5}} | settings
+
+
+def submit(page) -> None:
+    with page.expect_response("**/annotation"):
+        press(page, "Control+Enter")
+
+
+def test_ratings_move_with_replies_that_are_named_by_position(site, new_page):
+    ratings = [rating(f"{side}_score", title="How good is it?", about=side) for side in ("old", "new")]
+    team = FormTeam(site, [*ratings, BETTER], REPLIES, policy="1/1", guidelines="Correct comes first.")
+    page = open_form(new_page(site.base), "ann", team.id)
+    check_look(page, "replies")
+    orders = set()
+    for row in REPLIES:
+        expect(page.locator("#answer").get_by_text(row["prompt"], exact=True)).to_be_visible()
+        expect(page.locator(".sides .field-title")).to_have_text(["The first", "The second"])
+        first = page.locator(".sides > *").first
+        is_fine = "Fine" in first.inner_text()
+        orders.add(is_fine)
+        press(page, "5 2 1" if is_fine else "2 5 2")
+        expect(first.get_by_role("radio", name="5" if is_fine else "2")).to_be_checked()
+        submit(page)
+    assert orders == {True, False}
+    assert answers(team) == [{"old_score": 2, "new_score": 5, "better": "b"}] * len(REPLIES)
+    expect(page.get_by_text("Correct comes first.")).to_be_in_viewport()
+
+
+def test_replies_keep_their_names_while_a_question_uses_them(site, new_page):
+    team = FormTeam(site, [BETTER, rating("score", title="How good is A?")], REPLIES[:1])
+    page = open_form(new_page(site.base), "ann", team.id)
+    expect(page.locator(".sides > *", has_text="Poor reply").locator(".field-title")).to_have_text("A")
+
+
+def test_a_question_can_only_be_about_a_field(site):
+    with pytest.raises(AssertionError, match="422.*about"):
+        FormTeam(site, [rating("score", about="nothing")])
+
+
+def test_on_a_phone_the_question_comes_after_both_replies(site, new_page):
+    team = FormTeam(site, [BETTER], [REPLIES[0] | {"prompt": "A long request. " * 120}])
+    page = open_form(new_page(site.base, viewport=NARROW), "ann", team.id)
+    expect(slot(page, "better")).not_to_be_in_viewport()
+    slot(page, "better").scroll_into_view_if_needed()
+    for reply in ("Poor reply", "Fine reply"):
+        expect(page.get_by_text(reply)).to_be_in_viewport()
+
+
+def test_formulas_are_rendered_and_everything_else_stays_text(site, new_page):
+    formulas = [r"$a_1 * b_2 * c$", r"\(x^2\)", r"$$\frac{1}{2}$$", r"\[\text{<img src=x>}\]"]
+    kept = ["It costs $5 or $10.", r"$\unknown{<b>}$", r"$\def\a{x}\a$", "3~5 days, 6~8 weeks"]
+    text = "\n\n".join([*formulas, *kept, "`$code$`", r"$\href{https://example.org}{x}$"])
+    team = FormTeam(site, [choice("right")], [{"reply": text}], [{"name": "reply", "type": "markdown"}])
+    shown = open_form(new_page(site.base), "ann", team.id).locator(".task-fields")
+    expect(shown.locator("math annotation")).to_contain_text([each.strip("$")[2:-2] for each in formulas])
+    expect(shown.locator("mfrac")).to_be_visible()
+    for each in [*kept, "$code$"]:
+        expect(shown.get_by_text(each, exact=True)).to_be_visible()
+    expect(shown.locator("img, b, em, del, [href]")).to_have_count(0)
+
+
+def test_a_span_is_relabeled_and_marked_wherever_it_occurs(site, new_page):
+    question = {"name": "names", "kind": "span", "labels": ["person", "firm"]}
+    team = FormTeam(site, [question], [{"text": "Jo Li met 🙂 Jo Lim and Jo Li"}])
+    page = open_form(new_page(site.base), "ann", team.id)
+    page.locator(".marked-text").evaluate(SELECT, {"start": 0, "end": 5})
+    page.get_by_role("button", name="firm", exact=True).click()
+    page.locator(".tagged").click(position={"x": 8, "y": 12})
+    press(page, "1 Alt+c")
+    submit(page)
+    assert answers(team) == [{"names": [{"start": start, "end": start + 5, "label": "person"} for start in (0, 23)]}]

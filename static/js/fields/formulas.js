@@ -1,0 +1,57 @@
+// TeX in Markdown. A formula is replaced by a number while the server renders the text, which would eat its
+// backslashes, and then becomes MathML.
+
+import { element } from "../dom.js";
+
+const MAX_FORMULAS = 500;
+const CODE_OR_ADDRESS = /```[^]*?(?:```|$)|`[^`\n]*`|https?:\S+|\\[$\\]/;
+const DELIMITED = /\$\$[^$]{1,2000}\$\$|\\\[[^]{1,2000}?\\\]|\\\([^]{1,2000}?\\\)/;
+/** Pandoc's rule, which leaves prices alone: no space inside the dollars, and no digit after them. */
+const IN_DOLLARS = /(?<!\w)\$(?!\s)[^$\n`]{1,500}(?<![\s\\])\$(?!\w)/;
+const PATTERN = new RegExp(`${CODE_OR_ADDRESS.source}|(${DELIMITED.source}|${IN_DOLLARS.source})`, "g");
+const PLACEHOLDER = /\uE000(\d+)\uE001/;
+/** Macros can expand without end. */
+const DEFINES_MACRO = /\\([egx]?def|(future)?let|(re)?newcommand|providecommand)(?![a-z])/;
+
+/** @type {Promise<any> | undefined} */
+let loading;
+
+/** @param {string} source */
+export function withoutFormulas(source) {
+  /** @type {string[]} */
+  const formulas = [];
+  const text = PLACEHOLDER.test(source) ? source : source.replace(PATTERN, (match, formula) =>
+    formula && formulas.length < MAX_FORMULAS ? `\uE000${formulas.push(formula) - 1}\uE001` : match);
+  return { text, formulas };
+}
+
+/**
+ * Puts the formulas back. One that cannot be rendered stays as it was written.
+ *
+ * @type {(container: HTMLElement, source: string) => void}
+ */
+export function showFormulas(container, source) {
+  const { formulas } = withoutFormulas(source);
+  if (formulas.length === 0) return;
+  for (const parent of [container, ...container.querySelectorAll("*")]) {
+    const restore = parent.closest("code") ? String : rendered;
+    for (const node of [...parent.childNodes].filter((child) => child instanceof Text)) {
+      const parts = String(node.nodeValue).split(PLACEHOLDER);
+      node.replaceWith(...parts.map((part, index) => (index % 2 === 0 ? part : restore(formulas[Number(part)] ?? part))));
+    }
+  }
+}
+
+/** @param {string} formula with its delimiters */
+function rendered(formula) {
+  const place = element("span", { class: "formula", dir: "ltr" }, formula);
+  const edge = /^\$[^$]/.test(formula) ? 1 : 2;
+  const options = { displayMode: /^(\$\$|\\\[)/.test(formula), output: "mathml", strict: false, maxSize: 20 };
+  if (DEFINES_MACRO.test(formula)) return place;
+  loading ??= new Promise((load, error) =>
+    document.head.append(element("script", { src: new URL("../../vendor/katex.js", import.meta.url), on: { load, error } })));
+  loading
+    .then(() => /** @type {any} */ (window).katex.render(formula.slice(edge, -edge), place, options))
+    .catch(() => (place.textContent = formula));
+  return place;
+}
