@@ -22,6 +22,8 @@ def pytest_collection_modifyitems(items):
     accepted = differences()
     # These compare the old repository's files with one another or with generated ones, and use no released interface.
     items[:] = [item for item in items if not is_about_the_repository(item.path)]
+    # The layout and the words of the pages are no interface for programs.
+    items[:] = [item for item in items if "chromium" not in item.fixturenames]
     for item in items:
         if reason := accepted.get(f"{item.path.name}::{item.originalname}"):
             item.add_marker(pytest.mark.xfail(reason=reason, strict=True))

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the last release's own Python tests against today's program, pages and Python packages. Arguments go to pytest.
+# Runs the last release's own Python tests against today's program and Python packages. Arguments go to pytest.
 #
 # differences.txt names that release, and the tests that may fail.
 set -euo pipefail

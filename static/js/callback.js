@@ -6,6 +6,7 @@ import { API } from "./api.js";
 import { byId } from "./dom.js";
 import { setTitle, showHeader } from "./frame/header.js";
 import { t } from "./i18n/messages.js";
+import { joinedURL } from "./people/join-requests.js";
 import { Notice } from "./ui/notice.js";
 
 /** The provider's error codes that have a message (RFC 6749, section 4.1.2.1). */
@@ -36,7 +37,7 @@ async function finish() {
       location.replace("/account");
     } else {
       const { project, next } = await api.post("/login/answer", request);
-      location.replace(project ? `/projects/${project}` : sameOriginURL(next).href);
+      location.replace(project ? await joinedURL(api, project) : sameOriginURL(next).href);
     }
   } catch (error) {
     showError(error.message);

@@ -7,6 +7,7 @@ import { languagePicker, setTitle, showHeader } from "./frame/header.js";
 import { clearLeftovers } from "./frame/leftovers.js";
 import { formatDateTime } from "./i18n/format.js";
 import { t } from "./i18n/messages.js";
+import { joinedURL } from "./people/join-requests.js";
 import { roleName } from "./people/roles.js";
 import { Form } from "./ui/form.js";
 import { Notice } from "./ui/notice.js";
@@ -25,7 +26,7 @@ const form = new Form(byId("new-account"), {
       name: form.text("name"),
       password: byId("password").value,
     });
-    openProject(project);
+    location.assign(await joinedURL(api, project));
   },
 });
 
@@ -58,6 +59,7 @@ async function start() {
   const greeting = name === null ? "invitation.greeting" : "invitation.greeting-by-name";
   byId("title").textContent = t(greeting, { name, project });
   byId("offer").textContent = t("invitation.offer", { role: roleName(role), expiry: formatDateTime(expiry) });
+  if (invitation.needs_approval) byId("offer").textContent = t("join.offer");
   byId("offer").hidden = false;
   byId("name").value = name ?? "";
   byId("as-member").hidden = user === null;
@@ -84,14 +86,9 @@ async function join() {
   notice.clear();
   byId("join").disabled = true;
   try {
-    openProject((await api.post("/invitation/membership", { token })).project);
+    location.assign(await joinedURL(api, (await api.post("/invitation/membership", { token })).project));
   } catch (error) {
     byId("join").disabled = false;
     notice.showError(error);
   }
-}
-
-/** The project page redirects annotators to the labeling page. */
-function openProject(project) {
-  location.assign(`/projects/${project}`);
 }

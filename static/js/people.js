@@ -6,6 +6,7 @@ import { t } from "./i18n/messages.js";
 import { enableAccountForm } from "./people/account-form.js";
 import { enableAddForm } from "./people/add-form.js";
 import { enableInvitationForm, InvitationTable } from "./people/invitations.js";
+import { showJoinRequests } from "./people/join-requests.js";
 import { MemberTable } from "./people/member-table.js";
 import { ALONE, quorumButton, TEAM } from "./projects/quorums.js";
 import { showHeadline } from "./ui/headline.js";
@@ -16,6 +17,7 @@ await openProjectPage("people", (page) => {
   const members = new MemberTable(page, reload);
   const invitations = new InvitationTable(page, reload);
   let allowsPasswords = null;
+  let timer = 0;
   if (page.project.policy === ALONE && page.may("curate")) byId("actions").after(teamNotice(page));
 
   async function load() {
@@ -23,6 +25,7 @@ await openProjectPage("people", (page) => {
       api.get(`${path}/members`),
       api.get(`${path}/invitations`),
       allowsPasswords === null && api.get("/login"),
+      showJoinRequests(page, reload),
     ]);
     if (allowsPasswords === null) {
       allowsPasswords = loginMethods.password;
@@ -31,6 +34,9 @@ await openProjectPage("people", (page) => {
     showSummary(people.members, pending);
     members.show(people, allowsPasswords);
     invitations.show(pending, people.governs);
+    // Joining raises no event, and the lead is likely to be waiting for it.
+    clearTimeout(timer);
+    if (pending.some((each) => each.uses_left)) timer = setTimeout(() => document.hidden || reload(), 5000);
     return false;
   }
 

@@ -4,6 +4,7 @@ import { describeKind, describePolicy } from "./answers/kinds.js";
 import { showOriginNotice } from "./check/origin-notice.js";
 import { byId } from "./dom.js";
 import { openProjectPage } from "./frame/project-page.js";
+import { showJoinRequests } from "./people/join-requests.js";
 import { ActivityView } from "./progress/activity-view.js";
 import { ModelAlert } from "./progress/model-alert.js";
 import { OverviewView } from "./progress/overview-view.js";
@@ -33,5 +34,6 @@ function build(page) {
   byId("kind").textContent = `${describeKind(project)} · ${describePolicy(project)}`;
   showMarkdown(byId("guidelines"), project.guidelines_html);
   showOriginNotice(page);
-  page.keepFresh(new OverviewView(page), new ActivityView(page), new ModelAlert(page));
+  const joining = { load: () => page.may("people") && showJoinRequests(page, () => refresher.now()) };
+  const refresher = page.keepFresh(joining, new OverviewView(page), new ActivityView(page), new ModelAlert(page));
 }

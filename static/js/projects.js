@@ -2,6 +2,7 @@ import { Outbox } from "./annotate/outbox.js";
 import { byId } from "./dom.js";
 import { setTitle } from "./frame/header.js";
 import { t } from "./i18n/messages.js";
+import { showOwnJoinRequests } from "./people/join-requests.js";
 import { Notice } from "./ui/notice.js";
 import { InactiveProjects } from "./projects/inactive-projects.js";
 import { ProjectList } from "./projects/project-list.js";
@@ -21,7 +22,7 @@ byId("new-project").hidden = byId("check-data").hidden = !session.isAdmin;
 
 async function load() {
   try {
-    await Promise.all([list.load(), inactive.load()]);
+    await Promise.all([list.load(), inactive.load(), showOwnJoinRequests(session.api, load)]);
     notice.clear();
   } catch (error) {
     notice.showError(error, load);

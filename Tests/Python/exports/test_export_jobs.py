@@ -155,11 +155,11 @@ def test_exporting_anyway_on_the_page(site, leaky, new_page):
     version.get_by_label("Export format").select_option("csv")
     version.get_by_text("Export options").press("Enter")
     version.get_by_role("checkbox", name="weight").press("Space")
-    version.get_by_role("button", name="Generate CSV").press("Enter")
+    version.get_by_role("button", name="Export CSV").press("Enter")
 
     entry = version.get_by_role("listitem", name="CSV export")
     expect(entry).to_contain_text("Copies across splits")
-    expect(version.locator(".version-verdict")).to_have_text("Serious flaw")
+    expect(version.locator(".version-verdict")).to_have_text("Failed")
     expect(page.get_by_role("heading", level=1)).to_contain_text("Do not train on v1 yet.")
     expect(entry).to_be_focused()
     page.keyboard.press("Tab")

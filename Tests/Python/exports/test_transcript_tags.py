@@ -76,7 +76,7 @@ def test_the_download_page_counts_the_tags(project, site, new_page):
     page = new_page(site.base)
     log_in(page, "lead", project.root.removeprefix("/api/v1") + "/download")
     with page.expect_download():
-        page.get_by_role("button", name="Download").click()
+        page.get_by_role("button", name="Export").click()
     expect(page.locator("#warnings")).to_contain_text("Tags removed from the transcripts: 15.")
 
 

@@ -64,7 +64,8 @@ def test_an_export_proposes_its_project_and_accounts_for_the_other_question(site
     ]
     drop(start, file("studio.json", json.dumps(export)))
     expect(start.get_by_role("radio", name="A team")).to_be_checked()
-    start.get_by_label("Take the answers to the question").select_option("topic")
+    start.locator(".form-parts summary", has_text="mood").click()
+    start.get_by_role("button", name="Remove").click()
     expect(start.get_by_label("Labels, one per line")).to_have_value("food\nstaff")
     expect(start.locator("#first-task")).to_contain_text("Fine.")
     start.get_by_role("button", name="Create the project").click()
@@ -143,7 +144,7 @@ def test_a_corpus_is_downloaded_with_its_splits_and_without_tags(site, start):
     start.goto(f"/projects/{project['id']}/download")
     start.get_by_role("radio", name="NeMo").check()
     with start.expect_download(timeout=CUTTING) as download:
-        start.get_by_role("button", name="Download").click()
+        start.get_by_role("button", name="Export").click()
     with zipfile.ZipFile(download.value.path()) as export:
         manifests = {split: name for name in export.namelist() for split in ("train", "test") if re.search(
             rf"{split}[^/]*\.jsonl?$", name)}
@@ -197,7 +198,7 @@ def test_an_archive_gets_what_the_form_says(site, start, is_new):
     if is_new:
         start.get_by_role("button", name="Create the project").click()
         project = project_of(site, start)
-        expect(start.locator("#outcome").get_by_role("link")).to_have_text("Download")
+        expect(start.locator("#outcome").get_by_role("link")).to_have_text("Export")
     else:
         drop(start, archive)
         start.get_by_role("button", name="Import", exact=True).click()

@@ -302,7 +302,7 @@ def test_the_model_page_leads_to_the_export_and_the_webhook(site, new_page):
     expect(page.get_by_label("Only labels since this model")).to_have_value("two")
     page.locator("[name=fail_on]").select_option("none")
     page.get_by_label("Export format").select_option("csv")
-    page.get_by_role("button", name="Generate CSV").click()
+    page.get_by_role("button", name="Export CSV").click()
     entry = page.get_by_role("listitem", name="CSV export")
     expect(entry).to_contain_text("Only labels that correct a suggestion")
     expect(entry).to_contain_text("2 rows")

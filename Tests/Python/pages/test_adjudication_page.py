@@ -198,11 +198,11 @@ def test_a_second_expert_learns_that_there_is_a_decision_but_not_which(site, new
     draft = {"action": "decide", "label": "c", "note": "Neither."}
     site.visitor.log_in("rae").call("POST", f"/api/v1/tasks/{project.tasks()[0]['id']}/adjudication", draft)
     page = open_page(site, new_page, f"/adjudicate/{project.id}")
-    expect(page.get_by_text("Another expert has decided already.")).to_be_visible()
+    expect(page.get_by_text("Another reviewer has decided already.")).to_be_visible()
     expect(page.get_by_text("Neither.")).to_have_count(0)
     page.keyboard.press("1")
     page.keyboard.press("Enter")
-    expect(page.get_by_text("Ask another expert to open this page.")).to_be_visible()
+    expect(page.get_by_text("Ask another reviewer to open this page.")).to_be_visible()
 
     page.get_by_role("button", name="Your decisions").click()
     page.get_by_role("dialog").get_by_role("button", name="Undo").click()

@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import log_in
+from support.browser import go_to, log_in
 from support.recordings import recording
 from support.server import PASSWORD, Server, set_up_token, wait_for
 
@@ -53,6 +53,7 @@ def test_first_admin_is_made_through_the_link(tmp_path, new_page):
         page.get_by_label("Password").fill(PASSWORD)
         page.get_by_role("button", name="Create the account").click()
         expect(page.get_by_role("heading", name="What do you want to label?")).to_be_visible()
+        page.get_by_role("button", name="first", exact=True).click()
         expect(page.get_by_text("first (admin)")).to_be_visible()
 
 
@@ -210,7 +211,7 @@ def test_lead_takes_recordings_to_a_frozen_version(site, new_page):
     expect(task).to_contain_text("2 of 2 answers match")
     expect(task.locator(".authors").get_by_role("listitem")).to_contain_text(["fay", "gil"])
 
-    page.get_by_role("link", name="Versions").click()
+    go_to(page, "Export", "Versions")
     page.get_by_role("button", name="Freeze a version").click()
     page.get_by_label("Train (%)").fill("100")
     page.get_by_label("Validation (%)").fill("0")
@@ -218,7 +219,7 @@ def test_lead_takes_recordings_to_a_frozen_version(site, new_page):
     page.get_by_role("button", name="Freeze", exact=True).click()
     version = page.get_by_role("article", name="Version v1")
     expect(version).to_be_visible()
-    version.get_by_role("button", name="Generate Parquet").click()
+    version.get_by_role("button", name="Export Parquet").click()
     version.get_by_text("file by file").click()
     expect(version.get_by_role("link", name="lineage.jsonl")).to_be_visible()
     page.get_by_role("button", name="Check v1").click()
@@ -227,14 +228,10 @@ def test_lead_takes_recordings_to_a_frozen_version(site, new_page):
 
 
 def create_project_by_hand(page, name: str) -> None:
-    """Creates a project through its form, whose quorum can never settle at first."""
     page.get_by_role("link", name="New project").click()
-    page.get_by_role("button", name="Set up a project without files").click()
-    page.get_by_label("Name").fill(name)
-    page.get_by_label("Matching votes that settle").fill("5")
-    page.get_by_label("Maximum answers").fill("3")
-    page.get_by_role("button", name="Create project").click()
-    expect(page.get_by_text("can never settle")).to_be_visible()
-    page.get_by_label("Matching votes that settle").fill("2")
-    page.get_by_role("button", name="Create project").click()
+    page.get_by_role("button", name="Start without files").click()
+    page.get_by_label("Name", exact=True).fill(name)
+    page.get_by_label("Kind of answer").select_option(label="Transcription")
+    page.get_by_role("radio", name="A team").check()
+    page.get_by_role("button", name="Create the project").click()
     page.wait_for_url("**/projects/*/sources")

@@ -38,7 +38,7 @@ def literals(key, text):
 
 @pytest.fixture(scope="module")
 def page_source():
-    return "\n".join(path.read_text() for pattern in ("*.js", "*.html") for path in STATIC.rglob(pattern))
+    return "\n".join(path.read_text() for pattern in ("js/**/*.js", "**/*.html") for path in STATIC.glob(pattern))
 
 
 @pytest.mark.parametrize("language", PLURAL_FORMS)
@@ -75,10 +75,16 @@ def test_every_translated_server_message_is_one_that_the_server_has():
 
 
 @pytest.mark.parametrize("language, words", [
-    ("en", r"\b(drafts?|predictions?|reviewers?|spammer)\b"),
+    ("en", r"\b(drafts?|predictions?|spammer)\b"),
     ("de", r"entw[uü]rf|\bvorhersage\b|\bprüfer\b|spammer"),
     ("ar", r"مسود|\bتنبؤ"),
 ])
 def test_one_thing_has_one_name_and_no_message_names_a_command_line_flag(language, words):
     texts = {key: PLACEHOLDER.sub("", " ".join(forms.values())) for key, forms in catalogue(language).items()}
     assert [key for key, text in texts.items() if re.search(words + "|--[a-z]", text, re.IGNORECASE)] == []
+
+
+def test_the_pages_use_the_words_of_the_field():
+    texts = {key: " ".join(forms.values()) for key, forms in catalogue("en").items() if not key.startswith("server.")}
+    avoided = r"\b(expert|picture|data set|rewording|recogniser|flaw|final label)"
+    assert [key for key, text in texts.items() if re.search(avoided, PLACEHOLDER.sub("", text), re.IGNORECASE)] == []

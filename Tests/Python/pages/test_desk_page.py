@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import log_in
+from support.browser import log_in, log_out
 from support.desk import LABELS, Team
 from support.recordings import recording
 from support.run_size import quick_or_whole
@@ -96,7 +96,7 @@ def test_ten_answers_offline_and_back(site, new_page):
         page.keyboard.type(f"offline {number}\n")
     expect(page.get_by_text("10 answers are not sent yet")).to_be_visible()
     expect(page.get_by_role("heading", name="Waiting for a connection")).to_be_visible()
-    page.get_by_role("button", name="Log out").click()
+    log_out(page)
     expect(page.get_by_role("dialog")).to_contain_text("10 answers are not sent yet")
     page.keyboard.press("Escape")
     page.context.set_offline(False)
@@ -295,11 +295,11 @@ def test_logging_out_without_a_connection_says_that_it_failed(site, new_page):
     page = open_desk(new_page, Team(site, ["ada"], tasks=1), "ada")
     page.expected += [OFFLINE, "401"]
     page.context.set_offline(True)
-    page.get_by_role("button", name="Log out").click()
+    log_out(page)
     expect(page.get_by_text("You are still logged in")).to_be_visible()
     expect(shown_text(page)).to_have_text("Text 0")
     page.context.set_offline(False)
-    page.get_by_role("button", name="Log out").click()
+    log_out(page)
     page.wait_for_url("**/login*")
 
 

@@ -43,17 +43,18 @@ def test_type_size_follows_length(site, new_page):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
-def test_the_choices_stay_in_view_and_the_whole_text_can_be_read(site, new_page, kind):
+def test_a_long_text_comes_whole_before_its_choices(site, new_page, kind):
     row = {"text": REVIEW * 3} | ({"a": REVIEW, "b": REVIEW} if kind == "pairwise" else {})
     page = open_desk(new_page(site.base, viewport=LAPTOP), text_project(site, kind, [row], **KINDS[kind]), "ann")
     for window in (LAPTOP, NARROW):
         page.set_viewport_size(window)
-        for control in [*page.locator(".label-choice").all(), page.locator("#submit")]:
-            expect(control).to_be_in_viewport(ratio=1)
+        text, choice = page.locator("#answer .said").last, page.locator(".label-choice").first
+        expect(choice).not_to_be_in_viewport()
+        box = text.bounding_box()
+        assert box["y"] + box["height"] <= choice.bounding_box()["y"]
     assert faults_of(page) == []
     press(page, "PageDown")
-    page.wait_for_function("() => [...document.querySelectorAll('.scrolls')].some((text) => text.scrollTop > 0)")
-    assert page.evaluate("scrollY") == 0
+    page.wait_for_function("() => scrollY > 0")
 
 
 def test_a_lead_words_the_question_and_labels_and_everybody_who_answers_reads_them(site, new_page):

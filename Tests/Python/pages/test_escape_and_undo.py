@@ -83,7 +83,7 @@ def test_the_undo_of_a_skip_still_works_after_the_next_answer(site, new_page):
     assert answers(site, project, 2) == ["dog", "cat"]
 
 
-def test_the_desk_offers_no_undo_for_a_flag_or_a_final_answer(site, new_page):
+def test_the_desk_offers_no_undo_for_a_flag_and_a_correction_for_a_frozen_answer(site, new_page):
     project = text_project(site, "Final", TEXTS, **PETS)
     page = open_desk(new_page(site.base), project, "ann")
     press(page, "Alt+f", "2", "Enter")
@@ -95,7 +95,10 @@ def test_the_desk_offers_no_undo_for_a_flag_or_a_final_answer(site, new_page):
     site.lead.call("POST", f"/api/v1/projects/{project['id']}/versions", {})
     page.reload()
     expect(page.locator("#own-answers li")).to_have_count(1)
-    expect(page.locator("#undo")).to_be_hidden()
+    page.locator("#undo").click()
+    with page.expect_response("**/annotation"):
+        press(page, "2")
+    assert answers(site, project, 1) == ["dog"]
 
 
 def test_a_decision_that_was_corrected_since_has_no_undo(site, new_page):

@@ -92,8 +92,7 @@ SCENES = {
 }
 # The scene that each dialog opens from, and the catalogue key of its button.
 DIALOGS = {
-    "new-project": ("new", "start.empty"),
-    "terms": ("progress", "terms.sign"),
+    "terms": ("progress", "terms.title"),
     "flag": ("desk-speech", "desk.flag"),
     "shortcuts": ("desk-speech", "desk.shortcuts"),
     "cut": ("flags", "flags.move-cut"),
@@ -159,6 +158,8 @@ def test_dialog_has_no_faults(site, projects, new_page, dialog, locale):
     scene, key = DIALOGS[dialog]
     page = open_scene(new_page(site.base, locale=locale, **BROWSER), scene, projects)
     catalogue = json.loads((REPOSITORY / "static" / "locales" / f"{locale[:2]}.json").read_text())
+    if dialog in ("terms", "shortcuts"):
+        page.locator("#help").click()
     page.get_by_role("button").filter(has_text=re.compile("^" + re.escape(catalogue[key]))).first.click()
     expect(page.get_by_role("dialog")).to_be_visible()
     check(page, f"dialog-{dialog}", locale, full_page=False)

@@ -8,7 +8,7 @@ import pyarrow.parquet
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import log_in
+from support.browser import go_to, log_in
 from support.recordings import recording
 from support.server import PASSWORD, Server, set_up_token
 
@@ -56,10 +56,10 @@ class Newcomer:
         chooser.value.set_files(file)
 
     def download(self):
-        self.press_main_button("Download")
+        self.press_main_button("Export")
         expect(self.page.get_by_role("heading", level=1)).to_contain_text("ready")
         with self.page.expect_download() as download:
-            self.press_main_button("Download")
+            self.press_main_button("Export")
         return download.value
 
 
@@ -74,7 +74,7 @@ def newcomer(tmp_path, new_page):
 def test_a_recording_is_transcribed_and_downloaded_in_nine_clicks(newcomer):
     page = newcomer.page
     newcomer.choose({"name": "Counting.wav", "mimeType": "audio/wav", "buffer": recording(["digits/4", "digits/7"], 1)})
-    expect(page.get_by_role("radio", name="Transcription")).to_be_checked()
+    expect(page.get_by_label("Kind of answer").locator(":checked")).to_have_text("Transcription")
     newcomer.press_main_button("Start labeling")
     page.wait_for_url("**/annotate/*")
     page.locator("#answer textarea").fill("Four, seven!")
@@ -121,7 +121,7 @@ def start(site, new_page):
 ])
 def test_the_kind_is_proposed_from_the_columns(start, rows, kind):
     start.locator("input[type=file]").set_input_files(as_file("table.csv", rows))
-    expect(start.get_by_role("radio", name=kind)).to_be_checked()
+    expect(start.get_by_label("Kind of answer").locator(":checked")).to_have_text(kind)
     expect(start.locator("#first-task")).to_contain_text(rows[1][0])
 
 
@@ -153,9 +153,9 @@ def test_somebody_alone_under_a_quorum_is_shown_the_way_out_and_can_bring_in_a_t
         start.keyboard.press("1")
     expect(start.locator("#no-task")).to_contain_text("2 tasks have no label yet, because 4 people must agree")
     start.get_by_role("button", name="Let one answer decide").click()
-    start.get_by_role("link", name="Download").click()
+    start.get_by_role("link", name="Export").click()
     expect(start.get_by_role("heading", level=1)).to_have_text("2 labels are ready.")
-    start.get_by_role("link", name="People").click()
+    go_to(start, "Settings", "People")
     start.get_by_role("button", name="Ask for 2 matching answers").click()
     expect(start.get_by_text("One answer settles a task")).to_have_count(0)
     assert site.lead.call("GET", f"/api/v1/projects/{project['id']}")["policy"] == "2/3"

@@ -7,7 +7,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import NARROW, faults_of, log_in
+from support.browser import NARROW, faults_of, go_to, log_in
 from support.cuts import bursts
 from support.models import ModelServer, ProjectModel, transcribe_tones
 from support.program import REPOSITORY
@@ -69,7 +69,7 @@ def test_a_model_is_connected_and_an_upload_reaches_the_desk_with_drafts(site, n
         page.locator("#choose-files").click()
     chooser.value.set_files({"name": "tones.wav", "mimeType": "audio/wav", "buffer": bursts(6)})
     expect(page.locator("#file-list")).to_contain_text("tones.wav")
-    page.get_by_role("link", name="Model", exact=True).click()
+    go_to(page, "Quality", "Model")
     expect(page.locator("h1")).to_contain_text("6 suggestions have been written.")
     assert server.requests[0].headers["Authorization"] == "Bearer sk-secret"
 
@@ -145,7 +145,7 @@ def test_a_wrong_key_stops_a_trial_which_continues_with_the_right_one(site, new_
     expect(page.locator("#problem p")).to_have_text(
         ["The model’s server did not accept the key.", f"HTTP 401: {MARKUP}"])
 
-    page.get_by_role("link", name="Progress").click()
+    page.get_by_role("link", name="Overview").click()
     expect(page.locator("#model-problem")).to_contain_text("did not accept the key")
     page.get_by_role("link", name="Open the Model page").click()
     press(page, "Enter the key")

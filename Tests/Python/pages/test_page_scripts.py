@@ -1,9 +1,11 @@
 """The pages' scripts that need no page. PageRuleTests.swift holds the server to the same cases."""
 
 import base64
+import graphlib
 import io
 import json
 import random
+import re
 import tarfile
 
 import jiwer
@@ -15,6 +17,13 @@ from support.page_scripts import call_script
 from support.program import REPOSITORY
 
 CASES = json.loads((REPOSITORY / "Tests/ConsensusTests/Fixtures/page-rules.json").read_text())
+
+
+def test_no_scripts_import_each_other_in_a_circle():
+    imports = {
+        script: [(script.parent / name).resolve() for name in re.findall(r' from "(\.[^"]+)";', script.read_text())]
+        for script in (REPOSITORY / "static/js").resolve().rglob("*.js")}
+    assert set(graphlib.TopologicalSorter(imports).static_order()) == set(imports)
 
 
 def test_words_are_split_as_on_the_server():

@@ -24,7 +24,7 @@ def test_the_setup_link_is_all_that_a_new_server_needs(chromium, tmp_path):
         page.fill("[name=name]", "lead")
         page.fill("[name=password]", PASSWORD)
         page.keyboard.press("Enter")
-        page.get_by_role("button", name="Log out").wait_for()
+        page.locator("#account-menu").wait_for()
     assert (tmp_path / "quorum-data/quorum.sqlite").exists()
 
 

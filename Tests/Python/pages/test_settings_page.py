@@ -34,7 +34,6 @@ def test_a_looser_quorum_settles_what_agrees(site, project, new_page):
     page.get_by_role("button", name="Save settings").click()
     expect(page.get_by_text("Saved.")).to_be_visible()
     expect(page.locator("#project-name")).to_have_text("Feelings")
-    expect(page.get_by_role("heading", level=1)).to_contain_text("when 2 of at most 3 answers match")
     now = site.lead.call("GET", f"/api/v1/projects/{project['id']}")
     assert (now["name"], now["policy"], now["labels"]) == ("Feelings", "2/3", ["glad", "sad"])
     assert now["dispatch"]["prefill"] and now["guidelines"] == project["guidelines"]
@@ -83,18 +82,3 @@ def test_unsaved_settings_are_asked_about_and_survive_a_reload(site, project, ne
     assert questions == ["beforeunload"]
     page.get_by_role("button", name="Archive project").click()
     expect(page.get_by_role("dialog", name="Discard your changes?")).to_be_visible()
-
-
-@pytest.mark.slow
-def test_the_form_for_a_new_project_asks_before_it_closes(site, new_page):
-    page = new_page(site.base)
-    log_in(page, "lead", "/")
-    page.get_by_role("link", name="New project").click()
-    page.get_by_role("button", name="Set up a project without files").click()
-    page.get_by_label("Name", exact=True).fill("Unfinished")
-    page.keyboard.press("Escape")
-    page.get_by_role("dialog", name="Discard your changes?").get_by_role("button", name="Cancel").click()
-    expect(page.get_by_label("Name", exact=True)).to_have_value("Unfinished")
-    page.get_by_role("dialog", name="New project").get_by_role("button", name="Cancel").click()
-    page.get_by_role("button", name="Discard changes").click()
-    expect(page.get_by_role("dialog")).to_have_count(0)

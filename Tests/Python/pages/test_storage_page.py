@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import log_in
+from support.browser import go_to, log_in
 from support.server import PASSWORD, wait_for
 
 TEXT = "Passage about the weather, which was as it was. "
@@ -116,7 +116,7 @@ def test_two_who_change_rules_at_once_do_not_overwrite_each_other(site, project,
 def test_a_file_is_erased_by_keyboard_once_it_is_agreed_to(site, project, new_page):
     page = new_page(site.base)
     log_in(page, "lead", f"/projects/{project['id']}")
-    page.get_by_role("link", name="Sources 3").click()
+    go_to(page, "Tasks", "Sources")
     erase = page.get_by_role("button", name="Erase 2.txt")
     erase.focus()
     page.keyboard.press("Enter")

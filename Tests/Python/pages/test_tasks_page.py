@@ -83,7 +83,7 @@ def test_a_label_is_corrected_from_the_side_panel(site, new_page):
     page.get_by_role("dialog").get_by_text("secret").click()
     page.get_by_role("dialog").locator("button.primary").click()
     expect(page.locator("td.cell-label").first).to_have_text("secret")
-    expect(page.locator("#panel")).to_contain_text("An expert decided. 0 of 2 answers match.")
+    expect(page.locator("#panel")).to_contain_text("A reviewer decided. 0 of 2 answers match.")
 
 
 @pytest.mark.slow
@@ -162,7 +162,7 @@ def test_tasks_are_reopened_discarded_and_labeled_singly_or_together(site, new_p
     page = open_tasks(site, new_page, project.id)
     panel, selection, states = page.locator("#panel"), page.locator("#selection"), page.locator("td.cell-state")
     undo = page.locator(".toast").get_by_role("button", name="Undo")
-    panel.get_by_role("button", name="Ask more people").click()
+    panel.get_by_role("button", name="Send to people").click()
     page.get_by_role("button", name="Ask them").click()
     expect(states).to_have_text(["Open", "Contested", "Contested", "Settled"])
     undo.click()

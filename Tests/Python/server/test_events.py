@@ -192,7 +192,7 @@ def test_a_page_sees_what_happens_while_it_looks(site, new_page):
 
     page.route("**/timeline?*", answer_meanwhile, times=1)
     with page.expect_response("**/timeline?*"):
-        page.get_by_role("link", name="Progress").click()
+        page.get_by_role("link", name="Overview").click()
     expect(page.get_by_role("link", name="Settled 0")).to_be_visible()
 
     def shows_the_answer() -> bool:

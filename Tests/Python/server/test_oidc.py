@@ -75,7 +75,7 @@ def log_in_with(page, person: str, destination: str) -> None:
 def test_an_invitation_is_accepted_and_the_account_stays(service, open_page):
     guest = open_page()
     join(guest, service.invitation(), "a-1")
-    expect(guest.get_by_text("Ada Lovelace")).to_be_visible()
+    expect(guest.get_by_role("button", name="Ada Lovelace")).to_be_visible()
     cookies = {cookie["name"]: cookie for cookie in guest.context.cookies()}
     assert set(cookies) == {"quorum_session"}
     assert cookies["quorum_session"]["httpOnly"] and cookies["quorum_session"]["sameSite"] == "Strict"

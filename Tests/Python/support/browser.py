@@ -66,6 +66,26 @@ def log_in_by_form(page, name: str, destination: str) -> None:
     page.wait_for_url(lambda url: urlsplit(url).path == destination)
 
 
+def log_out(page) -> None:
+    page.locator("#account-menu").click()
+    page.get_by_role("button", name="Log out").click()
+
+
+def go_to(page, place: str, tab: str = "") -> None:
+    """Follows the navigation of a project."""
+    with page.expect_navigation():
+        page.get_by_role("navigation", name="Project").get_by_role("link", name=place).click()
+    if tab:
+        with page.expect_navigation():
+            page.get_by_role("navigation", name=place).get_by_role("link", name=tab, exact=True).click()
+
+
+def open_finding(page, name: str):
+    finding = page.get_by_role("article", name=name, exact=True)
+    finding.get_by_role("heading", level=2).click()
+    return finding
+
+
 def faults_of(page) -> list[str]:
     """What axe-core objects to on the page as it is now, and the words that are broken or cut off."""
     if page.evaluate("typeof axe") == "undefined":

@@ -1,10 +1,12 @@
 // What people train, and the export that suits each.
 
+import { titleOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 
 /**
  * @typedef {object} Purpose
  * @property {string} name selects its messages
+ * @property {string} [subject] the title of its question
  * @property {Request | null} request the export, or null for the table of all tasks
  *
  * @typedef {{format: string, question?: string, features?: string, dtype?: string, columns?: string[], tags?: string,
@@ -56,14 +58,14 @@ export function purposesFor({ kind, form }, { formats, features }) {
     const wanted = name === "chat" ? ["text", "ranking"] : kinds;
     return form.questions
       .filter((question) => wanted.includes(question.kind) && format.questions?.includes(question.name))
-      .map((question) => ({ name, request: { tags, ...request, question: question.name } }));
+      .map((question) => ({ name, subject: titleOf(question), request: { tags, ...request, question: question.name } }));
   });
   const hasRecordings = features.length > 0;
   return hasRecordings || kind === "form" ? [...suited, SPREADSHEET] : [SPREADSHEET, ...suited];
 }
 
 /** @param {Purpose} purpose */
-export function purposeTitle({ name, request }) {
+export function purposeTitle({ name, subject }) {
   const title = t(`download.for.${name}`);
-  return request?.question ? t("versions.named-value", { name: title, value: request.question }) : title;
+  return subject ? t("versions.named-value", { name: title, value: subject }) : title;
 }

@@ -3,7 +3,8 @@
 import { byId, element, svgElement } from "../dom.js";
 import { LANGUAGES, language, switchLanguage } from "../i18n/language.js";
 import { t } from "../i18n/messages.js";
-import { termsButton } from "../ui/term.js";
+import { menu, menuButton } from "../ui/menu.js";
+import { openTerms } from "../ui/term.js";
 
 /** Fills the page's `#header` with a skip link, the logo and the given parts. */
 export function showHeader(...parts) {
@@ -16,20 +17,26 @@ export function setTitle(...parts) {
   document.title = [...parts, "Quorum"].join(" · ");
 }
 
-/** The link to the user's account and the button to log out. */
-export function accountLinks(session) {
+/**
+ * The menus for help and for the user's account.
+ *
+ * @param {{topic?: string, onShortcuts?: () => void}} [page] `topic` is its page in the manual
+ */
+export function accountLinks(session, { topic, onShortcuts } = {}) {
   const { name } = session.user;
-  return element(
-    "div",
-    { class: "account" },
-    termsButton(),
+  const manual = (page, text) => element("a", { href: `/manual?page=${page}`, target: "_blank" }, text);
+  const help = menu({ class: "button small", id: "help" }, t("frame.help"), () => [
+    topic && manual(topic, t("frame.about-page")),
+    manual("index", t("frame.manual")),
+    menuButton(t("terms.title"), openTerms),
+    onShortcuts && menuButton(t("desk.shortcuts"), onShortcuts),
+  ]);
+  const face = { class: "face", id: "account-menu", "aria-label": name, dataset: { initial: Array.from(name)[0] } };
+  const account = menu(face, null, () => [
     element("a", { href: "/account", dir: "auto" }, session.isAdmin ? t("frame.admin", { name }) : name),
-    element(
-      "button",
-      { class: "button quiet small", type: "button", on: { click: () => session.logOut() } },
-      t("frame.log-out"),
-    ),
-  );
+    menuButton(t("frame.log-out"), () => session.logOut()),
+  ]);
+  return element("div", { class: "account" }, help, account);
 }
 
 export function languagePicker() {

@@ -3,6 +3,8 @@
 /** Drafts of answers, resumable uploads (whose keys name files and speakers), and the wish to see annotators' names. */
 const LOCAL_PREFIXES = ["quorum.draft.", "upload ", "quorum.review."];
 const TAB_USER = "quorum.user";
+/** Holds the files of an unfinished set-up. */
+export const FILE_DATABASE = "quorum.files";
 
 /** Clears what is left at logging out. Unsent answers and preferences stay, under their user's id. */
 export function clearLeftovers() {
@@ -10,6 +12,7 @@ export function clearLeftovers() {
     if (LOCAL_PREFIXES.some((prefix) => key.startsWith(prefix))) localStorage.removeItem(key);
   }
   sessionStorage.clear();
+  indexedDB.deleteDatabase(FILE_DATABASE);
 }
 
 /** Drops this tab's drafts of forms if they are another user's, whose session ended without logging out. */

@@ -1,48 +1,44 @@
-import { element } from "../dom.js";
+import { totalOf } from "../charts/progress-bar.js";
+import { element, renderIfChanged } from "../dom.js";
 import { formatCount } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
+import { ALONE } from "../projects/quorums.js";
 
-/** Each page of a project: its address, where `:id` is the project's, and the permission that it requires. */
-const PAGES = {
-  progress: { path: "/projects/:id", permission: "results" },
-  tasks: { path: "/projects/:id/tasks", permission: "results" },
-  adjudicate: { path: "/adjudicate/:id", permission: "adjudicate" },
-  groups: { path: "/groups/:id", permission: "adjudicate" },
-  "spot-checks": { path: "/projects/:id/spot-checks", permission: "adjudicate" },
-  flags: { path: "/projects/:id/flags", permission: "adjudicate" },
-  quality: { path: "/projects/:id/quality", permission: "results" },
-  report: { path: "/projects/:id/report", permission: "results" },
-  model: { path: "/projects/:id/model", permission: "results" },
-  sources: { path: "/projects/:id/sources", permission: "results" },
-  storage: { path: "/storage/:id", permission: "results" },
-  versions: { path: "/projects/:id/versions", permission: "results" },
-  evaluation: { path: "/projects/:id/evaluation", permission: "results" },
-  download: { path: "/projects/:id/download", permission: "curate" },
-  people: { path: "/projects/:id/people", permission: "people" },
-  allocations: { path: "/projects/:id/allocations", permission: "people" },
-  settings: { path: "/projects/:id/settings", permission: "curate" },
-  labels: { path: "/projects/:id/labels", permission: "curate", applies: hasLabels },
-  webhooks: { path: "/webhooks/:id", permission: "curate" },
-  annotate: { path: "/annotate/:id", permission: "label" },
+/** Each page of a project: its address, the permission that it requires, and its page in the manual. */
+export const PAGES = {
+  progress: { path: "/projects/:id", permission: "results", topic: "data-lead" },
+  tasks: { path: "/projects/:id/tasks", permission: "results", topic: "projects/find" },
+  adjudicate: { path: "/adjudicate/:id", permission: "adjudicate", topic: "projects/review" },
+  groups: { path: "/groups/:id", permission: "adjudicate", topic: "projects/review" },
+  "spot-checks": { path: "/projects/:id/spot-checks", permission: "adjudicate", topic: "projects/review" },
+  flags: { path: "/projects/:id/flags", permission: "adjudicate", topic: "projects/review" },
+  quality: { path: "/projects/:id/quality", permission: "results", topic: "projects/quality" },
+  report: { path: "/projects/:id/report", permission: "results", topic: "projects/report" },
+  model: { path: "/projects/:id/model", permission: "results", topic: "projects/models" },
+  sources: { path: "/projects/:id/sources", permission: "results", topic: "projects/uploads" },
+  storage: { path: "/storage/:id", permission: "results", topic: "operate/erasure" },
+  versions: { path: "/projects/:id/versions", permission: "results", topic: "projects/versions" },
+  evaluation: { path: "/projects/:id/evaluation", permission: "results", topic: "evaluating" },
+  download: { path: "/projects/:id/download", permission: "curate", topic: "projects/download" },
+  people: { path: "/projects/:id/people", permission: "people", topic: "projects/people" },
+  allocations: { path: "/projects/:id/allocations", permission: "people", topic: "projects/planning" },
+  settings: { path: "/projects/:id/settings", permission: "curate", topic: "projects/setup" },
+  labels: { path: "/projects/:id/labels", permission: "curate", topic: "projects/setup", applies: hasLabels },
+  webhooks: { path: "/webhooks/:id", permission: "curate", topic: "api/webhooks" },
+  annotate: { path: "/annotate/:id", permission: "label", topic: "annotator" },
 };
 
-const sum = (counts) => Object.values(counts).reduce((total, count) => total + count, 0);
-
-/** The entries of the navigation. An entry with several pages opens the first, and lists them all above the content. */
-const SECTIONS = [
-  { name: "progress", pages: ["progress"] },
-  { name: "tasks", pages: ["tasks"], count: ({ tasks }) => sum(tasks) },
-  { name: "settle", pages: ["adjudicate", "groups", "spot-checks"], count: ({ tasks }) => tasks.contested },
-  { name: "flags", pages: ["flags"], count: ({ flags }) => flags },
-  { name: "quality", pages: ["quality", "report"] },
-  { name: "model", pages: ["model"] },
-  { name: "sources", pages: ["sources", "storage"], count: ({ sources }) => sources },
-  { name: "download", pages: ["download"] },
-  { name: "versions", pages: ["versions", "evaluation"], count: ({ versions }) => versions },
-  { name: "people", pages: ["people", "allocations"], count: ({ members }) => members },
-  { name: "settings", pages: ["settings", "labels", "webhooks"] },
-  { name: "annotate", pages: ["annotate"] },
+/** The five places, and Settings. Each opens its first page, and lists all its pages above the content. */
+const PLACES = [
+  { name: "overview", pages: ["progress"] },
+  { name: "tasks", pages: ["tasks", "sources"], count: ({ tasks }) => totalOf(tasks) },
+  { name: "review", pages: ["adjudicate", "flags", "groups", "spot-checks"], count: toReview },
+  { name: "quality", pages: ["quality", "model", "report", "evaluation"] },
+  { name: "export", pages: ["download", "versions"] },
+  { name: "settings", pages: ["settings", "labels", "people", "allocations", "storage", "webhooks"] },
 ];
+
+const TEAM_PAGES = ["adjudicate", "flags", "groups", "spot-checks", "quality", "allocations"];
 
 /** The address of one of a project's pages, such as `pageURL(project, "tasks", { state: "open" })`. */
 export function pageURL(project, page, query = {}) {
@@ -56,43 +52,52 @@ export function mayOpen(project, page) {
   return project.permissions.includes(permission) && applies(project);
 }
 
-/** The navigation between a project's pages. */
+/** Where the user starts in a project. */
+export function homeURL(project) {
+  return pageURL(project, mayOpen(project, "progress") ? "progress" : "annotate");
+}
+
+/** The navigation between a project's pages. Team matters are hidden while somebody works alone. */
 export class ProjectNav {
-  /** The sections, for the header. */
-  sections;
-  /** The pages of the current section, or null if it has only one. */
-  pages = null;
-  #counters = [];
+  places = element("nav", { class: "nav", "aria-label": t("frame.project") });
+  /** The pages of the current place. */
+  pages = element("nav", { class: "subnav" });
+  #project;
+  #current;
 
   constructor(project, currentPage) {
-    const link = (page, isCurrent, ...content) =>
-      element("a", { href: pageURL(project, page), "aria-current": isCurrent && "page" }, content);
-    this.sections = element("nav", { class: "nav", "aria-label": t("frame.project") });
-    for (const section of SECTIONS) {
-      const pages = section.pages.filter((page) => mayOpen(project, page));
-      if (pages.length === 0) continue;
-      const name = t(`nav.${section.name}`);
-      const isCurrent = pages.includes(currentPage);
-      this.sections.append(link(pages[0], isCurrent, name, section.count && this.#counter(section.count)));
-      if (!isCurrent || pages.length === 1) continue;
-      const links = pages.map((page) => link(page, page === currentPage, t(`page.${page}`)));
-      this.pages = element("nav", { class: "subnav", "aria-label": name }, links);
-    }
-    for (const nav of [this.sections, this.pages]) if (nav) new ResizeObserver(() => revealCurrent(nav)).observe(nav);
+    this.#project = project;
+    this.#current = currentPage;
+    this.showCounts({ tasks: { contested: 0 }, flags: 0, members: 0 });
+    for (const nav of [this.places, this.pages]) new ResizeObserver(() => revealCurrent(nav)).observe(nav);
   }
 
   /** @param {object} counts the response of `GET /projects/:project/counts` */
   showCounts(counts) {
-    for (const { target, count } of this.#counters) {
-      target.textContent = count(counts) > 0 ? formatCount(count(counts)) : "";
+    const [project, current] = [this.#project, this.#current];
+    const isAlone = project.policy === ALONE && counts.members <= 1 && toReview(counts) === 0;
+    document.body.classList.toggle("alone", isAlone);
+    const isShown = (page) => page === current || (mayOpen(project, page) && !(isAlone && TEAM_PAGES.includes(page)));
+    const places = PLACES.map((place) => ({ ...place, pages: place.pages.filter(isShown) }))
+      .filter(({ pages }) => pages.length > 0);
+    const own = places.find(({ pages }) => pages.includes(current));
+    const link = (page, isCurrent, ...content) =>
+      element("a", { href: pageURL(project, page), "aria-current": isCurrent && "page" }, content);
+    // The screen for contested tasks has no tabs, so Review opens it only if nothing else waits.
+    const opensFlags = counts.flags > 0 || counts.tasks.contested === 0;
+    const first = ({ name, pages }) => (name === "review" && opensFlags ? "flags" : pages[0]);
+    renderIfChanged(this.places, places.map(first), () => places.map((place) =>
+      link(first(place), place === own, t(`nav.${place.name}`), element("span", { class: `count for-${place.name}` }))));
+    for (const [index, { count }] of places.entries()) {
+      this.places.children[index].lastChild.textContent = count?.(counts) > 0 ? formatCount(count(counts)) : "";
     }
+    Object.assign(this.pages, { hidden: own.pages.length === 1, ariaLabel: t(`nav.${own.name}`) });
+    renderIfChanged(this.pages, own.pages, (pages) => pages.map((page) => link(page, page === current, t(`page.${page}`))));
   }
+}
 
-  #counter(count) {
-    const target = element("span", { class: "count" });
-    this.#counters.push({ target, count });
-    return target;
-  }
+function toReview({ tasks, flags }) {
+  return tasks.contested + flags;
 }
 
 /** Scrolls a navigation that is wider than the screen to its current entry. */

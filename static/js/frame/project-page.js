@@ -1,9 +1,10 @@
 import { byId, element, projectIdFromURL } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { menu } from "../ui/menu.js";
 import { Notice } from "../ui/notice.js";
 import { archivedNotice } from "./archived-notice.js";
 import { accountLinks, setTitle, showHeader } from "./header.js";
-import { mayOpen, pageURL, ProjectNav } from "./project-nav.js";
+import { homeURL, mayOpen, PAGES, pageURL, ProjectNav } from "./project-nav.js";
 import { Refresher } from "./refresher.js";
 import { Session } from "./session.js";
 
@@ -38,9 +39,7 @@ export async function openProjectPage(name, build) {
   } catch (error) {
     return notice.showError(error, () => location.reload());
   }
-  if (!mayOpen(project, name)) {
-    return location.replace(pageURL(project, mayOpen(project, "progress") ? "progress" : "annotate"));
-  }
+  if (!mayOpen(project, name)) return location.replace(homeURL(project));
   const nav = showFrame(session, project, name);
   if (project.archived_at) byId("notice").before(archivedNotice(api, project));
   // The numbers are only a hint, and the page's own requests report a lost connection.
@@ -62,9 +61,24 @@ export async function openProjectPage(name, build) {
 
 function showFrame(session, project, name) {
   const nav = new ProjectNav(project, name);
-  const projectName = element("p", { class: "project-name", id: "project-name" }, element("bdi", {}, project.name));
+  const label = mayOpen(project, "annotate") &&
+    element("a", { class: "button primary label-link", href: pageURL(project, "annotate") }, t("page.annotate"));
   setTitle(t(`page.${name}`), project.name);
-  showHeader(projectName, nav.sections, accountLinks(session));
-  if (nav.pages) byId("main").prepend(nav.pages);
+  showHeader(projectSwitcher(session, project), label, nav.places, accountLinks(session, PAGES[name]));
+  (document.querySelector("[data-takes-tabs]") ?? byId("main")).prepend(nav.pages);
   return nav;
+}
+
+function projectSwitcher({ api, isAdmin }, current) {
+  const link = (project) =>
+    element("a", { href: homeURL(project), "aria-current": project.id === current.id && "true", dir: "auto" }, project.name);
+  return menu({ class: "project-name switcher", id: "project-name" }, element("bdi", {}, current.name), async () => {
+    const { projects } = await api.get("/projects").catch(() => ({ projects: [current] }));
+    return [
+      element("a", { href: "/" }, t("frame.all-projects")),
+      isAdmin && element("a", { href: "/new" }, t("projects.new")),
+      element("hr"),
+      projects.map(link),
+    ];
+  });
 }

@@ -13,9 +13,10 @@ const HEADERS = ["people.for", "people.role", "people.invited-by", "people.creat
 /** Sets up the dialog that creates an invitation link. */
 export function enableInvitationForm({ api, path }, roles, reload) {
   async function invite(form) {
-    const request = { name: form.text("name"), role: form.text("role"), hours: form.number("hours") };
-    const { name, token } = await api.post(`${path}/invitations`, request);
-    const message = name === null ? t("people.send-link") : t("people.send-link-to", { name });
+    const [uses, hours] = [form.number("uses"), form.number("hours")];
+    const request = uses > 1 ? { role: "annotator", uses } : { name: form.text("name"), role: form.text("role") };
+    const { name, token } = await api.post(`${path}/invitations`, { ...request, hours });
+    const message = t(uses > 1 ? "join.send-link" : name === null ? "people.send-link" : "people.send-link-to", { name });
     // Browsers never send the fragment, so the token cannot end up in a log.
     byId("secret").replaceChildren(secretNotice(message, `${location.origin}/invitation#${token}`));
     await reload();
@@ -23,6 +24,11 @@ export function enableInvitationForm({ api, path }, roles, reload) {
 
   byId("invitation-role").append(...roleOptions(roles));
   const dialog = new FormDialog(byId("invite-dialog"), { submit: invite });
+  const showFields = () => {
+    const isForTeam = byId("invitation-uses").valueAsNumber > 1;
+    for (const id of ["invitation-name", "invitation-role"]) byId(id).closest(".field").hidden = isForTeam;
+  };
+  for (const event of ["input", "focusin"]) byId("invite-dialog").addEventListener(event, showFields);
   byId("invite").addEventListener("click", () => dialog.open());
 }
 
@@ -47,11 +53,12 @@ export class InvitationTable {
     });
   }
 
-  #row({ id, name, role, created_by: inviter, created_at: createdAt, expires_at: expiresAt }, mayRevoke) {
+  #row({ id, name, role, uses_left: count, created_by: inviter, created_at: createdAt, expires_at: expiresAt }, mayRevoke) {
     const time = formatDateTime(createdAt);
+    const unnamed = count ? t("join.uses-left", { count }) : t("people.unnamed");
     const label = name === null ? t("people.revoke-from", { time }) : t("people.revoke-for", { name });
     return [
-      name === null ? element("span", { class: "muted" }, t("people.unnamed")) : element("bdi", {}, name),
+      name === null ? element("span", { class: "muted" }, unnamed) : element("bdi", {}, name),
       roleName(role),
       element("bdi", {}, inviter),
       time,

@@ -1,6 +1,7 @@
-import { kindOf } from "../answers/kinds.js";
+import { describeQuestions } from "../answers/kinds.js";
+import { progressBar, totalOf } from "../charts/progress-bar.js";
 import { byId, element } from "../dom.js";
-import { mayOpen, pageURL } from "../frame/project-nav.js";
+import { homeURL, mayOpen, pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { emptyState, verdict } from "../ui/status.js";
 
@@ -31,10 +32,25 @@ export class ProjectList {
     byId("empty").replaceChildren(rows.length === 0 ? emptyState(t("projects.empty.title"), nextStep) : "");
   }
 
+  /** Counting reads an index of all tasks, so it waits until the row is in view. */
+  #progress(project) {
+    const cell = element("div", { class: "stack tight project-progress" });
+    const observer = new IntersectionObserver(async (entries) => {
+      if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+      observer.disconnect();
+      const { tasks } = await this.#session.api.get(`/projects/${project.id}/counts`).catch(() => ({}));
+      if (!tasks) return;
+      const text = t("projects.progress", { settled: tasks.settled, total: totalOf(tasks) - tasks.discarded });
+      cell.append(element("p", { class: "note number" }, text), progressBar(tasks));
+    });
+    if (mayOpen(project, "progress")) observer.observe(cell);
+    return cell;
+  }
+
   #row({ project, work }, isFirst) {
-    const home = pageURL(project, mayOpen(project, "progress") ? "progress" : "annotate");
+    const home = homeURL(project);
     // Admins have the same role in every project.
-    const details = [kindOf(project).name, !this.#session.isAdmin && t(`projects.role.${project.role}`)];
+    const details = [describeQuestions(project), !this.#session.isAdmin && t(`projects.role.${project.role}`)];
     const actions = actionsFor(work).map(({ page, label }, index) =>
       element(
         "a",
@@ -55,6 +71,7 @@ export class ProjectList {
         element("h2", { id: `project-${project.id}` }, element("a", { href: home }, element("bdi", {}, project.name))),
         element("p", { class: "muted note" }, details.filter(Boolean).join(" · ")),
       ),
+      this.#progress(project),
       element("div", {}, describe(work)),
       element("div", { class: "row" }, actions),
     );

@@ -125,7 +125,7 @@ function questionColumn(project, question) {
   };
   return {
     id: `label:${question.name}`,
-    title: question.name,
+    title: own.question,
     order: { sort: "label", sort_column: "", sort_question: question.name },
     cell,
   };

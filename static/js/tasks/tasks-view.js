@@ -43,7 +43,9 @@ export class TasksView {
     byId("next-page").addEventListener("click", () => this.#turnPage(1));
     byId("previous-page").addEventListener("click", () => this.#turnPage(-1));
     byId("reveal").addEventListener("click", () => this.#report(this.#toggleReveal()));
-    byId("recent-actions").hidden = !page.may("adjudicate");
+    byId("review").addEventListener("click", () => this.#report(this.#review(onChange)));
+    if (location.hash === "#review" && page.may("adjudicate")) byId("review").click();
+    byId("review").hidden = byId("recent-actions").hidden = !page.may("adjudicate");
     byId("recent-actions").addEventListener("click", () =>
       this.#report(import("./actions-dialog.js").then(({ openActionsDialog }) => openActionsDialog(page, onChange))),
     );
@@ -126,7 +128,7 @@ export class TasksView {
     byId("previous-page").disabled = earlierPages?.length === 0;
     byId("previous-page").textContent = t(earlierPages === null ? "tasks.first-page" : "tasks.previous");
     byId("next-page").disabled = this.#next === null;
-    byId("download").disabled = byId("freeze").disabled = this.#rows.length === 0;
+    byId("review").disabled = byId("download").disabled = byId("freeze").disabled = this.#rows.length === 0;
     byId("reveal").hidden = !this.#reveals && !this.#rows.some((row) => row.hidden);
     byId("reveal").textContent = t(this.#reveals ? "tasks.reveal.stop" : "tasks.reveal.open");
     const key = (name) => element("kbd", {}, name);
@@ -160,6 +162,12 @@ export class TasksView {
     }
     this.#table.current = row?.id ?? null;
     await this.#panel.show(row ?? null);
+  }
+
+  async #review(onClose) {
+    const { ReviewDialog } = await import("./review-dialog.js");
+    const options = { ...this.#address.order, limit: PAGE_SIZE, reveal: this.#reveals ? "true" : "" };
+    new ReviewDialog(this.#page, (after) => this.#address.query({ ...options, after }), onClose);
   }
 
   #turnPage(step) {

@@ -4,8 +4,8 @@ import { tar } from "./tar.js";
 
 /** @typedef {{path: string, file: File}} Member */
 
-/** @type {WeakMap<File, {name: string, files: File[]}>} */
-const packed = new WeakMap();
+/** @type {WeakMap<File, {name: string, files: File[]}>} the folder behind each archive */
+export const packed = new WeakMap();
 
 /**
  * The name that the user knows a file or a folder by.

@@ -68,7 +68,7 @@ export class Form {
     const input = this.#inputs().find((input) => input.name === name);
     if (input) {
       this.#setError(input, message);
-      input.closest("details")?.setAttribute("open", "");
+      unfold(input);
       input.focus();
     } else {
       const button = this.#form.querySelector("button:not([type='button'])");
@@ -85,7 +85,7 @@ export class Form {
 
   #validate(input) {
     this.#setError(input, validationMessage(input));
-    if (!input.validity.valid) input.closest("details")?.setAttribute("open", "");
+    if (!input.validity.valid) unfold(input);
     return input.validity.valid;
   }
 
@@ -98,6 +98,10 @@ export class Form {
     input.setAttribute("aria-describedby", id);
     field.append(element("p", { class: "error", id, role: "alert" }, message));
   }
+}
+
+function unfold(input) {
+  for (let fold; (fold = input.closest("details:not([open])")); ) fold.open = true;
 }
 
 /** What is wrong with an input, or "". The browser's own message would be in the browser's language. */

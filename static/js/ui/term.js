@@ -12,8 +12,8 @@ const NAMES = [
   "task", "quorum", "settled", "contested", "annotator", "expert", "suggestion", "gold", "flag", "spot-check", "chunk",
   "span", "group", "agreement", "allocation", "version", "split", "leakage", "seed", "gate",
 ];
-/** What people wrote, and what a pointer cannot rest on. */
-const SKIPPED = ".said, bdi, .markdown, .visually-hidden, td, textarea, select, code";
+/** Headlines, what people wrote, and what a pointer cannot rest on. */
+const SKIPPED = "h1, .said, bdi, .markdown, .visually-hidden, td, textarea, select, code";
 const SCAN_DELAY_MS = 300;
 
 const patterns = NAMES.map((name) => ({ name, pattern: new RegExp(t(`term.${name}.pattern`), "iu") }));
@@ -33,13 +33,8 @@ export function markTerms() {
   scanSoon();
 }
 
-/** A button that lists the terms of this page, for those who use no pointer. */
-export function termsButton() {
-  const properties = { class: "button quiet small", type: "button", on: { click: openTerms } };
-  return element("button", { ...properties, "aria-label": t("terms.title"), title: t("terms.title") }, t("terms.sign"));
-}
-
-function openTerms() {
+/** Lists the terms of this page, for those who use no pointer. */
+export function openTerms() {
   scan();
   const names = firstUses.size > 0 ? [...firstUses.keys()] : NAMES;
   const entries = names.map((name) => [element("dt", {}, t(`term.${name}`)), element("dd", {}, meaningOf(name))]);

@@ -1,0 +1,70 @@
+"""The frame of a project, the manual, and the ways through a team's work."""
+
+import re
+
+from playwright.sync_api import expect
+
+from support.browser import faults_of, go_to, log_in
+from support.desk import Team
+from support.server import PASSWORD
+
+
+def test_team_matters_show_once_there_is_a_team(site, new_page):
+    team = Team(site, ["ann", "bob"], 4)
+    team.answer("ann", "cat")
+    alone = site.lead.call("POST", "/api/v1/projects", {"name": "Mine", "kind": "transcription", "policy": "1/1"})
+    page = new_page(site.base)
+    log_in(page, "lead", "/")
+    expect(page.get_by_text("1 of 4 settled")).to_be_visible()
+    page.get_by_role("link", name=alone["name"]).click()
+    places = page.get_by_role("navigation", name="Project").get_by_role("link")
+    expect(places).to_have_text(["Overview", "Tasks", "Quality", "Export", "Settings"])
+    page.get_by_role("button", name="Mine").click()
+    page.get_by_role("link", name=team.project["name"]).click()
+    expect(places).to_have_text(["Overview", "Tasks4", "Review", "Quality", "Export", "Settings"])
+    go_to(page, "Quality", "Agreement")
+
+
+def test_help_leads_into_the_manual(site, new_page):
+    page = new_page(site.base)
+    log_in(page, "lead", f"{Team(site, [], 0).path}/people")
+    expect(page.locator("#project-name")).to_be_visible()
+    page.get_by_role("button", name="Help").click()
+    page.goto(page.get_by_role("link", name="About this page").get_attribute("href"))
+    expect(page.get_by_role("heading", level=1)).to_have_text("People")
+    assert faults_of(page) == []
+    page.get_by_role("link", name="role", exact=True).click()
+    expect(page.locator("#roles")).to_be_in_viewport()
+
+
+def test_somebody_who_uses_a_team_link_waits_for_approval(site, new_page):
+    team = Team(site, [], 1)
+    lead, guest = new_page(site.base), new_page(site.base)
+    log_in(lead, "lead", f"{team.path}/people")
+    lead.get_by_role("button", name="Invite somebody").click()
+    lead.get_by_label("How many people").fill("3")
+    lead.get_by_role("button", name="Create link").click()
+    guest.expected.append("401")
+    guest.goto(lead.locator("code.secret").inner_text())
+    guest.get_by_label("Name").fill("newcomer")
+    guest.get_by_label("Password").fill(PASSWORD)
+    guest.get_by_role("button", name="Create an account and join").click()
+    expect(guest.get_by_text("You have asked to join")).to_be_visible()
+    lead.get_by_role("button", name="Approve: newcomer").click()
+    expect(lead.get_by_text("Team link, 2 uses left")).to_be_visible()
+    expect(guest.get_by_role("link", name="Start labeling")).to_be_visible()
+
+
+def test_a_reviewer_steps_through_the_filtered_tasks_by_keyboard(site, new_page):
+    team = Team(site, ["ann"], 4)
+    tasks = [team.answer("ann", label)["task"]["id"] for label in ("cat", "dog", "cat", "cat")]
+    page = new_page(site.base)
+    log_in(page, "lead", f"{team.path}/tasks?label=cat")
+    page.get_by_role("button", name="Review one by one").click()
+    dialog = page.get_by_role("dialog")
+    for index, key in [(0, "2"), (2, "Alt+PageDown"), (3, "2")]:
+        expect(dialog).to_contain_text(re.compile(rf"task {tasks[index]}\."))
+        expect(dialog.locator(".answer-groups")).to_have_text("cat")
+        page.keyboard.press(key)
+    expect(dialog).to_have_count(0)
+    assert [task["consensus"]["label"] for task in team.tasks()] == ["dog", "dog", "cat", "dog"]
