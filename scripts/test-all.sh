@@ -18,6 +18,7 @@ service             QUORUM_TEST_ALL=1 PYTEST_ADDOPTS=--ignore=$histories scripts
 pages               QUORUM_TEST_ALL=1 scripts/test.sh pages
 histories-sqlite    QUORUM_TEST_ALL=1 scripts/pytest.sh $histories -k 'not postgres'
 histories-postgres  QUORUM_TEST_ALL=1 scripts/pytest.sh $histories -k postgres
+interleaving        QUORUM_TEST_ALL=1 QUORUM_INTERLEAVED_SEEDS=1000 scripts/pytest.sh -n 4 Tests/Python/server/test_operations.py -k sqlite
 races-steps         make test-races SLOWED=test
 races-requests      make test-races SLOWED=requests
 readers             make test-readers

@@ -233,6 +233,17 @@ def test_a_template_finds_the_chat_and_its_replies(site, page, template):
     assert form["questions"][0]["options"] == ["response_a", "response_b"]
 
 
+def test_a_compared_column_cannot_be_hidden_and_labels_outlast_another_kind(page):
+    drop(page, "pairs.jsonl", [{"prompt": "Why?", "a": "Because.", "b": "No idea."}])
+    expect(page.get_by_role("checkbox", name="b", exact=True)).to_be_disabled()
+    kind, labels = page.get_by_label("Kind of answer"), page.get_by_label("Labels, one per line")
+    kind.select_option(label="Spans")
+    labels.fill("wrong")
+    for name in ("Rating", "Multi-label"):
+        kind.select_option(label=name)
+    expect(labels).to_have_value("wrong")
+
+
 def test_a_recording_whose_speakers_are_marked_stays_whole(page):
     page.get_by_role("button", name="Speakers and their words").click()
     page.locator("#proposal .drop input").set_input_files(GALLERY / "speaker-turns-1.mp3")

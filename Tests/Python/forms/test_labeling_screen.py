@@ -62,7 +62,8 @@ def test_on_a_phone_the_question_comes_after_both_replies(site, new_page):
 
 def test_formulas_are_rendered_and_everything_else_stays_text(site, new_page):
     formulas = [r"$a_1 * b_2 * c$", r"\(x^2\)", r"$$\frac{1}{2}$$", r"\[\text{<img src=x>}\]"]
-    kept = ["It costs $5 or $10.", r"$\unknown{<b>}$", r"$\def\a{x}\a$", "3~5 days, 6~8 weeks"]
+    kept = ["It costs $5 or $10.", r"$\unknown{<b>}$", r"$\def\a{x}\a$", "3~5 days, 6~8 weeks",
+            "2*3*4 = 24", "Rated $$ or $$$.", "$HOME/$USER. 5$ or 6$"]
     text = "\n\n".join([*formulas, *kept, "`$code$`", r"$\href{https://example.org}{x}$"])
     team = FormTeam(site, [choice("right")], [{"reply": text}], [{"name": "reply", "type": "markdown"}])
     shown = open_form(new_page(site.base), "ann", team.id).locator(".task-fields")

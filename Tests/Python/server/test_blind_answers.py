@@ -38,7 +38,7 @@ def test_an_answer_can_be_changed_although_the_others_settle_its_task(crew):
     assert [answer["answer"] for answer in task["annotations"]] == ["fox", "fox", "cat"]
 
 
-def test_a_freeze_makes_answers_final_whether_or_not_they_settled(crew):
+def test_a_freeze_leaves_answers_correctable_whether_or_not_they_settled(crew):
     project = crew.texts(2)
     for label in ("cat", "cat"):
         project.answer("ann", label)
@@ -46,7 +46,7 @@ def test_a_freeze_makes_answers_final_whether_or_not_they_settled(crew):
         project.answer("bob", label)
     assert changeable(project, "bob") == [True, True]
     project.freeze()
-    assert changeable(project, "bob") == [False, False]
+    assert changeable(project, "bob") == [True, True]
 
 
 def test_after_ten_minutes_the_last_fifty_answers_can_be_changed(crew):

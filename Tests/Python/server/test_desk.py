@@ -166,17 +166,18 @@ def test_a_running_freeze_holds_only_the_answers_that_came_before_it(site):
     assert team.votes() == [["cat"], []]
 
 
-def test_frozen_and_adjudicated_answers_stay(site):
+def test_a_frozen_answer_cannot_be_withdrawn_nor_an_adjudicated_one_corrected(site):
     team = Team(site, ["ada", "ben"], tasks=2, policy="2/2")
     frozen, decided = team.answer("ada", "cat"), team.answer("ada", "cat")
     team.answer("ben", "cat")
     team.answer("ben", "dog")
     team.call("lead", "POST", f"{team.path}/versions", {"ratios": {"train": 1, "validation": 0, "test": 0}})
     team.call("lead", "POST", f"/tasks/{decided['task']['id']}/adjudication", {"action": "decide", "label": "dog"})
-    for served in (frozen, decided):
-        with refused(409):
-            team.send("ada", "PUT", served, "dog")
-        assert team.uncounted(served["task"]["id"]) == [("ada", "dog", "late")]
+    with refused(409):
+        team.send("ada", "DELETE", frozen)
+    with refused(409):
+        team.send("ada", "PUT", decided, "dog")
+    assert team.uncounted(decided["task"]["id"]) == [("ada", "dog", "late")]
     assert team.votes() == [["cat", "cat"], ["cat", "dog"]]
 
 

@@ -3,6 +3,8 @@
 With batches of one task, a request leaves most of its operation unfinished.
 """
 
+import os
+
 import pytest
 
 from support.cuts import download
@@ -123,6 +125,6 @@ def test_an_action_that_was_never_acknowledged_is_removed(project):
     wait_for(lambda: not project.service.sql(f"SELECT 1 FROM task_action WHERE id = {action}"), "maintenance")
 
 
-@pytest.mark.parametrize("seed", range(quick_or_whole(2, 40)))
+@pytest.mark.parametrize("seed", range(int(os.environ.get("QUORUM_INTERLEAVED_SEEDS", quick_or_whole(2, 40)))))
 def test_an_interleaved_history_ends_like_one_that_waits(service, reference, seed):
     assert run_interleaved(service, reference, seed, steps=quick_or_whole(40, 100)) > 0

@@ -52,7 +52,7 @@ export class HistoryView {
       "span",
       { class: "stack" },
       text && element("span", { class: "dense muted own-task" }, text),
-      said(excerpt(answerText(this.#project, own.answer, chunk, own.task)), { language }),
+      said(excerpt(answerText(this.#project, own.answer, chunk, own.task), 3 * EXCERPT_LENGTH), { language }),
       !own.counted && verdict("warn", t("desk.history.not-counted")),
     );
     const properties = { type: "button", "aria-current": isOpened && "true", on: { click: () => this.#onOpen(own) } };
@@ -92,8 +92,8 @@ export function quoted(text) {
 }
 
 /** The start of a text, up to a whole word where it has spaces. */
-export function excerpt(text) {
-  const characters = Array.from(text.slice(0, 2 * EXCERPT_LENGTH + 2));
-  if (characters.length <= EXCERPT_LENGTH) return text;
-  return `${characters.slice(0, EXCERPT_LENGTH).join("").replace(/\s+\S*$/, "")} …`;
+export function excerpt(text, length = EXCERPT_LENGTH) {
+  const characters = Array.from(text.slice(0, 2 * length + 2));
+  if (characters.length <= length) return text;
+  return `${characters.slice(0, length).join("").replace(/\s+\S*$/, "")} …`;
 }

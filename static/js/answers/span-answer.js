@@ -85,7 +85,8 @@ export class SpanAnswer {
     this.#none.addEventListener("change", () => this.#commit(this.#none.checked ? [] : null));
     const repeat = { class: "button small push", type: "button", on: { click: () => this.#markAll() } };
     const markAll = element("button", repeat, t("keys.action.mark-all"), keyHint("mark-all"));
-    const controls = [this.#status, this.#list.element, element("div", { class: "row span-tools" }, none, markAll), this.#chips];
+    const tools = element("div", { class: "row span-tools" }, none, markAll);
+    const controls = [this.#status, this.#list.element, tools, this.#chips];
     bindKey("mark-all", () => this.#markAll(), { within: root });
     this.parts = [question(project, t("answers.question.spans"), this.text, ...controls)];
     bindKey("undo-span", () => this.#travel(-1), { within: root, repeats: true });

@@ -16,6 +16,8 @@ const SYNONYMS = [
   ["text", "sentence", "utterance", "comment", "transcript", "transcription", "caption"],
 ];
 
+const ONE_REPLY = /^(response|reply|answer|output|completion)(\d+|[a-h])$|^(chosen|rejected)$/;
+
 const plain = (/** @type {Field} */ { name }) => name.toLowerCase().replace(/[\s_-]/g, "");
 const content = (/** @type {Field} */ { type }) => (type === "markdown" ? "text" : type);
 
@@ -78,7 +80,7 @@ export function matchColumns(outline, proposed) {
  * @type {(outline: import("./outline.js").Outline, columns: Field[]) => void}
  */
 function spreadLists({ fields, questions }, columns) {
-  const replies = columns.filter((column) => /^(response|reply|answer|output|completion)(\d+|[a-h])$|^(chosen|rejected)$/.test(plain(column)));
+  const replies = columns.filter((column) => ONE_REPLY.test(plain(column)));
   const list = fields.find((field) => field.list && questions.some(({ options }) => options.includes(field)));
   if (!list || replies.length < 2 || columns.some((column) => column.list || column.name === list.name)) return;
   const spread = replies.map(({ name }) => ({ name, type: list.type }));

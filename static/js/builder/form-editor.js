@@ -82,7 +82,7 @@ export class FormEditor {
     const boxes = all.map((column, index) => {
       const field = fields.find(({ name }) => name === column.name);
       const box = checkbox(`show.${index}.column`, element("bdi", {}, column.name), Boolean(field));
-      box.control.disabled = fields.length === (field ? 1 : MAX_PARTS);
+      box.control.disabled = field ? fields.length === 1 || this.outline.isJudged(field) : fields.length === MAX_PARTS;
       box.addEventListener("input", () => (field ? this.outline.remove(field) : fields.push({ ...column })));
       return box;
     });
@@ -124,7 +124,8 @@ export class FormEditor {
     const inputs = new PartInputs(question, path, false);
     if (this.locked.has(question)) return inputs.toggle("retired", t("builder.retire"));
     const choices = ["blank", "ask"].map((value) => [value, t(`builder.earlier.${value}`)]);
-    return inputs.choice("earlier_tasks", t("builder.earlier"), choices, { value: question.earlier_tasks ?? "blank" });
+    const options = { value: question.earlier_tasks ?? "blank", hint: t("builder.earlier-hint") };
+    return inputs.choice("earlier_tasks", t("builder.earlier"), choices, options);
   }
 
   /** @type {(field: Field, inputs: PartInputs) => HTMLElement[]} */
@@ -166,7 +167,8 @@ export class FormEditor {
         this.#changed(part, `form.${section}.${parts.indexOf(part)}.${name}`);
       });
     };
-    const remove = button("remove", parts.length > 1, () => this.#remove(section, part));
+    const mayRemove = parts.length > 1 && !this.outline.isJudged(part);
+    const remove = button("remove", mayRemove, () => this.#remove(section, part));
     return element("div", { class: "row" }, move("up", index - 1), move("down", index), remove);
   }
 

@@ -139,6 +139,16 @@ export class Outline {
   }
 
   /**
+   * Whether a question compares or rates this field. Without it, that question would turn to another one.
+   *
+   * @param {any} field
+   */
+  isJudged(field) {
+    return this.questions.some(({ kind, options, about }) =>
+      about === field || (kind === "pairwise" && options.includes(field)));
+  }
+
+  /**
    * @param {any} part
    * @returns {() => void} brings it back with the references to it, and keeps what was edited meanwhile
    */

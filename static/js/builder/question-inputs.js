@@ -17,6 +17,9 @@ const OF_ONE_KIND = [
   "similarity", "collar", "ties", "symmetric", "transitive", "leaves",
 ];
 
+/** @type {WeakMap<Question, string[]>} Labels outlast a kind that has none. */
+const formerLabels = new WeakMap();
+
 const titled = (/** @type {any[]} */ parts) => parts.map((part) => [part, titleOf(part)]);
 
 /**
@@ -31,6 +34,8 @@ export function questionInputs(question, outline, inputs) {
   const setKind = (/** @type {string} */ kind) => {
     for (const key of OF_ONE_KIND) delete question[key];
     if (question.labels?.length === 0) delete question.labels;
+    if (question.labels) formerLabels.set(question, question.labels);
+    else if (QUESTION_KINDS[kind].minLabels) question.labels = formerLabels.get(question);
     question.kind = kind;
   };
   const labels = {

@@ -8,7 +8,11 @@ const CODE_OR_ADDRESS = /```[^]*?(?:```|$)|`[^`\n]*`|https?:\S+|\\[$\\]/;
 const DELIMITED = /\$\$[^$]{1,2000}\$\$|\\\[[^]{1,2000}?\\\]|\\\([^]{1,2000}?\\\)/;
 /** Pandoc's rule, which leaves prices alone: no space inside the dollars, and no digit after them. */
 const IN_DOLLARS = /(?<!\w)\$(?!\s)[^$\n`]{1,500}(?<![\s\\])\$(?!\w)/;
-const PATTERN = new RegExp(`${CODE_OR_ADDRESS.source}|(${DELIMITED.source}|${IN_DOLLARS.source})`, "g");
+/** In `2*3*4`, Markdown would take the asterisks for emphasis. */
+const TIMES = /(?<=[\w)])\*{1,2}(?=[\w(])/;
+const PATTERN = new RegExp(`${CODE_OR_ADDRESS.source}|(${DELIMITED.source}|${IN_DOLLARS.source}|${TIMES.source})`, "g");
+/** Words between dollars, without any sign of mathematics. */
+const PROSE = /^\$(?=.*\s)(?=.*\p{L}{2})[\p{L}\d\s.,;$]+$/su;
 const PLACEHOLDER = /\uE000(\d+)\uE001/;
 /** Macros can expand without end. */
 const DEFINES_MACRO = /\\([egx]?def|(future)?let|(re)?newcommand|providecommand)(?![a-z])/;
@@ -21,7 +25,9 @@ export function withoutFormulas(source) {
   /** @type {string[]} */
   const formulas = [];
   const text = PLACEHOLDER.test(source) ? source : source.replace(PATTERN, (match, formula) =>
-    formula && formulas.length < MAX_FORMULAS ? `\uE000${formulas.push(formula) - 1}\uE001` : match);
+    formula && !PROSE.test(formula) && formulas.length < MAX_FORMULAS
+      ? `\uE000${formulas.push(formula) - 1}\uE001`
+      : match);
   return { text, formulas };
 }
 
@@ -44,6 +50,7 @@ export function showFormulas(container, source) {
 
 /** @param {string} formula with its delimiters */
 function rendered(formula) {
+  if (formula.startsWith("*")) return formula;
   const place = element("span", { class: "formula", dir: "ltr" }, formula);
   const edge = /^\$[^$]/.test(formula) ? 1 : 2;
   const options = { displayMode: /^(\$\$|\\\[)/.test(formula), output: "mathml", strict: false, maxSize: 20 };

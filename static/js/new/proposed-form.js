@@ -48,7 +48,8 @@ export function contentOf({ sort, files, sample, previews: [preview] }) {
   if (preview?.media === "text" && preview.columns.includes(preview.roles.text ?? preview.roles.a ?? "text")) {
     const { columns, rows, roles } = preview;
     const names = [roles.text ?? "text", roles.a, roles.b].filter((name) => columns.includes(name));
-    return { fields: names.map(textField), first: Object.fromEntries(names.map((name) => [name, rows[0]?.[columns.indexOf(name)]])) };
+    const cells = names.map((name) => [name, rows[0]?.[columns.indexOf(name)]]);
+    return { fields: names.map(textField), first: Object.fromEntries(cells) };
   }
   const type = sort === "recording" || preview?.media === "audio" ? "audio" : "text";
   return { fields: [{ name: type, type }], first: { [type]: type === "text" ? sample || null : files[0].name } };
@@ -69,7 +70,8 @@ export function proposeForm(dropped) {
   const main = found.slice(0, isPair ? 3 : 1).map((field) => (field.type === "markdown" ? textField(field.name) : field));
   const fields = needsForm(dropped) || answered.length > 1 ? found : own.length > 0 ? own : main;
   const values = { people: votes > 1 ? "team" : "alone", label_column: labelColumn };
-  return { name, policy: teamPolicy(votes), values, form: { fields: fields.length > 0 ? fields : [textField("text")], questions } };
+  const form = { fields: fields.length > 0 ? fields : [textField("text")], questions };
+  return { name, policy: teamPolicy(votes), values, form };
 }
 
 /** @param {string} name */

@@ -101,7 +101,8 @@ export class SetupForm {
 
   get #values() {
     const own = [...this.#inputs].filter((input) => input.name && !this.#editor.element.contains(input));
-    return Object.fromEntries(own.map(({ name, type, checked }) => [name, type === "checkbox" ? checked : this.#inputs[name].value]));
+    return Object.fromEntries(own.map(({ name, type, checked }) =>
+      [name, type === "checkbox" ? checked : this.#inputs[name].value]));
   }
 
   /** @returns {Start} */
@@ -119,8 +120,9 @@ export class SetupForm {
       this.#inputs.template.value = this.#start.template ?? "";
       this.#leave(() => onTemplate(chosen));
     };
+    const templates = Object.values(TEMPLATES).flat().map((name) => [name, t(`gallery.name.${name}`)]);
     /** @type {any[]} */
-    const options = [["", t("builder.own")], ...Object.values(TEMPLATES).flat().map((name) => [name, t(`gallery.name.${name}`)])];
+    const options = [["", t("builder.own")], ...templates];
     const load = () => {
       const chooser = element("input", { type: "file", accept: ".json,.yaml,.yml,.xml" });
       chooser.addEventListener("change", () => this.#leave(() => onFiles([...chooser.files], this.#current)));

@@ -92,7 +92,9 @@ export function answerSections(page, row, task, onChange) {
     task.annotations.length > 0 &&
       section(
         t("tasks.answer-count", { count: task.annotations.length }),
-        answerGroups(project, task, { describe: answerText, showNames: true, actions: may("adjudicate") ? sendBack : undefined }),
+        answerGroups(project, task, {
+          describe: answerText, showNames: true, actions: may("adjudicate") ? sendBack : undefined,
+        }),
       ),
     uncountedAnswers(api, project, task),
     section(t("review.history.title"), labelHistory(api, project, task, { onChange })),

@@ -100,3 +100,11 @@ def invite(history: History):
         history.people.append(person)
     else:
         history.call(_outsider(history), "accept_invitation", token)
+
+
+@step(1, "decide_join_request")
+def join_by_team_link(history: History):
+    manager, person = history.member(*MANAGERS), _outsider(history)
+    link = history.get(manager, "create_invitation", {"role": "annotator", "uses": 2})
+    history.call(person, "accept_invitation", {"token": link["token"]})
+    history.call(manager, "decide_join_request", {"approved": history.chance(0.7)}, user=person.id)
