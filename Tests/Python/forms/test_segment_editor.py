@@ -245,7 +245,8 @@ def test_an_hour_is_edited_without_an_element_for_each_segment(site, new_page, c
         page.locator("#own-answers button, .segment-board").first.wait_for()
         press(page, first_keys)
         ready(page).get_by_role("application").focus()
-        for keys in ["ArrowDown ArrowDown a f j Alt+k Alt+t 2 Delete Control+z Enter 0 h i Escape c v v", "- " * 7] * 2:
+        edits = "ArrowDown ArrowDown Alt+Shift+a Alt+Shift+f Alt+Shift+j Alt+k Alt+t 2 Delete Control+z Enter 0 h i"
+        for keys in [edits, "Escape Alt+Shift+c Alt+Shift+v Alt+Shift+v", "- " * 7] * 2:
             press(page, keys)
         expect(ready(page).locator(".segment-tape canvas")).to_have_attribute("data-view", "0.00-3600.00")
         page.locator("[data-track]").first.drag_to(page.locator("[data-track]").last)
@@ -258,5 +259,5 @@ def test_an_hour_is_edited_without_an_element_for_each_segment(site, new_page, c
     team.vote(heard(0))
     desk = longest_task("ann", f"/annotate/{team.id}", "Alt+ArrowUp")
     team.vote(heard(50), heard(100))
-    expert = longest_task("lead", f"/adjudicate/{team.id}", "1 2" if similarity < 1 else "v")
+    expert = longest_task("lead", f"/adjudicate/{team.id}", "1 2" if similarity < 1 else "Alt+Shift+v")
     print(f"The longest task took {desk:.0f} ms at the desk, and {expert:.0f} ms for the expert.")

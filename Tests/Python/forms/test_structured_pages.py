@@ -93,7 +93,7 @@ def test_pictures_and_recordings_are_ranked_by_touch_and_played(site, new_page):
     (a, b, c), (first, second) = order["looks"], order["sounds"]
     rows = slot(page, "looks").locator("li")
     for name in "ABC":
-        pictures = page.get_by_alt_text(f"Picture: {name}", exact=True)
+        pictures = page.get_by_alt_text(f"Image: {name}", exact=True)
         expect(pictures.last).to_have_js_property("naturalWidth", 160)
         expect(pictures.first).to_have_attribute("src", pictures.nth(1).get_attribute("src"))
     rows.last.evaluate("(row) => row.scrollIntoView({ block: 'end' })")

@@ -182,5 +182,6 @@ def test_a_term_is_explained_where_it_first_appears(site, start):
     box = first_use.evaluate("(use) => use.getBoundingClientRect().toJSON()")
     start.mouse.move(box["x"] + 2, box["y"] + box["height"] / 2)
     assert start.locator(".term-tooltip:visible").get_attribute("data-text").startswith("One thing to label")
+    start.get_by_role("button", name="Help").click()
     start.get_by_role("button", name="Words on this page").click()
     expect(start.get_by_role("definition").first).to_contain_text("One thing to label")

@@ -50,7 +50,7 @@ def test_a_project_says_its_next_step_from_empty_to_settled(sqlite_team, page):
     settled = Project(sqlite_team)
     settled.add("t", 2)
     settled.work("ann")
-    expect_step(page, settled, "Download your labels", "/projects/{}/download")
+    expect_step(page, settled, "Export your labels", "/projects/{}/download")
     expect(page.get_by_role("heading", level=1)).to_have_text("All 2 tasks are settled.")
 
 

@@ -201,12 +201,12 @@ def test_labels_are_added_moved_renamed_and_retired_with_undo(labels_page):
     page.get_by_label("New name").fill("hound")
     page.keyboard.press("Enter")
     expect(names.nth(3)).to_have_text("hound")
-    page.get_by_role("button", name="Undo").click()
+    page.get_by_role("button", name="Undo", exact=True).click()
     expect(names).to_have_text(order)
 
     page.get_by_role("button", name="Retire bird").click()
     page.get_by_role("dialog").get_by_role("button", name="Retire").click()
     expect(page.get_by_role("button", name="Bring back bird")).to_be_visible()
-    page.get_by_role("button", name="Undo").click()
+    page.get_by_role("button", name="Undo", exact=True).click()
     expect(names).to_have_text(order)
     assert project.call("GET")["labels"] == order

@@ -7,7 +7,7 @@ import { colorClass } from "./lane.js";
 /** @typedef {import("./segments.js").Segment} Segment */
 
 /** Of more segments, those around the selected one are listed. */
-const MAX_LINES = 300;
+const MAX_LINES = 80;
 
 /** The segments in time order, with their words. Clicking a line selects its segment. */
 export class TranscriptList {
