@@ -13,7 +13,7 @@ def job_project(crew, job: str, rows: int = 1, **settings) -> Project:
     form = json.loads((GALLERY / f"{job}.json").read_text())["form"]
     project = Project(crew, kind="form", labels=[], form=form, policy="2/3", **settings)
     table = "".join((GALLERY / f"{job}.jsonl").read_text().splitlines(keepends=True)[:rows])
-    files = {"rows.jsonl": table} | {path.name: path.read_bytes() for path in GALLERY.glob(f"{job}-*")}
+    files = {"rows.jsonl": table} | {path.name: path.read_bytes() for path in GALLERY.iterdir() if path.name in table}
     project.call("lead", "POST", "/imports?filename=job.zip", zipped(files), content_type="application/octet-stream")
     return project
 

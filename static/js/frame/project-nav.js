@@ -83,8 +83,7 @@ export class ProjectNav {
     const own = places.find(({ pages }) => pages.includes(current));
     const link = (page, isCurrent, ...content) =>
       element("a", { href: pageURL(project, page), "aria-current": isCurrent && "page" }, content);
-    // The screen for contested tasks has no tabs, so Review opens it only if nothing else waits.
-    const opensFlags = counts.flags > 0 || counts.tasks.contested === 0;
+    const opensFlags = counts.flags > 0 && counts.tasks.contested === 0;
     const first = ({ name, pages }) => (name === "review" && opensFlags ? "flags" : pages[0]);
     renderIfChanged(this.places, places.map(first), () => places.map((place) =>
       link(first(place), place === own, t(`nav.${place.name}`), element("span", { class: `count for-${place.name}` }))));

@@ -39,7 +39,10 @@ def informed_votes_are_not_blind(event: Event, model: Model) -> None:
         return
     task, person = model.leases[event.parameters["assignment"]].task, event.person.id
     earlier, vote = vote_of(event.before.tasks[task], person), vote_of(event.after.tasks[task], person)
-    if (task, person) in model.shown and not (earlier and earlier.id == vote.id):
+    # Correcting the only answer needs no blindness, because its author has seen no other.
+    is_harmless = earlier and earlier.id == vote.id and (
+        earlier.answer == vote.answer or len(event.after.tasks[task].votes) == 1)
+    if (task, person) in model.shown and not is_harmless:
         assert vote.knew_others, f"a blind vote on task {task} by somebody who was shown its answers"
 
 

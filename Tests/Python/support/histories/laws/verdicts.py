@@ -163,4 +163,5 @@ def _check_decided_before(earlier: Row, task: Row, event: Event, model: Model) -
 
 
 def _inputs(task: Row) -> tuple:
-    return [vote.id for vote in task.votes], task.decisions, task.gold_answers, task.accepted, task.replaced_at
+    votes = [(vote.id, vote.answer) for vote in task.votes]
+    return votes, task.decisions, task.gold_answers, task.accepted, task.replaced_at

@@ -16,7 +16,7 @@ EXAMPLE_PARTS = {
         JOIN task t ON t.id = x.task JOIN chunk c ON c.id = t.chunk {OF_VERSIONS}""",
     "votes": f"""
         SELECT v.name AS version, a.task, a.annotator, COALESCE(x.frozen_answer, a.answer) AS answer, a.submitted_at,
-            a.knew_others
+            COALESCE(x.frozen_knew_others, a.knew_others) AS knew_others
         FROM version_vote x JOIN annotation a ON a.id = x.annotation {OF_VERSIONS} ORDER BY a.id""",
     "decisions": f"""
         SELECT v.name AS version, o.task, o.expert, o.action, COALESCE(x.frozen_answer, o.label) AS label
@@ -57,7 +57,11 @@ def export_is_unchanged(history, version: str, format: str) -> None:
         return
     out = history.deployment.folder / history.name("export")
     options = ["--version", version, "--format", format, "--fail-on", "none", "--out", out, "--json"]
-    manifest = json.loads(history.deployment.quorum("export", "--project", str(history.project), *options).stdout)
+    done = history.deployment.quorum("export", "--project", str(history.project), *options, check=False)
+    if format == "jsonl" and "cannot hold both recordings and texts" in done.stderr:
+        return export_is_unchanged(history, version, "parquet")
+    assert done.returncode == 0, done.stderr
+    manifest = json.loads(done.stdout)
     assert manifest["rows"] == len(remaining), manifest
     # The name of an erased speaker is also removed from other examples.
     inputs = (remaining, history.model.erased_speakers, history.state.settings.name)
