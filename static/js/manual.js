@@ -9,7 +9,7 @@ import { Notice } from "./ui/notice.js";
 
 const folder = new URL("../manual/", import.meta.url).href;
 const { api } = await Session.open();
-const file = `${folder}${new URLSearchParams(location.search).get("page")?.match(/^[\w/-]+$/) ?? "index"}.md`;
+const file = `${folder}${new URLSearchParams(location.search).get("page")?.match(/^[\w/-]+$/) ?? "data-lead"}.md`;
 try {
   const text = (await (await api.file(file)).text()).replace(/<\/?kbd>/g, "`").replace(/<!--.*?-->/gs, "");
   showMarkdown(byId("text"), (await api.post("/markdown", { texts: [text] })).html[0], adapt);

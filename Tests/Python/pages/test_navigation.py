@@ -35,6 +35,9 @@ def test_help_leads_into_the_manual(site, new_page):
     assert faults_of(page) == []
     page.get_by_role("link", name="role", exact=True).click()
     expect(page.locator("#roles")).to_be_in_viewport()
+    page.get_by_role("button", name="Help").click()
+    page.goto(page.get_by_role("link", name="Manual", exact=True).get_attribute("href"))
+    expect(page.locator("#text").get_by_role("heading", level=1)).to_be_visible()
 
 
 def test_somebody_who_uses_a_team_link_waits_for_approval(site, new_page):

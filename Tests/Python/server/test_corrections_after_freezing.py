@@ -1,6 +1,8 @@
 """An author can correct an answer that is in a version, and the version stays as it was."""
 
+import sqlite3
 import subprocess
+from contextlib import closing
 
 import pytest
 
@@ -28,6 +30,20 @@ def test_a_version_keeps_the_answers_that_are_corrected_later(site, tmp_path):
         team.send(name, "PUT", own, "dog")
     assert before and exported("after") == before
     assert team.tasks()[0]["consensus"]["label"] == "dog" and freeze(team)["digest"] != first["digest"]
+
+
+def test_a_correction_is_refused_and_kept_while_a_version_is_being_frozen(site):
+    team = Team(site, ["ann"], 1)
+    served = team.answer("ann", "cat")
+    freeze(team)
+    with closing(sqlite3.connect(site.data / "quorum.sqlite", isolation_level=None)) as database:
+        database.execute("UPDATE version SET unfinished = 1 WHERE project = ?", [team.id])
+        with pytest.raises(AssertionError, match="409.*being frozen"):
+            team.send("ann", "PUT", served, "dog")
+        database.execute("UPDATE version SET unfinished = 0 WHERE project = ?", [team.id])
+    assert (team.votes(), team.uncounted(served["task"]["id"])) == ([["cat"]], [("ann", "dog", "late")])
+    team.send("ann", "PUT", served, "dog")
+    assert team.votes() == [["dog"]]
 
 
 def test_seeing_only_ones_own_answer_does_not_lock_it(site_on_each_database):

@@ -144,8 +144,11 @@ function isList(form, name) {
  *
  * @param {Form} form
  */
-function pairByPosition({ swapped, fields, questions }) {
+function pairByPosition(form) {
+  const { swapped, fields, questions } = form;
   const names = typeof swapped === "boolean" ? swappedFields({ swapped: true, fields, questions }) : [];
+  // A ranking of the same fields sets their order, and gives them the letters of their places.
+  if (shuffles(form).some((shuffle) => shuffle.names.some((name) => names.includes(name)))) return [];
   const known = fields.filter(({ name }) => names.includes(name)).flatMap(({ name, title }) => [name, title || name]);
   const words = (/** @type {string} */ text) => ` ${text.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, " ")} `;
   const namesSide = (/** @type {string} */ text) =>

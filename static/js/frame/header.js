@@ -27,7 +27,7 @@ export function accountLinks(session, { topic, onShortcuts } = {}) {
   const manual = (page, text) => element("a", { href: `/manual?page=${page}`, target: "_blank" }, text);
   const help = menu({ class: "button small", id: "help" }, t("frame.help"), () => [
     topic && manual(topic, t("frame.about-page")),
-    manual("index", t("frame.manual")),
+    manual("data-lead", t("frame.manual")),
     menuButton(t("terms.title"), openTerms),
     onShortcuts && menuButton(t("desk.shortcuts"), onShortcuts),
   ]);
