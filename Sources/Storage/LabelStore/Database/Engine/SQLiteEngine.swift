@@ -21,6 +21,7 @@ final class SQLiteEngine: Engine {
 
     private let pool: DatabasePool
     private let writer: SQLiteWriter
+    private let log: SQLiteLog
     private let lookups: SQLiteLookups
 
     /// Runs once, before the first database opens.
@@ -31,6 +32,7 @@ final class SQLiteEngine: Engine {
     ///   - readsInOrder: Whether pages are mostly read once, so that a large cache would be wasted.
     init(path: String, allowsReadOnly: Bool = false, readsInOrder: Bool = false) throws(StoreError) {
         Self.configureLibrary
+        log = SQLiteLog(path: path)
         var configuration = Configuration()
         configuration.busyMode = .timeout(Double(Self.busyTimeoutSeconds))
         configuration.maximumReaderCount = 4
@@ -42,7 +44,7 @@ final class SQLiteEngine: Engine {
         }
         do {
             pool = try Self.openPool(at: path, configuration: configuration, allowsReadOnly: allowsReadOnly)
-            try pool.writeWithoutTransaction(SQLiteLog.configure)
+            try pool.writeWithoutTransaction(log.configure)
             pool.writeWithoutTransaction(Self.pollForLocks)
         } catch {
             throw StoreError(sqlite: error)
@@ -162,7 +164,8 @@ final class SQLiteEngine: Engine {
 
     func checkpoint() async {
         await withCheckedContinuation { continuation in
-            DispatchQueue.global().async { [pool] in
+            DispatchQueue.global().async { [pool, log] in
+                log.finishCopying()
                 _ = try? pool.writeWithoutTransaction { try $0.checkpoint(.truncate) }
                 continuation.resume()
             }
@@ -182,9 +185,9 @@ final class SQLiteEngine: Engine {
 
     func close() async {
         await withCheckedContinuation { continuation in
-            DispatchQueue.global().async { [pool, lookups] in
+            DispatchQueue.global().async { [pool, lookups, log] in
                 lookups.close()
-                SQLiteLog.shrink(beforeClosing: pool)
+                log.shrink(beforeClosing: pool)
                 try? pool.close()
                 continuation.resume()
             }

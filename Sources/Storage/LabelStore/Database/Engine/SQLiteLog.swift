@@ -1,25 +1,72 @@
 internal import Foundation
 internal import GRDB
 internal import GRDBSQLite
+internal import Synchronization
 
 /// Keeps SQLite's write-ahead log small. It grows without bound during a long read, such as that of a freeze.
-enum SQLiteLog {
+///
+/// The writer does the usual checkpoints itself. A backlog is copied by another connection, so that no write waits for it.
+final class SQLiteLog: Sendable {
     /// Label cycles change the same few pages again and again, and a checkpoint copies each of them once. Up to 4,062
     /// pages fit into the first hash table of the log's index.
-    private static let pagesPerCheckpoint = 3500
+    private static let pagesPerCheckpoint: Int32 = 3500
     private static let maxIdleBytes = 32 << 20
 
-    /// Must follow the pool's creation, because GRDB sets `synchronous = NORMAL`, which only syncs at checkpoints.
-    static func configure(writer database: Database) throws {
+    private let path: String
+    private let copiedPages = Atomic<Int32>(0)
+    private let isCopyingBacklog = Atomic(false)
+    private let queue = DispatchQueue(label: "quorum.checkpoints")
+    private let copier = Mutex<DatabaseQueue?>(nil)
+
+    init(path: String) {
+        self.path = path
+    }
+
+    /// Must follow the pool's creation, because GRDB sets `synchronous = NORMAL`, which only syncs at checkpoints. The
+    /// log must outlive the writer's last commit.
+    func configure(writer database: Database) throws {
         try database.execute(sql: "PRAGMA synchronous = FULL")
-        try database.execute(sql: "PRAGMA wal_autocheckpoint = \(pagesPerCheckpoint)")
-        try database.execute(sql: "PRAGMA journal_size_limit = \(maxIdleBytes)")
+        try database.execute(sql: "PRAGMA journal_size_limit = \(Self.maxIdleBytes)")
+        sqlite3_wal_hook(
+            database.sqliteConnection,
+            { log, writer, _, pages in
+                if let log { Unmanaged<SQLiteLog>.fromOpaque(log).takeUnretainedValue().grew(to: pages, by: writer) }
+                return SQLITE_OK
+            }, Unmanaged.passUnretained(self).toOpaque())
+    }
+
+    private func grew(to pages: Int32, by writer: OpaquePointer?) {
+        guard pages >= Self.pagesPerCheckpoint else { return copiedPages.store(0, ordering: .relaxed) }
+        guard !isCopyingBacklog.load(ordering: .acquiring) else { return }
+        let backlog = pages - copiedPages.load(ordering: .relaxed)
+        guard backlog > 2 * Self.pagesPerCheckpoint else { return checkpoint(on: writer) }
+        isCopyingBacklog.store(true, ordering: .relaxed)
+        queue.async { [self] in
+            // After a failure, the next commit tries again.
+            copier.withLock { copier in
+                if copier == nil { copier = try? DatabaseQueue(path: path) }
+                copier?.writeWithoutTransaction { checkpoint(on: $0.sqliteConnection) }
+            }
+            isCopyingBacklog.store(false, ordering: .releasing)
+        }
+    }
+
+    private func checkpoint(on connection: OpaquePointer?) {
+        var copied: Int32 = 0
+        sqlite3_wal_checkpoint_v2(connection, nil, SQLITE_CHECKPOINT_PASSIVE, nil, &copied)
+        copiedPages.store(max(copied, 0), ordering: .relaxed)
+    }
+
+    /// Waits until a backlog is copied, and closes the connection that did it.
+    func finishCopying() {
+        queue.sync { copier.withLock { $0 = nil } }
     }
 
     /// Empties a large log, unless another process is using it. Whoever opens the database next would read all of it.
-    static func shrink(beforeClosing pool: DatabasePool) {
+    func shrink(beforeClosing pool: DatabasePool) {
+        finishCopying()
         var file = stat()
-        guard stat(pool.path + "-wal", &file) == 0, file.st_size > maxIdleBytes else { return }
+        guard stat(pool.path + "-wal", &file) == 0, file.st_size > Self.maxIdleBytes else { return }
         pool.writeWithoutTransaction { database in
             guard let connection = database.sqliteConnection else { return }
             sqlite3_busy_handler(connection, nil, nil)
