@@ -1,7 +1,7 @@
 package import QuorumCore
 
 /// The number of chunks that are erased per transaction.
-private let batchSize = ProjectOperation.batchSize(usually: 100)
+private let batchSize = ProjectOperation.batchSize(usually: 40)
 
 extension ErasureStore {
     /// Counts what an erasure would delete, without deleting anything.

@@ -25,10 +25,10 @@ package struct ImportedItem: Sendable {
         self.gold = gold
     }
 
-    /// About how many microseconds it takes to store, beyond its row. Answers cost most, because they are voted on.
+    /// About how many microseconds it takes to store. Answers cost most, because they are voted on.
     package var work: Int {
         let stored = (content?.bytes ?? 0) + (content?.metadata?.utf8.count ?? 0)
-        return stored / 100 + predictions.reduce(0) { $0 + 30 + $1.label.utf8.count / 10 }
+        return 20 + stored / 100 + predictions.reduce(0) { $0 + 30 + $1.label.utf8.count / 10 }
             + annotations.reduce(0) { $0 + 150 + $1.answer.utf8.count }
     }
 }
