@@ -1,11 +1,13 @@
 """Large writes leave neither database in a state that slows down what follows."""
 
 import contextlib
+import itertools
 import sqlite3
 
 import pytest
 
 from support.erasure import deployment
+from support.server import wait_for
 
 MIB = 1 << 20
 
@@ -26,8 +28,8 @@ def test_a_swollen_write_ahead_log_shrinks(tmp_path, stops):
         if stops:
             site.running.close()
         else:
-            for number in range(5):
-                site.project(f"Project {number}")
+            names = (f"Project {number}" for number in itertools.count())
+            wait_for(lambda: site.project(next(names)) and log.stat().st_size <= 32 * MIB, "the log to shrink")
 
         assert not log.exists() or log.stat().st_size <= 32 * MIB
         assert site.sql(f"SELECT 1 FROM ballast WHERE LENGTH(bytes) = {40 * MIB}")
@@ -42,3 +44,21 @@ def test_a_large_import_refreshes_the_statistics_of_postgresql(tmp_path):
 
         site.load(root, [{"text": f"one of many: {number}"} for number in range(2000)], "many.jsonl")
         assert site.sql(known)
+
+
+def test_postgresql_serves_a_task_without_reading_every_chunk(tmp_path):
+    with deployment(tmp_path, "postgres") as site:
+        def scanned_chunks():
+            # A connection reports its statistics when it ends.
+            site.running.close()
+            connected = "SELECT 1 FROM pg_stat_activity WHERE datname = current_catalog AND application_name = 'quorum'"
+            wait_for(lambda: not site.sql(connected), "the connections to end")
+            return int(site.sql("SELECT seq_tup_read FROM pg_stat_user_tables WHERE relname = 'chunk'")[0][0])
+
+        root = site.project("Large", {"ann": "annotator"})
+        site.load(root, [{"text": f"one of many: {number}"} for number in range(2000)])
+        site.sql("ANALYZE")
+        before = scanned_chunks()
+        site.start()
+        assert all(site.answer(root, "ann", "cat") for _ in range(10))
+        assert scanned_chunks() - before < 3 * 2000

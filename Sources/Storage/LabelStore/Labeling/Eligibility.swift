@@ -30,13 +30,13 @@ enum Eligibility {
     /// SQL condition: the task's text or recording has not expired.
     static let hasContent = """
         EXISTS (SELECT 1 FROM chunk c JOIN source s ON s.id = c.source
-                WHERE c.id = t.chunk AND \(VersionExample.hasContent))
+                WHERE c.id = t.chunk AND \(VersionExample.hasContent) \(Dialect.perRow))
         """
 
     /// SQL condition: the account has been shown other people's answers to the task, or its label.
     static func hasSeenAnswers(_ account: String) -> String {
         """
-        (EXISTS (SELECT 1 FROM answer_reader r WHERE r.account = \(account) AND r.task = t.id)
+        (EXISTS (SELECT 1 FROM answer_reader r WHERE r.account = \(account) AND r.task = t.id \(Dialect.perRow))
          OR EXISTS (SELECT 1 FROM version_reader r JOIN version_example e ON e.version = r.version AND e.task = t.id
                     WHERE r.account = \(account) AND r.version > t.reopened_after))
         """

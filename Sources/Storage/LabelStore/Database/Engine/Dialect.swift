@@ -1,5 +1,9 @@
 /// The SQL fragments that differ between SQLite and PostgreSQL.
 struct Dialect: Sendable {
+    /// Ends an `EXISTS` subquery that must be looked up for each row. Otherwise PostgreSQL may first hash the whole
+    /// table, even if the outer query needs only one row.
+    static let perRow = "LIMIT 1 OFFSET 0"
+
     /// The column type of an auto-incrementing key whose values are never reused.
     let identity: String
     /// 64-bit integer.

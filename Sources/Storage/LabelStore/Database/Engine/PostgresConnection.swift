@@ -12,12 +12,12 @@ final class PostgresConnection: Connection, @unchecked Sendable {
         ("application_name", "quorum"), ("connect_timeout", "10"), ("keepalives_idle", "10"),
         ("keepalives_interval", "5"), ("keepalives_count", "4"), ("tcp_user_timeout", "30000"),
     ]
-    /// Makes the server detect a dead client just as quickly, because its locks would block everyone else. Explicit
-    /// server settings are kept.
+    /// Makes the server detect a dead client just as quickly, because its locks would block everyone else. JIT is
+    /// off, because it compiles queries with many subqueries for longer than they run. Explicit server settings are kept.
     private static let serverDefaults = """
         SELECT set_config(name, value, false) FROM pg_settings JOIN (VALUES
             ('tcp_keepalives_idle', '10'), ('tcp_keepalives_interval', '5'), ('tcp_keepalives_count', '4'),
-            ('tcp_user_timeout', '30000')) own (name, value) USING (name)
+            ('tcp_user_timeout', '30000'), ('jit', 'off')) own (name, value) USING (name)
         WHERE source = 'default'
         """
     private let url: String

@@ -17,7 +17,7 @@ enum Privacy {
     static let awaitsErasure = """
         EXISTS (SELECT 1 FROM operation o CROSS JOIN chunk c CROSS JOIN source s
             WHERE o.project = t.project AND o.kind = 'erasure' AND c.id = t.chunk AND s.id = c.source
-            AND (\(Chunk.isOfSpeaker("o.speaker")) OR s.id = o.source))
+            AND (\(Chunk.isOfSpeaker("o.speaker")) OR s.id = o.source) \(Dialect.perRow))
         """
 
     /// SQL for the tasks of project `$1` that were ever flagged as private, and for those whose flag is open.

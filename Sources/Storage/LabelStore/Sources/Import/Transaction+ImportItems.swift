@@ -95,9 +95,11 @@ extension SourceStore.Transaction {
             return
         }
         let rows = items.map(\.row)
+        // With a join, PostgreSQL reads all tasks for each chunk while its statistics say that the project is empty.
+        let task = "FROM task t WHERE t.project = $1 AND t.chunk = c.id"
         let tasks: [String: TaskID] = try fetchDictionary(
             """
-            SELECT t.item, t.id FROM chunk c JOIN task t ON t.chunk = c.id AND t.project = $1
+            SELECT (SELECT t.item \(task)), (SELECT t.id \(task)) FROM chunk c
             WHERE c.source = $2 AND c.ordinal >= $3 AND c.ordinal <= $4
             """, project.id, source, rows.min() ?? 0, rows.max() ?? 0)
         for index in items.indices where items[index].task == nil {
