@@ -72,9 +72,11 @@ package struct InputSample: Mergeable, Equatable, Sendable {
 extension InputSample {
     /// For each entry: its key, its number of rows with a high bit for a conflict, and its targets. Big-endian.
     package var bytes: [UInt8] {
-        entries.sorted { $0.key < $1.key }.flatMap { key, entry in
-            (0..<Self.keyBytes).reversed().map { UInt8(truncatingIfNeeded: key >> UInt64(8 * $0)) }
-                + [entry.rows | (entry.hasConflict ? 0x80 : 0), UInt8(entry.targets >> 8), UInt8(entry.targets & 0xFF)]
+        entries.sorted { $0.key < $1.key }.flatMap { key, entry -> [UInt8] in
+            let head: [UInt8] = (0..<Self.keyBytes).reversed().map { UInt8(truncatingIfNeeded: key >> UInt64(8 * $0)) }
+            let count: UInt8 = entry.rows | (entry.hasConflict ? 0x80 : 0)
+            let (high, low) = (UInt8(entry.targets >> 8), UInt8(entry.targets & 0xFF))
+            return head + [count, high, low]
         }
     }
 
