@@ -140,7 +140,7 @@ let package = Package(
                 "QuorumCore", "Transcripts", .crypto, .httpClient, .nioCore, .nioHTTP1,
             ],
             embeds: ["Whisper/transcribe.py", "Whisper/whisper_model.py", "Whisper/whisper_timing.py"]),
-        .module("Models/ModelRuntime", uses: ["DatasetReader"], embeds: ["host.py"]),
+        .module("Models/ModelRuntime", uses: ["DatasetReader", "QuorumCore"], embeds: ["host.py"]),
 
         // The database and stored files. LabelStore is the only module with the service's SQL.
         .module(
@@ -166,7 +166,7 @@ let package = Package(
                 .grdbSQLite,
             ],
             isComputeHeavy: true),
-        .module("Formats/YAMLFiles", uses: ["DatasetReader", .yams]),
+        .module("Formats/YAMLFiles", uses: ["DatasetReader", "QuorumCore", .yams]),
         .module(
             "Formats/DatasetReader",
             uses: [
@@ -174,11 +174,13 @@ let package = Package(
                 .crypto, .yams,
             ]),
         .module("Formats/Transcripts", uses: ["CICU", "Documents", "QuorumCore", "TableIO"], isComputeHeavy: true),
-        .module("Formats/Documents", uses: ["CLibXML", "CMarkdown", "CPDFium", "TableIO"], isComputeHeavy: true),
+        .module(
+            "Formats/Documents", uses: ["CLibXML", "CMarkdown", "CPDFium", "QuorumCore", "TableIO"],
+            isComputeHeavy: true),
         .module(
             "Formats/TableIO", uses: ["CArchive", "CArrow", "CExpat", "CICU", "CZlib", "QuorumCore", "Tar"],
             isComputeHeavy: true),
-        .module("Formats/LabelStudioXML", uses: ["CExpat"]),
+        .module("Formats/LabelStudioXML", uses: ["CExpat", "QuorumCore"]),
 
         // Computations that know nothing of file formats or the service.
         .module(
@@ -220,7 +222,7 @@ let package = Package(
 
         // Value types, files, memory and outgoing requests.
         .module("Core/OutboundHTTP", uses: ["QuorumCore", .httpClient, .nioCore, .nioHTTP1, .nioPosix, .nioSSL]),
-        .module("Core/BoundedMemory", uses: ["CFileHeap", "CSystemCalls"]),
+        .module("Core/BoundedMemory", uses: ["CFileHeap", "CSystemCalls", "QuorumCore"]),
         .module("Core/DurableFiles", uses: ["CSystemCalls"]),
         .module("Core/FileHashing", uses: ["QuorumCore", .crypto]),
         .module("Core/Tar"),

@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import Synchronization
 
 /// A token that stops a running `Chunker` from another thread. Partial output is removed.

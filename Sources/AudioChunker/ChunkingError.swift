@@ -1,5 +1,7 @@
+public import QuorumCore
+
 /// An error that prevented chunking. Its `description` names the file, the problem and a remedy.
-public struct ChunkingError: Error, Equatable, Sendable, CustomStringConvertible {
+public struct ChunkingError: Error, Explained, Equatable, Sendable, CustomStringConvertible {
     public enum Code: String, Sendable, Codable {
         case notFound = "not_found"
         case unreadable
@@ -26,13 +28,23 @@ public struct ChunkingError: Error, Equatable, Sendable, CustomStringConvertible
     public let problem: String
     /// What the user can do about it.
     public let remedy: String
+    /// The problem and the remedy.
+    package internal(set) var reason: Message
 
-    public init(_ code: Code, path: String, _ problem: String, remedy: String) {
-        self.code = code
-        self.path = path
-        self.problem = problem
-        self.remedy = remedy
+    @_disfavoredOverload
+    public init(_ code: Code, path: String, _ problem: some StringProtocol, remedy: some StringProtocol) {
+        self.init(code, path: path, Message(verbatim: String(problem)), remedy: Message(verbatim: String(remedy)))
     }
 
-    public var description: String { "\(path): \(problem); \(remedy)" }
+    package init(_ code: Code, path: String, _ problem: Message, remedy: Message) {
+        self.code = code
+        self.path = path
+        self.problem = problem.text
+        self.remedy = remedy.text
+        reason = "\(problem); \(remedy)"
+    }
+
+    public var description: String { explanation.text }
+
+    package var explanation: Message { "\(path): \(reason)" }
 }

@@ -1,5 +1,6 @@
 import CSystemCalls
 import Glibc
+import QuorumCore
 
 /// Resource limits for the current process, to contain the decoding of untrusted input.
 public struct ResourceLimits: Sendable, Equatable {

@@ -144,10 +144,11 @@ struct SourceJob: Sendable {
     private func report(_ source: SourceIdentity, _ recording: CutRecording) -> SourceReport {
         let (file, stream) = (recording.tracks[0].file, recording.tracks[0].stream)
         var warnings = stream.warnings
-        if case .energy(let note?) = chunker.detector { warnings.append(note) }
+        if case .energy(let note?) = chunker.detector { warnings.append(Message(verbatim: note)) }
         let streams = file.audioStreams
         if streams.count > 1, chunker.stream == nil {
-            warnings.append("it has \(streams.count) audio streams; stream \(streams.chosen) was cut (numbered from 0)")
+            warnings.append(
+                Message("it has \(streams.count) audio streams; stream \(streams.chosen) was cut (numbered from 0)"))
         }
         return SourceReport(
             kind: .audio, source: source.name, sha256: source.sha256,
@@ -155,7 +156,7 @@ struct SourceJob: Sendable {
             sampleRate: stream.timeline.sampleRate, channels: stream.channels, stream: streams.chosen,
             audioStreams: streams.count, bitDepth: stream.layout.depth.rawValue,
             dropped: recording.mayHaveGaps ? recording.droppedSpans : nil, format: file.format,
-            chunks: recording.pieces.count, language: source.language, warnings: warnings + recording.warnings,
+            chunks: recording.pieces.count, language: source.language, warningMessages: warnings + recording.warnings,
             decoderErrors: stream.damage.messages)
     }
 }

@@ -92,7 +92,8 @@ struct TextJob {
         let captions = Captions(text.bytes)
         guard !captions.captions.isEmpty else {
             throw ChunkingError(
-                .emptyFile, path: input.name, (["it contains no captions"] + captions.warnings).joined(separator: "; "),
+                .emptyFile, path: input.name,
+                ([Message("it contains no captions")] + captions.warnings).joined(by: "; "),
                 remedy: "use an SRT or WebVTT file with cue times such as 00:00:01,000 --> 00:00:02,000")
         }
         let records = captions.captions.enumerated().map { index, caption in
@@ -120,7 +121,7 @@ struct TextJob {
                 records.append(record(cell, range, number: records.count, row: row, source))
             }
         }
-        let warnings = file.warnings + (missing > 0 ? ["skipped rows without text: \(missing)"] : [])
+        let warnings: [Message] = file.warnings + (missing > 0 ? ["skipped rows without text: \(missing)"] : [])
         return try manifest(records, source, encoding: file.encoding, warnings: warnings)
     }
 
@@ -149,7 +150,7 @@ struct TextJob {
     }
 
     private func manifest(
-        _ records: [TextChunkRecord], _ source: SourceIdentity, encoding: String?, warnings: [String]
+        _ records: [TextChunkRecord], _ source: SourceIdentity, encoding: String?, warnings: [Message]
     ) throws(ChunkingError) -> ChunkManifest {
         guard !records.isEmpty else {
             throw ChunkingError(
@@ -158,7 +159,7 @@ struct TextJob {
         let report = SourceReport(
             kind: .text, source: source.name, sha256: source.sha256, encoding: encoding,
             format: format.name, chunks: records.count, language: source.language,
-            warnings: warnings, decoderErrors: [])
+            warningMessages: warnings, decoderErrors: [])
         return ChunkManifest(source: report, chunks: records.map(ChunkRecord.text))
     }
 

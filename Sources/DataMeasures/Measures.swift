@@ -33,6 +33,12 @@ public enum Measures {
     /// The ids of all checks that need no settings file or earlier report, in report order.
     public static var checkIDs: [String] { checks.map(\.id) }
 
+    /// A line for each check, with its ID, title and advice between tabs.
+    package static var declarations: [String] {
+        (checks + RuleCheck.allCases).map { "\($0.id)\t\($0.title)\t\($0.advice)" }
+            + DataChange.allCases.map { "\($0.id)\t\($0.title)\t\($0.advice)" }
+    }
+
     /// The ids that match `pattern`, which names one check or a family such as `leakage`.
     public static func checkIDs(matching pattern: String) -> [String] {
         knownCheckIDs.filter { $0 == pattern || $0.hasPrefix(pattern + ".") }

@@ -1,5 +1,7 @@
+package import QuorumCore
+
 /// A failed export. `description` names the file or record, the problem and the remedy.
-package struct ExportError: Error, Equatable, Sendable, CustomStringConvertible {
+package struct ExportError: Explained, Equatable, Sendable, CustomStringConvertible {
     package enum Code: String, Sendable, Codable {
         case outputExists = "output_exists"
         case unwritable
@@ -18,13 +20,13 @@ package struct ExportError: Error, Equatable, Sendable, CustomStringConvertible 
     package let code: Code
     /// The file, folder, version or chunk the error is about.
     package let subject: String
-    package let problem: String
+    package let problem: Message
     /// What the user can do about it.
-    package let remedy: String
+    package let remedy: Message
     /// The findings, if the quality gate stopped the export.
     package var gate: GateResult?
 
-    package init(_ code: Code, _ subject: String, _ problem: String, remedy: String) {
+    package init(_ code: Code, _ subject: String, _ problem: Message, remedy: Message) {
         self.code = code
         self.subject = subject
         self.problem = problem
@@ -36,5 +38,7 @@ package struct ExportError: Error, Equatable, Sendable, CustomStringConvertible 
         throw ExportError(.cancelled, "export", "it was stopped", remedy: "nothing was written; run it again")
     }
 
-    package var description: String { "\(subject): \(problem); \(remedy)" }
+    package var description: String { explanation.text }
+
+    package var explanation: Message { "\(subject): \(problem); \(remedy)" }
 }

@@ -15,23 +15,23 @@ extension ExportFormat {
         if hasFeatures, kind.medium == .text || media == [.text] {
             throw ExportError(
                 .invalidSettings, "features", "they are computed from recordings, and the examples are texts",
-                remedy: "export without --features")
+                remedy: "export without \(option: .features)")
         }
         guard options.tags == .keep || kind == .transcription else {
             throw ExportError(
                 .invalidSettings, "tags", "only transcripts have tags, and this is a \(kind.rawValue) project",
-                remedy: "export without --tags")
+                remedy: "export without \(option: .tags)")
         }
         if let style = options.styles?.first(where: { !$0.formats.contains(self) }) {
             throw ExportError(
                 .invalidSettings, "style \(style.rawValue)", "\(rawValue) has no such style",
-                remedy: "leave it out, or choose " + style.formats.map(\.rawValue).joined(separator: " or "))
+                remedy: "leave it out, or choose \(style.formats.map(\.rawValue).joined(separator: " or "))")
         }
         let suitable = Self.suiting(kind, media: media, isOfForm: options.question != nil).filter {
             ($0.info.storesFeatures || !hasFeatures) && ($0.info.storesExtraColumns || options.columns.isEmpty)
         }
         guard !suitable.contains(self) else { return }
-        let unsupported =
+        let unsupported: Message =
             if !info.suits(kind) {
                 "a \(kind.rawValue) project"
             } else if !media.isSubset(of: info.media) {
@@ -45,6 +45,6 @@ extension ExportFormat {
             }
         throw ExportError(
             .format, rawValue, "this format cannot hold \(unsupported)",
-            remedy: "choose one of " + suitable.map(\.rawValue).joined(separator: ", "))
+            remedy: "choose one of \(suitable.map(\.rawValue).joined(separator: ", "))")
     }
 }

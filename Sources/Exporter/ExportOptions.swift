@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// Everything besides the version and the format that determines the bytes of an export.
 package struct ExportOptions: Sendable, Hashable, Codable {
     package static let defaultShardSize: Int64 = 500_000_000

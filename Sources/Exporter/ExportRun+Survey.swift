@@ -36,7 +36,7 @@ extension ExportRun {
                 for tag in example.tagRemoval?.tags ?? [] { survey.removedTags[tag.lowercased(), default: 0] += 1 }
                 let isOmitted = options.tags == .omit && example.answer.isEmpty
                 if let reason = isOmitted
-                    ? "only tags" : implementation.skipReason(for: example, styles: options.styles ?? [])
+                    ? Message("only tags") : implementation.skipReason(for: example, styles: options.styles ?? [])
                 {
                     survey.skipped[reason, default: 0] += 1
                     continue
@@ -72,7 +72,7 @@ extension ExportRun {
         return (survey, planner.finish())
     }
 
-    private func skipReason(of example: Example) -> String? {
+    private func skipReason(of example: Example) -> Message? {
         if let part = example.part { return part.skipReason }
         return format.implementation.skipReason(in: example.task)
     }
@@ -100,7 +100,7 @@ extension ExportRun {
                 remedy: "restore the database from a backup, then export again")
         }
         guard survey.rows > 0 else {
-            let reasons = survey.skipped.keys.sorted().joined(separator: ", ")
+            let reasons = survey.skipped.keys.sorted().joined(by: ", ")
             throw ExportError(
                 .emptyVersion, subject, "\(format) can hold none of its examples (\(reasons))",
                 remedy: options.tags == .keep ? "choose another format" : "choose another format, or keep the tags")

@@ -69,13 +69,13 @@ struct ExportSurvey: Sendable {
     /// The number of examples that the filter left out.
     var filtered = 0
     /// The number of examples that the format cannot hold, by reason.
-    var skipped: [String: Int] = [:]
+    var skipped: [Message: Int] = [:]
     /// How often each tag was removed, in lower case.
     var removedTags: [String: Int] = [:]
     /// The number of recordings that are longer than their features.
     var truncated = 0
     /// The number of examples with each of the format's caveats.
-    var caveats: [String: Int] = [:]
+    var caveats: [Message: Int] = [:]
 
     /// - Parameter examples: The number of examples when the version was frozen.
     init(examples: Int) {

@@ -43,14 +43,16 @@ func buildRouter(
     let endpoints = controllers.flatMap(\.endpoints)
     let router = Router(context: BaseRequestContext.self, options: .autoGenerateHeadEndpoints)
     if isTracing { router.add(middleware: TracingMiddleware()) }
+    let pages = settings.pages.map(PageFiles.init)
     router.addMiddleware {
         SecurityHeaders(mediaOrigin: settings.work.media.publicOrigin)
         RequestLog()
         RequestMetricsMiddleware(metrics: metrics)
+        LanguageMiddleware(pages: pages)
         TusMiddleware()
         ProblemMiddleware(endpoints: endpoints)
     }
-    PageController(files: settings.pages.map(PageFiles.init)).addRoutes(to: router)
+    PageController(files: pages).addRoutes(to: router)
     router.add(
         endpoints, authorizer: Authorizer(store: store), idempotency: Idempotency(store: store),
         operations: store.operations,

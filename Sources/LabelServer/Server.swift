@@ -6,6 +6,7 @@ import LabelWorker
 package import Logging
 import NIOCore
 package import OTLPTracing
+import QuorumCore
 
 /// A server process: its data folder, database, jobs and HTTP service, started and stopped together.
 package enum Server {
@@ -55,14 +56,17 @@ extension ServerError {
             self.init(
                 .addressInUse,
                 "Port \(settings.port) of \(settings.host) is in use by another program; "
-                    + "stop that program, or choose another port with --port.")
+                    + "stop that program, or choose another port with \(option: .port).")
         case let error as IOError where error.errnoCode == EACCES:
             self.init(
-                .address, "This user may not bind port \(settings.port); choose one above 1023 with --port.")
+                .address, "This user may not bind port \(settings.port); choose one above 1023 with \(option: .port).")
         case let error as IOError where error.errnoCode == EADDRNOTAVAIL:
-            self.init(.address, "\(settings.host) is not an address of this machine; give another with --host.")
+            self.init(
+                .address, "\(settings.host) is not an address of this machine; give another with \(option: .host).")
         case is SocketAddressError.UnknownHost:
-            self.init(.address, "\(settings.host) is not a known host; give an address of this machine with --host.")
+            self.init(
+                .address, "\(settings.host) is not a known host; give an address of this machine with \(option: .host)."
+            )
         default: self.init(error)
         }
     }

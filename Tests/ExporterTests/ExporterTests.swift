@@ -60,7 +60,7 @@ import Testing
         let error = await #expect(throws: ExportError.self) { _ = try await frozen.export(format, to: "deep/out") }
         #expect(error?.code == .missingMedia)
         #expect(error?.subject.contains("file 3.wav") == true)
-        #expect(error?.problem.contains("media/3/2.flac") == true)
+        #expect(error?.problem.text.contains("media/3/2.flac") == true)
         #expect(
             frozen.folder.entries.filter { !$0.hasPrefix("quorum.sqlite") }
                 == before.filter {

@@ -1,3 +1,4 @@
+import QuorumCore
 import Testing
 
 @testable import Exporter
@@ -33,12 +34,12 @@ import Testing
             let error = #expect(throws: ExportError.self) { _ = try media.size(of: key, chunk: "chunk 7") }
             #expect(error?.code == code)
             #expect(error?.subject == "chunk 7")
-            #expect(error?.problem.contains(folder(key)) == true)
+            #expect(error?.problem.text.contains(folder(key)) == true)
         }
         let foreign = #expect(throws: ExportError.self) { _ = try media.read("page.flac", size: 6, chunk: "chunk 7") }
         #expect(foreign?.code == .badMedia)
         let grown = #expect(throws: ExportError.self) { _ = try media.read("page.flac", size: 5, chunk: "chunk 7") }
-        #expect(grown?.problem.contains("changed") == true)
+        #expect(grown?.problem.text.contains("changed") == true)
     }
 
     @Test func theEncodingIsDetectedFromMagicBytes() {

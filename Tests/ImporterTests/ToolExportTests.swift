@@ -43,7 +43,7 @@ struct ToolExportTests {
             #expect(tasks[0].consensus?.label == "positive")
             #expect(tasks[0].annotations[0].submittedAt.iso8601.hasPrefix("2020-01-01T12:00"))
             #expect(tasks[1].annotations.map(\.answer) == ["negative"])
-            let warnings = outcome.leftOut.lines.joined(separator: "\n")
+            let warnings = outcome.leftOut.lines.joined(by: "\n").text
             for words in [
                 "1 answer left out: skipped", "1 answer left out: empty", "\"neutral\" is not a label of this project",
                 "1 record left out: it is empty", "1 record left out: not a record of a Label Studio export",
@@ -78,7 +78,8 @@ struct ToolExportTests {
                     ["[\(rome),{\"start\":25,\"end\":29,\"label\":\"place\"}]", "[\(rome)]"]
                 ])
             let odd = try await fixture.outcome(fixture.write("odd.json", "[\(task(region(3, "Oslo")))]"))
-            #expect(odd.leftOut.lines.count == 1 && odd.leftOut.lines[0].contains("a span does not match the text"))
+            #expect(
+                odd.leftOut.lines.count == 1 && odd.leftOut.lines[0].text.contains("a span does not match the text"))
         }
     }
 

@@ -1,4 +1,5 @@
 import Glibc
+import QuorumCore
 import Testing
 
 @testable import TableIO

@@ -19,12 +19,12 @@ struct FileCutter: Sendable {
         let name: String
         let tasks: [TaskID?]
         let newTasks: Set<TaskID>
-        var warnings: [String]
+        var warnings: [Message]
     }
 
     /// Why one file was refused. It does not name the file.
     struct Refusal: Error {
-        let reason: String
+        let reason: Message
     }
 
     typealias Outcome = Result<Stored, Refusal>
@@ -115,7 +115,7 @@ struct FileCutter: Sendable {
                 each.manifest = try result.get()
                 done.append(each)
             } catch let error as ChunkingError where ![.unwritable, .missingLibrary].contains(error.code) {
-                outcomes[each.index] = .failure(Refusal(reason: "\(error.problem); \(error.remedy)"))
+                outcomes[each.index] = .failure(Refusal(reason: error.reason))
             } catch let refusal as Refusal {
                 outcomes[each.index] = .failure(refusal)
             }

@@ -24,7 +24,7 @@ struct FilePlan: Sendable {
     private(set) var replacesTasks = false
     /// How to cut the file, or nil if the project has all its chunks.
     private(set) var cutting: Cutting?
-    private(set) var warnings: [String] = []
+    private(set) var warnings: [Message] = []
     /// The tasks that stay: that of each segment, or else all of them.
     private var keptTasks: [TaskID?] = []
     /// For each of the cutting's segments, the index of the request's.

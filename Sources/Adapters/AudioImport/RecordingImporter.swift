@@ -47,7 +47,7 @@ package struct RecordingImporter: RecordingStore {
                 positions[key] = position
                 try files[position].add(recording, index: index)
             } catch let refusal as FileCutter.Refusal {
-                outcomes[index] = .refused(reason: "\(recording.name): \(refusal.reason)")
+                outcomes[index] = .refused(name: recording.name, reason: refusal.reason)
             }
         }
         try await withCutter(project, actor) { cutter in
@@ -79,7 +79,7 @@ package struct RecordingImporter: RecordingStore {
         switch try await withCutter(project, actor, { try await $0.perform([request])[0] }) {
         case .success(let stored): return stored.tasks
         case .failure(let refusal):
-            let namesFile = refusal.reason.contains("\"\(source.filename)\"")
+            let namesFile = refusal.reason.text.contains("\"\(source.filename)\"")
             throw StoreError(.conflict, namesFile ? refusal.reason : "\(source.filename): \(refusal.reason)")
         }
     }
@@ -177,7 +177,7 @@ private struct SharedFile {
         var unreported = (try? result.get().newTasks) ?? []
         return members.map { index, name, positions in
             switch result {
-            case .failure(let refusal): return (index, .refused(reason: "\(name): \(refusal.reason)"))
+            case .failure(let refusal): return (index, .refused(name: name, reason: refusal.reason))
             case .success(let stored):
                 let tasks = request.segments == nil ? stored.tasks : positions.map { stored.tasks[$0] }
                 let recording = StoredRecording(

@@ -20,7 +20,7 @@ public struct AudioFileReader: AudioReading {
                 body(AudioBlock(samples: samples, channels: channels, rate: rate))
             }
         } catch {
-            throw MeasureError(error.code.rawValue, error.path, "\(error.problem); \(error.remedy)")
+            throw MeasureError(error.code.rawValue, error.path, error.reason)
         }
     }
 }

@@ -1,3 +1,5 @@
+package import QuorumCore
+
 /// A text without times, such as a book, with the time at which each of its words is read in a recording.
 ///
 ///     let aligned = try AlignedText(book, heard: whisperWords)
@@ -24,10 +26,12 @@ package struct AlignedText: Sendable {
     }
 
     /// The text and the speech have too little in common.
-    package struct Mismatch: Error, CustomStringConvertible {
+    package struct Mismatch: Explained, CustomStringConvertible {
         let share: Double
 
-        package var description: String {
+        package var description: String { explanation.text }
+
+        package var explanation: Message {
             "it does not match the recording: only \(Int(share * 100)) % of the words agree; "
                 + "check that it is the text that is read, and that the recogniser knows the language"
         }

@@ -21,9 +21,9 @@ struct CutRecording: Sendable {
     let pieces: [Piece]
     /// Whether the settings allow for stretches that no chunk covers.
     let mayHaveGaps: Bool
-    let warnings: [String]
+    let warnings: [Message]
 
-    init(_ pieces: [Piece], of tracks: [Track], mayHaveGaps: Bool, warnings: [String] = []) {
+    init(_ pieces: [Piece], of tracks: [Track], mayHaveGaps: Bool, warnings: [Message] = []) {
         self.pieces = pieces.sorted { $0.chunk.samples.lowerBound < $1.chunk.samples.lowerBound }
         self.tracks = tracks
         self.mayHaveGaps = mayHaveGaps

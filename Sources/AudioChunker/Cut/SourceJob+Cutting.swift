@@ -27,7 +27,7 @@ extension SourceJob {
             let track = try analyse(
                 selectedChannel, dropping: chunker.dropSilence, progress: progress, write: streams ? write : nil)
             let pieces = isWhole ? [try whole(track)] : track.chunks.map { CutRecording.Piece(track: track, chunk: $0) }
-            let warnings = pieces.isEmpty ? ["no speech was found, so the whole recording was dropped"] : []
+            let warnings: [Message] = pieces.isEmpty ? ["no speech was found, so the whole recording was dropped"] : []
             return (
                 CutRecording(pieces, of: [track], mayHaveGaps: chunker.dropSilence != nil, warnings: warnings), streams
             )
@@ -44,7 +44,7 @@ extension SourceJob {
     private func cutEachChannel(_ levels: ChannelLevels) throws(ChunkingError) -> CutRecording {
         let tracks = try analyse(Array(0..<levels.channelCount), dropping: chunker.dropSilence ?? Self.turnSilence)
         var pieces: [CutRecording.Piece] = []
-        var warnings: [String] = []
+        var warnings: [Message] = []
         for (channel, track) in tracks.enumerated() {
             let all =
                 input.cutting.places == .whole
@@ -87,7 +87,7 @@ extension SourceJob {
                     track: track, chunk: track.chunk(samples), segment: index, speaker: segment.details.speaker))
         }
         try checkOverlap(of: pieces, tracks)
-        let warnings = missed.first.map { first in
+        let warnings: Message? = missed.first.map { first in
             "\(missed.count) of \(segments.count) segments \(missed.count == 1 ? "is" : "are") empty or outside of the "
                 + "recording, starting with segment \(first)"
         }
@@ -103,7 +103,7 @@ extension SourceJob {
     }
 
     private func checkLength(
-        _ samples: Range<Int64>, of track: Track, _ subject: String, remedy: String
+        _ samples: Range<Int64>, of track: Track, _ subject: Message, remedy: Message
     ) throws(ChunkingError) {
         guard Double(samples.count) > Self.maxSeconds * Double(track.encoder.rate) else { return }
         throw ChunkingError(

@@ -1,4 +1,5 @@
 import CLibAV
+import QuorumCore
 
 /// The properties of an audio stream, collected while decoding it.
 struct DecodedStream: Sendable {
@@ -7,7 +8,7 @@ struct DecodedStream: Sendable {
     var channels = 0
     var layout = SampleLayout()
     var sourceRate = 0
-    var warnings: [String] = []
+    var warnings: [Message] = []
     var damage = DecodeErrorLog()
 }
 
@@ -41,7 +42,8 @@ final class AudioDecoder {
         frame = av_frame_alloc()
         guard let codec, packet != nil, frame != nil else {
             throw ChunkingError(
-                .outOfMemory, path: file.path, "decoding takes more memory than allowed", remedy: "raise --limit-memory"
+                .outOfMemory, path: file.path, "decoding takes more memory than allowed",
+                remedy: "raise \(option: .limitMemory)"
             )
         }
         avcodec_parameters_to_context(codec, file.stream.pointee.codecpar)
@@ -157,7 +159,8 @@ final class AudioDecoder {
         switch discontinuity {
         case .jump(let seconds):
             let step = (abs(seconds) * 1000).rounded() / 1000
-            stream.warnings.append("the timeline jumps \(seconds > 0 ? "ahead" : "back") by \(step) s to \(time) s")
+            stream.warnings.append(
+                "the timeline jumps \(Message(seconds > 0 ? "ahead" : "back")) by \(step) s to \(time) s")
         case .newClock:
             stream.warnings.append("the file's clock starts again at \(time) s, as in joined files; times continue")
         }
@@ -167,7 +170,8 @@ final class AudioDecoder {
     private func recordError(_ status: Int32) throws(ChunkingError) {
         if status == LIBAV_ERROR_NO_MEMORY {
             throw ChunkingError(
-                .outOfMemory, path: file.path, "decoding takes more memory than allowed", remedy: "raise --limit-memory"
+                .outOfMemory, path: file.path, "decoding takes more memory than allowed",
+                remedy: "raise \(option: .limitMemory)"
             )
         }
         stream.damage.add(seconds: currentSeconds, LibAV.message(status))

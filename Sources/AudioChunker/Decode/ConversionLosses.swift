@@ -1,4 +1,5 @@
 import CLibAV
+import QuorumCore
 
 /// Notes sound that a lossless source has and its chunks will lack.
 ///
@@ -17,8 +18,8 @@ struct ConversionLosses {
         isFloatPCM = codec.hasPrefix("pcm_f")
     }
 
-    var warnings: [String] {
-        var warnings: [String] = []
+    var warnings: [Message] {
+        var warnings: [Message] = []
         if let omittedChannel {
             warnings.append(
                 "its channel \(omittedChannel) (counted from 0) is taken for a subwoofer's and left out of the mix; "

@@ -1,4 +1,5 @@
 import Glibc
+import QuorumCore
 
 /// Reads a regular file sequentially.
 struct InputFile: ~Copyable {

@@ -1,4 +1,5 @@
 import CLibAV
+import QuorumCore
 
 /// Loads FFmpeg's libraries and describes their errors.
 enum LibAV {

@@ -1,9 +1,10 @@
 import Foundation
+import QuorumCore
 
 /// Diagnoses a truncated MP4 or QuickTime file from its top-level boxes.
 enum MP4Boxes {
     /// Describes what is missing. Returns nil if the file is intact or not an MP4 file.
-    static func damage(path: String) -> String? {
+    static func damage(path: String) -> Message? {
         guard let file = FileHandle(forReadingAtPath: path) else { return nil }
         defer { try? file.close() }
         guard let size = try? file.seekToEnd() else { return nil }

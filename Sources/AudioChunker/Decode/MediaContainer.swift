@@ -1,4 +1,5 @@
 import CLibAV
+import QuorumCore
 
 /// Opens the container of a local file.
 enum MediaContainer {
@@ -56,7 +57,8 @@ enum MediaContainer {
     private static func openError(path: String, name: String, _ status: Int32) -> ChunkingError {
         if status == LIBAV_ERROR_NO_MEMORY {
             return ChunkingError(
-                .outOfMemory, path: name, "opening it takes more memory than allowed", remedy: "raise --limit-memory")
+                .outOfMemory, path: name, "opening it takes more memory than allowed",
+                remedy: "raise \(option: .limitMemory)")
         }
         if let missing = MP4Boxes.damage(path: path) {
             return ChunkingError(

@@ -1,4 +1,5 @@
 import CLibAV
+import QuorumCore
 
 /// An open media container and one of its audio streams. Network protocols and playlists are never opened.
 final class MediaFile {
@@ -117,7 +118,7 @@ final class MediaFile {
     private static func index(of choice: Int?, in audioIndices: [Int32], name: String) throws(ChunkingError) -> Int32 {
         guard let choice, !audioIndices.isEmpty else { return -1 }
         guard audioIndices.indices.contains(choice) else {
-            let all = audioIndices.count == 1 ? "only stream 0" : "streams 0 to \(audioIndices.count - 1)"
+            let all: Message = audioIndices.count == 1 ? "only stream 0" : "streams 0 to \(audioIndices.count - 1)"
             throw ChunkingError(
                 .invalidSettings, path: name, "there is no audio stream \(choice): it has \(all)",
                 remedy: "choose one of them")
@@ -146,7 +147,7 @@ final class MediaFile {
                 .undecodable, path: name, "no decoder is installed for the audio in this \(formatName(context)) file",
                 remedy: "export it as WAV, FLAC, MP3 or AAC")
         }
-        let found = types.contains(AVMEDIA_TYPE_VIDEO) ? "only video, no audio stream" : "no audio stream"
+        let found: Message = types.contains(AVMEDIA_TYPE_VIDEO) ? "only video, no audio stream" : "no audio stream"
         return ChunkingError(.noAudioStream, path: name, "it has \(found)", remedy: "choose a file with sound")
     }
 }

@@ -1,4 +1,5 @@
 import CLibAV
+import QuorumCore
 
 /// Converts decoded frames to interleaved PCM with libswresample. A downmix matches `ffmpeg -ac 1 -f s16le` exactly.
 ///
@@ -150,7 +151,7 @@ final class SampleConverter {
         case .one(let channel):
             guard channel < Int(incoming.channels) else {
                 let last = incoming.channels - 1
-                let available = last == 0 ? "it has only channel 0" : "its channels are 0 to \(last)"
+                let available: Message = last == 0 ? "it has only channel 0" : "its channels are 0 to \(last)"
                 throw ChunkingError(
                     .invalidSettings, path: path,
                     "there is no channel \(channel): \(available)",

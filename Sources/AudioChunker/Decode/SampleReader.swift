@@ -1,5 +1,6 @@
 import CSystemCalls
 import Glibc
+import QuorumCore
 
 /// Decodes a recording with all of its channels, at its original rate, and with up to 24 bits of precision.
 ///
@@ -58,7 +59,7 @@ public enum SampleReader {
         }
         let stream = try decoder.run(cancellation: Cancellation(), progress: { _ in }, into: deliver)
         if let damage = stream.damage.messages.first {
-            throw ChunkingError(.undecodable, path: file.path, damage, remedy: "get a fresh copy")
+            throw ChunkingError(.undecodable, path: file.path, Message(verbatim: damage), remedy: "get a fresh copy")
         }
     }
 

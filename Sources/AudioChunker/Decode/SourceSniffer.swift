@@ -76,7 +76,7 @@ struct SourceSniffer: Sendable {
         case .text:
             throw ChunkingError(
                 .notText, path: input.name, "it contains binary data, not text",
-                remedy: "save it as UTF-8 text, or pass `--kind audio` if it is a recording")
+                remedy: "save it as UTF-8 text, or pass `\(option: .kind, "audio")` if it is a recording")
         case nil where !looksLikeText:
             if (try? TableFormat(path: input.name)) != nil { throw .noByteOffsets(input.name) }
             return nil
@@ -85,7 +85,7 @@ struct SourceSniffer: Sendable {
             throw ChunkingError(
                 .notText, path: input.name, "it contains text, but .\(suffix) is not a supported text format",
                 remedy: "use .txt, .md, .html, .docx, .pdf, .srt, .vtt, .csv, .tsv, .json or .jsonl, "
-                    + "or pass `--kind text` to split it as plain text")
+                    + "or pass `\(option: .kind, "text")` to split it as plain text")
         }
         guard named == nil || named == .document(.plain) else { return named }
         // Captions are often saved as .txt.
@@ -117,7 +117,7 @@ struct SourceSniffer: Sendable {
                 .notAudio, path: input.name, "it contains text, not sound",
                 remedy: "import it if it is a recording's transcript, or else upload it to a project for texts")
         }
-        let name = suffix.isEmpty ? "" : ", though its name ends in .\(suffix)"
+        let name: Message = suffix.isEmpty ? "" : ", though its name ends in .\(suffix)"
         return ChunkingError(
             .notAudio, path: input.name, "it contains text, not sound\(name)",
             remedy: "use a recording, or rename it to .txt to split it as text")

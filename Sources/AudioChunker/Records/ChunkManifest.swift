@@ -1,4 +1,5 @@
 import Foundation
+import QuorumCore
 
 /// The contents of an output folder's `source.json` and `chunks.jsonl`.
 public struct ChunkManifest: Sendable {

@@ -26,15 +26,20 @@ public struct SourceReport: Sendable, Equatable, Codable {
     public var chunks: Int
     public var language: String?
     /// Non-fatal problems, such as a truncated file.
-    public var warnings: [String]
+    public var warnings: [String] {
+        get { warningMessages.map(\.text) }
+        set { warningMessages = newValue.map(Message.init(verbatim:)) }
+    }
+    package var warningMessages: [Message]
     /// Descriptions of the parts that could not be decoded.
     public var decoderErrors: [String]
 
     /// The warnings and the damaged parts.
-    package var problems: [String] { warnings + decoderErrors.map { "damaged \($0)" } }
+    package var problems: [Message] { warningMessages + decoderErrors.map { "damaged \($0)" } }
 
     enum CodingKeys: String, CodingKey {
-        case kind, source, sha256, duration, channels, format, chunks, language, warnings
+        case kind, source, sha256, duration, channels, format, chunks, language
+        case warningMessages = "warnings"
         case stream, dropped, encoding
         case sampleRate = "sample_rate"
         case audioStreams = "audio_streams"

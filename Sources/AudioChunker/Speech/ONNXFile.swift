@@ -1,4 +1,5 @@
 import Foundation
+import QuorumCore
 
 /// A minimal ONNX reader that extracts the named tensors and the inputs of the LSTM node.
 ///
@@ -29,7 +30,7 @@ struct ONNXFile {
         } catch {
             throw ChunkingError(
                 .unreadable, path: path, "the speech model can't be read (\(error.localizedDescription))",
-                remedy: "name the model's .onnx file, or use --detector energy")
+                remedy: "name the model's .onnx file, or use \(option: .detector, "energy")")
         }
         do throws(ProtobufFields.Malformed) {
             var model = ProtobufFields([UInt8](data)[...])
@@ -58,10 +59,10 @@ struct ONNXFile {
         return values
     }
 
-    static func damaged(_ path: String, _ problem: String) -> ChunkingError {
+    static func damaged(_ path: String, _ problem: Message) -> ChunkingError {
         ChunkingError(
             .damagedModel, path: path, "the speech model is damaged or unsupported: \(problem)",
-            remedy: "install the speech model again, or use --detector energy")
+            remedy: "install the speech model again, or use \(option: .detector, "energy")")
     }
 
     private mutating func read(_ graph: ArraySlice<UInt8>) throws(ProtobufFields.Malformed) {

@@ -1,4 +1,5 @@
 import Foundation
+import QuorumCore
 
 /// A method of voice activity detection (VAD).
 public enum SpeechDetector: Sendable {
@@ -17,7 +18,7 @@ public enum SpeechDetector: Sendable {
         guard !isRequired else {
             throw ChunkingError(
                 .unreadable, path: SpeechModel.fileName, "the speech model is not installed",
-                remedy: "run scripts/install-silero.sh, or name the file with --vad-weights")
+                remedy: "run scripts/install-silero.sh, or name the file with \(option: .vadWeights)")
         }
         return .energy(
             note: "only the energy detector was used because no speech model is installed; "

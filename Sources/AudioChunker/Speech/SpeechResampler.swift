@@ -1,4 +1,5 @@
 import CLibAV
+import QuorumCore
 
 /// Resamples 16-bit mono to 16 kHz floats. The result does not depend on the block size.
 final class SpeechResampler {
@@ -61,6 +62,6 @@ final class SpeechResampler {
     private func failure(_ status: Int32) -> ChunkingError {
         ChunkingError(
             .undecodable, path: path, "its samples can't be resampled to 16 kHz (\(LibAV.message(status)))",
-            remedy: "use --detector energy, or export it at 16 kHz or more")
+            remedy: "use \(option: .detector, "energy"), or export it at 16 kHz or more")
     }
 }

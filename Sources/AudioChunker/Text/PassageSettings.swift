@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// The length limits for splitting text into passages, in UTF-8 bytes.
 public struct PassageSettings: Sendable, Hashable {
     /// A passage ends at the first sentence boundary at or after this length.

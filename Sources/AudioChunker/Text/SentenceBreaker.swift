@@ -1,4 +1,5 @@
 import CICU
+import QuorumCore
 
 /// Finds sentence boundaries with ICU, using UAX #29 and the language's abbreviations.
 final class SentenceBreaker {

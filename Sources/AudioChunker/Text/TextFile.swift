@@ -1,5 +1,6 @@
 import Documents
 import Foundation
+import QuorumCore
 import TableIO
 
 /// A decoded text source: either a table or running text.
@@ -52,7 +53,7 @@ struct TextFile {
     var encoding: String { table.encoding ?? "utf-8" }
 
     /// The reader's notes that are relevant to chunking.
-    var warnings: [String] {
+    var warnings: [Message] {
         table.notes.compactMap { note in
             switch note.code {
             // The column was found, so the separator is right.
@@ -61,8 +62,7 @@ struct TextFile {
             case .encoding where encoding.hasPrefix("utf-"): nil
             // Drop advice about options that `quorum chunk` does not have.
             default:
-                note.message.components(separatedBy: "; ")
-                    .filter { !$0.contains("--") || $0.contains("--encoding") }.joined(separator: "; ")
+                note.code != .encoding && note.message.contains("--") ? note.reason.withoutFix : note.reason
             }
         }
     }
@@ -77,7 +77,7 @@ struct TextFile {
             let byte = String(text.bytes[index], radix: 16, uppercase: true)
             throw ChunkingError(
                 .invalidUTF8, path: name, "byte \(text.fileOffset(index)) (0x\(byte)) is not valid UTF-8",
-                remedy: "save the text as UTF-8, or specify its encoding with --encoding")
+                remedy: "save the text as UTF-8, or specify its encoding with \(option: .encoding)")
         }
         return text
     }
@@ -88,7 +88,7 @@ struct TextFile {
         guard let found = table.column(named: column) else {
             throw ChunkingError(
                 .invalidSettings, path: name, "it has no column \(column); it has \(names)",
-                remedy: "select the text column with --column")
+                remedy: "select the text column with \(option: .column)")
         }
         guard case .utf8(let texts) = found.storage, let offsets = found.sourceOffsets else {
             throw .noByteOffsets(name)
@@ -97,7 +97,7 @@ struct TextFile {
         if rows.isEmpty, found.count > 0 {
             throw ChunkingError(
                 .invalidSettings, path: name, "no row has text in column \(column); the columns are \(names)",
-                remedy: "select the text column with --column")
+                remedy: "select the text column with \(option: .column)")
         }
         return (rows.map { ($0 + 1, OffsetText(texts, row: $0, offsets)) }, found.count - rows.count)
     }
@@ -126,5 +126,6 @@ extension ChunkingError {
         self.init(
             code, path: name, parts[0],
             remedy: parts.count > 1 ? parts.dropFirst().joined(separator: "; ") : "check the file")
+        if parts.count > 1 { reason = error.reason } else { reason = Message("\(error.reason); check the file") }
     }
 }

@@ -1,4 +1,5 @@
 import Documents
+import QuorumCore
 
 /// The text pairs in a table's columns `a` and `b`, each with an optional prompt.
 struct TextPairs {

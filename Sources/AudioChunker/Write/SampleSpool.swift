@@ -1,4 +1,5 @@
 import Glibc
+import QuorumCore
 
 /// Decoded samples in an unlinked temporary file, with sequential writes and thread-safe random reads.
 ///
@@ -55,7 +56,7 @@ final class SampleSpool: Sendable {
         return true
     }
 
-    private static func failure(_ path: String, _ problem: String) -> ChunkingError {
+    private static func failure(_ path: String, _ problem: Message) -> ChunkingError {
         ChunkingError(
             .unwritable, path: path, "\(problem) (\(String(cString: strerror(errno))))",
             remedy: "check the folder's permissions and that the disk has free space")

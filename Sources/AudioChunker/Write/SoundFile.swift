@@ -1,4 +1,5 @@
 import CSndfile
+import QuorumCore
 
 /// The file format of audio chunks. Both formats are lossless.
 public enum SoundFormat: String, Sendable, CaseIterable {

@@ -1,5 +1,6 @@
 internal import CFileHeap
 internal import Glibc
+internal import QuorumCore
 
 /// Keeps the process's resident memory below a limit, whatever the size of its data.
 ///
@@ -38,18 +39,19 @@ public struct MemoryBound: Sendable {
     ///   `malloc`, so the call restarts the program with the heap preloaded, and all code before it runs twice.
     public func enforce(formatError: @escaping ErrorFormatter) throws(MemoryBoundError) {
         guard let memory = ResidentMemory() else {
-            throw MemoryBoundError("memory", "memory usage cannot be read from /proc; run without --memory")
+            throw MemoryBoundError("memory", "memory usage cannot be read from /proc; run without \(option: .memory)")
         }
         if let reason = file_heap_preload(CommandLine.unsafeArgv) {
             throw MemoryBoundError(
                 "memory",
-                "--memory needs \(FILE_HEAP_LIBRARY), which cannot be loaded (\(String(cString: reason))); install it "
-                    + "next to the program, or run without --memory")
+                "\(option: .memory) needs \(FILE_HEAP_LIBRARY), which cannot be loaded (\(String(cString: reason))); "
+                    + "install it next to the program, or run without \(option: .memory)")
         }
         // Arrow's own allocator would bypass the heap.
         setenv("ARROW_DEFAULT_MEMORY_POOL", "system", 1)
         let diskFull = formatError(
-            "disk_full", "\(folder): the disk is full; free some space, or choose another disk with --temporary")
+            "disk_full",
+            "\(folder): the disk is full; free some space, or choose another disk with \(option: .temporary)")
         let code = file_heap_open(folder, Self.minHeapBlockSize, bytes / 64, diskFull.error, diskFull.output)
         guard code == 0 else { throw unusableFolder(errno: code) }
         MemoryMonitor(memory: consume memory, limit: bytes, formatError: formatError).start()
@@ -65,6 +67,7 @@ public struct MemoryBound: Sendable {
             code == EOPNOTSUPP
             ? "\(folder) is itself in memory, or its file system does not support O_TMPFILE"
             : "cannot create a temporary file in \(folder): \(String(cString: strerror(code)))"
-        return MemoryBoundError("unwritable", "\(problem); choose another folder with --temporary", path: folder)
+        return MemoryBoundError(
+            "unwritable", "\(problem); choose another folder with \(option: .temporary)", path: folder)
     }
 }

@@ -1,6 +1,7 @@
 internal import CFileHeap
 internal import CSystemCalls
 internal import Glibc
+internal import QuorumCore
 
 /// Polls the process's resident memory and releases the heap's file-backed pages before it reaches a limit.
 final class MemoryMonitor {
@@ -43,7 +44,8 @@ final class MemoryMonitor {
     private func exitOutOfMemory() -> Never {
         let texts = formatError(
             "memory",
-            "\(limit) bytes of memory are too few for this data, even with its tables on disk; raise --memory")
+            "\(limit) bytes of memory are too few for this data, even with its tables on disk; raise \(option: .memory)"
+        )
         Self.write(texts.error, to: STDERR_FILENO)
         Self.write(texts.output, to: STDOUT_FILENO)
         _exit(2)

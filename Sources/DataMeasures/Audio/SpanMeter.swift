@@ -1,5 +1,6 @@
 internal import AudioAnalysis
 internal import DatasetReader
+internal import QuorumCore
 
 /// Measures several, possibly overlapping, spans of a recording in one decoding pass.
 ///

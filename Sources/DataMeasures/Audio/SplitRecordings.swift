@@ -1,6 +1,7 @@
 internal import AudioAnalysis
 internal import CoreAlgorithms
 internal import DatasetReader
+internal import QuorumCore
 internal import TableIO
 
 /// The measured recordings of all splits. Each file is decoded once.

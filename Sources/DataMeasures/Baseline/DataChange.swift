@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// The family `changes`: the ways in which a dataset can differ from the one in an earlier report.
 ///
 /// They have results like those of checks, but belong to the comparison, and only a gate with `new` counts them.
@@ -52,6 +54,7 @@ enum DataChange: String, CaseIterable, NamedCheck {
     }
 
     var advice: String {
-        "Find out what changed at the source. If the change is intended, write the baseline again (--write-baseline)."
+        "Find out what changed at the source. If the change is intended, write the baseline again "
+            + "(\(option: .writeBaseline))."
     }
 }

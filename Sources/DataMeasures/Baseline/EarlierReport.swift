@@ -22,7 +22,8 @@ struct EarlierReport {
         let json = try? JSONSerialization.jsonObject(with: Data(try TextFile.text(path).utf8))
         guard FilePattern.exists(path) else {
             throw DatasetError(
-                "not_a_report", path, "this is not a report, but an absent file; write it with --write-baseline")
+                "not_a_report", path,
+                "this is not a report, but an absent file; write it with \(option: .writeBaseline)")
         }
         let root = json.map(ReportValue.init(json:))
         guard let root, [Report.schema, Report.baselineSchema].contains(root["schema"]?.stringValue),

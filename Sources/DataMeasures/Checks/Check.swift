@@ -9,6 +9,8 @@ internal import MapReduce
 /// A check runs unchanged on one machine and on a cluster. It summarises the parts of the data, and judges the merged
 /// summaries; `Job` states the rules for such code.
 protocol Check: NamedCheck {
+    /// What to do about a finding. `make generate` copies it, with the title, to the pages and the manual.
+    var advice: String { get }
     /// Whether a gate that stops only failures can do without this check.
     var isAdvisory: Bool { get }
 
@@ -54,6 +56,7 @@ enum CheckOutcome: Codable {
 struct Measurement: Codable {
     var verdict: Verdict
     var summary: String
+    /// Replaces the check's advice, where the finding allows a more specific one.
     var advice: String?
     var values: ReportValue
     var examples: [ReportValue] = []
@@ -97,7 +100,8 @@ extension NamedCheck {
         case .measured(let measurement):
             CheckResult(
                 id: id, title: title, verdict: measurement.verdict, summary: measurement.summary,
-                advice: measurement.verdict > .pass ? measurement.advice : nil, values: measurement.values,
+                advice: measurement.verdict > .pass ? measurement.advice ?? (self as? any Check)?.advice : nil,
+                values: measurement.values,
                 examples: measurement.examples,
                 figures: measurement.figures, previews: measurement.previews,
                 isRepairable: measurement.isRepairable && measurement.verdict > .pass,

@@ -43,7 +43,7 @@ struct FormOutcomes {
         }
         ofRecordings[Self.transcriptCheck] = .skipped(
             hasUtterances
-                ? "the transcripts are of segments; export them with --question, and measure that folder"
+                ? "the transcripts are of segments; export them with \(option: .question), and measure that folder"
                 : "no question transcribes the main recording")
         for question in form.questions where question.isVoted {
             var ids = Self.checks(of: question)

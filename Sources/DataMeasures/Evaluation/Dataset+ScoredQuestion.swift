@@ -7,7 +7,7 @@ extension Dataset {
         let subject = source ?? splits.first?.path ?? "the data"
         guard let form else {
             if name == nil || name == votes?.question?.name { return nil }
-            throw DatasetError("usage", subject, "only a form has questions; leave out --question")
+            throw DatasetError("usage", subject, "only a form has questions; leave out \(option: .question)")
         }
         let voted = form.questions.filter(\.isVoted)
         let plain = voted.filter { $0.each == nil && ![.segments, .ranking, .relations].contains($0.kind) }
@@ -15,6 +15,8 @@ extension Dataset {
         if chosen.count == 1 { return chosen[0] }
         throw DatasetError(
             "usage", subject,
-            "a form is scored by question; choose one with --question: " + voted.map(\.name).joined(separator: ", "))
+            "a form is scored by question; choose one with \(option: .question): "
+                + "\(voted.map(\.name).joined(separator: ", "))"
+        )
     }
 }

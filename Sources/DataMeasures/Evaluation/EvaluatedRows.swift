@@ -46,7 +46,8 @@ struct EvaluatedRows {
         if let unknown = chosen.first(where: { cells($0) == nil }) {
             throw DatasetError(
                 "no_column", split.path ?? split.name,
-                "--slice: there is no column '\(unknown)'; choose among \(sliceNames.joined(separator: ", "))")
+                "\(option: .slice): there is no column '\(unknown)'; choose among \(sliceNames.joined(separator: ", "))"
+            )
         }
         let categories = roles.groups.map(\.column) + Self.usualSlices
         var seen: Set<String> = []

@@ -33,7 +33,7 @@ extension Evaluation {
             "target": .text(truth.column.name), "kind": .text(truth.kind.rawValue),
             "metric": .text(truth.decisiveMetric.rawValue),
             "group": ReportValue(evaluated.groupColumn), "conclusions": .list(conclusions.map(ReportValue.text)),
-            "warnings": .list(warnings.map(ReportValue.text)), "notes": .list(notes.map(ReportValue.text)),
+            "warnings": .list(warnings.map { .text($0.encoded) }), "notes": .list(notes.map(ReportValue.text)),
             "models": modelTable.values(models.indices), "scores": scoreTable.values(scores),
             "slices": sliceTable.values(slices), "leakage": checkTable.values(leaks.checks),
         ]
@@ -42,7 +42,7 @@ extension Evaluation {
 
     package func html() -> [UInt8] {
         func items(_ sentences: some Sequence<String>) -> [HTML] { sentences.map { "<li>\($0).</li>" } }
-        let cautions: [HTML] = warnings.map { #"<p class="next">\#($0).</p>"# }
+        let cautions: [HTML] = warnings.map { #"<p class="next">\#($0.text).</p>"# }
         let details = [Section("All slices", sliceTable, slices), Section("Leakage checks", checkTable, leaks.checks)]
         let body: HTML = """
             <header class="top"><p class="source" tabindex="0">\(subject)</p>
@@ -82,7 +82,7 @@ extension Evaluation {
             }
         }
         output.addBlank()
-        for warning in warnings { output.add(warning + ".", after: .warn) }
+        for warning in warnings { output.add("\(warning).", after: .warn) }
         for conclusion in conclusions { output.add(conclusion + ".", hanging: 2) }
         return output.lines.joined(separator: "\n")
     }

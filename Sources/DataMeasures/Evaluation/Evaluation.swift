@@ -53,8 +53,10 @@ package struct Evaluation {
             guard options.missing == .refuse, let first = missing.first else { return match }
             throw DatasetError(
                 "missing_predictions", file.path,
-                "matched by \(match.method), it has no prediction for \(Wording.count(missing.count, "row")), first "
-                    + "\(split.place(of: first)); complete it, or add --missing empty or --missing skip")
+                "matched by \(match.method), it has no prediction for \(Wording.count(missing.count)) "
+                    + "row\(plural: missing.count), first \(split.place(of: first)); complete it, or add "
+                    + "\(option: .missing, "empty") or \(option: .missing, "skip")"
+            )
         }
         let rows = truth.rows.filter { row in options.missing != .skip || matches.allSatisfy { $0.answers[row] != nil }
         }
@@ -85,7 +87,8 @@ package struct Evaluation {
             return index
         }
         throw DatasetError(
-            "usage", "--on", "there is no split '\(name ?? "test")'; choose among \(names.joined(separator: ", "))")
+            "usage", "\(option: .on)",
+            "there is no split '\(name ?? "test")'; choose among \(names.joined(separator: ", "))")
     }
 
     var unitCount: Int { evaluated.units(of: Array(evaluated.rows.indices)).count }
@@ -103,10 +106,12 @@ package struct Evaluation {
     }
 
     /// What may make the scores misleading.
-    var warnings: [String] {
+    var warnings: [Message] {
         var warnings = leaks.warnings
         let unlabeled = evaluated.split.rowCount - truth.rows.count
-        if unlabeled > 0 { warnings.append("Left out for lack of a true answer: \(Wording.count(unlabeled, "row"))") }
+        if unlabeled > 0 {
+            warnings.append("Left out for lack of a true answer: \(Wording.count(unlabeled)) row\(plural: unlabeled)")
+        }
         let predicted = evaluated.details.count { $0?.isPredicted == true }
         if predicted > 0 {
             warnings.append("Labels that were accepted from a model, and so favour it: \(Wording.count(predicted))")
@@ -114,24 +119,28 @@ package struct Evaluation {
         for model in models {
             let missing = truth.rows.count { model.match.answers[$0] == nil }
             if missing > 0 {
-                let outcome = options.missing == .skip ? "left out for all models" : "scored as empty answers"
-                warnings.append("\(model.name) has no prediction for \(Wording.count(missing, "row")), \(outcome)")
+                let outcome: Message = options.missing == .skip ? "left out for all models" : "scored as empty answers"
+                warnings.append(
+                    "\(model.name) has no prediction for \(Wording.count(missing)) row\(plural: missing), \(outcome)")
             }
             if truth.rows.allSatisfy({ model.match.answers[$0].map(truth.value) == "" }) {
                 warnings.append("\(model.name) has only empty predictions in '\(model.column)'")
             }
             if let first = model.match.surplus.first {
-                let surplus = Wording.count(model.match.surplus.count, "surplus prediction")
-                warnings.append("\(model.name) has \(surplus), first in its row \(first)")
+                let surplus = model.match.surplus.count
+                warnings.append(
+                    "\(model.name) has \(Wording.count(surplus)) surplus prediction\(plural: surplus), "
+                        + "first in its row \(first)")
             }
             if model.column == truth.column.name, model.scored.errors.allSatisfy({ $0 == 0 }) {
-                warnings.append("\(model.name) makes no error; if '\(model.column)' is the truth, use --prediction")
+                warnings.append(
+                    "\(model.name) makes no error; if '\(model.column)' is the truth, use \(option: .prediction)")
             }
         }
         if let column = evaluated.groupColumn, unitCount < min(Self.minGroups, evaluated.rows.count) {
             warnings.append(
                 "'\(column)' has only \(unitCount) groups, so the intervals are too narrow and the tests weak; if only "
-                    + "these groups matter, add --ignore-groups")
+                    + "these groups matter, add \(option: .ignoreGroups)")
         }
         return warnings
     }

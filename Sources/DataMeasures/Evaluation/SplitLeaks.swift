@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 
 /// The rows of a split that the leakage checks find in the training split or the reference.
 struct SplitLeaks {
@@ -10,7 +11,7 @@ struct SplitLeaks {
     private(set) var copies: Set<Int> = []
     private(set) var inSharedGroups: Set<Int> = []
     private(set) var checks: [CheckResult] = []
-    private(set) var warnings: [String] = []
+    private(set) var warnings: [Message] = []
 
     init(_ input: Dataset, split: Int, settings: MeasureSettings) throws {
         let data = PartitionedData(PartitionedDataset(input), settings: settings)
@@ -32,7 +33,9 @@ struct SplitLeaks {
 
     var note: String {
         let ran = checks.filter { $0.verdict != .skipped }.map(\.id)
-        guard !ran.isEmpty else { return "Leaks were not looked for; that takes the training split or --reference" }
+        guard !ran.isEmpty else {
+            return "Leaks were not looked for; that takes the training split or \(option: .reference)"
+        }
         return "\(Wording.count(copies.count, "row")) leaked"
             + (inSharedGroups.isEmpty ? "" : ", \(Wording.count(inSharedGroups.count)) in groups from training")
             + " (checked: \(ran.joined(separator: ", ")))"

@@ -63,7 +63,7 @@ extension TrueAnswers {
     func rating(_ cell: String, row: Int, path: String) throws -> Int? {
         guard !cell.isEmpty else { return nil }
         guard let number = Double(LabelSpellings.key(cell)).flatMap({ Int32(exactly: $0.rounded()) }) else {
-            throw invalid(cell, row: row, path: path, give: "a number, or add --kind class")
+            throw invalid(cell, row: row, path: path, give: "a number, or add \(option: .kind, "class")")
         }
         return Int(number)
     }

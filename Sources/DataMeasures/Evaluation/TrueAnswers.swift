@@ -54,7 +54,9 @@ struct TrueAnswers {
         guard let column, !rows.isEmpty, column.name != label || !roles.unlabeledSplits.contains(split.name) else {
             throw DatasetError(
                 "no_column", split.path ?? split.name,
-                "'\(split.name)' has no true answers; name their column with --target, or another split with --on")
+                "'\(split.name)' has no true answers; name their column with \(option: .target), or another split "
+                    + "with \(option: .on)"
+            )
         }
         let lists = rows.lazy.compactMap { column.text($0).flatMap(Self.list) }
         let question = question?.name == column.name ? question : nil
@@ -76,7 +78,9 @@ struct TrueAnswers {
         if options.kind == nil, column.asNumbers()?.contains(where: { $0.isFinite && $0 != $0.rounded() }) == true {
             throw DatasetError(
                 "not_supported", split.path ?? split.name,
-                "'\(column.name)' holds quantities, which have no accuracy; if they are classes, add --kind class")
+                "'\(column.name)' holds quantities, which have no accuracy; if they are classes, add "
+                    + "\(option: .kind, "class")"
+            )
         }
         kind = options.kind ?? detected
         self.rows = [.class, .rating, .ranking].contains(kind) ? rows.filter { column.text($0) != "" } : rows
@@ -142,7 +146,7 @@ struct TrueAnswers {
             throw DatasetError(
                 "unmatched", path,
                 "its labels, such as \"\(Excerpt.of(own))\", are none of those in '\(column.name)', such as "
-                    + "\"\(Excerpt.of(other))\"; write them alike, or choose the column with --prediction")
+                    + "\"\(Excerpt.of(other))\"; write them alike, or choose the column with \(option: .prediction)")
         }
         return ScoredAnswers(labels: predicted, truth: expected, classes: &classes)
     }

@@ -89,7 +89,9 @@ extension Acceptance {
     private static func check(_ field: YAMLField) throws -> String {
         let name = try field.text()
         let found = Measures.checkIDs(matching: name)
-        guard let first = found.first else { throw field.error(UnknownCheck(name: name).description) }
+        guard let first = found.first else {
+            throw field.error(Message(verbatim: UnknownCheck(name: name).description))
+        }
         guard first == name else { throw field.error("'\(name)' is a family; name one check, such as \(first)") }
         return name
     }

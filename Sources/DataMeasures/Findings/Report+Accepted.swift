@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 extension Report {
     /// The results of the checks, and those of the comparison with an earlier report.
     private var allResults: [CheckResult] { checks + (comparison?.changes ?? []) }
@@ -28,6 +30,7 @@ extension Report {
     var linesToAccept: [String] { (checksBySeverity + (comparison?.changes ?? [])).linesToAccept.map { "  - " + $0 } }
 
     var instructionToAccept: String {
-        "To accept a finding, add its line under accept: in \(declared?.path ?? "a --settings file"), with a reason:"
+        "To accept a finding, add its line under accept: in \(declared?.path ?? "a \(option: .settings) file"), with "
+            + "a reason:"
     }
 }

@@ -1,5 +1,6 @@
 public import DatasetReader
 internal import Foundation
+internal import QuorumCore
 
 /// Reads user-supplied word lists with one entry per line. Blank lines and lines that start with # are ignored.
 public enum WordLists {

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import PictureAnalysis
+internal import QuorumCore
 
 extension DatasetOutline {
     /// Masks are left out, since they may well be blank or alike.
@@ -23,17 +24,18 @@ extension MeasuredData {
     var reasonForNoPictures: String? {
         guard !outline.pictureParts.isEmpty else { return MissingInput.pictures.reason }
         guard outline.pictureParts.contains(where: \.hasContent) else {
-            return "the pictures are not files that can be read here"
+            return "the images are not files that can be read here"
         }
-        guard let reader = settings.pictures else { return "pictures are not decoded here" }
+        guard let reader = settings.pictures else { return "images are not decoded here" }
         guard settings.isThorough || !hasManyPictures else {
-            return "more than \(Wording.count(Self.maxDefaultPictures)) pictures are decoded only with --thorough"
+            return
+                "more than \(Wording.count(Self.maxDefaultPictures)) images are decoded only with \(option: .thorough)"
         }
         return reader.obstacle
     }
 
     /// Why `similarPictures` is nil.
-    var reasonForNoSimilarPictures: String { reasonForNoPictures ?? "no picture could be compared; see stats.pictures" }
+    var reasonForNoSimilarPictures: String { reasonForNoPictures ?? "no image could be compared; see stats.pictures" }
 
     private var hasManyPictures: Bool {
         var distinct: Set<Substring> = []

@@ -62,7 +62,7 @@ struct SimilarPictures {
     /// What may have been missed, for the end of a summary.
     var caveats: String {
         let alike =
-            "; only close copies are found of \(Wording.count(lookAlikes.count, "picture")) with many look-alikes"
+            "; only close copies are found of \(Wording.count(lookAlikes.count, "image")) with many look-alikes"
         return pictures.notCompared + (lookAlikes.isEmpty ? "" : alike)
     }
 

@@ -72,7 +72,7 @@ struct SplitPictures: Sendable {
     /// For the end of a summary.
     var notCompared: String {
         let count = uses.joined().count { hash(of: $0) == nil }
-        return count == 0 ? "" : "; \(Wording.count(count, "picture")) could not be compared (see stats.pictures)"
+        return count == 0 ? "" : "; \(Wording.count(count, "image")) could not be compared (see stats.pictures)"
     }
 
     private func source(of use: Use) -> PictureSource { column(of: use).sources(row: use.row)[use.placeInCell] }

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 internal import TableIO
 
 /// The prediction for each row of some splits.
@@ -45,8 +46,9 @@ extension PredictionMatch {
         guard count == file.table.rowCount else {
             throw DatasetError(
                 "unmatched", file.path,
-                "it has \(Wording.count(file.table.rowCount, "prediction")) for \(Wording.count(count, "row")) of "
-                    + "\(names); give one for each row in order, or a column 'id' in both")
+                "it has \(Wording.count(file.table.rowCount)) prediction\(plural: file.table.rowCount) for "
+                    + "\(Wording.count(count)) row\(plural: count) of \(names); give one for each row in order, or a "
+                    + "column 'id' in both")
         }
         if splits.count == 1 { try Self.requireSameOrder(file, data.splits[splits[0]].table) }
         // Splits that come from one file may alternate in it.

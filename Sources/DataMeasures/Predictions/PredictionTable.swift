@@ -30,7 +30,7 @@ struct PredictionTable {
             throw DatasetError(
                 "no_column", path,
                 "there is no column '\(column ?? "prediction")'; give that name to the one with the predictions, among "
-                    + table.columns.map(\.name).joined(separator: ", "))
+                    + "\(table.columns.map(\.name).joined(separator: ", "))")
         }
         let models = table["model"].map { Set((0..<table.rowCount).compactMap($0.text)) } ?? []
         (self.path, self.table, self.answers) = (path, table, answers)

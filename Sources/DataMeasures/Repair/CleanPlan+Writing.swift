@@ -1,6 +1,7 @@
 public import DatasetReader
 internal import DurableFiles
 internal import Foundation
+internal import QuorumCore
 internal import TableIO
 
 extension CleanPlan {
@@ -46,7 +47,7 @@ extension CleanPlan {
         } catch let error as FileError {
             throw DatasetError(error)
         } catch let error as TableError {
-            throw DatasetError(error.code.rawValue, error.path, error.message)
+            throw DatasetError(error.code.rawValue, error.path, error.reason)
         } catch let error as DatasetError {
             throw error
         } catch {
@@ -58,7 +59,7 @@ extension CleanPlan {
     private static func conversionNotes(_ table: Table, from lines: Data) -> [String] {
         NestedType.mixedMembers(of: Array(lines)).compactMap { table[$0] }.filter { !$0.isNested }.map { column in
             "no Parquet type holds all values of '\(column.name)', so they are stored as "
-                + "\(column.isUTF8 ? "text" : "floats"); --clean-format input keeps JSON files as they are"
+                + "\(column.isUTF8 ? "text" : "floats"); \(option: .cleanFormat, "input") keeps JSON files as they are"
         }
     }
 

@@ -98,7 +98,7 @@ public struct CleanPlan: Sendable {
             guard similar.addLeaks(of: plan) else { return plan }
             plan = try CleanPlan(data, rules, similar)
         }
-        plan.warnings.append("a few rewordings may still cross the splits; measure the cleaned data to see them")
+        plan.warnings.append("a few paraphrases may still cross the splits; measure the cleaned data to see them")
         return plan
     }
 

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import RowAnalysis
 internal import TableIO
 internal import TextSimilarity
@@ -117,13 +118,15 @@ struct CleanRules {
         for name in names {
             guard let index = splits.firstIndex(of: name) else {
                 let all = splits.joined(separator: ", ")
-                throw DatasetError("unknown_split", "--keep", "there is no split '\(name)'; the splits are: \(all)")
+                throw DatasetError(
+                    "unknown_split", "\(option: .keep)", "there is no split '\(name)'; the splits are: \(all)")
             }
             indices.insert(index)
         }
         guard indices.isEmpty || indices.count < splits.count else {
             throw DatasetError(
-                "usage", "--keep", "no split is left to take rows from; leave one out, or add the other splits")
+                "usage", "\(option: .keep)",
+                "no split is left to take rows from; leave one out, or add the other splits")
         }
         return indices
     }
@@ -141,7 +144,7 @@ struct CleanRules {
             ? data.outline.comparedColumns : first.columnNames.filter { data.hasColumn($0) && !excluded.contains($0) }
         let source = first.path ?? first.name
         guard !names.isEmpty, data.outline.comparisonNote == nil else {
-            throw DatasetError("not_comparable", source, "cannot be cleaned: " + data.reasonForNoComparison)
+            throw DatasetError("not_comparable", source, "cannot be cleaned: \(data.reasonForNoComparison)")
         }
         guard !data.roles.textIsAnswer || data.roles.audio != nil else {
             throw DatasetError(

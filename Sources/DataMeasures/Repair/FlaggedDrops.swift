@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 internal import TableScans
 
 /// The rows that cleaning drops on request, because a check or a rule flags them.
@@ -32,7 +33,7 @@ struct FlaggedDrops {
         let report = Measures.run(input, settings: settings, progress: { _, _, _ in }, listRows: collect)
         for check in report.checks {
             guard !check.findings.contains(where: { $0.kind == BrokenRule.untestedKind }) else {
-                throw DatasetError("untested_rule", "--drop", check.summary + ". Nothing was written")
+                throw DatasetError("untested_rule", "\(option: .drop)", "\(check.summary). Nothing was written")
             }
             guard !listed.contains(check.id), names.contains(check.id) else { continue }
             warnings.append(
@@ -62,12 +63,12 @@ struct FlaggedDrops {
             rules += named
             guard named.isEmpty, runnable.isDisjoint(with: matching) else { continue }
             let rule = Suggestion.nearest(to: name, among: settings.rules.compactMap(\.name))
-            let problem =
+            let problem: Message =
                 !matching.isEmpty
-                ? "nothing in '\(name)' can flag rows here; pass --settings with such a rule"
+                ? "nothing in '\(name)' can flag rows here; pass \(option: .settings) with such a rule"
                 : rule.map { "there is no rule '\(name)'; did you mean '\($0)'?" }
-                    ?? UnknownCheck(name: name).description
-            throw DatasetError("usage", "--drop", problem)
+                    ?? Message(verbatim: UnknownCheck(name: name).description)
+            throw DatasetError("usage", "\(option: .drop)", problem)
         }
         return (checks, rules)
     }

@@ -17,13 +17,13 @@ struct Resemblances {
         }
         let hasPictures = !data.outline.pictureParts.isEmpty
         if hasPictures, data.similarPictures == nil {
-            warnings.append("cleaning did not look for similar pictures: " + data.reasonForNoSimilarPictures)
+            warnings.append("cleaning did not look for similar images: " + data.reasonForNoSimilarPictures)
         }
         var obstacle = Rewordings.reasonToSkip(data)
         if obstacle == nil, !add(data.rewordings, splitCount: data.splits.count) {
             obstacle = Rewordings.reasonForTooFew
         }
-        if let obstacle, !hasPictures { warnings.append("cleaning did not look for rewordings: " + obstacle) }
+        if let obstacle, !hasPictures { warnings.append("cleaning did not look for paraphrases: " + obstacle) }
     }
 
     /// The sets of rows that belong in one split.

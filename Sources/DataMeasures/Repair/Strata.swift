@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 
 /// Numbers the labels that may have a stratum of their own, from 1 and in byte order. All other rows are in stratum 0.
 struct Strata {
@@ -38,7 +39,7 @@ struct Strata {
         let count = kind.isContinuous ? try frequent.get() : kind.count
         guard count <= Self.maxCount else {
             throw DatasetError(
-                "too_large", "--label",
+                "too_large", "\(option: .label)",
                 "'\(column)' has \(Wording.count(count)) labels to stratify by, and the limit in parts is "
                     + "\(Wording.count(Self.maxCount)); choose a coarser label, or pass data that is already split")
         }

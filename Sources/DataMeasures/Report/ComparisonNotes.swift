@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 
 /// Explains which columns are used to compare rows, and why the others are excluded.
 enum ComparisonNotes {
@@ -22,7 +23,8 @@ enum ComparisonNotes {
     private static func parts(_ schema: ExampleSchema) -> String {
         let target = schema.target.isEmpty ? "" : ", and the target is \(names(schema.target.map(\.title)))"
         return
-            "the input is \(names(schema.joinedInput.map(\.title)))\(target); --input and --target choose other columns"
+            "the input is \(names(schema.joinedInput.map(\.title)))\(target); \(option: .input) and "
+            + "\(option: .target) choose other columns"
     }
 
     private static func hasOthers(_ data: PartitionedData, than column: String) -> Bool {
@@ -47,7 +49,7 @@ enum ComparisonNotes {
     private static func reason(_ column: String, _ data: PartitionedData) -> String {
         if let id = data.roles.id, id.column == column {
             let canChange = id.choice != .given && data.outline.source == nil
-            return "identifies rows" + (canChange ? "; --id none compares it" : "")
+            return "identifies rows" + (canChange ? "; \(option: .id, "none") compares it" : "")
         }
         if column == data.roles.label?.column, !data.roles.unlabeledSplits.isEmpty { return "withheld in a split" }
         if column == data.roles.split?.column { return "names the split" }

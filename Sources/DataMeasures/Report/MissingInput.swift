@@ -1,7 +1,12 @@
+internal import QuorumCore
+
 /// An input that a check requires and the dataset lacks.
-enum MissingInput: CaseIterable {
-    case splits, splitsOrReference, label, texts, recordings, pictures, times, groups, identifiers, votes
-    case protectedColumns, parts, windows, reference
+enum MissingInput: String, CaseIterable {
+    case splits
+    case splitsOrReference = "splits_or_reference"
+    case label, texts, recordings, pictures, times, groups, identifiers, votes
+    case protectedColumns = "protected"
+    case parts, windows, reference
 
     /// The summary of a check that was skipped because this input is missing.
     var reason: String {
@@ -11,15 +16,15 @@ enum MissingInput: CaseIterable {
         case .label: "no column of labels was found"
         case .texts: "no column of texts was found"
         case .recordings: "no column of recordings was found"
-        case .pictures: "no column of pictures was found"
-        case .times: "no column of times was found; name one with --time"
+        case .pictures: "no column of images was found"
+        case .times: "no column of times was found; name one with \(option: .time)"
         case .groups: "no group column, such as speaker or user, was found"
         case .identifiers: "no identifier column was found"
         case .votes: "there are no votes: no columns that name a task, a worker and a label"
-        case .protectedColumns: "no protected column was specified (--protected) or detected by name"
+        case .protectedColumns: "no protected column was specified (\(option: .protected)) or detected by name"
         case .parts: "the examples do not have several parts, as chats and pairs do"
         case .windows: "the rows are not windows of a time series"
-        case .reference: "there is no reference, such as a benchmark (--reference FILE)"
+        case .reference: "there is no reference, such as a benchmark (\(option: .reference, "FILE"))"
         }
     }
 
@@ -29,7 +34,7 @@ enum MissingInput: CaseIterable {
         case .label: "a label"
         case .texts: "texts"
         case .recordings: "recordings"
-        case .pictures: "pictures"
+        case .pictures: "images"
         case .times: "times"
         case .groups: "groups"
         case .identifiers: "row identifiers"
@@ -44,20 +49,27 @@ enum MissingInput: CaseIterable {
     /// The command-line option that provides this input.
     var option: String? {
         switch self {
-        case .splits, .splitsOrReference: "--train FILE --test FILE"
-        case .label: "--label COLUMN"
-        case .texts: "--text COLUMN"
-        case .recordings: "--audio COLUMN"
-        case .times: "--time COLUMN"
-        case .groups: "--group COLUMN"
-        case .identifiers: "--id COLUMN"
+        case .splits, .splitsOrReference: "\(option: .train, "FILE") \(option: .test, "FILE")"
+        case .label: "\(option: .label, "COLUMN")"
+        case .texts: "\(option: .text, "COLUMN")"
+        case .recordings: "\(option: .audio, "COLUMN")"
+        case .times: "\(option: .time, "COLUMN")"
+        case .groups: "\(option: .group, "COLUMN")"
+        case .identifiers: "\(option: .id, "COLUMN")"
         case .pictures, .votes, .parts, .windows: nil
-        case .reference: "--reference FILE"
-        case .protectedColumns: "--protected COLUMN"
+        case .reference: "\(option: .reference, "FILE")"
+        case .protectedColumns: "\(option: .protected, "COLUMN")"
         }
     }
 }
 
 extension CheckOutcome {
     static func missingInput(_ input: MissingInput) -> CheckOutcome { .skipped(input.reason) }
+}
+
+extension CheckResult {
+    /// What the check was skipped for lack of. Some reasons go on after that of the missing input.
+    var missingInput: MissingInput? {
+        verdict == .skipped ? MissingInput.allCases.last { summary.hasPrefix($0.reason) } : nil
+    }
 }

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 
 /// The notes at the top of a report: what was compared, what was skipped, and why.
 enum ReportNotes {
@@ -41,7 +42,10 @@ enum ReportNotes {
     private static func label(_ data: PartitionedData) -> [String] {
         guard let label = data.roles.label else { return [] }
         guard label.choice != .given else { return ["the label is column '\(label.column)'"] }
-        return ["the label is column '\(label.column)', found \(label.choice.rawValue); use --label to choose another"]
+        return [
+            "the label is column '\(label.column)', found \(label.choice.rawValue); use \(option: .label) to choose "
+                + "another"
+        ]
     }
 }
 

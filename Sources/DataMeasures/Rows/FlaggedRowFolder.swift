@@ -1,6 +1,7 @@
 package import DatasetReader
 internal import DurableFiles
 internal import Foundation
+internal import QuorumCore
 
 /// A folder with one CSV file of flagged rows per check. It appears at its path only once it is complete.
 package struct FlaggedRowFolder {

@@ -1,4 +1,5 @@
 public import DatasetReader
+internal import QuorumCore
 internal import TableIO
 
 /// The rows of a dataset that are most similar to a query.
@@ -145,7 +146,7 @@ public struct NearestExamples: Sendable {
     }
 
     static func missingText(in data: MeasuredData) -> DatasetError {
-        DatasetError("no_text", sourceName(of: data), "no text column was found; name one with --text")
+        DatasetError("no_text", sourceName(of: data), "no text column was found; name one with \(option: .text)")
     }
 
     /// The name of the dataset in error messages.

@@ -1,9 +1,10 @@
 internal import DatasetReader
 internal import PictureAnalysis
+internal import QuorumCore
 
 /// Finds pictures that match a query despite resizing, recompression, mirroring, turning or slight cropping.
 enum PictureSearch {
-    static let method = "share of equal bits in the perceptual hashes of the pictures"
+    static let method = "share of equal bits in the perceptual hashes of the images"
 
     /// - Complexity: O(*n*) in the number of pixels. Every picture is decoded.
     static func nearest(
@@ -15,7 +16,7 @@ enum PictureSearch {
         let query = try reader.picture(at: .file(path)).map(PictureHash.init).mapError { problem in
             DatasetError(
                 "no_picture", path,
-                "the picture is \(problem.phrase); give another JPEG, PNG, WebP, GIF, TIFF or BMP file")
+                "the image is \(problem.phrase); give another JPEG, PNG, WebP, GIF, TIFF or BMP file")
         }.get()
         let pictures = SplitPictures(data, reader: reader)
         var nearest = TopMatches(limit: limit)

@@ -1,6 +1,7 @@
 internal import AudioAnalysis
 internal import CoreAlgorithms
 internal import DatasetReader
+internal import QuorumCore
 
 /// Finds recordings that match a query despite re-encoding, a change of gain or trimming.
 enum RecordingSearch {

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 internal import SemanticSimilarity
 internal import TableIO
 internal import TextSimilarity
@@ -32,7 +33,7 @@ struct Rewordings {
         }
         let isLarge = data.input.tables.reduce(0) { $0 + $1.rowCount } > maxDefaultRows
         return isLarge && !data.settings.isThorough
-            ? "more than \(Wording.count(maxDefaultRows)) rows are compared only with --thorough" : nil
+            ? "more than \(Wording.count(maxDefaultRows)) rows are compared only with \(option: .thorough)" : nil
     }
 
     static let reasonForTooFew =
@@ -100,7 +101,7 @@ struct Rewordings {
     /// How the rows were compared, for the end of a summary.
     var method: String {
         guard let embeddings = data.settings.embeddings else {
-            return ", by their words; --embed MODEL also finds freer rewordings and translations"
+            return ", by their words; \(option: .embed, "MODEL") also finds freer paraphrases and translations"
         }
         let missing = tables.joined().count(where: embeddings.vectors.isMissing)
         return ", by the vectors of \(embeddings.source)"

@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import TableScans
 
 /// What a settings file says that no option does. Every task of a distributed job knows it.
@@ -14,7 +15,7 @@ package struct Declarations: Codable, Equatable, Sendable {
             !used.contains(acceptance) && checks.contains { $0.id == acceptance.check }
         }
         let leftOut = !checks.isEmpty && rules.contains { rule in !checks.contains { $0.id == RuleCheck(rule).id } }
-        return ["the settings in \(path) were used" + (leftOut ? ", but --checks leaves out rules" : "")]
+        return ["the settings in \(path) were used" + (leftOut ? ", but \(option: .checks) leaves out rules" : "")]
             + unused.map { acceptance in
                 let hasOthers = checks.contains { $0.id == acceptance.check && $0.verdict > .pass }
                 return "line \(acceptance.line) of \(path) accepts a finding that \(acceptance.check) did not make; "

@@ -1,5 +1,6 @@
 package import DatasetReader
 internal import Foundation
+internal import QuorumCore
 internal import TableIO
 internal import TableScans
 internal import YAMLFiles
@@ -80,8 +81,8 @@ package struct SettingsFile {
         guard let error = error as? DatasetError, error.code == "unknown_column",
             let named = roleFields.first(where: { error.message.hasPrefix("there is no column '\($0.column)'") })
         else { return error }
-        let located = named.field.error("in \(error.path), \(error.message)")
-        return DatasetError(error.code, located.path, located.message)
+        let located = named.field.error("in \(error.path), \(error.reason)")
+        return DatasetError(error.code, located.path, located.reason)
     }
 
     private mutating func readFiles(_ field: (String) -> YAMLField?, _ locate: Locator) throws {

@@ -1,4 +1,5 @@
 public import DatasetReader
+internal import QuorumCore
 internal import YAMLFiles
 
 /// A YAML file that overrides default thresholds. It maps check ids to threshold names and values:

@@ -1,4 +1,5 @@
 package import DatasetReader
+internal import QuorumCore
 internal import TableIO
 
 /// The known correct labels, read from a file with the columns `task` and `label`.

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 
 /// Joins aggregated labels with gold labels by task.
 struct GoldMatch {

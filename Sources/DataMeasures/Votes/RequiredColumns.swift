@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 internal import TableIO
 
 /// Looks up and validates the columns that a file must have.
@@ -22,7 +23,8 @@ struct RequiredColumns {
             throw DatasetError("malformed", path, "column '\(name)' is binary; write it as text")
         }
         if !mayBeMissing, let row = (0..<column.count).first(where: { column.isNull($0) }) {
-            let remedy = mayBeEmpty ? "fill it in, drop the row, or write \"\" for an empty answer" : "fill it in"
+            let remedy: Message =
+                mayBeEmpty ? "fill it in, drop the row, or write \"\" for an empty answer" : "fill it in"
             throw DatasetError("missing_value", path, "row \(rowNumber(row)) has no \(name); \(remedy)")
         }
         guard !mayBeEmpty, case .utf8(let text) = column.storage else { return column }

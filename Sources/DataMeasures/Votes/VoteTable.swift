@@ -48,7 +48,8 @@ package struct VoteTable: Sendable {
         }
         guard found.table.rowCount > 0 else {
             if let other = DetectedVotes(source, chosen, areVotes: true, areRankings: true), other.table.rowCount > 0 {
-                throw DatasetError("empty", path, "its answers are rankings; combine them with --method copeland")
+                throw DatasetError(
+                    "empty", path, "its answers are rankings; combine them with \(option: .method, "copeland")")
             }
             throw DatasetError(
                 "empty", path,
@@ -76,7 +77,8 @@ package struct VoteTable: Sendable {
             structure = detectsLists ? detected : nil
             notes.append(
                 detectsLists
-                    ? "read as \(detected.description), whose parts are voted on; --kind chooses another reading"
+                    ? "read as \(detected.description), whose parts are voted on; \(option: .kind) chooses another "
+                        + "reading"
                     : "answers were compared as a whole; the method majority votes on each part of a list")
         }
         if structure ?? detected == .answers(.relations) {
@@ -104,7 +106,8 @@ package struct VoteTable: Sendable {
             answers = read.column
             notes += read.notes
         } else if detected == .rankings || ColumnName.snakeCased(names.label) == "ranking" {
-            notes.append("answers were compared as a whole; --method copeland combines rankings pair by pair")
+            notes.append(
+                "answers were compared as a whole; \(option: .method, "copeland") combines rankings pair by pair")
         }
         voteColumns.append(answers)
         self.notes = notes
@@ -145,8 +148,10 @@ package struct VoteTable: Sendable {
         }
         return DatasetError(
             "unknown_column", path,
-            "cannot find the task, worker and label columns among \(names); add --task COLUMN --worker COLUMN "
-                + "--label COLUMN, or pass --worker a comma-separated list with one column per worker")
+            "cannot find the task, worker and label columns among \(names); add \(option: .task, "COLUMN") "
+                + "\(option: .worker, "COLUMN") \(option: .label, "COLUMN"), or pass \(option: .worker) a "
+                + "comma-separated list with one column per worker"
+        )
     }
 
     package func task(_ code: Int) -> String { tasks.value(Int32(code)) }

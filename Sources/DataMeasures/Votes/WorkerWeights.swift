@@ -1,4 +1,5 @@
 package import DatasetReader
+internal import QuorumCore
 internal import TableIO
 
 /// Reads worker weights from a file with the columns `worker` and `weight`.

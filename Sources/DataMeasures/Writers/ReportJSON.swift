@@ -123,7 +123,7 @@ extension CheckResult {
     var value: ReportValue {
         [
             "id": .text(id), "verdict": .text(verdict.rawValue), "summary": .text(summary),
-            "advice": ReportValue(advice),
+            "advice": ReportValue(advice), "missing": ReportValue(missingInput?.rawValue),
             "cause": ReportValue(cause), "values": values, "examples": .list(examples),
             "findings": .list(findings.map { $0.reported(check: id) }),
         ]

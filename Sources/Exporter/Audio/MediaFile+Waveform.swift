@@ -1,4 +1,5 @@
 internal import AudioFeatures
+internal import QuorumCore
 
 extension MediaFile {
     /// The recording as a 16-bit mono WAV file.

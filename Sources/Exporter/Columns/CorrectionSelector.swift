@@ -73,7 +73,7 @@ struct CorrectionSelector: Sendable {
     /// - Throws: `ExportError` if no example met the conditions.
     func finish() throws(ExportError) {
         guard selected == 0 else { return }
-        let problem =
+        let problem: Message =
             switch model.map({ JSONBuilder.quoted($0.name) }) {
             case let name? where newLabels == 0: "people gave no label since model \(name) first predicted"
             case let name?: "no label since model \(name) first predicted corrects a prediction"

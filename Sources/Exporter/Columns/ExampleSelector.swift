@@ -39,7 +39,7 @@ struct ExampleSelector: Sendable {
         try groups.checkNoneIsMissing()
         try languages.checkNoneIsMissing()
         guard included == 0 else { return }
-        var remedy = "relax or remove one of the conditions"
+        var remedy: Message = "relax or remove one of the conditions"
         if filter.minSupport ?? 0 > maxSupport {
             remedy = "lower the minimum support to \(maxSupport) or less"
         } else if filter.minAgreement ?? 0 > maxAgreement {
@@ -75,7 +75,7 @@ struct ExampleSelector: Sendable {
 private struct Sightings: Sendable {
     private static let maxSamples = 8
 
-    let noun: String
+    let noun: Message
     var missing: Set<String>
     var samples: [String] = []
 

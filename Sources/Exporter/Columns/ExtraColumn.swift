@@ -6,7 +6,7 @@ package enum ExtraColumn: String, Sendable, Codable, CaseIterable, Comparable {
     case weight, annotators, normalized, speaker, imported
 
     /// One line for the command's help.
-    package var summary: String {
+    package var summary: Message {
         switch self {
         case .softLabels: "the number and share of votes for each answer"
         case .weight: "a sample weight from agreement and annotator reliability"
@@ -18,7 +18,7 @@ package enum ExtraColumn: String, Sendable, Codable, CaseIterable, Comparable {
     }
 
     /// Why the columns do not apply to such examples, or nil if they do.
-    package func obstacle(kind: TaskKind, hasAudio: Bool) -> String? {
+    package func obstacle(kind: TaskKind, hasAudio: Bool) -> Message? {
         switch self {
         case .normalized where kind.answerShape != .text: "a \(kind.rawValue) project has no transcripts"
         case .speaker where !hasAudio: "the version has no recordings"

@@ -73,8 +73,8 @@ struct ExtraColumns {
         case .weight: [weights.column]
         case .annotators: annotatorColumns
         case .normalized:
-            [ExportColumn("normalized_text", .string, column.summary) { .string($0.example.normalizedText) }]
-        case .speaker: [ExportColumn("speaker", .string, column.summary) { .string($0.example.speaker) }]
+            [ExportColumn("normalized_text", .string, column.summary.text) { .string($0.example.normalizedText) }]
+        case .speaker: [ExportColumn("speaker", .string, column.summary.text) { .string($0.example.speaker) }]
         case .imported: imported.columns
         }
     }

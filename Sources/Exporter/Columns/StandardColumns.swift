@@ -90,7 +90,7 @@ struct StandardColumns {
 
     /// For content with chunks that have a speaker or a channel of their own.
     var voice: [ExportColumn] {
-        let speaker = ExportColumn("speaker", .string, ExtraColumn.speaker.summary) { .string($0.example.speaker) }
+        let speaker = ExportColumn("speaker", .string, ExtraColumn.speaker.summary.text) { .string($0.example.speaker) }
         let channel = ExportColumn("channel", .int64, "the channel of the source, from 0; null for the mix of all") {
             ColumnValue($0.example.audio?.channel)
         }

@@ -1,4 +1,5 @@
 internal import DurableFiles
+internal import QuorumCore
 
 extension ExportError {
     init(_ error: FileError) {
@@ -8,7 +9,7 @@ extension ExportError {
             case .nameless: .invalidSettings
             case .unwritable, .full: .unwritable
             }
-        self.init(code, error.path, error.problem, remedy: error.remedy)
+        self.init(code, error.path, Message(verbatim: error.problem), remedy: Message(verbatim: error.remedy))
     }
 
     /// The error for a system call on `path` that has just failed and set `errno`.

@@ -1,5 +1,6 @@
 internal import DurableFiles
 internal import Glibc
+internal import QuorumCore
 
 /// Calls `body` with the content of a file, a block at a time.
 func readBlocks(of path: String, _ body: ([UInt8]) throws(ExportError) -> Void) throws(ExportError) {

@@ -1,4 +1,5 @@
 internal import FoundationEssentials
+internal import QuorumCore
 
 /// Encodes with sorted snake-case keys, so that equal values give equal bytes.
 ///

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// A recording in memory.
 package struct MediaFile: Sendable {
     let encoding: MediaEncoding

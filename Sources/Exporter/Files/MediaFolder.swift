@@ -1,5 +1,6 @@
 internal import DurableFiles
 internal import Glibc
+internal import QuorumCore
 
 /// Recordings in a local data folder.
 package struct MediaFolder: RecordingFiles {

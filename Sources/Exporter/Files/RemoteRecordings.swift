@@ -1,4 +1,5 @@
 package import MediaStorage
+internal import QuorumCore
 
 /// Recordings in remote storage. To hide latency, it lists sizes one source at a time.
 package actor RemoteRecordings: RecordingFiles {

@@ -16,19 +16,19 @@ protocol DatasetFormat: Sendable {
     static func footprint(of example: Example, mediaSize: Int64, extraSize: Int64, kind: TaskKind) -> Int64
 
     /// Why the format cannot hold an example, such as "tie"; nil if it can. The manifest counts examples by reason.
-    static func skipReason(for example: Example) -> String?
+    static func skipReason(for example: Example) -> Message?
 
     /// The same, for a format that has styles. The default ignores them.
-    static func skipReason(for example: Example, styles: [ExportStyle]) -> String?
+    static func skipReason(for example: Example, styles: [ExportStyle]) -> Message?
 
     /// Why the format cannot hold a question, although it holds others of that kind. The default is nil.
-    static func obstacle(to question: QuestionSettings) -> String?
+    static func obstacle(to question: QuestionSettings) -> Message?
 
     /// Why a task of a form is no example. By default, it is none if the exported question has no label.
-    static func skipReason(in task: FormTask) -> String?
+    static func skipReason(in task: FormTask) -> Message?
 
     /// What may surprise the user in how an example is written. The default is nil.
-    static func caveat(for example: Example) -> String?
+    static func caveat(for example: Example) -> Message?
 
     /// The key by which the writer sorts a shard, so that the lineage can give each example's row.
     ///
@@ -61,15 +61,15 @@ extension DatasetFormat {
         mediaSize + extraSize + example.strings.reduce(40) { $0 + Int64($1?.utf8.count ?? 0) }
     }
 
-    static func skipReason(for example: Example) -> String? { nil }
+    static func skipReason(for example: Example) -> Message? { nil }
 
-    static func skipReason(for example: Example, styles: [ExportStyle]) -> String? { skipReason(for: example) }
+    static func skipReason(for example: Example, styles: [ExportStyle]) -> Message? { skipReason(for: example) }
 
-    static func skipReason(in task: FormTask) -> String? { task.skipReason }
+    static func skipReason(in task: FormTask) -> Message? { task.skipReason }
 
-    static func obstacle(to question: QuestionSettings) -> String? { nil }
+    static func obstacle(to question: QuestionSettings) -> Message? { nil }
 
-    static func caveat(for example: Example) -> String? { nil }
+    static func caveat(for example: Example) -> Message? { nil }
 
     static func sortKey(of example: Example) -> String? { nil }
 

@@ -1,3 +1,5 @@
+package import QuorumCore
+
 /// Another way to write a format, for trainers that do not read the usual one.
 package enum ExportStyle: String, Sendable, Codable, CaseIterable {
     case messages
@@ -5,7 +7,7 @@ package enum ExportStyle: String, Sendable, Codable, CaseIterable {
     case stringArguments = "string-arguments"
     case alternativeAnswers = "alternative-answers"
 
-    package var summary: String {
+    package var summary: Message {
         switch self {
         case .messages: "write plain texts as chat messages, so that a chat model's template is applied"
         case .emptyPrompts: "keep pairs of chats that share no first turn, which DPO and KTO refuse"

@@ -33,7 +33,7 @@ package struct FormatInfo: Sendable {
     package var aliases: [String] = []
     package let title: String
     /// One line on which files are written and what reads them.
-    package let summary: String
+    package let summary: Message
     /// The kinds of project that the format can hold.
     package var kinds = Set(TaskKind.allCases)
     /// The media that the format can hold.

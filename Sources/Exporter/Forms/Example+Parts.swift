@@ -31,7 +31,7 @@ extension Example {
         else { return [] }
         return segments.enumerated().map { number, segment in
             let utterance = Utterance(segment, isLabeled: parent.hasLabels, in: audio)
-            let reason = utterance.samples.isEmpty ? "no samples" : task.skipReason(ofElement: number)
+            let reason = utterance.samples.isEmpty ? Message("no samples") : task.skipReason(ofElement: number)
             let own = question.flatMap { task.label(of: $0, element: number) }
             return narrowed(
                 to: TaskPart(number, .segment(utterance), votes: votes?[number] ?? [], skipReason: reason),
@@ -82,7 +82,7 @@ extension Ranking {
     fileprivate var choices: [String] { pairs.map { choice(between: $0.a, and: $0.b).rawValue } }
 
     /// For each pair, why it would teach nothing because options have the same text.
-    fileprivate func skipReasons(among texts: [String]) -> [String?] {
+    fileprivate func skipReasons(among texts: [String]) -> [Message?] {
         let firsts = texts.map { texts.firstIndex(of: $0) }
         let preferences = pairs.map { pair -> [Int?]? in
             let winner = choice(between: pair.a, and: pair.b)
@@ -91,7 +91,7 @@ extension Ranking {
         }
         let all = Set(preferences.compactMap { $0 })
         var seen: Set<[Int?]> = []
-        return preferences.map { preference -> String? in
+        return preferences.map { preference -> Message? in
             guard let preference else { return nil }
             if preference[0] == preference[1] { return "identical responses" }
             if all.contains([preference[1], preference[0]]) { return "ranked both ways" }

@@ -27,7 +27,7 @@ extension ExportFormat {
         guard let question = project.questions.first(where: { $0.name == name }) else {
             throw ExportError(
                 .invalidSettings, "question \(JSONBuilder.quoted(name))", "the project does not ask it",
-                remedy: "choose one of " + project.questions.map(\.name).joined(separator: ", "))
+                remedy: "choose one of \(project.questions.map(\.name).joined(separator: ", "))")
         }
         guard case let form = project.form, form.encoding == .object else { return nil }
         guard let obstacle = obstacle(to: question, of: form) else { return question }
@@ -35,7 +35,7 @@ extension ExportFormat {
         throw ExportError(
             .format, "question \(JSONBuilder.quoted(name))", obstacle,
             remedy: others.isEmpty
-                ? "export the whole form as parquet" : "choose one of " + others.joined(separator: ", "))
+                ? "export the whole form as parquet" : "choose one of \(others.joined(separator: ", "))")
     }
 
     private func impliedQuestion(of project: Project) throws(ExportError) -> QuestionSettings? {
@@ -46,21 +46,21 @@ extension ExportFormat {
         guard fitting.count <= 1 else {
             throw ExportError(
                 .invalidSettings, rawValue, "this format holds one question, and several fit",
-                remedy: "choose one with --question: " + fitting.map(\.name).joined(separator: ", "))
+                remedy: "choose one with \(option: .question): \(fitting.map(\.name).joined(separator: ", "))")
         }
         if let only = fitting.first { return only }
         let others = Self.allCases.filter { $0.suits(form) }
         let kinds = info.kinds.subtracting([.form]).map(\.rawValue).sorted().joined(separator: " or ")
-        let problem =
+        let problem: Message =
             form.questions.contains { info.kinds.contains($0.kind) }
             ? "this format can hold neither this form nor one of its questions"
             : "this format needs a \(kinds) question, and the form has none"
         throw ExportError(
             .format, rawValue, problem,
-            remedy: "choose one of " + others.map(\.rawValue).joined(separator: ", "))
+            remedy: "choose one of \(others.map(\.rawValue).joined(separator: ", "))")
     }
 
-    private func obstacle(to question: QuestionSettings, of form: Form) -> String? {
+    private func obstacle(to question: QuestionSettings, of form: Form) -> Message? {
         guard question.isVoted else { return "a comment has no label" }
         guard question.each == nil || form.segments(of: question) != nil && question.kind.medium != .text else {
             return "it has several labels for each task"

@@ -47,17 +47,17 @@ final class FormTask: Sendable {
     }
 
     /// Why the view has no row for the task.
-    var skipReason: String? {
+    var skipReason: Message? {
         view.extracted.map(elementCount) == 0 ? "no segments" : skipReason(ofElement: 0)
     }
 
-    func skipReason(ofElement element: Int) -> String? {
+    func skipReason(ofElement element: Int) -> Message? {
         guard let question = view.extracted, label(of: question, element: element) == nil else { return nil }
         return answer.asks(question, about: element, of: view.form) ? "question left blank" : "question not asked"
     }
 
     /// Says that the view has the ends of relations without the relations.
-    var caveat: String? {
+    var caveat: Message? {
         guard let ends = view.extracted?.name,
             view.form.questions.contains(where: {
                 $0.kind == .relations && $0.on == ends && answer.members[$0.name]?.elements?.isEmpty == false

@@ -15,9 +15,9 @@ final class TaskPart: Sendable {
     /// What each answer says about it.
     let votes: [VersionVote]
     /// Why it is no row.
-    let skipReason: String?
+    let skipReason: Message?
 
-    init(_ number: Int, _ subject: Subject, votes: [VersionVote] = [], skipReason: String? = nil) {
+    init(_ number: Int, _ subject: Subject, votes: [VersionVote] = [], skipReason: Message? = nil) {
         self.number = number
         self.subject = subject
         self.votes = votes

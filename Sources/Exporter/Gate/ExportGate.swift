@@ -14,9 +14,9 @@ extension ExportGate {
         guard result.stopsExport else { return result }
         var refusal = ExportError(
             .gateFailed, "version \(rows.version.name)",
-            "the quality gate stopped the export: " + result.failures.map(\.description).joined(separator: "; "),
-            remedy: "fix the data and freeze a new version, export anyway with --accept \"REASON\", "
-                + "or choose other checks with --fail-on")
+            "the quality gate stopped the export: \(result.failures.map(\.description).joined(separator: "; "))",
+            remedy: "fix the data and freeze a new version, export anyway with \(option: .accept) \"REASON\", "
+                + "or choose other checks with \(option: .failOn)")
         refusal.gate = result
         throw refusal
     }

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// Facts about a dataset that only its publisher knows, for the dataset card and the Croissant file.
 package struct ExportMetadata: Sendable, Hashable, Codable {
     /// Where the dataset is published.

@@ -109,6 +109,8 @@ package struct Manifest: Sendable, Hashable, Codable {
     package let truncated: Int?
     /// What may surprise in how rows were written; nil if nothing does.
     package let warnings: [String]?
+    /// The same warnings in parts, so that the pages can translate them.
+    let caveats: [Skipped]?
     /// Nil in exports of releases that had no gate.
     package let gate: GateResult?
 
@@ -140,12 +142,14 @@ package struct Manifest: Sendable, Hashable, Codable {
         self.files = files
         options = context.options == ExportOptions() ? nil : context.options
         filtered = survey.filtered > 0 ? survey.filtered : nil
-        let skipped = survey.skipped.sorted { $0.key < $1.key }.map { Skipped(reason: $0.key, rows: $0.value) }
+        let skipped = survey.skipped.sorted { $0.key < $1.key }.map { Skipped(reason: $0.key.text, rows: $0.value) }
         self.skipped = skipped.isEmpty ? nil : skipped
         removedTags = RemovedTags(survey.removedTags)
         projectTags = tags?.declared
         truncated = survey.truncated > 0 ? survey.truncated : nil
         warnings = survey.caveats.isEmpty ? nil : survey.warnings
+        let caveats = survey.caveats.sorted { $0.key < $1.key }.map { Skipped(reason: $0.key.text, rows: $0.value) }
+        self.caveats = caveats.isEmpty ? nil : caveats
         self.gate = gate
     }
 

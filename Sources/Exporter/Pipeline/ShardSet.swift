@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// The shards of a running export. Each is opened for its first example and finished after its last.
 final class ShardSet {
     private final class OpenShard {

@@ -11,7 +11,7 @@ struct TranscriptTags: Sendable {
         /// The tags as they were written.
         var tags: [String] = []
 
-        var caveat: String? {
+        var caveat: Message? {
             text.utf8.contains(UInt8(ascii: "["))
                 ? "text in square brackets was kept, because it may not be a tag" : nil
         }

@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import TableIO
 
 /// Writes a shard as Parquet or as an Arrow stream, with exactly the Arrow types that `datasets` uses for its features.

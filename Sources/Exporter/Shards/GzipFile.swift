@@ -1,4 +1,5 @@
 internal import CZlib
+internal import QuorumCore
 
 /// An export file in gzip format. Its header has no name or time, so equal content gives equal bytes.
 final class GzipFile {

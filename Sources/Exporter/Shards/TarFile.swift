@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import Tar
 
 /// An export file in tar format, written one member at a time.

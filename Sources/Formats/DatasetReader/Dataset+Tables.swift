@@ -1,3 +1,4 @@
+internal import QuorumCore
 public import TableIO
 
 extension Dataset {

@@ -1,17 +1,27 @@
+public import QuorumCore
+
 /// Why data cannot be read.
-public struct DatasetError: Error, Equatable, Sendable, CustomStringConvertible {
+public struct DatasetError: Error, Explained, Equatable, Sendable, CustomStringConvertible {
     public let code: String
     public let path: String
     /// What is wrong and what to do about it.
-    public let message: String
+    public var message: String { reason.text }
+    package let reason: Message
 
-    public init(_ code: String, _ path: String, _ message: String) {
-        self.code = code
-        self.path = path
-        self.message = message
+    @_disfavoredOverload
+    public init(_ code: String, _ path: String, _ message: some StringProtocol) {
+        self.init(code, path, Message(verbatim: String(message)))
     }
 
-    public var description: String { "\(path): \(message)" }
+    package init(_ code: String, _ path: String, _ reason: Message) {
+        self.code = code
+        self.path = path
+        self.reason = reason
+    }
+
+    public var description: String { explanation.text }
+
+    package var explanation: Message { "\(path): \(reason)" }
 }
 
 extension DatasetError {

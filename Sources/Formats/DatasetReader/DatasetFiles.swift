@@ -1,3 +1,4 @@
+internal import QuorumCore
 package import TableIO
 
 /// Loads datasets from files.
@@ -102,7 +103,8 @@ public enum DatasetFiles {
     static func requireNoSplitColumn(_ roles: ColumnRoles, _ path: String) throws(DatasetError) {
         guard let column = roles.split, column.choice == .given else { return }
         throw DatasetError(
-            "usage", path, "the files already define the splits; leave --split \(column.column) out, or name one file")
+            "usage", path,
+            "the files already define the splits; leave \(option: .split, column.column) out, or name one file")
     }
 }
 

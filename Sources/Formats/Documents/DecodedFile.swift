@@ -1,10 +1,11 @@
+internal import QuorumCore
 internal import TableIO
 
 /// A text file's content as valid UTF-8.
 struct DecodedFile {
     let utf8: [UInt8]
     let encoding: String
-    let warnings: [String]
+    let warnings: [Message]
 
     /// Browsers read these declarations as the larger encoding, and pages rely on that.
     private static let supersets = [
@@ -19,7 +20,7 @@ struct DecodedFile {
         do {
             table = try TableReader.readText(path, encoding: encoding)
         } catch {
-            throw TableError(error.code, name, error.message)
+            throw TableError(error.code, name, error.reason)
         }
         guard case .utf8(let column) = table.columns[0].storage else { preconditionFailure("a text is one cell") }
         guard column.bytes.count <= Document.maxTextBytes else { throw Document.tooLong(name) }
@@ -29,9 +30,9 @@ struct DecodedFile {
         utf8 = Array(String(decoding: column.bytes, as: UTF8.self).utf8)
         self.encoding = table.encoding ?? "utf-8"
         // UTF-16 and UTF-32 are detected reliably.
-        let guesses = self.encoding.hasPrefix("utf-") ? [] : table.notes.map(\.message)
+        let guesses = self.encoding.hasPrefix("utf-") ? [] : table.notes.map(\.reason)
         warnings =
-            guesses + (utf8 == column.bytes ? [] : ["bytes that are not valid UTF-8 were replaced with \u{FFFD}"])
+            guesses + (utf8 == column.bytes ? [] : ["bytes that are not valid UTF-8 were replaced with �"])
     }
 
     /// Uses the encoding that the page declares, unless it is valid Unicode: editors convert pages without changing

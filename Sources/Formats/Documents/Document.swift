@@ -1,5 +1,6 @@
 internal import CMarkdown
 internal import Glibc
+package import QuorumCore
 package import TableIO
 
 /// The text of a document as a reader sees it, without markup.
@@ -17,7 +18,7 @@ package struct Document: Sendable {
     /// nil for a binary format.
     package private(set) var encoding: String?
     /// What was guessed or left out.
-    package private(set) var warnings: [String] = []
+    package private(set) var warnings: [Message] = []
 
     package var text: String { String(decoding: utf8, as: UTF8.self) }
 
@@ -100,8 +101,8 @@ package struct PageMark: Sendable {
 
 /// What the reader of a format finds in a file.
 struct Extract {
-    static let struckTextWarning = "left out text that is struck through"
+    static let struckTextWarning: Message = "left out text that is struck through"
 
     var paragraphs: [Paragraph]
-    var warnings: [String] = []
+    var warnings: [Message] = []
 }

@@ -1,4 +1,5 @@
 import CExpat
+import QuorumCore
 
 extension ConfigTag {
     private static let maxTags = 20_000

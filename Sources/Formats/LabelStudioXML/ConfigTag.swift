@@ -1,3 +1,5 @@
+package import QuorumCore
+
 /// An XML element of a labeling configuration.
 ///
 /// In Label Studio's terms, an *object* such as `<Text value="$text"/>` shows a field of the task's data, and a
@@ -41,9 +43,9 @@ package struct ConfigTag {
 /// A labeling configuration that cannot be used.
 package struct LabelConfigError: Error, Equatable {
     /// What is wrong and how to fix it.
-    package let message: String
+    package let message: Message
 
-    package init(_ message: String) {
+    package init(_ message: Message) {
         self.message = message
     }
 }

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// The format of a file, from its name and its first bytes.
 struct DetectedFormat {
     let format: TableFormat

@@ -1,7 +1,8 @@
 internal import Glibc
+public import QuorumCore
 
 /// Why a table could not be read or written.
-public struct TableError: Error, Equatable, Sendable, CustomStringConvertible {
+public struct TableError: Error, Explained, Equatable, Sendable, CustomStringConvertible {
     public enum Code: String, Sendable {
         case missingFile = "missing_file"
         case unreadable
@@ -19,14 +20,20 @@ public struct TableError: Error, Equatable, Sendable, CustomStringConvertible {
     public let code: Code
     public let path: String
     /// What is wrong, where in the file, and what to do about it.
-    public let message: String
+    public var message: String { reason.text }
+    package let reason: Message
     /// The one-based row, not counting the header; nil if the error is about the whole file.
     public let row: Int?
 
-    public init(_ code: Code, _ path: String, _ message: String, row: Int? = nil) {
+    @_disfavoredOverload
+    public init(_ code: Code, _ path: String, _ message: some StringProtocol, row: Int? = nil) {
+        self.init(code, path, Message(verbatim: String(message)), row: row)
+    }
+
+    package init(_ code: Code, _ path: String, _ reason: Message, row: Int? = nil) {
         self.code = code
         self.path = path
-        self.message = message
+        self.reason = reason
         self.row = row
     }
 
@@ -34,9 +41,12 @@ public struct TableError: Error, Equatable, Sendable, CustomStringConvertible {
     static func outOfMemory(_ path: String) -> TableError {
         var limit = rlimit()
         let isLimited = getrlimit(__rlimit_resource_t(RLIMIT_DATA.rawValue), &limit) == 0 && limit.rlim_cur != .max
-        let memory = isLimited ? "the memory limit of \(limit.rlim_cur / 1_000_000) MB" : "the available memory"
+        let memory: Message =
+            isLimited ? "the memory limit of \(limit.rlim_cur / 1_000_000) MB" : "the available memory"
         return TableError(.unreadable, path, "it expands beyond \(memory); split it into smaller files")
     }
 
-    public var description: String { "\(path): \(message)" }
+    public var description: String { explanation.text }
+
+    package var explanation: Message { "\(path): \(reason)" }
 }

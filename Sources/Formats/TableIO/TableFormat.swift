@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// A file format that holds a table.
 public enum TableFormat: String, CaseIterable, Sendable {
     /// Separated by commas (RFC 4180) or semicolons; the first row names the columns.
@@ -40,11 +42,10 @@ public enum TableFormat: String, CaseIterable, Sendable {
         let fileExtension = Self.extension(of: path)
         guard let format = Self.allCases.first(where: { $0.extensions.contains(fileExtension) }) else {
             let known = Self.allCases.flatMap(\.extensions).map { "." + $0 }.joined(separator: ", ")
-            throw TableError(
-                .unknownFormat, path,
-                (fileExtension.isEmpty
-                    ? "the name has no extension" : "'.\(fileExtension)' is not a supported table extension")
-                    + "; name the file with one of \(known)")
+            let problem: Message =
+                fileExtension.isEmpty
+                ? "the name has no extension" : "'.\(fileExtension)' is not a supported table extension"
+            throw TableError(.unknownFormat, path, "\(problem); name the file with one of \(known)")
         }
         self = format
     }

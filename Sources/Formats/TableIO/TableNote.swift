@@ -1,3 +1,5 @@
+package import QuorumCore
+
 /// An assumption that a reader made about a file: it has no header, it is not UTF-8, lines above the table were
 /// skipped.
 ///
@@ -26,10 +28,16 @@ public struct TableNote: Hashable, Sendable {
 
     public let code: Code
     /// A sentence without a final period. It mentions the option that overrides the assumption, if there is one.
-    public let message: String
+    public var message: String { reason.text }
+    package let reason: Message
 
-    public init(_ code: Code, _ message: String) {
+    @_disfavoredOverload
+    public init(_ code: Code, _ message: some StringProtocol) {
+        self.init(code, Message(verbatim: String(message)))
+    }
+
+    package init(_ code: Code, _ reason: Message) {
         self.code = code
-        self.message = message
+        self.reason = reason
     }
 }

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// Reads whole files as tables.
 public enum TableReader {
     /// Reads all columns and rows of a file, in order.

@@ -1,12 +1,16 @@
+package import QuorumCore
+
 /// Why a transcript cannot be read.
-package struct TranscriptError: Error, Equatable, Sendable, CustomStringConvertible {
+package struct TranscriptError: Explained, Equatable, Sendable, CustomStringConvertible {
     package let path: String
     /// One-based; nil if the error is about the whole file.
     package let line: Int?
     /// What is wrong and what to do.
-    package let message: String
+    package let message: Message
 
-    package var description: String { "\(path): \(line.map { "line \($0): " } ?? "")\(message)" }
+    package var description: String { explanation.text }
+
+    package var explanation: Message { "\(path): \(line.map { "line \($0): " } ?? "")\(message)" }
 }
 
 /// A decoded file, as the readers get it.
@@ -14,11 +18,11 @@ struct TranscriptText {
     let path: String
     let utf8: [UInt8]
 
-    func error(line: Int? = nil, _ message: String) -> TranscriptError {
+    func error(line: Int? = nil, _ message: Message) -> TranscriptError {
         TranscriptError(path: path, line: line, message: message)
     }
 
-    func error(at offset: Int, _ message: String) -> TranscriptError {
+    func error(at offset: Int, _ message: Message) -> TranscriptError {
         let before = utf8.prefix(offset)
         return error(line: max(before.count { $0 == 0x0A }, before.count { $0 == 0x0D }) + 1, message)
     }
@@ -29,6 +33,6 @@ struct TranscriptContent {
     var tool: String
     var transcripts: [TimedTranscript]
     var isTranslation = false
-    var notes: [String] = []
-    var losses: [String] = []
+    var notes: [Message] = []
+    var losses: [Message] = []
 }

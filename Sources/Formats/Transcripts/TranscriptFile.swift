@@ -1,3 +1,4 @@
+package import QuorumCore
 internal import TableIO
 
 /// The timed transcripts in a file of any `TranscriptFormat`.
@@ -11,9 +12,9 @@ package struct TranscriptFile: Sendable {
     /// Whether the text is an English translation of what was said.
     package let isTranslation: Bool
     /// How the file was understood, such as which tiers were read.
-    package let notes: [String]
+    package let notes: [Message]
     /// Text that is in no segment, because its times are damaged.
-    package let losses: [String]
+    package let losses: [Message]
 
     /// - Parameters:
     ///   - name: The file's own name, if `path` has another.
@@ -58,20 +59,20 @@ package struct TranscriptFile: Sendable {
         losses = content.losses
     }
 
-    private static func read(_ path: String, encoding: String?) throws(TranscriptError) -> (TranscriptText, [String]) {
+    private static func read(_ path: String, encoding: String?) throws(TranscriptError) -> (TranscriptText, [Message]) {
         let table: Table?
         do {
             let length = try TableReader.readStart(path, length: maxBytes + 1, encoding: encoding).utf8.count
             table = length > maxBytes ? nil : try TableReader.readText(path, encoding: encoding)
         } catch {
-            throw TranscriptError(path: path, line: nil, message: error.message)
+            throw TranscriptError(path: path, line: nil, message: error.reason)
         }
         guard let table, case .utf8(let column) = table.columns[0].storage else {
             throw TranscriptError(
                 path: path, line: nil, message: "it has more than \(maxBytes >> 20) MB; split it by recording")
         }
         let repaired = String(decoding: column.bytes, as: UTF8.self)
-        return (TranscriptText(path: path, utf8: Array(repaired.utf8)), table.notes.map(\.message))
+        return (TranscriptText(path: path, utf8: Array(repaired.utf8)), table.notes.map(\.reason))
     }
 
     private static func captions(_ text: TranscriptText, tool: String, for use: TranscriptUse) throws(TranscriptError)
@@ -79,7 +80,7 @@ package struct TranscriptFile: Sendable {
     {
         let captions = Captions(text.utf8, findsTurns: use != .words)
         if captions.captions.isEmpty, let first = captions.skipped.first {
-            throw text.error(line: first.line, "\(first.reason.rawValue); write 00:00:01,000 --> 00:00:02,500")
+            throw text.error(line: first.line, "\(first.reason.message); write 00:00:01,000 --> 00:00:02,500")
         }
         var transcript = captions.transcript
         transcript.segments = transcript.segments.compactMap(RecogniserMarks.removed)

@@ -1,3 +1,4 @@
+package import QuorumCore
 internal import TableIO
 
 /// A file format for timed transcripts.
@@ -43,7 +44,7 @@ package enum TranscriptFormat: String, Sendable, CaseIterable {
     }
 
     /// Completes "read as".
-    package var title: String {
+    package var title: Message {
         switch self {
         case .whisper: "a recogniser's JSON"
         case .whisperTable: "a table of timed segments"

@@ -1,4 +1,5 @@
 package import DatasetReader
+internal import QuorumCore
 
 extension YAMLField {
     /// Aliases let a small file stand for a huge tree.
@@ -14,11 +15,11 @@ extension YAMLField {
         do {
             self.init(node: try YAMLReader.node(of: text, maxSize: Self.maxSize), path: "", file: path, code: code)
         } catch {
-            let problem =
+            let problem: Message =
                 error.problem.map { ", column \(error.column): this is neither YAML nor JSON: \($0)" }
                 ?? ": the file can have at most \(YAMLReader.maxDepth) levels and \(Self.maxSize >> 20) MB with its "
                 + "aliases expanded; simplify it"
-            throw DatasetError(syntaxCode ?? code, path, "line \(error.line)" + problem)
+            throw DatasetError(syntaxCode ?? code, path, "line \(error.line)\(problem)")
         }
     }
 

@@ -1,4 +1,5 @@
 package import DatasetReader
+package import QuorumCore
 
 /// A value of a YAML file with its path, such as `columns.age.min`. Its errors name the file, the line and that path.
 package struct YAMLField {
@@ -18,15 +19,16 @@ package struct YAMLField {
     /// Whether a key has no value.
     package var isNull: Bool { if case .null = node.content { true } else { false } }
 
-    package func error(_ problem: String) -> DatasetError {
+    package func error(_ problem: Message) -> DatasetError {
         if case .option(let name) = node.origin { return DatasetError("usage", name, problem) }
         return DatasetError(
-            code, file, [line > 0 ? "line \(line)" : "", path, problem].filter { !$0.isEmpty }.joined(separator: ": "))
+            code, file,
+            [line > 0 ? "line \(line)" : "", "\(path)", problem].filter { !$0.text.isEmpty }.joined(by: ": "))
     }
 
     /// The error for a value that is not of the expected kind.
-    package func expected(_ kind: String) -> DatasetError {
-        let found =
+    package func expected(_ kind: Message) -> DatasetError {
+        let found: Message =
             switch node.content {
             case .null: "nothing"
             case .scalar(let text): "'\(text.prefix(40))'"
@@ -39,10 +41,10 @@ package struct YAMLField {
     /// The error for a name that is not among `names`.
     ///
     /// - Parameter kind: What the name should be, such as "column".
-    package func unknown(_ kind: String, _ name: String, among names: [String]) -> DatasetError {
+    package func unknown(_ kind: Message, _ name: String, among names: [String]) -> DatasetError {
         let listed = names.prefix(20).joined(separator: ", ") + (names.count > 20 ? ", …" : "")
-        let remedy = Suggestion.nearest(to: name, among: names).map { "did you mean '\($0)'?" }
-        return error("unknown \(kind) '\(name)'; \(remedy ?? "use one of: \(listed)")")
+        let remedy: Message? = Suggestion.nearest(to: name, among: names).map { "did you mean '\($0)'?" }
+        return error("unknown \(kind) '\(name)'; \(remedy ?? Message("use one of: \(listed)"))")
     }
 
     package func text() throws -> String {
@@ -80,7 +82,7 @@ package struct YAMLField {
         return integer
     }
 
-    package func choice<Choice: RawRepresentable & CaseIterable>(_ kind: String) throws -> Choice
+    package func choice<Choice: RawRepresentable & CaseIterable>(_ kind: Message) throws -> Choice
     where Choice.RawValue == String {
         let name = try text()
         guard let choice = Choice(rawValue: name) else {

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// A mapping in a YAML file. It records the keys that are looked up, so that any other key can be reported as unknown.
 package final class YAMLMapping {
     package let field: YAMLField

@@ -80,12 +80,12 @@ struct Authorizer: Sendable {
             guard let role = authorization.membership?.role, role.may(permission) else {
                 throw DomainError.forbidden(
                     "Your role in this project does not allow this; ask a manager for one of these roles: "
-                        + permission.roleNames.joined(separator: ", ") + ".")
+                        + "\(permission.roleNames.joined(separator: ", ")).")
             }
         }
     }
 
-    private static func message(forMissing scopes: Set<TokenScope>) -> String {
+    private static func message(forMissing scopes: Set<TokenScope>) -> Message {
         guard !scopes.isEmpty else { return "No API token may do this; log in with name and password." }
         return
             "This API token lacks the scope for this call; create one with \(scopes.names.joined(separator: " or "))."

@@ -26,7 +26,7 @@ struct LoginThrottle: Sendable {
     let store: LabelStore
     var rules = Self.rules
     /// The start of the error message.
-    var errorMessage = "Too many wrong passwords for this name"
+    var errorMessage: Message = "Too many wrong passwords for this name"
 
     /// Counts an attempt up front, so that concurrent attempts cannot exceed the limit. `succeeded` resets the count.
     ///

@@ -2,6 +2,7 @@ import Foundation
 import LabelServices
 package import LabelStore
 import LabelWorker
+import QuorumCore
 
 /// Guards the creation of the first admin with a token that is shown only in the server's terminal and data folder.
 ///

@@ -1,4 +1,5 @@
 import LabelServices
+import QuorumCore
 
 /// The rules for the names of skills, such as `arabic` or `medical terms`.
 enum Skill {

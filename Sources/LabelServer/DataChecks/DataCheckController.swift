@@ -96,7 +96,7 @@ struct DataCheckController: Controller {
             response: .file("*/*")
         ) { request, context in
             let file = context.parameters.getCatchAll().map { $0.removingPercentEncoding ?? "" }
-            let missing = "The data check has no such file; run it, and see its outcome for the files."
+            let missing: Message = "The data check has no such file; run it, and see its outcome for the files."
             guard !file.isEmpty, file.allSatisfy(\.isSafePathComponent) else { throw DomainError.notFound(missing) }
             let folder = try await checks.results(of: context.id("check"), of: context.user)
             return try await FileServer().response(

@@ -13,9 +13,11 @@ struct DataCheckJSON: Codable, Sendable, NamedSchema {
     /// How far checking or correcting is, from 0 to 1; null while it waits for its turn, and afterwards.
     @Nullable var progress: Double?
     /// Why the last step failed.
-    @Nullable var failure: String?
+    @Nullable var failure: Message?
     /// The uploaded tables.
     let files: [DataCheck.File]
+    /// The first members of uploaded archives that are neither tables nor settings.
+    let unread: [String]
     /// The choices of its last run.
     @Nullable var settings: DataCheck.Settings?
     /// What that run produced, once it is done.
@@ -33,8 +35,9 @@ struct DataCheckJSON: Codable, Sendable, NamedSchema {
         id = check.id
         state = check.state
         self.progress = progress
-        failure = check.failure
+        failure = check.failure.map(Message.init(stored:))
         files = check.files
+        unread = check.unread ?? []
         settings = check.settings
         outcome = check.outcome
         project = check.project

@@ -72,7 +72,7 @@ final class DataCheckRunner: Sendable {
     }
 
     /// What to tell the user about a step that has failed.
-    func message(for error: any Error) -> String {
+    func message(for error: any Error) -> Message {
         if let failure = error as? JobFailure { return failure.message }
         logger.error("A data check failed", metadata: ["error": "\(error)"])
         return "The server failed; try again, or ask the operator to check the log."

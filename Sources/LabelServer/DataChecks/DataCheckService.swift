@@ -6,6 +6,7 @@ import LabelWorker
 import Logging
 import NIOCore
 import QuorumCore
+import TableIO
 
 /// Keeps datasets from elsewhere, checks and cleans them, and has a project correct their labels.
 struct DataCheckService: Sendable {
@@ -66,11 +67,12 @@ struct DataCheckService: Sendable {
     }
 
     func add(_ bytes: ByteStream, named name: String, to id: DataCheck.ID, of owner: User) async throws -> DataCheck {
-        let name = try FieldRules.name(name, field: "filename", maxLength: Self.maxFilenameBytes)
-        guard name.isSafePathComponent, name.utf8.count <= Self.maxFilenameBytes else {
-            throw DomainError.invalid("filename", "The file's name is too long, or is not a plain name; rename it.")
-        }
+        let name = try Self.filename(name)
         let known = try await check(id, of: owner)
+        if Archive.fileExtension(of: name) != nil, !Self.isTable(name) {
+            try requireNoProject(known)
+            return try await add(archive: bytes, named: name, to: id, of: owner)
+        }
         if !Self.isSettings(name) {
             // Text files would be read as one example each, but a settings file may name them as lists of words.
             let hasSettings = known.files.contains { Self.isSettings($0.name) }
@@ -187,9 +189,49 @@ struct DataCheckService: Sendable {
             } catch {
                 guard !Task.isCancelled else { return }
                 let message = runner.message(for: error)
-                _ = try? await change(check.id, of: owner) { ($0.state, $0.failure) = (.failed, message) }
+                _ = try? await change(check.id, of: owner) { ($0.state, $0.failure) = (.failed, message.stored) }
             }
         }
+    }
+
+    private func add(archive bytes: ByteStream, named name: String, to id: DataCheck.ID, of owner: User) async throws
+        -> DataCheck
+    {
+        try await data.withScratchFolder(for: "check") { scratch in
+            try await blocking {
+                try FileManager.default.createDirectory(atPath: scratch + "/files", withIntermediateDirectories: false)
+            }
+            _ = try await ReceivedFile(bytes, at: "\(scratch)/files/\(name)", limit: imports.limit, durably: false)
+            do {
+                try await runner.run("unpack", name, on: id, in: scratch) { (members: [DataCheck.File], folder) in
+                    _ = try await change(id, of: owner) { try await take(members, from: folder, into: &$0) }
+                }
+            } catch let failure as JobFailure {
+                throw DomainError(.invalid, failure.message)
+            }
+        }
+        return try await check(id, of: owner)
+    }
+
+    /// Takes an archive's tables and settings. `data/train/0.csv` becomes `train-0.csv`, if all are in `data`.
+    private func take(_ members: [DataCheck.File], from folder: String, into check: inout DataCheck) async throws {
+        let isUsable: (DataCheck.File) -> Bool = { Self.isTable($0.name) || Self.isSettings($0.name) }
+        let usable = members.filter(isUsable)
+        guard !usable.isEmpty else {
+            throw DomainError(.invalid, "The archive has no table; pack CSV, JSON Lines, Parquet or Excel files.")
+        }
+        var paths = usable.map { $0.name.split(separator: "/")[...] }
+        while paths.allSatisfy({ $0.count > 1 && $0.first == paths[0].first }) { paths = paths.map { $0.dropFirst() } }
+        let names = try paths.map { try Self.filename($0.joined(separator: "-")) }
+        for (member, name) in zip(usable, names) {
+            try requireRoom(for: name, in: check)
+            check.files.append(DataCheck.File(name: name, bytes: member.bytes))
+        }
+        for (member, name) in zip(usable, names) {
+            try await move("\(folder)/\(member.name)", to: "\(folders.path(of: check))/files/\(name)")
+        }
+        let unread = (check.unread ?? []) + members.filter { !isUsable($0) }.map(\.name)
+        check.unread = Array(unread.prefix(Self.maxFiles))
     }
 
     private func change(
@@ -210,7 +252,7 @@ struct DataCheckService: Sendable {
     private func current(_ check: DataCheck) -> DataCheck {
         guard [.checking, .correcting].contains(check.state), !runner.isRunning(check.id) else { return check }
         var check = check
-        (check.state, check.failure) = (.failed, "The server was restarted meanwhile; try again.")
+        (check.state, check.failure) = (.failed, Message("The server was restarted meanwhile; try again.").stored)
         return check
     }
 
@@ -219,6 +261,18 @@ struct DataCheckService: Sendable {
             try? FileManager.default.removeItem(atPath: destination)
             try FileManager.default.moveItem(atPath: path, toPath: destination)
         }
+    }
+
+    private static func filename(_ name: String) throws -> String {
+        let name = try FieldRules.name(name, field: "filename", maxLength: maxFilenameBytes)
+        guard name.isSafePathComponent, name.utf8.count <= maxFilenameBytes else {
+            throw DomainError.invalid("filename", "The file's name is too long, or is not a plain name; rename it.")
+        }
+        return name
+    }
+
+    private static func isTable(_ name: String) -> Bool {
+        (try? ImportService.tableExtension(of: name, except: "txt")) != nil
     }
 
     private static func isSettings(_ name: String) -> Bool {

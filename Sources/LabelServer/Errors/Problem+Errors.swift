@@ -7,6 +7,7 @@ import LabelStore
 import MediaStorage
 import NIOCore
 import NIOHTTP1
+import QuorumCore
 import _NIOFileSystem
 
 extension Problem {
@@ -51,7 +52,7 @@ extension Problem {
             case .providerMisconfigured: .badGateway
             case .failed: .internalServerError
             }
-        self.init(status, error.message, field: error.field)
+        self.init(status, error.message, code: "\(error.code)".snakeCased, field: error.field)
         headers[.retryAfter] = error.retryAfter.map { String($0.components.seconds) }
     }
 
@@ -81,7 +82,7 @@ extension Problem {
             return
         case .corrupt: return nil
         }
-        self.init(status, error.message, field: error.field)
+        self.init(status, error.message, code: "\(error.code)".snakeCased, field: error.field)
     }
 
     /// Omits the details of storage failures, which are logged for the operator.
@@ -131,7 +132,7 @@ extension Problem {
         case .notFound: self.init(.notFound, "There is nothing at this address.")
         case .contentTooLarge:
             self.init(.contentTooLarge, "The request body is too large for this endpoint; send less data.")
-        default: self.init(error.status, (error as? HTTPError)?.body ?? error.status.reasonPhrase)
+        default: self.init(error.status, Message(verbatim: (error as? HTTPError)?.body ?? error.status.reasonPhrase))
         }
     }
 }

@@ -3,6 +3,7 @@ import HTTPTypes
 import Hummingbird
 import LabelServices
 import NIOCore
+import QuorumCore
 
 /// An error response, sent as RFC 9457 problem details.
 ///
@@ -11,11 +12,14 @@ struct Problem: HTTPResponseError, Equatable {
     static let mediaType = "application/problem+json"
 
     let status: HTTPResponse.Status
-    let detail: String
+    let code: String
+    let detail: Message
     let field: String?
     var headers: HTTPFields = [:]
 
-    init(_ status: HTTPResponse.Status, _ detail: String, field: String? = nil) {
+    /// - Parameter code: By default the status's name, such as `method_not_allowed`.
+    init(_ status: HTTPResponse.Status, _ detail: Message, code: String? = nil, field: String? = nil) {
+        self.code = code ?? status.reasonPhrase.lowercased().replacing(" ", with: "_")
         self.status = status
         self.detail = detail
         self.field = field
@@ -23,7 +27,9 @@ struct Problem: HTTPResponseError, Equatable {
 
     func response(from request: Request, context: some RequestContext) throws -> Response {
         let body = try JSONEncoder.api.encode(
-            Body(type: "about:blank", title: status.reasonPhrase, status: status.code, detail: detail, field: field))
+            Body(
+                type: "about:blank", title: status.reasonPhrase, status: status.code, code: code, detail: detail,
+                field: field))
         var headers = headers
         if status == .unauthorized {
             // Unlike `Basic`, the `Bearer` scheme does not make browsers open their own login dialog.
@@ -45,8 +51,10 @@ struct Problem: HTTPResponseError, Equatable {
         let title: String
         /// The HTTP status.
         let status: Int
+        /// The kind of error, such as `invalid` or `lease_expired`. Unlike `detail`, it does not change between releases.
+        let code: String
         /// What is wrong, and what to do about it.
-        let detail: String
+        let detail: Message
         /// The invalid field of the request, if there is one.
         let field: String?
     }

@@ -45,8 +45,17 @@ struct EvaluationService: Sendable {
             guard try await store.versions.version(version.id).erasedCount == version.erasedCount else {
                 throw DomainError.conflict("Data was erased during the comparison; try again.")
             }
-            return try await blocking { try Data(contentsOf: URL(filePath: folder.result)) }
+            return Self.withReadableWarnings(try await blocking { try Data(contentsOf: URL(filePath: folder.result)) })
         }
+    }
+
+    /// The child process writes its warnings as stored messages.
+    private static func withReadableWarnings(_ result: Data) -> Data {
+        guard var members = JSONTree(String(decoding: result, as: UTF8.self))?.members,
+            let warnings = members["warnings"]?.elements?.compactMap(\.text)
+        else { return result }
+        members["warnings"] = .array(warnings.map { .string(Message(stored: $0).encoded) })
+        return Data(JSONTree.object(members).json.utf8)
     }
 
     private func run(
@@ -78,7 +87,7 @@ struct EvaluationService: Sendable {
     ]
     /// The command's options, and what the API calls them.
     private static let options = [
-        ("--missing ", "missing="), ("--slice: ", ""), ("--question", "\"question\""),
+        ("--missing ", "missing="), ("--slice", "slice"), ("--question", "\"question\""),
         ("--prediction", "\"prediction\""),
     ]
 }

@@ -29,9 +29,11 @@ struct FeedController: Controller {
             let limit = try request[limit]
             let signals = try feed.subscribe(to: context.project, by: context.user.id)
             let position = FeedPosition(lastEventID: request.headers[.lastEventID])
-            return ResponseBody { writer in
+            return ResponseBody { [translations = Translations.current] writer in
                 try await writer.write(ByteBuffer(string: "retry: \(reconnectMilliseconds)\n\n"))
-                try await writeEvents(for: context, from: position, limit: limit, on: signals, to: &writer)
+                try await Translations.$current.withValue(translations) {
+                    try await writeEvents(for: context, from: position, limit: limit, on: signals, to: &writer)
+                }
                 try await writer.finish(nil)
             }
         }

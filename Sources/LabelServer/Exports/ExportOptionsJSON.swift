@@ -12,7 +12,7 @@ struct ExportOptionsJSON: Codable, Sendable, NamedSchema {
         /// Its name for people.
         let title: String
         /// What it holds and what reads it.
-        let summary: String
+        let summary: Message
         /// Whether it can hold audio features.
         let storesFeatures: Bool
         /// Whether it can hold extra columns.
@@ -31,7 +31,7 @@ struct ExportOptionsJSON: Codable, Sendable, NamedSchema {
         /// The value for `columns`.
         let name: ExtraColumn
         /// What it holds.
-        let summary: String
+        let summary: Message
     }
 
     /// The formats that suit the project.

@@ -1,6 +1,7 @@
 import HTTPTypes
 import Hummingbird
 import LabelServices
+import QuorumCore
 import _NIOFileSystem
 
 /// Serves local files, with support for range and conditional requests.
@@ -14,7 +15,7 @@ struct FileServer: Sendable {
     /// - Throws: `DomainError` if the file does not exist, `Problem` (416) if the range is unsatisfiable.
     func response(
         to request: Request, _ context: some RequestContext, path: String, headers: HTTPFields = [:],
-        missing: String = "There is no such file."
+        missing: Message = "There is no such file."
     ) async throws -> Response {
         guard let info = try await FileSystem.shared.info(forFileAt: FilePath(path)), info.type == .regular else {
             throw DomainError.notFound(missing)

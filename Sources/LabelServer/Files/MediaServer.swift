@@ -2,6 +2,7 @@ import HTTPTypes
 import Hummingbird
 import LabelServices
 import MediaStorage
+import QuorumCore
 
 /// Serves files from a local or remote media store. The caller must check authorisation first.
 struct MediaServer: Sendable {
@@ -19,7 +20,7 @@ struct MediaServer: Sendable {
     ///   `MediaError`.
     func response(
         to request: Request, _ context: some RequestContext, key: String, headers: HTTPFields = [:],
-        redirectingBrowsers: Bool = false, missing: String = "There is no such file."
+        redirectingBrowsers: Bool = false, missing: Message = "There is no such file."
     ) async throws -> Response {
         // API clients are not redirected, because they would send their token to the storage.
         let isBrowser = request.headers[.fetchMode] != nil

@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import QuorumCore
 
 /// The metadata needed to serve a file over HTTP.
 struct ServedFile: Sendable {

@@ -22,7 +22,7 @@ struct TablePreview: Codable, Sendable, NamedSchema {
     /// For the columns that could hold labels, their distinct values at the start of the file.
     let values: [String: [String]]
     /// The format in words, such as "a Label Studio export".
-    let readAs: String
+    let readAs: Message
     /// The kinds of question that the answers to the first of `questions` fit, the most likely first.
     let kinds: [String]
     /// The labels that those answers use.
@@ -94,7 +94,7 @@ struct ImportPreviewJSON: Codable, Sendable, NamedSchema {
     /// The names of the questions that another tool's export answers. `label_column` selects one.
     let controls: [String]
     /// The format in words, such as "a Label Studio export".
-    let readAs: String
+    let readAs: Message
     /// The kinds of question that the answers to the first of `questions` fit, the most likely first.
     let kinds: [String]
     /// The labels that those answers use.

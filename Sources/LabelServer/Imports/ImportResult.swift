@@ -1,4 +1,5 @@
 import LabelServices
+import QuorumCore
 
 /// The counts of what an import added, as `quorum import --json` and the API report them. The `…Present` fields count
 /// rows that already existed.
@@ -26,17 +27,17 @@ struct ImportResult: Codable, Sendable, NamedSchema {
     /// The number of tasks that the imported answers settled.
     let settled: Int
     /// The fields, records and answers that were left out, one line per reason.
-    let leftOut: [String]
+    let leftOut: [Message]
     /// The format that the file was read as, such as `csv` or `label-studio`.
     let format: String
     /// The format in words, such as "a Label Studio export".
-    let readAs: String
+    let readAs: Message
     /// The number of records in the file, including those that were left out.
     let records: Int
     /// What became of each field that looks like an answer.
     let fields: [ImportedField]
     /// What else there is to know about what was taken, a sentence each.
-    let notes: [String]
+    let notes: [Message]
 }
 
 /// A column, control or tier of an imported file.
@@ -46,19 +47,19 @@ struct ImportedField: Codable, Sendable, NamedSchema {
     /// The name in the file.
     let name: String
     /// What it was taken as, such as "answers". Absent if it was left out.
-    let takenAs: String?
+    let takenAs: Message?
     /// Why it was left out, and how to take it. Absent if it was taken.
-    let reason: String?
+    let reason: Message?
 }
 
 /// What a dry run reports. It adds nothing, so it has no counts.
 struct ImportCheckResult: Decodable {
-    let leftOut: [String]
+    let leftOut: [Message]
     let format: String
-    let readAs: String
+    let readAs: Message
     let records: Int
     let fields: [ImportedField]
-    let notes: [String]
+    let notes: [Message]
 
     var result: ImportResult {
         ImportResult(

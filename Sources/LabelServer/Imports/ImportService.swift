@@ -70,14 +70,14 @@ struct ImportService: Sendable {
     ) async throws -> ImportResult {
         guard let source = try importFolder?.folder(at: location, field: "from") else {
             throw DomainError.invalid(
-                "from", "This server does not import from S3; ask its operator for --import-from.")
+                "from", "This server does not import from S3; ask its operator for \(option: .importFrom).")
         }
         return try await data.withScratchFolder(for: "import") { folder in
             let path: String
             do {
                 path = try await source.download(into: folder + "/files", maxBytes: limit.bytes)
             } catch let error as MediaError where [.missing, .refused].contains(error.code) {
-                throw DomainError.invalid("from", error.description)
+                throw DomainError.invalid("from", "\(error)")
             }
             let file = TableFile(request: table, folder: folder, path: path)
             return try await add(file, to: project, by: manager)
@@ -184,7 +184,7 @@ struct ImportService: Sendable {
 
     /// - Parameter crashAdvice: What to do if the command ends without reporting why. It is also logged.
     private func run<Output: Decodable>(
-        _ options: [String], on file: TableFile, in project: ProjectID?, as _: Output.Type, crashAdvice: String
+        _ options: [String], on file: TableFile, in project: ProjectID?, as _: Output.Type, crashAdvice: Message
     ) async throws -> Output {
         var command = [
             "import", file.path, "--data=\(data.path)", "--limit-memory=\(maxMemoryBytes)",
@@ -198,8 +198,8 @@ struct ImportService: Sendable {
         if result.isSuccess, let value = try? decoder.decode(Output.self, from: output) { return value }
         if result.ranOutOfSpace { throw DomainError.diskFull }
         if result.ranOutOfMemory {
-            let limit = "the memory limit of \(maxMemoryBytes / 1_000_000) MB"
-            let kept = Output.self == ImportResult.self ? " Any rows that were imported so far are kept." : ""
+            let limit: Message = "the memory limit of \(maxMemoryBytes / 1_000_000) MB"
+            let kept: Message = Output.self == ImportResult.self ? " Any rows that were imported so far are kept." : ""
             throw DomainError(.invalid, "\(file.name): it expands beyond \(limit); split it into smaller files.\(kept)")
         }
         // A crash or an error of the database or storage is the server's failure. Any other error is a problem with the
@@ -207,11 +207,12 @@ struct ImportService: Sendable {
 
         guard let reported = result.reportedError, !reported.isServiceFailure else {
             logger.error("An import failed", metadata: result.metadata(hiding: file.name))
-            let cause = result.endedBySignal ? "Reading the file was stopped or crashed." : "The server failed."
+            let cause: Message =
+                result.endedBySignal ? "Reading the file was stopped or crashed." : "The server failed."
             throw DomainError(.failed, "\(cause) \(crashAdvice)")
         }
         let failure = JobFailure(
-            result, subject: file.name,
+            result, subject: Message(verbatim: file.name),
             redacting: [(file.path, file.name), (file.folder, "the upload"), (data.path, "the data folder")])
         throw DomainError(.invalid, failure.message, field: reported.field)
     }

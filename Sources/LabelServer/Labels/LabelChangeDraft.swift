@@ -1,6 +1,7 @@
 import DatasetReader
 import LabelServices
 import LabelStore
+import QuorumCore
 
 /// A request to change a project's labels, before validation.
 struct LabelChangeDraft: Decodable, Sendable, ConstrainedSchema {

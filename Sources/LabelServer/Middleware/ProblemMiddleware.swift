@@ -1,6 +1,7 @@
 import HTTPTypes
 import Hummingbird
 import Logging
+import QuorumCore
 
 /// Turns every error into a `Problem` response. Internal errors are logged with the request ID instead of being sent.
 struct ProblemMiddleware: RouterMiddleware {

@@ -33,7 +33,7 @@ extension LocalModelsJSON {
         do {
             return LocalModelsJSON(models: models, installCommand: try await LocalWhisper.installCommand())
         } catch let error as DatasetError {
-            throw DomainError(.conflict, error.description)
+            throw DomainError(.conflict, error.explanation)
         }
     }
 }

@@ -30,13 +30,13 @@ package struct OpenIDSettings: Sendable {
         signsUp: Bool, publicURL: String?, originOf: (_ option: String) -> String = { $0 }
     ) throws(ServerError) {
         guard let clientID else {
-            throw ServerError(.openID, "OpenID Connect needs a client id; set it with --oidc-client.")
+            throw ServerError(.openID, "OpenID Connect needs a client id; set it with \(option: .oidcClient).")
         }
         guard let publicURL else {
             throw ServerError(
                 .openID,
                 "OpenID Connect needs this service's URL for its redirect; set it, for example with "
-                    + "--public-url https://quorum.example.org.")
+                    + "\(option: .publicUrl) https://quorum.example.org.")
         }
         let host = try Self.host(of: issuer, from: originOf("--oidc-issuer"))
         _ = try Self.host(of: publicURL, from: originOf("--public-url"))

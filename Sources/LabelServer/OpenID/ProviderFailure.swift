@@ -1,4 +1,5 @@
 import LabelServices
+import QuorumCore
 
 /// The reason that a login through the provider failed.
 struct ProviderFailure: Error, CustomStringConvertible {

@@ -1,3 +1,5 @@
+import QuorumCore
+
 /// The issuers whose ID tokens are accepted: a single issuer, or selected tenants of a multi-tenant provider.
 ///
 /// Such a provider publishes a template as its issuer. Microsoft Entra ID's `common` endpoint, for example, publishes
@@ -37,7 +39,7 @@ struct TrustedIssuers: Sendable, Equatable {
         guard !tenants.isEmpty else {
             throw ProviderFailure(
                 .misconfigured,
-                "\(expected) accepts users of any organisation; list the allowed tenants with --oidc-tenants, "
+                "\(expected) accepts users of any organisation; list the allowed tenants with \(option: .oidcTenants), "
                     + "or use one tenant's issuer, of the form \(issuerURL).")
         }
         self.init(issuerURLs: Set(tenants.map { prefix + $0 + suffix }), template: issuerURL)
@@ -55,6 +57,6 @@ struct TrustedIssuers: Sendable, Equatable {
 
     private static func mismatch(_ issuerURL: String, _ expected: String) -> ProviderFailure {
         ProviderFailure(
-            .misconfigured, "The provider's issuer is \(issuerURL), not \(expected); correct --oidc-issuer.")
+            .misconfigured, "The provider's issuer is \(issuerURL), not \(expected); correct \(option: .oidcIssuer).")
     }
 }

@@ -3,6 +3,7 @@ import HTTPTypes
 import Hummingbird
 import LabelServices
 import NIOCore
+import QuorumCore
 
 /// Serves the HTML pages and static assets. They contain no data, so they need no authentication.
 struct PageController: Sendable {

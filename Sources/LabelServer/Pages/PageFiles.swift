@@ -36,9 +36,21 @@ actor PageFiles {
     private static let hashLength = 12
 
     private let folder: String
+    private var catalogues: [String: (hash: String, translations: Translations)] = [:]
     private var latest: (loading: Task<Snapshot, any Error>, checkedAt: ContinuousClock.Instant)?
 
     init(folder: String) { self.folder = folder }
+
+    /// Returns nil for a language that the pages do not have.
+    func translations(into language: String) async throws -> Translations? {
+        let snapshot = try await snapshot(checking: false)
+        if let known = catalogues[language], known.hash == snapshot.hash { return known.translations }
+        guard let file = snapshot.files["locales/messages/\(language).json"] else { return nil }
+        let templates = try JSONDecoder().decode([String: String].self, from: Data(file.content))
+        let translations = Translations(templates, isRightToLeft: language == "ar")
+        catalogues[language] = (snapshot.hash, translations)
+        return translations
+    }
 
     /// - Parameter checking: Whether to look for changes on disk, which happens at most once a second.
     func snapshot(checking: Bool) async throws -> Snapshot {

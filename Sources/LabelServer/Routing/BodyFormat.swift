@@ -3,6 +3,7 @@ import HTTPTypes
 import Hummingbird
 import LabelServices
 import NIOCore
+import QuorumCore
 
 /// A request or response body as the OpenAPI document describes it.
 struct BodyDescription: Sendable {

@@ -31,7 +31,7 @@ struct QueryParameter<Value>: QueryParameterProtocol {
 
     /// The cursor of a list in ascending order: the last ID of the previous page.
     static func after<Entity: Sendable>(
-        _ type: Identifier<Entity>.Type, noun: String
+        _ type: Identifier<Entity>.Type, noun: Message
     ) -> Self where Value == Identifier<Entity>? {
         Self(parameter: Parameter(name: "after", schema: .id)) { text in
             guard let text else { return nil }

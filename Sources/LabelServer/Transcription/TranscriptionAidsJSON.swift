@@ -1,5 +1,6 @@
 import LabelServices
 import LabelStore
+import QuorumCore
 
 struct TranscriptionAidsJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "TranscriptionAids"

@@ -24,7 +24,7 @@ struct CompanionJSON: Codable, Sendable, NamedSchema {
     /// The recordings that it is about, as far as the project has them.
     let recordings: [Recording]
     /// What was taken as what, and what was left out and why, a line each.
-    let report: [String]
+    let report: [Message]
 
     init(_ companion: Companion, of source: Source) {
         state =
@@ -32,7 +32,7 @@ struct CompanionJSON: Codable, Sendable, NamedSchema {
             ? .failed : companion.need != nil ? .waiting : source.state == .ready ? .applied : .applying
         waitsFor = state == .waiting ? companion.need : nil
         recordings = companion.recordings.map { Recording(source: $0.id, name: $0.filename) }
-        report = source.warnings
+        report = source.warningMessages
     }
 }
 

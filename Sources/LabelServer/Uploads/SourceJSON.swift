@@ -19,9 +19,9 @@ struct SourceJSON: Codable, Sendable, ConstrainedSchema, NamedSchema {
     /// How far it has been processed.
     let state: SourceState
     /// Why it could not be processed.
-    @Nullable var failure: String?
+    @Nullable var failure: Message?
     /// What was guessed or left out when it was cut, such as scanned pages or damaged captions.
-    let warnings: [String]
+    let warnings: [Message]
     /// The length of a recording, in seconds.
     @Nullable var duration: Double?
     /// The speaker, or any other group that must stay within one split.
@@ -47,8 +47,8 @@ struct SourceJSON: Codable, Sendable, ConstrainedSchema, NamedSchema {
         bytes = source.bytes
         kind = source.kind?.rawValue
         state = source.state
-        failure = source.failure
-        warnings = companion == nil ? source.warnings : []
+        failure = source.failureMessage
+        warnings = companion == nil ? source.warningMessages : []
         self.companion = companion.map { CompanionJSON($0, of: source) }
         duration = source.duration
         group = source.details.group

@@ -3,6 +3,7 @@ import Foundation
 import HTTPTypes
 import Hummingbird
 import LabelServices
+import QuorumCore
 
 /// Verifies the bytes of one request against its `Upload-Checksum`.
 struct TusChecksum {

@@ -1,4 +1,5 @@
 import LabelServices
+import QuorumCore
 
 /// The maximum size of an uploaded file.
 struct UploadLimit: Sendable {
@@ -10,7 +11,7 @@ struct UploadLimit: Sendable {
             throw DomainError(
                 .tooLarge,
                 "The file is larger than the \(bytes) bytes this server accepts; "
-                    + "send a smaller one, or have its operator raise --max-upload.")
+                    + "send a smaller one, or have its operator raise \(option: .maxUpload).")
         }
     }
 

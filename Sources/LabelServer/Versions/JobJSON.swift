@@ -18,7 +18,7 @@ struct JobJSON: Codable, Sendable, NamedSchema {
     /// Whether it waits, runs or has ended.
     let state: JobState
     /// Why it failed, was cancelled or was retried.
-    @Nullable var failure: String?
+    @Nullable var failure: Message?
     /// The number of times that it has been started.
     let attempt: Int
     /// The current step, or null if the job is not running.
@@ -46,7 +46,7 @@ struct JobJSON: Codable, Sendable, NamedSchema {
         self.version = version?.name
         format = job.format
         state = job.state
-        failure = job.failure
+        failure = job.failureMessage
         attempt = job.attempt
         stage = job.stage
         progress = job.progress

@@ -19,7 +19,7 @@ struct DeliveryJSON: Codable, Sendable, NamedSchema {
     /// The HTTP status of the receiver's last response.
     @Nullable var status: Int?
     /// Why the last attempt failed.
-    @Nullable var failure: String?
+    @Nullable var failure: Message?
     let createdAt: DateTime
     /// The time of the next attempt, or of the last one if there are no more.
     let dueAt: DateTime
@@ -32,7 +32,7 @@ struct DeliveryJSON: Codable, Sendable, NamedSchema {
         state = delivery.state
         attempts = delivery.attempts
         status = delivery.status
-        failure = delivery.failure
+        failure = delivery.failureMessage
         createdAt = delivery.createdAt.dateTime
         dueAt = delivery.dueAt.dateTime
     }

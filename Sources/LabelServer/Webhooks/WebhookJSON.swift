@@ -16,7 +16,7 @@ struct WebhookJSON: Codable, Sendable, ConstrainedSchema, NamedSchema {
     /// When the server disabled it, or null.
     @Nullable var disabledAt: DateTime?
     /// Why the server disabled it.
-    @Nullable var disabledBecause: String?
+    @Nullable var disabledBecause: Message?
     /// The value to send in `If-Match` when updating the webhook.
     let etag: String
     /// The signing secret. Only present when the webhook is created.
@@ -29,7 +29,7 @@ struct WebhookJSON: Codable, Sendable, ConstrainedSchema, NamedSchema {
         createdAt = webhook.createdAt.dateTime
         paused = !webhook.isActive
         disabledAt = webhook.disabled?.at.dateTime
-        disabledBecause = webhook.disabled?.reason
+        disabledBecause = webhook.disabled?.message
         etag = webhook.etag.text
         self.secret = secret
     }

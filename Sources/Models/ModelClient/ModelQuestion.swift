@@ -38,7 +38,7 @@ package struct ModelQuestion: Sendable, Hashable {
     var recogniserDraft: SegmentDraft? { SegmentDraft.all(of: form).first(where: \.suitsRecogniser) }
 
     /// Why a protocol cannot answer the form, or nil if it can.
-    package func objection(to api: ModelAPI) -> String? {
+    package func objection(to api: ModelAPI) -> Message? {
         guard form.kind == .form, !protocols.contains(api) else { return nil }
         return switch api {
         case .transcriptions where !SegmentDraft.all(of: form).isEmpty:

@@ -1,5 +1,6 @@
 import DatasetReader
 import Foundation
+import QuorumCore
 
 /// Finds the Python that runs models.
 enum PythonInterpreters {

@@ -1,5 +1,6 @@
 import DatasetReader
 import Foundation
+import QuorumCore
 
 /// A model that is loaded in a child process for as long as this value lives. `host.py` is the other end.
 ///

@@ -1,5 +1,5 @@
 package import LabelStore
-internal import QuorumCore
+package import QuorumCore
 
 /// What became of each record of a file, and of each field that looks like an answer.
 package struct ImportAccount: Sendable {
@@ -7,9 +7,9 @@ package struct ImportAccount: Sendable {
     package struct Field: Sendable, Equatable, Encodable {
         package let name: String
         /// Completes "taken as", such as "answers" or "drafts". Nil if the field was left out.
-        package let takenAs: String?
+        package let takenAs: Message?
         /// Why it was left out, and how to take it.
-        package let reason: String?
+        package let reason: Message?
 
         enum CodingKeys: String, CodingKey {
             case name, reason
@@ -24,7 +24,7 @@ package struct ImportAccount: Sendable {
     package private(set) var fields: [Field] = []
     package internal(set) var leftOut = Omissions()
     /// What else the user should know about what was taken, a sentence each.
-    package private(set) var notes: [String] = []
+    package private(set) var notes: [Message] = []
     /// What the reader stored by itself instead of returning it as items.
     var stored = ImportCounts()
     /// By how much new cuts changed each recording's number of tasks, apart from what `stored` counts.
@@ -37,11 +37,11 @@ package struct ImportAccount: Sendable {
     private static let maxNotes = 50
 
     /// Only the first use of a field is kept, so this can be called for each record.
-    mutating func take(_ field: String, as role: String) { add(Field(name: field, takenAs: role, reason: nil)) }
+    mutating func take(_ field: String, as role: Message) { add(Field(name: field, takenAs: role, reason: nil)) }
 
-    mutating func leaveOut(field: String, _ reason: String) { add(Field(name: field, takenAs: nil, reason: reason)) }
+    mutating func leaveOut(field: String, _ reason: Message) { add(Field(name: field, takenAs: nil, reason: reason)) }
 
-    mutating func note(_ sentence: String) {
+    mutating func note(_ sentence: Message) {
         if notes.count < Self.maxNotes, !notes.contains(sentence) { notes.append(sentence) }
     }
 
@@ -50,7 +50,7 @@ package struct ImportAccount: Sendable {
         if counts.annotationsDiffering > 0 {
             note(
                 "\(counts.annotationsDiffering) of the answers already present differ from the file's, and were kept; "
-                    + "if these are other people with the same names, map them with --user")
+                    + "if these are other people with the same names, map them with \(option: .user)")
         }
         if counts.outvoted > 0 {
             note(
@@ -85,14 +85,15 @@ package struct ImportAccount: Sendable {
     }
 
     /// A line for each field and each kind of record or answer that was left out.
-    package var leftOutLines: [String] {
+    package var leftOutLines: [Message] {
         fields.compactMap { field in field.reason.map { "\"\(field.name)\" left out: \($0)" } } + leftOut.lines
     }
 
     /// The whole account, as the command prints it.
-    package var lines: [String] {
-        let taken = fields.compactMap { field in field.takenAs.map { "\"\(field.name)\" as \($0)" } }
-        let reading = "read as \(format?.title ?? "a table"), \(records) record\(records == 1 ? "" : "s")"
-        return [reading + (taken.isEmpty ? "" : "; took " + taken.joined(separator: ", "))] + notes + leftOutLines
+    package var lines: [Message] {
+        let taken: [Message] = fields.compactMap { field in field.takenAs.map { "\"\(field.name)\" as \($0)" } }
+        let reading: Message = "read as \(format?.title ?? Message("a table")), \(records) record\(plural: records)"
+        let summary: Message = taken.isEmpty ? reading : "\(reading); took \(taken.joined(by: ", "))"
+        return [summary] + notes + leftOutLines
     }
 }

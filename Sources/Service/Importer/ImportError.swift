@@ -1,8 +1,9 @@
 internal import LabelStore
+package import QuorumCore
 internal import TableIO
 
 /// Why a file cannot be imported.
-package struct ImportError: Error, Equatable, Sendable, CustomStringConvertible {
+package struct ImportError: Explained, Equatable, Sendable, CustomStringConvertible {
     package let code: String
     package let path: String
     /// The one-based row, not counting the header; nil if the error is about the whole file.
@@ -10,9 +11,9 @@ package struct ImportError: Error, Equatable, Sendable, CustomStringConvertible 
     /// The column, if known.
     package let field: String?
     /// What is wrong and what to do.
-    package let message: String
+    package let message: Message
 
-    package init(_ code: String, _ path: String, row: Int? = nil, field: String? = nil, _ message: String) {
+    package init(_ code: String, _ path: String, row: Int? = nil, field: String? = nil, _ message: Message) {
         self.code = code
         self.path = path
         self.row = row
@@ -21,7 +22,7 @@ package struct ImportError: Error, Equatable, Sendable, CustomStringConvertible 
     }
 
     init(_ error: TableError) {
-        self.init(error.code.rawValue, error.path, error.message)
+        self.init(error.code.rawValue, error.path, error.reason)
     }
 
     init(missingColumn name: String, in table: Table, path: String) {
@@ -39,9 +40,12 @@ package struct ImportError: Error, Equatable, Sendable, CustomStringConvertible 
             error.message)
     }
 
-    package var description: String {
-        let location = [row.map { "row \($0)" }, field].compactMap { $0 }.joined(separator: ", ")
-        return location.isEmpty ? "\(path): \(message)" : "\(path): \(location): \(message)"
+    package var description: String { explanation.text }
+
+    package var explanation: Message {
+        let place: [Message?] = [row.map { "row \($0)" }, field.map(Message.init(verbatim:))]
+        let location = place.compactMap(\.self).joined(by: ", ")
+        return location.text.isEmpty ? "\(path): \(message)" : "\(path): \(location): \(message)"
     }
 
     /// Returns this error with a note that the first `rows` rows were already imported.

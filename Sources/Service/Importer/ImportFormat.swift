@@ -1,5 +1,5 @@
 internal import DatasetReader
-internal import QuorumCore
+package import QuorumCore
 package import TableIO
 
 /// A kind of file that can be imported: how to recognise it, and how to read it.
@@ -21,7 +21,7 @@ package struct ImportFormat: Sendable {
     /// The value of `--format`.
     package let name: String
     /// Completes "read as", such as "a Label Studio export".
-    package let title: String
+    package let title: Message
     /// If set, the format is detected only in projects of this kind.
     var kind: TaskKind?
     /// Whether a table of texts can look the same, so that it is detected only where a transcript is expected.
@@ -64,7 +64,7 @@ extension ImportFormat {
         } catch let error as TableError {
             throw ImportError(error)
         } catch let error as DatasetError {
-            throw ImportError(error.code, error.path, error.message)
+            throw ImportError(error.code, error.path, error.reason)
         }
     }
 

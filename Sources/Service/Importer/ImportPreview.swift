@@ -26,7 +26,7 @@ package struct ImportPreview: Encodable, Sendable {
     private(set) var values: [String: [String]] = [:]
 
     /// The title of the format. `Importer` sets it.
-    var readAs = ""
+    var readAs: Message = ""
     /// The kinds of question that the file's answers fit, the most likely first.
     var kinds: [String] = []
     /// The labels that the answers use.

@@ -74,7 +74,7 @@ package struct Importer: Sendable {
         }
         guard rows > 0 || account.keepsMore else {
             throw ImportError(
-                "empty", input.path, (["there are no rows to import"] + account.leftOutLines).joined(separator: "; "))
+                "empty", input.path, ([Message("there are no rows to import")] + account.leftOutLines).joined(by: "; "))
         }
         return ImportCheck(rows: rows, account: account, header: header)
     }

@@ -201,7 +201,7 @@ struct ItemFields {
         return name
     }
 
-    func error(_ row: Int, _ field: String, _ message: String) -> ImportError {
+    func error(_ row: Int, _ field: String, _ message: Message) -> ImportError {
         ImportError("invalid", path, row: row + 1, field: field, message)
     }
 

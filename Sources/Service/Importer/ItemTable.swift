@@ -28,7 +28,7 @@ package final class ItemTable {
     }
 
     /// The records of another tool's export that were skipped so far because they are no items, a line per reason.
-    package var skippedRecords: [String] { reader.account.leftOut.only(.record).lines }
+    package var skippedRecords: [Message] { reader.account.leftOut.only(.record).lines }
 
     /// Returns the next batch, or nil at the end.
     package func next() throws(ImportError) -> [ImportedItem]? { try reader.nextItems() }

@@ -1,12 +1,23 @@
+package import QuorumCore
+
 /// Counts the parts of a file that were skipped because they are empty or do not fit the project.
 package struct Omissions: Sendable, Equatable {
     package enum Part: String, Sendable {
         case record, answer, prediction, relation
+
+        fileprivate func counted(_ count: Int) -> Message {
+            switch self {
+            case .record: "\(count) record\(plural: count)"
+            case .answer: "\(count) answer\(plural: count)"
+            case .prediction: "\(count) prediction\(plural: count)"
+            case .relation: "\(count) relation\(plural: count)"
+            }
+        }
     }
 
     package struct Reason: Sendable, Equatable {
         package let part: Part
-        package let why: String
+        package let why: Message
         package internal(set) var count: Int
         /// The one-based row of the first occurrence.
         package let row: Int
@@ -19,14 +30,14 @@ package struct Omissions: Sendable, Equatable {
 
     package private(set) var reasons: [Reason] = []
     /// What the table's reader passed over, such as other sheets or a row of totals.
-    var notes: [String] = []
+    var notes: [Message] = []
 
     package var isEmpty: Bool { reasons.isEmpty && notes.isEmpty }
 
     /// - Parameter row: zero-based.
-    mutating func add(_ part: Part, row: Int, of file: String? = nil, _ why: String) {
+    mutating func add(_ part: Part, row: Int, of file: String? = nil, _ why: Message) {
         let isListed = reasons.count < Self.maxReasons || reasons.contains { $0.why == why }
-        let why = isListed ? why : "for other reasons"
+        let why: Message = isListed ? why : "for other reasons"
         if let index = reasons.firstIndex(where: { $0.part == part && $0.why == why }) {
             reasons[index].count += 1
         } else {
@@ -41,12 +52,14 @@ package struct Omissions: Sendable, Equatable {
     }
 
     /// A line for each reason.
-    package var lines: [String] {
+    package var lines: [Message] {
         notes
             + reasons.map { reason in
-                let subject = "\(reason.count) \(reason.part.rawValue)\(reason.count == 1 ? "" : "s")"
-                let place = (reason.file.map { "\($0), " } ?? "") + "row \(reason.row)"
-                return "\(subject) left out: \(reason.why) (\(place)\(reason.count > 1 ? " first" : ""))"
+                let subject = reason.part.counted(reason.count)
+                let file = reason.file.map { "\($0), " } ?? ""
+                return reason.count > 1
+                    ? "\(subject) left out: \(reason.why) (\(file)row \(reason.row) first)"
+                    : "\(subject) left out: \(reason.why) (\(file)row \(reason.row))"
             }
     }
 }

@@ -1,5 +1,6 @@
 internal import Foundation
 internal import MediaStorage
+internal import QuorumCore
 
 /// Where an export should go. Creating a plan checks its settings without contacting anyone.
 package struct PublishPlan: Sendable {
@@ -38,7 +39,10 @@ extension PublishPlan.Output {
         func unsupported(_ what: String) -> PublishError {
             PublishError(
                 .invalidSettings, "--out", "\(what) are not supported",
-                remedy: "give a folder, a local .zip or .tar file, or s3://BUCKET/PREFIX, or use --push for the Hub")
+                remedy:
+                    "give a folder, a local .zip or .tar file, or s3://BUCKET/PREFIX, or use \(option: .push) for the "
+                    + "Hub"
+            )
         }
         let name = out.lowercased()
         guard !Self.compressedSuffixes.contains(where: { name.hasSuffix($0) }) else {

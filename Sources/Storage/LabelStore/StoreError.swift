@@ -1,5 +1,7 @@
+package import QuorumCore
+
 /// A rejected request or a database failure.
-package struct StoreError: Error, Sendable, CustomStringConvertible {
+package struct StoreError: Explained, Sendable, CustomStringConvertible {
     package enum Code: String, Sendable {
         /// No such row.
         case notFound
@@ -31,20 +33,22 @@ package struct StoreError: Error, Sendable, CustomStringConvertible {
 
     package let code: Code
     /// A user-facing description of the problem and what to do about it.
-    package let message: String
+    package let message: Message
     /// The invalid request field, if known.
     package let field: String?
     /// The zero-based index of the invalid row, for imports.
     package let row: Int?
 
-    package init(_ code: Code, _ message: String, field: String? = nil, row: Int? = nil) {
+    package init(_ code: Code, _ message: Message, field: String? = nil, row: Int? = nil) {
         self.code = code
         self.message = message
         self.field = field
         self.row = row
     }
 
-    package var description: String { message }
+    package var description: String { explanation.text }
+
+    package var explanation: Message { message }
 
     /// Whether the request was at fault, rather than the database.
     package var isClientError: Bool {

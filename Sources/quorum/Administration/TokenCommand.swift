@@ -47,7 +47,7 @@ struct TokenCreateCommand: AsyncParsableCommand {
                     named: name, scopes: scope.map(\.rawValue), project: projectID, days: days, for: owner, by: nil)
                 try options.show(TokenLine(token, of: user, secret: secret.text), text: secret.text)
             } catch let error as DomainError {
-                throw ServerError(.token, error.message)
+                throw ServerError(.token, error.message.text)
             }
         }
     }

@@ -1,4 +1,5 @@
 import DataMeasures
+import QuorumCore
 import TextAlignment
 
 /// What `quorum align` reports.
@@ -42,7 +43,7 @@ struct AlignmentReport: Encodable {
                 end: rounded($0.time.upperBound))
         }
         var lines = ["\(out): \(chunks) chunk\(chunks == 1 ? "" : "s"), \(chunksToCheck) with words to check"]
-        lines += [aligned.summary] + aligned.passages.map { "  \($0)" }
+        lines += [aligned.summary.text] + aligned.passages.map { "  \($0.description)" }
         if wordsOutside > 0 {
             lines.append(
                 "Words that are spoken outside of all chunks: \(wordsOutside). Is the transcript from this recording?")

@@ -180,7 +180,8 @@ struct ChunkCommand: AsyncParsableCommand {
 
     private func failure(_ error: ChunkingError, signal: Int32?) -> CommandFailure {
         guard signal == SIGXCPU else {
-            return CommandFailure(error.code.rawValue, error.description, path: error.path).stopped(by: signal)
+            return CommandFailure(error.code.rawValue, explanation: error.explanation, path: error.path).stopped(
+                by: signal)
         }
         return CommandFailure(
             error.code.rawValue,

@@ -13,7 +13,7 @@ import TableIO
 struct DataCheckCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "data-check", abstract: "Used by the server to check and correct an uploaded dataset.",
-        shouldDisplay: false, subcommands: [Measure.self, Correct.self])
+        shouldDisplay: false, subcommands: [Unpack.self, Measure.self, Correct.self])
 
     struct Step: ParsableArguments {
         @Argument var folder: String
@@ -33,10 +33,31 @@ struct DataCheckCommand: ParsableCommand {
             try await limits.run {
                 try FileManager.default.createDirectory(atPath: output, withIntermediateDirectories: false)
                 guard FileManager.default.changeCurrentDirectoryPath(folder + "/files") else {
-                    throw CommandFailure("unreadable", "the files have been deleted; upload them again")
+                    throw CommandFailure("unreadable", explanation: "the files have been deleted; upload them again")
                 }
                 FileHandle.standardOutput.write(try JSONEncoder().encode(body(request, folder, output)))
             }
+        }
+    }
+
+    struct Unpack: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "unpack", abstract: "Unpack an uploaded archive, and list its files.")
+
+        @OptionGroup var step: Step
+
+        func run() async throws {
+            try await step.run { (name: String, _, output) in
+                var allowance = Archive.Allowance()
+                allowance.add(packedBytes: try Self.size(of: name))
+                return try Archive.unpack(name, into: output, &allowance).sorted().map {
+                    DataCheck.File(name: $0, bytes: try Self.size(of: "\(output)/\($0)"))
+                }
+            }
+        }
+
+        private static func size(of path: String) throws -> Int64 {
+            Int64(try URL(filePath: path).resourceValues(forKeys: [.fileSizeKey]).fileSize ?? 0)
         }
     }
 
@@ -113,7 +134,7 @@ struct DataCheckCommand: ParsableCommand {
                     splits, roles: roles, references: references, options: options, threads: threads)
             }
             guard let table = tables.first else {
-                throw CommandFailure("empty", "there is no table to check; upload the data too")
+                throw CommandFailure("empty", explanation: "there is no table to check; upload the data too")
             }
             return try DatasetFiles.load(
                 table.name, roles: roles, references: references, options: options, threads: threads)

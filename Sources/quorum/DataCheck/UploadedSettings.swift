@@ -1,6 +1,7 @@
 import DataMeasures
 import DatasetReader
 import Foundation
+import QuorumCore
 
 extension SettingsFile {
     /// Reads an uploaded settings file in the current folder, which holds the uploads.

@@ -109,7 +109,8 @@ struct EvaluateCommand: AsyncParsableCommand {
     private func options(files: Int) throws -> EvaluationOptions {
         guard files > 0 else {
             throw CommandFailure(
-                "usage", "there are no predictions; give them after the data, or before --train and --test")
+                "usage",
+                "there are no predictions; give them after the data, or before \(option: .train) and \(option: .test)")
         }
         guard model.isEmpty || data.frozen.isSpecified else {
             throw CommandFailure("usage", "--model: only a project holds predictions; give a file of them instead")

@@ -44,13 +44,15 @@ struct EvaluatedVersion {
         }
         guard !areKept else { return }
         throw CommandFailure(
-            "refused", "The labels have changed since \(version.name); freeze a new version to compare these models.")
+            "refused",
+            explanation: "The labels have changed since \(version.name); freeze a new version to compare these models.")
     }
 
     private mutating func add(_ answers: [TaskID: String], by model: String) throws {
         let rows = examples.compactMap { example in answers[example.task].map { (id: example.key, answer: $0) } }
         guard !rows.isEmpty else {
-            throw CommandFailure("not_found", "\"\(model)\" has predicted nothing in this version; check its name.")
+            throw CommandFailure(
+                "not_found", explanation: "\"\(model)\" has predicted nothing in this version; check its name.")
         }
         let table = Table(columns: [
             Column(name: "id", storage: .utf8(UTF8Column(rows.map(\.id)))),

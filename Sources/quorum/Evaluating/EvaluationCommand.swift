@@ -27,7 +27,8 @@ struct EvaluationCommand: ParsableCommand {
                 let request: EvaluationRequest = try decoded(folder.request)
                 let names = try request.filename.map(unpack) ?? []
                 guard (1...EvaluationRequest.maxModels).contains(Set(names + request.models).count) else {
-                    throw CommandFailure("usage", "Choose from 1 to \(EvaluationRequest.maxModels) models or files.")
+                    throw CommandFailure(
+                        "usage", explanation: "Choose from 1 to \(EvaluationRequest.maxModels) models or files.")
                 }
                 for (number, name) in names.enumerated() {
                     try DatasetFiles.read("\(folder.unpacked)/\(name)")
@@ -76,7 +77,8 @@ struct EvaluationCommand: ParsableCommand {
                 options.missing = .init(rawValue: request.missing.rawValue) ?? .refuse
                 try await frozen.withInput { input, recordings, _ in
                     guard input.splits.contains(where: { $0.name == Split.test.rawValue }) else {
-                        throw CommandFailure("usage", "This version has no test split; freeze one that has.")
+                        throw CommandFailure(
+                            "usage", explanation: "This version has no test split; freeze one that has.")
                     }
                     let audio: any AudioReading = recordings ?? AudioFileReader()
                     let settings = MeasureSettings(

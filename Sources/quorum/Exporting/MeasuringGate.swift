@@ -6,6 +6,7 @@ import Foundation
 import LabelStore
 import MediaStorage
 import PictureDecoder
+import QuorumCore
 
 /// The quality gate of exports, built from the checks of `quorum measure`.
 struct MeasuringGate: ExportGate {

@@ -2,6 +2,7 @@ import AudioMeasures
 import DataMeasures
 import DatasetReader
 import Foundation
+import QuorumCore
 
 /// The samples of a short recording, mixed down to one channel.
 struct DecodedRecording {
@@ -28,11 +29,12 @@ struct DecodedRecording {
         }
         guard !isTooLong else {
             throw CommandFailure(
-                "too_long", "The recording is longer than \(Self.maxMinutes) minutes; use a part of it.")
+                "too_long", explanation: "The recording is longer than \(Self.maxMinutes) minutes; use a part of it.")
         }
         guard !samples.isEmpty, Self.rates.contains(rate) else {
             throw CommandFailure(
-                "no_sound", "The file has no audio that can be read; choose a recording such as WAV, FLAC or MP3.")
+                "no_sound",
+                explanation: "The file has no audio that can be read; choose a recording such as WAV, FLAC or MP3.")
         }
         (self.samples, self.rate) = (samples, rate)
     }

@@ -3,6 +3,7 @@ import DataMeasures
 import DatasetReader
 import Foundation
 import MapReduce
+import QuorumCore
 
 /// `quorum mapreduce start`: writes the first plan of a job.
 struct MapReduceStartCommand: ParsableCommand {
@@ -108,10 +109,13 @@ struct MapReduceStartCommand: ParsableCommand {
     private func layout() throws -> PartLayout {
         guard [data != nil, !splits.files.isEmpty, !parts.isEmpty].count(where: { $0 }) == 1 else {
             throw CommandFailure(
-                "usage", "pass exactly one of a pattern or folder, files per split (--train, --test), and --parts")
+                "usage",
+                "pass exactly one of a pattern or folder, files per split (\(option: .train), \(option: .test)), and "
+                    + "--parts"
+            )
         }
         guard parts.isEmpty ? referenceParts == nil : columns.reference.isEmpty else {
-            throw CommandFailure("usage", "use --reference with files, and --reference-parts with --parts")
+            throw CommandFailure("usage", "use \(option: .reference) with files, and --reference-parts with --parts")
         }
         if let data { return try PartLayout(data, configuration: splits.configuration, references: columns.reference) }
         guard parts.isEmpty else {

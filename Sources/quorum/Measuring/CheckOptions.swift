@@ -3,6 +3,7 @@ import AudioMeasures
 import DataMeasures
 import Foundation
 import PictureDecoder
+import QuorumCore
 
 /// Options that select and configure the checks.
 struct CheckOptions: ParsableArguments {
@@ -66,7 +67,8 @@ struct CheckOptions: ParsableArguments {
             Measures.checkIDs(chosenBy: settings).isEmpty
         {
             throw CommandFailure(
-                "usage", "--checks: there are no such rules; name a file that has them with --settings")
+                "usage",
+                "\(option: .checks): there are no such rules; name a file that has them with \(option: .settings)")
         }
         return settings
     }

@@ -58,8 +58,8 @@ struct DataOptions: ParsableArguments {
             throw CommandFailure(
                 "usage",
                 inputCount == 0
-                    ? "there is no data; pass a file, files per split (--train, --validation, --test), or a version "
-                        + "(--data, --project, --version)"
+                    ? "there is no data; pass a file, files per split (\(option: .train), \(option: .validation), "
+                        + "\(option: .test)), or a version (--data, --project, --version)"
                     : "a file, files per split and a project version are mutually exclusive; pass only one")
         }
         if let file {

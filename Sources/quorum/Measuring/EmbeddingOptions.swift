@@ -56,7 +56,9 @@ struct EmbeddingOptions: ParsableArguments {
         guard let embed else { return nil }
         guard let texts = input.textsToEmbed else {
             status.print(
-                "warning: --embed is not used, because the data has no texts; name them with --text or --input")
+                "warning: \(option: .embed) is not used, because the data has no texts; name them with "
+                    + "\(option: .text) or \(option: .input)"
+            )
             return nil
         }
         return Embeddings(try await vectors(of: texts, by: embed, threads: threads, status: status), from: embed)

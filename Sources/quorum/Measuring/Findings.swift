@@ -104,11 +104,15 @@ struct Findings: Encodable {
             rows.map { address in
                 let (split, row) = (input.splits[address.split], address.row)
                 let text = input.roles.textIsAnswer ? nil : input.inputText(at: address)
+                let line = flagged.lines.first { $0.address == address }
+                // A flagged label is shown as the file spells it, not as it was merged with others.
+                let cell = line?.column.flatMap { $0 == input.roles.label?.column ? split.original($0) : nil }
+                let label = (line?.kind == "variant" ? cell?.text(row) : nil) ?? input.answer(at: address)
                 return Example(
                     split: split.name, file: split.file(row) ?? split.path, row: split.fileRow(row),
                     task: tasks?[address.split][row], isRecording: split.recordings?[row] != nil,
-                    text: text.map(shortened), label: input.answer(at: address).map(shortened),
-                    suggestedLabel: flagged.lines.first { $0.address == address }?.suggestedLabel)
+                    text: text.map(shortened), label: label.map(shortened),
+                    suggestedLabel: line?.suggestedLabel)
             }
         }
     }

@@ -3,6 +3,7 @@ import DataMeasures
 import DatasetReader
 import DurableFiles
 import Foundation
+import QuorumCore
 
 /// `quorum init`: writes a dataset's settings file.
 struct InitCommand: AsyncParsableCommand {
@@ -39,7 +40,9 @@ struct InitCommand: AsyncParsableCommand {
             }
             guard out == StandardOutput.name || force || !FilePattern.exists(out) else {
                 throw CommandFailure(
-                    "occupied", "\(out) already exists; replace it with --force, or choose another file with --out",
+                    "occupied",
+                    "\(out) already exists; \(Surface.current == .python ? "remove it" : "replace it with --force"), "
+                        + "or choose another file with \(option: .out)",
                     path: out)
             }
             let threads = ProcessInfo.processInfo.activeProcessorCount

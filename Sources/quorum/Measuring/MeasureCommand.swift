@@ -58,6 +58,10 @@ struct MeasureCommand: AsyncParsableCommand {
     @Flag(help: "Print all thresholds with their defaults and meanings, in the format of --thresholds.")
     var printThresholds = false
 
+    /// For `make generate`.
+    @Flag(help: .hidden)
+    var printChecks = false
+
     @Option(
         help: ArgumentHelp(
             "Write the splits without duplicates and leaks to a new folder, with a log of the changes.",
@@ -95,6 +99,7 @@ struct MeasureCommand: AsyncParsableCommand {
     func validate() throws { try embedding.requireOneSource() }
 
     func run() async throws {
+        if printChecks { return print(Measures.declarations.joined(separator: "\n")) }
         if printThresholds { return print(ThresholdFile.template, terminator: "") }
         let status = StatusLine(isShown: !output.quiet && !output.printsJSON, printsLines: progress)
         var file: SettingsFile?

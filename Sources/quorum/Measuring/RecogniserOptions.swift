@@ -4,6 +4,7 @@ import DatasetReader
 import DurableFiles
 import Foundation
 import ModelClient
+import QuorumCore
 
 /// Options that give `labels.transcripts` a speech recogniser's output.
 struct RecogniserOptions: ParsableArguments {
@@ -27,7 +28,8 @@ struct RecogniserOptions: ParsableArguments {
         guard let heard else { return nil }
         guard heard != input.roles.text?.column else {
             throw CommandFailure(
-                "usage", "--heard: '\(heard)' is read as the transcript; name the true one with --text")
+                "usage",
+                "\(option: .heard): '\(heard)' is read as the transcript; name the true one with \(option: .text)")
         }
         if let column = HeardTexts(column: heard, of: input) { return column }
         guard FilePattern.exists(heard) else {
@@ -43,8 +45,9 @@ struct RecogniserOptions: ParsableArguments {
         else {
             throw CommandFailure(
                 "usage",
-                "a recogniser takes --recogniser NAME, --recogniser-endpoint with an address such as "
-                    + "http://localhost:8000/v1, and --heard FILE.jsonl for its output; these need no endpoint: "
+                "a recogniser takes \(option: .recogniser, "NAME"), \(option: .recogniserEndpoint) with an address "
+                    + "such as http://localhost:8000/v1, and \(option: .heard, "FILE.jsonl") for its output; these "
+                    + "need no endpoint: "
                     + LocalWhisper.names)
         }
         let copies = try ScratchFolder(in: URL(filePath: heard).deletingLastPathComponent().path, purpose: "recordings")
@@ -53,8 +56,9 @@ struct RecogniserOptions: ParsableArguments {
         guard !files.isEmpty, input.roles.text != nil else {
             throw CommandFailure(
                 "usage",
-                "--recogniser: no transcribed recording is on this machine; name the columns with --audio and --text, "
-                    + "or give the output of quorum predict as --heard")
+                "\(option: .recogniser): no transcribed recording is on this machine; name the columns with "
+                    + "\(option: .audio) and \(option: .text), or give the output of quorum predict as "
+                    + "\(option: .heard)")
         }
         let summary = try await PredictionRun(
             recogniser: model, limits: ModelLimitOptions.parse([]), language: nil, out: heard, retriesFailed: false,

@@ -2,6 +2,7 @@ import ArgumentParser
 import DataMeasures
 import DatasetReader
 import Foundation
+import QuorumCore
 
 /// Options that say where a report goes, and which findings make the command fail.
 struct ReportOptions: ParsableArguments {
@@ -92,7 +93,8 @@ struct ReportOptions: ParsableArguments {
         }
         guard !gate.needsComparison || compare != nil else {
             throw CommandFailure(
-                "usage", "--fail-on: new findings are relative to an earlier report; pass one with --compare")
+                "usage",
+                "\(option: .failOn): new findings are relative to an earlier report; pass one with \(option: .compare)")
         }
         return gate
     }
@@ -105,8 +107,10 @@ struct ReportOptions: ParsableArguments {
     private func check(_ gate: Gate, against checks: Set<String>) throws {
         guard let family = gate.families(without: checks).first else { return }
         let remedy =
-            family == "rules" ? "pass --settings with rules, and include them in any --checks" : "add it to --checks"
-        throw CommandFailure("usage", "--fail-on names \(family), but none of its checks runs; \(remedy)")
+            family == "rules"
+            ? "pass \(option: .settings) with rules, and include them in any \(option: .checks)"
+            : "add it to \(option: .checks)"
+        throw CommandFailure("usage", "\(option: .failOn) names \(family), but none of its checks runs; \(remedy)")
     }
 
     /// Exits with 1 if the report fails `--fail-on`, and prints the reasons that the report itself does not show.

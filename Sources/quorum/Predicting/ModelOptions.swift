@@ -63,7 +63,7 @@ struct ModelOptions: ParsableArguments {
     func settings(for question: ModelQuestion) throws -> ModelSettings {
         guard let model else { throw ValidationError("Give the model with --endpoint and --model.") }
         let (api, kind) = (api ?? question.protocols.first ?? .chat, question.form.kind)
-        if let objection = question.objection(to: api) { throw CommandFailure("usage", objection) }
+        if let objection = question.objection(to: api) { throw CommandFailure("usage", objection.text) }
         guard question.protocols.contains(api) else {
             throw CommandFailure(
                 "usage",

@@ -88,7 +88,7 @@ struct ImportColumnOptions: ParsableArguments {
         guard error.code == "missing_column", let name = error.field, columnTargets(in: project).contains(name) else {
             return error
         }
-        return ImportError(error.code, error.path, field: name, "\(error.message) (--column \(name)=COLUMN)")
+        return ImportError(error.code, error.path, field: name, "\(error.message) (\(option: .column) \(name)=COLUMN)")
     }
 
     private static func columnTargets(in project: Project) -> [String] {

@@ -1,5 +1,6 @@
 import Importer
 import LabelStore
+import QuorumCore
 
 /// What `quorum import` prints about one file.
 struct ImportReport: Encodable {
@@ -28,15 +29,14 @@ struct ImportReport: Encodable {
 
     var text: String { lines.map { "\(file): \($0)" }.joined(separator: "\n") }
 
-    private var lines: [String] {
-        let summary =
-            switch result {
-            case .checked(let rows):
-                counted(account.records, rows == account.records ? "row" : "record")
-                    + (account.leftOut.isEmpty ? ", all valid" : " checked")
-            case .imported(let counts): counts.summary
-            }
-        return [summary] + account.lines
+    private var lines: [Message] {
+        switch result {
+        case .checked(let rows):
+            let size = counted(account.records, rows == account.records ? "row" : "record")
+            let summary = size + (account.leftOut.isEmpty ? ", all valid" : " checked")
+            return [Message(verbatim: summary)] + account.lines
+        case .imported(let counts): return [counts.summary] + account.lines
+        }
     }
 
     func encode(to encoder: any Encoder) throws {
@@ -79,16 +79,19 @@ struct ImportReport: Encodable {
 }
 
 extension ImportCounts {
-    fileprivate var summary: String {
-        var parts: [String] = []
-        for (new, present, noun) in [
-            (items, itemsPresent, "item"), (predictions, predictionsPresent, "prediction"),
-            (annotations, annotationsPresent, "answer"), (gold, goldPresent, "gold answer"),
-        ] where new + present > 0 {
-            parts.append("\(counted(new, noun)) added" + (present > 0 ? ", \(present) already present" : ""))
+    fileprivate var summary: Message {
+        let kinds: [(new: Int, present: Int, added: Message)] = [
+            (items, itemsPresent, "\(items) item\(plural: items) added"),
+            (predictions, predictionsPresent, "\(predictions) prediction\(plural: predictions) added"),
+            (annotations, annotationsPresent, "\(annotations) answer\(plural: annotations) added"),
+            (gold, goldPresent, "\(gold) gold answer\(plural: gold) added"),
+        ]
+        var parts: [Message] = []
+        for (new, present, added) in kinds where new + present > 0 {
+            parts.append(present > 0 ? "\(added), \(present) already present" : added)
         }
-        if people > 0 { parts.append("\(counted(people, "placeholder account")) created") }
-        if settled > 0 { parts.append("\(counted(settled, "task")) settled") }
-        return parts.isEmpty ? "nothing to add" : parts.joined(separator: "; ")
+        if people > 0 { parts.append("\(people) placeholder account\(plural: people) created") }
+        if settled > 0 { parts.append("\(settled) task\(plural: settled) settled") }
+        return parts.isEmpty ? "nothing to add" : parts.joined(by: "; ")
     }
 }

@@ -110,7 +110,7 @@ struct ProjectCreateCommand: AsyncParsableCommand {
                 defaultName: path == "-" ? nil : URL(filePath: path).deletingPathExtension().lastPathComponent,
                 ownedBy: owner)
             let status = StatusLine(isShown: false, printsLines: false)
-            for sentence in dropped { status.print("warning: " + sentence) }
+            for sentence in dropped { status.print("warning: \(sentence)") }
             let settings = ProjectJSON(project, wording: try await store.projects.wording(of: project.id), for: .owner)
             try options.show(settings, text: "Created project \(project.id), \"\(project.name)\".")
         }

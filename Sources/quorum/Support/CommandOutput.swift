@@ -1,5 +1,6 @@
 import Exporter
 import Foundation
+import QuorumCore
 
 /// The machine-readable output of commands.
 enum CommandOutput {
@@ -8,7 +9,7 @@ enum CommandOutput {
         let path: String?
         var row: Int?
         var field: String?
-        let message: String
+        let message: Message
         var gate: GateResult?
     }
 

@@ -60,7 +60,7 @@ struct LineageCommand: AsyncParsableCommand {
                 results.append((project, try await store.versions.lineage(of: subject, in: project.id)))
             } catch {
                 guard error.code == .notFound else { throw error }
-                notFoundMessage = error.message
+                notFoundMessage = error.message.text
             }
         }
         guard !results.isEmpty else { throw CommandFailure("not_found", notFoundMessage) }

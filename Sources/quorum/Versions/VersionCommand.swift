@@ -29,13 +29,13 @@ struct VersionOptions: ParsableArguments {
     @OptionGroup var options: StoreOptions
 
     /// Prints one line for each of these versions of the project, and one for each note.
-    func print(_ versions: [DatasetVersion], of store: LabelStore, notes: [String] = []) async throws {
+    func print(_ versions: [DatasetVersion], of store: LabelStore, notes: [Message] = []) async throws {
         guard let first = versions.first else { return }
         let history = try await store.versions.versionHistory(of: first.project)
         for version in versions {
             try options.show(
                 VersionJSON(version, in: history, notes: notes),
-                text: ([summary(of: version, in: history)] + notes).joined(separator: "\n"))
+                text: ([summary(of: version, in: history)] + notes.map(\.text)).joined(separator: "\n"))
         }
     }
 

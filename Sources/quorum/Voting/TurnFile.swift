@@ -28,7 +28,7 @@ struct TurnFile {
 extension TurnFile {
     init(reading path: String, encoding: String?) throws {
         let file = try TranscriptFile(path, format: .rttm, encoding: encoding)
-        self.init(path: path, notes: file.notes + file.losses)
+        self.init(path: path, notes: (file.notes + file.losses).map(\.text))
         var (empty, unnamed, hasChannels) = (0, 0, false)
         for transcript in file.transcripts {
             var turns: [TimedSegment] = []

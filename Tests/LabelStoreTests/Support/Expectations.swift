@@ -1,4 +1,5 @@
 import LabelStore
+import QuorumCore
 import Testing
 
 /// Expects `body` to throw a `StoreError` with the given code and message fragment.
@@ -11,7 +12,7 @@ func expectRefusal(
         Issue.record("It was not refused.", sourceLocation: sourceLocation)
     } catch let error as StoreError {
         #expect(error.code == code, "\(error.message)", sourceLocation: sourceLocation)
-        #expect(words.isEmpty || error.message.contains(words), "\(error.message)", sourceLocation: sourceLocation)
+        #expect(words.isEmpty || error.message.text.contains(words), "\(error.message)", sourceLocation: sourceLocation)
     } catch {
         Issue.record("It failed otherwise: \(error)", sourceLocation: sourceLocation)
     }

@@ -73,7 +73,7 @@ def test_cleaning_joins_altered_pictures():
 
 
 def test_cleaning_says_when_it_cannot_compare(tmp_path):
-    with pytest.warns(quorum_data.QuorumWarning, match="did not look for rewordings"):
+    with pytest.warns(quorum_data.QuorumWarning, match="did not look for paraphrases"):
         quorum_data.clean(TRAIN[:3], TEST[:3], join_similar=True)
     command = [quorum_binary(), "mapreduce", "start", "--plan", tmp_path / "plan", "--clean", "--join-similar"]
     assert "on one machine; clean" in subprocess.run(command, capture_output=True, text=True, check=False).stderr

@@ -1,6 +1,7 @@
 """`quorum_data.measure` and its report."""
 
 import json
+import os
 import pickle
 import subprocess
 
@@ -27,7 +28,7 @@ def files(splits, tmp_path):
 @each_library
 def test_frames_get_the_findings_of_the_command(make, files):
     command = [PROGRAM, "measure", files["train"].parent, "--json", "-", "--fail-on", "none"]
-    expected = json.loads(subprocess.check_output(command))["checks"]
+    expected = json.loads(subprocess.check_output(command, env=os.environ | {"QUORUM_SURFACE": "python"}))["checks"]
     train = make(TRAIN)
     report = quorum_data.measure(train=train, test=make(TEST))
 

@@ -46,6 +46,10 @@ def test_thresholds_are_current():
     assert (DOCS / "checks/thresholds.md").read_bytes() == generated, "run `make generate`"
 
 
+def test_the_manual_and_the_pages_have_each_checks_own_title_and_advice():
+    subprocess.run([sys.executable, REPOSITORY / "scripts/generate_checks.py", quorum_binary(), "--check"], check=True)
+
+
 def test_the_security_page_names_tests_that_exist():
     named = set(re.findall(r"`(\w+Tests|test_\w+)(?:\.py)?`", prose(DOCS / "security.md")))
     assert named

@@ -5,6 +5,7 @@ import io
 import json
 import subprocess
 import urllib.request
+import zipfile
 from datetime import timedelta
 from urllib.parse import quote
 
@@ -175,3 +176,36 @@ def test_paths_in_a_settings_file_reach_only_the_uploads(site, tmp_path, key):
         check, state = run_with_settings(admin, f"{key}: {path}")
         assert state["state"] == "failed" and "is not among the uploaded files" in state["failure"]
         admin.call("DELETE", check.root)
+
+
+def zipped(members: dict[str, bytes]) -> bytes:
+    buffer = io.BytesIO()
+    with zipfile.ZipFile(buffer, "w") as archive:
+        for name, content in members.items():
+            archive.writestr(name, content)
+    return buffer.getvalue()
+
+
+def test_an_archive_adds_its_tables_and_names_its_other_members(site):
+    members = {"data/train/0.csv": as_csv(TRAIN), "data/test/0.csv": as_csv(TEST), "data/README.md": b"# Data"}
+    check = DataCheck(site.lead, {"data.zip": zipped(members)})
+    state = site.lead.call("GET", check.root)
+    check.names = [file["name"] for file in state["files"]]
+    assert (check.names, state["unread"]) == (["test-0.csv", "train-0.csv"], ["data/README.md"])
+    assert check.run()["outcome"]["cleaned"]["rows"]["test"] == len(TEST) - 2
+
+    for content, problem in (zipped({"a.md": b"a"}), "has no table"), (zipped(members)[:200], "422.*more.zip"):
+        with pytest.raises(AssertionError, match=problem):
+            check.add("more.zip", content)
+    with pytest.raises(AssertionError, match="already has a file"):
+        check.add("more.zip", zipped({"a.csv": as_csv(TEST), "train-0.csv": as_csv(TEST)}))
+    assert site.lead.call("GET", check.root)["files"] == state["files"]
+    site.lead.call("DELETE", check.root)
+
+
+def test_a_misspelt_label_is_shown_as_the_file_has_it(site):
+    check = DataCheck(site.lead, {"train.csv": as_csv([*TRAIN, ["32", "One more row to label", "Yes", ""]])})
+    check.run()
+    examples = json.loads(result(check, "findings.json"))["checks"]["integrity.values"]["examples"]
+    assert [row["label"] for (row,) in examples] == ["Yes"]
+    site.lead.call("DELETE", check.root)

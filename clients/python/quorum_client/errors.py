@@ -12,12 +12,14 @@ class Refusal(QuorumError):
 
     def __init__(
         self, call: str, status: int, detail: str, field: str | None = None, is_being_done: bool = False,
-        retry_after: int | None = None,
+        retry_after: int | None = None, code: str | None = None,
     ) -> None:
         super().__init__(f"{call}: {status} {detail}")
         self._call = call
         self.status = status
         self.detail = detail
+        #: The kind of error, such as `lease_expired`. Older servers send none.
+        self.code = code
         #: The field of the request it is about, where it is about one.
         self.field = field
         #: Whether the same request came before and has no answer yet.

@@ -191,6 +191,7 @@ def parse_refusal(call: str, error: urllib.error.HTTPError) -> Refusal:
     try:
         problem = json.loads(text)
         is_being_done = error.code == 409 and "Retry-After" in error.headers
-        return Refusal(call, error.code, problem["detail"], problem.get("field"), is_being_done, retry_after)
+        field, code = problem.get("field"), problem.get("code")
+        return Refusal(call, error.code, problem["detail"], field, is_being_done, retry_after, code)
     except (ValueError, KeyError, TypeError, AttributeError):
         return Refusal(call, error.code, text, retry_after=retry_after)

@@ -13,7 +13,6 @@ from typing import Any
 
 from . import _program
 from ._errors import CommandError, QuorumWarning
-from ._parameters import with_parameters
 from ._progress import progress_bar
 from ._types import StrPath
 
@@ -99,8 +98,7 @@ class Command:
         # An error takes one line, which can follow a complete report.
         if line := re.search(r'^\{"error":.*', output, flags=re.MULTILINE):
             error = json.loads(line[0])["error"]
-            is_measuring = self._name in ("measure", "evaluate", "init") or self._name.startswith("mapreduce")
-            raise CommandError(with_parameters(error["message"]) if is_measuring else error["message"], error["code"])
+            raise CommandError(error["message"], error["code"])
         # 1 is a result, not an error: a failed gate, or a search without matches.
         if (result.returncode not in (0, 1) or not output) if expects_output else result.returncode != 0:
             raise _program.failure(result)

@@ -13,7 +13,6 @@ from ._command import Command, comma_separated
 from ._errors import QuorumWarning
 from ._frames import Adapter, column_name
 from ._inputs import Inputs, add_references, column_list
-from ._parameters import with_parameters
 from ._source import Source
 from ._types import Column, Columns, Data, FrameT, References, StrPath
 
@@ -150,7 +149,7 @@ def evaluate(
         command.add_options(examples=examples, json="-", html=html)
         document = command.run()
         for message in document["warnings"]:
-            warnings.warn(with_parameters(message), QuorumWarning, stacklevel=2)
+            warnings.warn(message, QuorumWarning, stacklevel=2)
         return Evaluation(document, command.read(html), inputs.adapter)
 
 

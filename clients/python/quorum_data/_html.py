@@ -52,7 +52,3 @@ def data_frame(frame: Any) -> str:
     if hasattr(frame, "_repr_html_") and (table := frame._repr_html_()):
         return str(table)
     return f"<pre>{escape(reprlib.repr(frame) if isinstance(frame, list) else repr(frame))}</pre>"
-
-
-def escaped_as_by_program(text: str) -> str:
-    return escape(text).replace("&#x27;", "&#39;")

@@ -14,6 +14,8 @@ from ._errors import CommandError
 from ._progress import ProgressCallback
 
 _BUNDLED = Path(__file__).parent / "_native" / "bin" / "quorum"
+# Their functions have a parameter for each option, so the program's messages name those.
+_COMMANDS_WITH_PARAMETERS = {"measure", "evaluate", "init", "mapreduce"}
 _PROGRESS_LINE = re.compile(r"progress (\d[\d.e-]*) ?(.*)")
 _SECONDS_TO_STOP = 3
 
@@ -75,6 +77,8 @@ def failure(result: subprocess.CompletedProcess[str]) -> CommandError:
 def _start(arguments: Sequence[str], output: int) -> subprocess.Popen[str]:
     program = locate()
     variables = environment()
+    if arguments[0] in _COMMANDS_WITH_PARAMETERS:
+        variables["QUORUM_SURFACE"] = "python"
     try:
         # The program exits once this process is no longer its parent, as after a notebook kernel's restart.
         # Behind a wrapper script, this process is not its parent to begin with.

@@ -11,7 +11,6 @@ from typing import Any, Generic
 from . import _html
 from ._check import CheckResult
 from ._inputs import Inputs
-from ._parameters import reworded_page, reworded_report
 from ._types import FrameT, StrPath, Verdict
 
 _OUTCOMES: dict[Verdict, str] = {"fail": "failed", "warn": "warned", "pass": "passed", "skipped": "skipped"}
@@ -49,7 +48,6 @@ class Report(Generic[FrameT]):
         baseline: str = "",
     ) -> None:
         self._document = document
-        document = reworded_report(document)
         self.verdict: Verdict = document["verdict"]
         self.passed: bool = document["gate"]["passed"]
         self.failures: dict[str, str] = {
@@ -69,7 +67,7 @@ class Report(Generic[FrameT]):
             if change["verdict"] in ("warn", "fail")
         }
         self._baseline = baseline
-        self._html = reworded_page(html, self._document, _html.escaped_as_by_program)
+        self._html = html
         self._markdown = markdown
 
     def to_dict(self) -> dict[str, Any]:

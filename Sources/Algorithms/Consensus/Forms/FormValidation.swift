@@ -127,7 +127,7 @@ struct FormValidation {
         do {
             return try stored(answer, to: settings, about: element)
         } catch {
-            throw AnswerError(path + error.field.dropFirst("answer".count), error.message)
+            throw AnswerError(path + error.field.dropFirst("answer".count), error.reason)
         }
     }
 }

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// The records that one reduce task reads.
 final class Inbox {
     /// By channel, in the order of their senders.
@@ -20,7 +22,7 @@ final class Inbox {
                 throw MapReduceError(
                     .missingRecords,
                     "bucket \(bucket) has \(found) of its \(expected) records of channel '\(channel)'; pass the "
-                        + "records of all earlier rounds with --records")
+                        + "records of all earlier rounds with \(option: .records)")
             }
         }
     }

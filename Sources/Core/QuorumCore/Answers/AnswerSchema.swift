@@ -112,10 +112,16 @@ public struct AnswerError: Error, Equatable {
     /// The path of the invalid field, such as `answer` or `answer.2.label`.
     public let field: String
     /// What is wrong and how to fix it.
-    public let message: String
+    public var message: String { reason.text }
+    package let reason: Message
 
-    public init(_ field: String, _ message: String) {
+    @_disfavoredOverload
+    public init(_ field: String, _ message: some StringProtocol) {
+        self.init(field, Message(verbatim: String(message)))
+    }
+
+    package init(_ field: String, _ reason: Message) {
         self.field = field
-        self.message = message
+        self.reason = reason
     }
 }

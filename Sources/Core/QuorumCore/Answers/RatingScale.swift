@@ -24,11 +24,13 @@ public struct RatingScale: Sendable, Hashable {
     public var points: ClosedRange<Int> { lowest...highest }
 }
 
-public struct RatingScaleError: Error, Equatable, CustomStringConvertible {
+public struct RatingScaleError: Error, Explained, Equatable, CustomStringConvertible {
     public let lowest: Int
     public let highest: Int
 
-    public var description: String {
+    public var description: String { explanation.text }
+
+    package var explanation: Message {
         "A scale from \(lowest) to \(highest) is not valid; use whole numbers of at most six digits with 2 to "
             + "\(RatingScale.sizes.upperBound) points, for example 1 to 5."
     }

@@ -41,16 +41,28 @@ package struct JSONCursor {
         }
     }
 
+    @usableFromInline
+    package enum Expected {
+        case commaOrEnd, colon, value, valueAfterComma
+    }
+
     /// Consumes `character`, or throws an error that calls it `name`.
     @inlinable
-    package mutating func expect(_ character: Unicode.Scalar, _ name: StaticString) throws(JSONError) {
+    package mutating func expect(_ character: Unicode.Scalar, _ name: Expected) throws(JSONError) {
         guard peek == character.value else { throw missing(name) }
         position += 1
     }
 
     @usableFromInline
-    func missing(_ name: StaticString) -> JSONError {
-        JSONError(isAtEnd ? "expected \(name) before the end of the line" : "expected \(name)")
+    func missing(_ expected: Expected) -> JSONError {
+        let name: Message =
+            switch expected {
+            case .commaOrEnd: "a comma or the closing bracket"
+            case .colon: "a colon"
+            case .value: "a value"
+            case .valueAfterComma: "a value after the comma"
+            }
+        return JSONError(isAtEnd ? "expected \(name) before the end of the line" : "expected \(name)")
     }
 
     // MARK: - Objects and arrays
@@ -80,9 +92,9 @@ package struct JSONCursor {
             try body(&self)
             skipWhitespace()
             if peek == close { break }
-            try expect(",", "a comma or the closing bracket")
+            try expect(",", .commaOrEnd)
             skipWhitespace()
-            if !allowsTrailingCommas, peek == close { throw missing("a value after the comma") }
+            if !allowsTrailingCommas, peek == close { throw missing(.valueAfterComma) }
         }
         position += 1
     }
@@ -91,7 +103,7 @@ package struct JSONCursor {
     @inlinable
     package mutating func skipColon() throws(JSONError) {
         skipWhitespace()
-        try expect(":", "a colon")
+        try expect(":", .colon)
         skipWhitespace()
     }
 

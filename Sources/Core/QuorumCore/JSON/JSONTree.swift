@@ -132,7 +132,7 @@ extension JSONCursor {
                 while "+-.0123456789Ee".utf8.contains(peek) { position += 1 }
             }
             let number = String(decoding: slice(from: start), as: UTF8.self)
-            guard let value = Double(number), value.isFinite || dialect == .document else { throw missing("a value") }
+            guard let value = Double(number), value.isFinite || dialect == .document else { throw missing(.value) }
             return .number(number)
         }
     }

@@ -20,7 +20,8 @@ public struct Source: Sendable, Hashable {
     public let kind: MediaKind?
     public let state: SourceState
     /// A human-readable reason, if `state` is `failed`.
-    public let failure: String?
+    public var failure: String? { failureMessage?.text }
+    package let failureMessage: Message?
     public let details: SourceDetails
     /// Length in seconds of an audio source once chunked.
     public let duration: Double?
@@ -28,7 +29,11 @@ public struct Source: Sendable, Hashable {
     /// How a recording is cut. Its segments are not listed here.
     public let cutting: Cutting
     /// What was guessed or left out when it was cut.
-    public var warnings: [String] = []
+    public var warnings: [String] {
+        get { warningMessages.map(\.text) }
+        set { warningMessages = newValue.map(Message.init(verbatim:)) }
+    }
+    package var warningMessages: [Message] = []
 
     public init(
         id: SourceID, project: ProjectID, filename: String, sha256: String, bytes: Int64, kind: MediaKind?,
@@ -42,7 +47,7 @@ public struct Source: Sendable, Hashable {
         self.bytes = bytes
         self.kind = kind
         self.state = state
-        self.failure = failure
+        failureMessage = failure.map(Message.init(stored:))
         self.details = details
         self.duration = duration
         self.createdAt = createdAt

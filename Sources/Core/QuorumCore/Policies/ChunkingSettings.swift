@@ -24,13 +24,15 @@ public struct ChunkingSettings: Hashable, Sendable, Codable {
     }
 }
 
-public enum ChunkingSettingsError: Error, Equatable, CustomStringConvertible {
+public enum ChunkingSettingsError: Error, Explained, Equatable, CustomStringConvertible {
     case minimumOutOfRange(Double)
     case maximumOutOfRange(Double)
     case minimumTooCloseToMaximum(minimum: Double, maximum: Double)
     case pauseOutOfRange(Double)
 
-    public var description: String {
+    public var description: String { explanation.text }
+
+    package var explanation: Message {
         switch self {
         case .minimumOutOfRange(let value): "The shortest chunk, \(value) s, must be 0 s or longer."
         case .maximumOutOfRange(let value): "The longest chunk, \(value) s, must be above 0 and at most 3600 s."

@@ -88,7 +88,7 @@ public struct QuorumPolicy: Hashable, Sendable, CustomStringConvertible {
     }
 }
 
-public enum QuorumPolicyError: Error, Equatable, CustomStringConvertible {
+public enum QuorumPolicyError: Error, Explained, Equatable, CustomStringConvertible {
     case malformed(String)
     case agreeTooSmall(Int)
     case maxTooLarge(Int)
@@ -96,7 +96,9 @@ public enum QuorumPolicyError: Error, Equatable, CustomStringConvertible {
     case negativeTolerance(Int)
     case overlapOutOfRange(Double)
 
-    public var description: String {
+    public var description: String { explanation.text }
+
+    package var explanation: Message {
         switch self {
         case .malformed(let text):
             "The quorum policy \"\(text)\" is not of the form AGREE/MAX; write for example 4/7."

@@ -25,7 +25,8 @@ public struct Job: Sendable, Hashable {
     public let format: String?
     public let state: JobState
     /// A human-readable reason why the job failed, was cancelled or was retried.
-    public let failure: String?
+    public var failure: String? { failureMessage?.text }
+    package let failureMessage: Message?
     public let createdAt: Timestamp
     /// The number of times the job has been started.
     public let attempt: Int
@@ -54,7 +55,7 @@ public struct Job: Sendable, Hashable {
         self.version = version
         self.format = format
         self.state = state
-        self.failure = failure
+        failureMessage = failure.map(Message.init(stored:))
         self.createdAt = createdAt
         self.attempt = attempt
         self.progress = progress

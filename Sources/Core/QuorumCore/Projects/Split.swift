@@ -56,12 +56,14 @@ public struct SplitRatios: Sendable, Hashable, Codable {
     }
 }
 
-public struct SplitRatiosError: Error, Equatable, CustomStringConvertible {
+public struct SplitRatiosError: Error, Explained, Equatable, CustomStringConvertible {
     public let train: Double
     public let validation: Double
     public let test: Double
 
-    public var description: String {
+    public var description: String { explanation.text }
+
+    package var explanation: Message {
         "The split ratios (train \(train), validation \(validation), test \(test)) must each be from 0 to 1 "
             + "and add up to 1, and train must be above 0."
     }

@@ -38,11 +38,12 @@ public struct Webhook: Sendable, Hashable {
 
     public struct Disabling: Sendable, Hashable {
         public let at: Timestamp
-        public let reason: String
+        public var reason: String { message.text }
+        package let message: Message
 
         public init(at: Timestamp, reason: String) {
             self.at = at
-            self.reason = reason
+            message = Message(stored: reason)
         }
     }
 
@@ -79,7 +80,8 @@ public struct WebhookDelivery: Sendable, Hashable {
     /// The HTTP status of the last response, or nil if there was none.
     public let status: Int?
     /// A human-readable reason why the last attempt failed.
-    public let failure: String?
+    public var failure: String? { failureMessage?.text }
+    package let failureMessage: Message?
     public let createdAt: Timestamp
     /// The time of the next attempt, or of the last one if there are no more.
     public let dueAt: Timestamp
@@ -94,7 +96,7 @@ public struct WebhookDelivery: Sendable, Hashable {
         self.state = state
         self.attempts = attempts
         self.status = status
-        self.failure = failure
+        failureMessage = failure.map(Message.init(stored:))
         self.createdAt = createdAt
         self.dueAt = dueAt
     }

@@ -5,6 +5,7 @@ internal import TableIO
 struct AudioDuplicates: InMemoryCheck {
     let id = "duplicates.audio"
     let title = "Duplicate recordings"
+    let advice = "Keep one recording from each group. If their labels differ, listen before choosing."
 
     static let maxSurplus = Threshold(
         "duplicates.audio.surplus_fail", 0.1,
@@ -32,7 +33,6 @@ struct AudioDuplicates: InMemoryCheck {
         return .measured(
             Measurement(
                 verdict: verdict, summary: summary(worst, data) + groups.caveats,
-                advice: "Keep one recording from each group. If their labels differ, listen before choosing.",
                 values: [
                     "splits": table.values(counts), "too_short": .integer(groups.tooShort),
                     "undecoded": .integer(groups.undecoded), "method": RecordingGroups.method,

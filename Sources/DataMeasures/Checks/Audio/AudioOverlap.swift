@@ -9,6 +9,7 @@ internal import TableIO
 struct AudioOverlap: InMemoryCheck {
     let id = "leakage.audio"
     let title = "Duplicate recordings across splits"
+    let advice = "Remove the copies outside training, or keep all copies in one split."
 
     private typealias Overlap = SplitOverlap<RecordingGroups.Variant>
 
@@ -43,9 +44,6 @@ struct AudioOverlap: InMemoryCheck {
         return .measured(
             Measurement(
                 verdict: worst.rows == 0 ? .pass : .fail, summary: summary(worst, overlaps, groups, data),
-                advice:
-                    "Drop the recordings from \(data.splits[worst.from].name), and split so that a recording and all "
-                    + "its versions stay together.",
                 values: [
                     "pairs": table.values(overlaps), "too_short": .integer(groups.tooShort),
                     "undecoded": .integer(groups.undecoded),

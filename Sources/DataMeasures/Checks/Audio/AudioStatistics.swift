@@ -9,6 +9,7 @@ internal import TableIO
 struct AudioStatistics: InMemoryCheck {
     let id = "stats.audio"
     let title = "Audio quality"
+    let advice = "Listen to them. Correct their transcripts, or remove those that are of no use."
 
     static let maxClipping = Threshold(
         "stats.audio.clipping", 0.001, "share of samples at full scale above which a recording counts as clipped")
@@ -58,7 +59,7 @@ struct AudioStatistics: InMemoryCheck {
         let verdict = findings.map(\.verdict).max() ?? .pass
         return .measured(
             Measurement(
-                verdict: verdict, summary: summary(summaries, faults, rates), advice: advice(faults, rates),
+                verdict: verdict, summary: summary(summaries, faults, rates), advice: specificAdvice(faults, rates),
                 values: ["splits": AudioSummary.table.values(summaries)], examples: examples(summaries, data),
                 figures: figures(summaries),
                 rows: { flaggedRows(summaries) },
@@ -91,7 +92,7 @@ struct AudioStatistics: InMemoryCheck {
         return (notes + overview).joined(separator: "; ")
     }
 
-    private func advice(_ faults: [(fault: AudioFault, rows: Int)], _ rates: Set<Int>) -> String? {
+    private func specificAdvice(_ faults: [(fault: AudioFault, rows: Int)], _ rates: Set<Int>) -> String? {
         let sentences = faults.map(\.fault.advice) + (rates.count > 1 ? ["Resample all recordings to one rate."] : [])
         return sentences.isEmpty ? nil : sentences.joined(separator: " ")
     }

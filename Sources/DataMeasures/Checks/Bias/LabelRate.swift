@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import Statistics
 
 /// `bias.label_rate`: finds labels whose rate differs between the groups of a protected column.
@@ -15,6 +16,9 @@ internal import Statistics
 struct LabelRate: Check {
     let id = "bias.label_rate"
     let title = "Label rates by group"
+    let advice =
+        "Check whether the labels or the sampling are biased, since a model may reproduce the bias. Report scores "
+        + "by group. If stratifying by a column reverses the difference, examine that column first."
 
     static let warnRatio = Threshold(
         "bias.label_rate.ratio_warn", 0.8,
@@ -22,7 +26,8 @@ struct LabelRate: Check {
             + "employment law)", isPerColumn: true)
     static let failRatio = Threshold(
         "bias.label_rate.ratio_fail", 0.5,
-        "ratio of the lowest to the highest rate below which the check fails, for columns specified with --protected",
+        "ratio of the lowest to the highest rate below which the check fails, for columns specified with "
+            + "\(option: .protected)",
         isPerColumn: true)
     static let minCramersV = Threshold(
         "bias.label_rate.cramers_v", 0.1, "Cramér's V below which a difference is ignored (Cohen's small effect)")
@@ -77,9 +82,6 @@ struct LabelRate: Check {
                     + Wording.truncationSuffix(
                         min(Confounders.maxColumns, confounders.available), of: confounders.available, "column")
                     + (omission.map { "; " + $0 } ?? ""),
-                advice:
-                    "Check whether the labels or the sampling are biased, since a model may reproduce the bias. Report "
-                    + "scores by group. If stratifying by a column reverses the difference, examine that column first.",
                 values: [
                     "columns": table.values(rates),
                     "adjusted_columns": .integer(confounders.count),

@@ -18,6 +18,9 @@ internal import TableIO
 struct TermAssociation: Check {
     let id = "bias.npmi"
     let title = "Identity term associations (nPMI)"
+    let advice =
+        "Read texts that contain these words, since a model will learn the associations. Add counterexamples, or "
+        + "test the model for this bias."
 
     static let warnDifference = Threshold(
         "bias.npmi.difference_warn", 0.3,
@@ -106,9 +109,6 @@ struct TermAssociation: Check {
                 verdict: flagged.isEmpty ? .pass : .warn,
                 summary: summary(flagged, cooccurrences)
                     + Wording.sampleSuffix(cooccurrences.texts, of: sample.available.reduce(0, +), "text"),
-                advice:
-                    "Read texts that contain these words, since a model will learn the associations. Add "
-                    + "counterexamples, or test the model for this bias.",
                 values: [
                     "column": .text(name), "texts": .integer(cooccurrences.texts),
                     "of_texts": .integer(sample.available.reduce(0, +)),

@@ -15,7 +15,10 @@ internal import TableIO
 /// and postal addresses are not detected, so a pass does not prove that there is no personal data.
 struct PersonalData: Check {
     let id = "privacy.pii"
-    let title = "Personal data (PII)"
+    let title = "Personal data"
+    let advice =
+        "Remove or redact this data before sharing the dataset, or make sure that you have consent. A model may "
+        + "reproduce it verbatim."
 
     static let failShare = Threshold(
         "privacy.pii.rows_fail", 0.01,
@@ -98,9 +101,6 @@ struct PersonalData: Check {
         return .measured(
             Measurement(
                 verdict: Verdict(fails: real.contains(where: isSerious), warns: !real.isEmpty), summary: summary(found),
-                advice:
-                    "Remove or redact this data before sharing the dataset, or make sure that you have consent. A "
-                    + "model may reproduce it verbatim.",
                 values: [
                     "columns": .list(found.map { value($0, data) }),
                     "kinds": .list(PersonalDataKind.allCases.map { .text($0.rawValue) }),

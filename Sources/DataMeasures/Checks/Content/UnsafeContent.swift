@@ -10,6 +10,7 @@ internal import TableIO
 struct UnsafeContent: Check {
     let id = "content.unsafe"
     let title = "Unsafe content"
+    let advice = "Review these rows. Drop or label them if the model must not produce such language."
 
     static let warnShare = Threshold(
         "content.unsafe.rows_warn", 0.001,
@@ -66,7 +67,6 @@ struct UnsafeContent: Check {
                 summary: summary(worst, categories, data)
                     + (worst.rows > 0
                         ? moderationEvidence.map { ", as expected for a dataset with the \($0)" } ?? "" : ""),
-                advice: "Review these rows. Drop or label them if the model must not produce such language.",
                 values: [
                     "column": .text(name), "splits": .list(counts.map { value($0, categories, data) }),
                     "terms": .object(

@@ -19,6 +19,7 @@ internal import Statistics
 struct ColumnDrift: Check {
     let id = "drift.columns"
     let title = "Feature drift"
+    let advice = "Look for a change of source, period or unit. If it is not intended, split at random."
 
     static let warnPSI = Threshold(
         "drift.columns.psi_warn", 0.1,

@@ -9,6 +9,7 @@ internal import Statistics
 struct LabelDrift: Check {
     let id = "drift.labels"
     let title = "Label drift"
+    let advice = "Split the data again, or judge a model on each label separately."
 
     static let warnPSI = Threshold(
         "drift.labels.psi_warn", 0.1,

@@ -16,6 +16,7 @@ internal import TableIO
 struct MultivariateDrift: Check {
     let id = "drift.multivariate"
     let title = "Distribution shift"
+    let advice = "Look at the columns that differ most. If that is not intended, split at random."
 
     static let warnAUC = Threshold(
         "drift.multivariate.auc_warn", 0.625,

@@ -13,6 +13,9 @@ internal import TableIO
 struct NovelValues: Check {
     let id = "splits.novel"
     let title = "Unseen labels and categories"
+    let advice =
+        "Split again so that training has every label, or drop the rows with unseen values. Use a stratified split "
+        + "if the label distributions differ."
 
     static let significance = Threshold(
         "splits.novel.p", 0.001, "p-value below which unseen values or a label shift are significant")
@@ -84,8 +87,6 @@ struct NovelValues: Check {
         return .measured(
             Measurement(
                 verdict: verdict, summary: summary(found, newLabels, isShifted, data),
-                advice: "Split again so that training has every label, or drop the rows with unseen values. Use a "
-                    + "stratified split if the label distributions differ.",
                 values: [
                     "columns": table.values(novelties), "sizes": sizes(data, train),
                     "label_mix": labelTest.map {

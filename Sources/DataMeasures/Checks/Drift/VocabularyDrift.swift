@@ -18,6 +18,9 @@ internal import TableIO
 struct VocabularyDrift: Check {
     let id = "drift.vocabulary"
     let title = "Vocabulary drift"
+    let advice =
+        "Read texts with these words and look for a change of topic, source, language or period. Train on texts "
+        + "like those the model will see in production."
 
     static let warnExcess = Threshold(
         "drift.vocabulary.excess_warn", 0.08,
@@ -96,9 +99,6 @@ struct VocabularyDrift: Check {
                 verdict: verdict,
                 summary: summary(worst, pairs[worst.pair], verdict)
                     + Wording.sampleSuffix(worst.texts.reduce(0, +), of: worst.totalTexts.reduce(0, +), "text"),
-                advice:
-                    "Read texts with these words and look for a change of topic, source, language or period. Train on "
-                    + "texts like those the model will see in production.",
                 values: ["column": .text(name), "pairs": table(pairs).values(comparisons)],
                 examples: verdict == .pass ? [] : examples(worst, pairs[worst.pair], data),
                 figures: comparisons.map { figure($0, pairs[$0.pair]) },

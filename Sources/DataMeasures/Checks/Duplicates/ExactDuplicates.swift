@@ -10,6 +10,7 @@ internal import MapReduce
 struct ExactDuplicates: Check {
     let id = "duplicates.exact"
     let title = "Exact duplicates"
+    let advice = "Keep one of each, and remove the copies."
 
     static let maxSurplus = Threshold(
         "duplicates.exact.surplus_fail", 0.1,
@@ -66,7 +67,7 @@ struct ExactDuplicates: Check {
                     + (copies.isEmpty
                         ? chance.first { $0.count.split == worst.split && $0.count.variant == worst.variant }
                             .map { "; \($0.matches.explanation)" } ?? "" : ""),
-                advice: advice(data),
+                advice: specificAdvice(data),
                 values: ["splits": table.values(counts)],
                 examples: copies.isEmpty ? [] : try examples(worst, counts, data),
                 figures: [table.figure("Duplicate rows by split", counts)],
@@ -113,7 +114,7 @@ struct ExactDuplicates: Check {
         return repeats + qualifier + conflicts
     }
 
-    private func advice(_ data: PartitionedData) -> String {
+    private func specificAdvice(_ data: PartitionedData) -> String {
         data.roles.textIsAnswer
             ? "Several recordings have the same transcript. Make sure that no recording was uploaded twice."
             : "Keep one row from each group. Review groups with conflicting labels before choosing."

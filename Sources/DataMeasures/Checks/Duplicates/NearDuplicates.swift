@@ -14,6 +14,7 @@ internal import TextSimilarity
 struct NearDuplicates: Check {
     let id = "duplicates.near"
     let title = "Near duplicates"
+    let advice = "Compare them. If their differences do not matter, keep one of each."
 
     static let maxSurplus = Threshold(
         "duplicates.near.surplus_fail", 0.1,

@@ -1,10 +1,13 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 
 /// `duplicates.identifiers`: finds identifiers that several rows of one split have, as after a join that fanned out.
 struct RepeatedIdentifiers: Check {
     let id = "duplicates.identifiers"
     let title = "Repeated identifiers"
+    let advice =
+        "Keep one row for each identifier. If it names a person or thing with several rows, use it as the group."
     let isAdvisory = true
 
     private struct Repeats: Mergeable {
@@ -50,7 +53,7 @@ struct RepeatedIdentifiers: Check {
                     ? "no split has a value of '\(column)' twice"
                     : "the '\(column)' of an earlier row recurs in " + counts.joined(separator: " and "),
                 advice: "Look for a join that gave one record several rows, or for two versions of a record. If "
-                    + "'\(column)' names a person or thing with several rows, pass it as --group.",
+                    + "'\(column)' names a person or thing with several rows, pass it as \(option: .group).",
                 values: ["column": .text(column), "splits": table.values(data.splits.indices)],
                 examples: Array(examples.prefix(limit)), extent: repeats.map(\.surplus),
                 possibleCauses: ["duplicates.exact"], rows: try data.flaggedRows { flaggedRows(column, $0) },

@@ -4,7 +4,10 @@ internal import SemanticSimilarity
 /// `duplicates.semantic`: finds rows that the same split has in other words.
 struct SemanticDuplicates: InMemoryCheck {
     let id = "duplicates.semantic"
-    let title = "Rewordings"
+    let title = "Paraphrases"
+    let advice =
+        "Read the pairs. Keep one of each, unless the variants are intended; then keep them together whenever you "
+        + "split the data."
     let isAdvisory = true
 
     static let warnSurplus = Threshold(
@@ -33,13 +36,11 @@ struct SemanticDuplicates: InMemoryCheck {
             Measurement(
                 verdict: worst.pairs.count > 1 && share(worst, data) >= data[Self.warnSurplus] ? .warn : .pass,
                 summary: summary(worst, data) + data.rewordings.method,
-                advice: "Read the pairs. Keep one of each, unless the variants are intended; then keep them together "
-                    + "whenever you split the data.",
                 values: ["splits": table.values(found), "vectors": ReportValue(data.settings.embeddings?.source)],
                 examples: worst.pairs.prefix(data.settings.exampleLimit).map {
                     data.rewordings.example($0, of: worst.split, in: worst.split)
                 },
-                figures: [table.figure("Rewordings by split", found)],
+                figures: [table.figure("Paraphrases by split", found)],
                 rows: {
                     found.flatMap { $0.flagged($0.rows, in: $0.split, like: nil, scope: $0.split) }
                         .keepingFirstOfEachGroup()
@@ -53,7 +54,7 @@ struct SemanticDuplicates: InMemoryCheck {
     }
 
     private func summary(_ worst: RewordedRows, _ data: MeasuredData) -> String {
-        guard !worst.pairs.isEmpty else { return "no rewordings were found within a split" }
+        guard !worst.pairs.isEmpty else { return "no paraphrases were found within a split" }
         let split = data.splits[worst.split]
         return "\(Wording.count(worst.pairs.count)) of \(Wording.count(split.rowCount, "row")) in \(split.name) "
             + "\(worst.pairs.count == 1 ? "seems" : "seem") to reword another"

@@ -8,6 +8,7 @@ internal import TableIO
 struct DamagedTexts: Check {
     let id = "integrity.texts"
     let title = "Cut-off and repeated texts"
+    let advice = "Get the whole texts or the real answers, or remove these examples."
 
     static let warnCutShare = Threshold(
         "integrity.texts.cut_warn", 0.01,

@@ -19,6 +19,7 @@ internal import TableIO
 struct InconsistentValues: Check {
     let id = "integrity.values"
     let title = "Inconsistent values"
+    let advice = "Correct them, and use one spelling for each value."
 
     static let warnTextShare = Threshold(
         "integrity.values.texts_warn", 0.01,
@@ -52,7 +53,7 @@ struct InconsistentValues: Check {
             Measurement(
                 verdict: notable.isEmpty ? .pass : .warn,
                 summary: summary(notable.isEmpty ? found : notable, names.count),
-                advice: advice(notable),
+                advice: specificAdvice(notable),
                 values: ["columns": table.values(found)],
                 examples: examples(ordered, limit: data.settings.exampleLimit),
                 figures: found.isEmpty ? [] : [table.figure("Columns with inconsistent values", found)],
@@ -79,7 +80,7 @@ struct InconsistentValues: Check {
         }
     }
 
-    private func advice(_ found: [ColumnAnomalies]) -> String {
+    private func specificAdvice(_ found: [ColumnAnomalies]) -> String {
         var columns: [(advice: String, names: [String])] = []
         for column in found {
             for advice in column.advice {

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 
 /// `integrity.examples`: finds examples that break the rules of their shape, such as a chat without a reply.
@@ -7,6 +8,7 @@ internal import TableIO
 struct MalformedExamples: Check {
     let id = "integrity.examples"
     let title = "Malformed examples"
+    let advice = "Correct or remove them, and check the program that wrote them."
 
     static let failShare = Threshold(
         "integrity.examples.rows_fail", 0.2,
@@ -91,8 +93,9 @@ struct MalformedExamples: Check {
                         "\(Wording.count($0.count.rows, "row")) of \(data.splits[$0.split].name) \($0.fault.phrase)"
                     }
                     .joined(separator: "; "),
-                advice: "Correct or drop these rows; --rows lists them all. A model learns nothing from them, or the "
-                    + "wrong thing, and a trainer may refuse them.",
+                advice:
+                    "Correct or drop these rows; \(option: .rows) lists them all. A model learns nothing from them, "
+                    + "or the wrong thing, and a trainer may refuse them.",
                 values: ["faults": table.values(found)],
                 examples: shown.map {
                     ReportValue(described[$0.row]!.example, adding: ["kind": .text($0.fault.rawValue)])

@@ -17,6 +17,9 @@ internal import TableIO
 struct Outliers: Check {
     let id = "integrity.outliers"
     let title = "Outliers"
+    let advice =
+        "Review these rows. Fix wrong units, misplaced decimal points and corrupt records, but keep values that are"
+        + " rare and correct."
 
     static let minScore = Threshold(
         "integrity.outliers.score_warn", 0.65,
@@ -84,9 +87,6 @@ struct Outliers: Check {
                 verdict: found.isEmpty ? .pass : .warn,
                 summary: summary(found, rows.count, split.name)
                     + Wording.sampleSuffix(rows.count, of: available, "row"),
-                advice:
-                    "Review these rows. Fix wrong units, misplaced decimal points and corrupt records, but keep values "
-                    + "that are rare and correct.",
                 values: [
                     "split": .text(split.name), "rows": .integer(rows.count),
                     "of_rows": .integer(available), "outliers": .integer(found.count),

@@ -11,7 +11,8 @@ internal import TableIO
 /// If the times are evenly spaced, it also finds long gaps, and times that occur twice.
 struct StuckSeries: Check {
     let id = "integrity.series"
-    let title = "Time series"
+    let title = "Stuck values and gaps"
+    let advice = "If the values were not measured, treat them as missing. Merge rows with the same time."
 
     private static let (maxRows, maxColumns) = (100_000, 30)
     private static let minSteps = 10
@@ -78,14 +79,14 @@ struct StuckSeries: Check {
                 "repeated": .integer($1.repeated),
             ]
         }
+        let byColumn = Dictionary(grouping: found) { run -> [String] in [String(run.split), run.column] }
+        let stuckFindings: [Finding] = byColumn.sorted { $0.key.lexicographicallyPrecedes($1.key) }.map { _, all in
+            data.finding(
+                .warn, rows: all.reduce(0) { $0 + $1.ordinals.count }, in: [all[0].split], column: all[0].column)
+        }
         let findings =
-            Dictionary(grouping: found) { [String($0.split), $0.column] }.sorted {
-                $0.key.lexicographicallyPrecedes($1.key)
-            }.map { _, all in
-                data.finding(
-                    .warn, rows: all.reduce(0) { $0 + $1.ordinals.count }, in: [all[0].split], column: all[0].column)
-            }
-            + irregular.flatMap { split, times in
+            stuckFindings
+            + irregular.flatMap { split, times -> [Finding] in
                 [("gap", times.longestGap), ("repeated", times.repeated)].filter { $1 > 0 }.map {
                     data.finding(.warn, rows: $1, in: [split], column: time, kind: $0)
                 }

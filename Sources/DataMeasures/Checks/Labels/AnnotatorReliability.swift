@@ -8,6 +8,7 @@ internal import TableIO
 struct AnnotatorReliability: InMemoryCheck {
     let id = "labels.workers"
     let title = "Annotator reliability"
+    let advice = "Review these annotators' answers, and exclude their votes if they are spam."
 
     /// The number of answers to shared tasks that an annotator needs before being assessed.
     private static let minAnswers = 20
@@ -73,7 +74,6 @@ struct AnnotatorReliability: InMemoryCheck {
             verdict: spammers.isEmpty ? .pass : .warn,
             summary: "\(Wording.count(spammers.count)) of \(Wording.count(findings.workers.count, "annotator")) "
                 + "\(spammers.count == 1 ? "appears" : "appear") to be guessing\(lowest ?? "")",
-            advice: "Review these annotators' answers, and exclude their votes if they are spam.",
             values: .object(values),
             examples: spammers.map { ["worker": .text($0.name), "answers": .integer($0.answers)] },
             figures: [figure(findings)],

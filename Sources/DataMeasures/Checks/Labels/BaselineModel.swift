@@ -7,6 +7,7 @@ internal import RowAnalysis
 struct BaselineModel: Check {
     let id = "labels.baseline"
     let title = "Baseline model"
+    let advice = "Read some examples with their labels, and compare how the splits name their classes."
 
     static let failZ = Threshold(
         "labels.baseline.swapped_z_fail", 4,

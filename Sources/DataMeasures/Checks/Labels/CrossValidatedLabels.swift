@@ -2,6 +2,7 @@ internal import DatasetReader
 internal import Foundation
 internal import LabelModels
 internal import MapReduce
+internal import QuorumCore
 
 /// `labels.errors` for a dataset without probabilities: trains a model, and reports the labels that it doubts.
 struct CrossValidatedLabels {
@@ -14,7 +15,7 @@ struct CrossValidatedLabels {
     private static let minSkill = 0.1
     private static let minRows = 100
     private static let maxClasses = 1000
-    private static let alternative = "give a model's probabilities with --probabilities PREFIX"
+    private static let alternative = "give a model's probabilities with \(option: .probabilities, "PREFIX")"
 
     private let data: MeasuredData
     private let labeled: LabeledRows
@@ -34,7 +35,7 @@ struct CrossValidatedLabels {
         let affordable = models.prefix { data.settings.isThorough || rows <= $0.maxDefaultRows(classes: kind.count) }
         let untried = models.dropFirst(affordable.count).first.map {
             "above \(Wording.count($0.maxDefaultRows(classes: kind.count), "row")) like these, \($0.name) is trained "
-                + "only with --thorough"
+                + "only with \(option: .thorough)"
         }
         let noModel = untried ?? "there are no texts, vectors or feature columns to learn from; \(alternative)"
         guard !affordable.isEmpty else { return .skipped(noModel) }
@@ -71,7 +72,7 @@ struct CrossValidatedLabels {
     }
 
     private var remedy: String {
-        if case .words = model { "try --embed MODEL, or \(Self.alternative)" } else { Self.alternative }
+        if case .words = model { "try \(option: .embed, "MODEL"), or \(Self.alternative)" } else { Self.alternative }
     }
 
     private func measurement(note: String?) -> Measurement {

@@ -10,13 +10,13 @@ internal import TableIO
 struct LabelAgreement: InMemoryCheck {
     let id = "labels.agreement"
     let title = "Inter-annotator agreement"
+    let advice =
+        "Add rules for the disputed cases to the guidelines, and talk to whoever often differs. The figure rises "
+        + "only as people answer more tasks alike."
 
     private static let maxChartedAnnotators = 12
     private static let reliableAlpha = 0.8
     private static let tentativeAlpha = 0.667
-    private static let advice =
-        "Review the tasks with the most disagreement, clarify the guidelines, and check annotators who "
-        + "rarely agree with anyone."
 
     func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.votesOrigin == nil ? .votes : nil }
 
@@ -49,7 +49,7 @@ struct LabelAgreement: InMemoryCheck {
         }
         return .measured(
             Measurement(
-                verdict: verdict, summary: summary, advice: Self.advice,
+                verdict: verdict, summary: summary,
                 values: findings.value(compared: votes.areTranscripts ? "normalised transcripts" : "labels"),
                 examples: examples(coded, tasks, labels, data.settings.exampleLimit),
                 figures: figures(findings, coded),
@@ -92,7 +92,6 @@ struct LabelAgreement: InMemoryCheck {
             summary: "\(lead)two answers have a mean similarity of \(Wording.decimal(mean)) "
                 + "(\(Wording.count(coded.voteCount, "vote")) on \(Wording.count(coded.itemCount, "task")))"
                 + contestedNote(votes),
-            advice: Self.advice,
             values: [
                 "items": .integer(coded.itemCount), "annotations": .integer(coded.voteCount),
                 "workers": .integer(coded.workerCount), "compared": "similarity", "similarity": .number(mean),

@@ -10,6 +10,7 @@ internal import TableIO
 struct LabelConflicts: Check {
     let id = "labels.conflicts"
     let title = "Conflicting labels"
+    let advice = "Review each group. Correct the wrong label, or add the feature that distinguishes the rows."
 
     static let failShare = Threshold(
         "labels.conflicts.rows_fail", 0.05,
@@ -53,7 +54,6 @@ struct LabelConflicts: Check {
             Measurement(
                 verdict: verdict,
                 summary: summary(equal, entries) + (identical.chance.map { "; \($0.explanation)" } ?? ""),
-                advice: "Review each group. Correct the wrong label, or add the feature that distinguishes the rows.",
                 values: ["splits": table.values(entries)],
                 examples: isOnlyNear ? try ConflictExamples.near(data) : identical.examples,
                 figures: [table.figure("Inputs with conflicting labels", entries)],

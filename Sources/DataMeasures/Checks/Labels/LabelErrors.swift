@@ -16,7 +16,8 @@ internal import TableIO
 /// Without probabilities, Quorum cross-validates a simple model of its own, and at most warns.
 struct LabelErrors: Check {
     let id = "labels.errors"
-    let title = "Likely label errors"
+    let title = "Likely wrong labels"
+    let advice = "Review these rows in the order listed and correct the wrong labels, starting with test splits."
 
     static let warnShare = Threshold(
         "labels.errors.rows_warn", 0.01,
@@ -109,8 +110,6 @@ struct LabelErrors: Check {
                     ? "the probabilities contradict no label"
                     : "\(Wording.count(issues, "likely error")) in \(Wording.count(rows, "label"))")
                     + caveats(columns),
-                advice:
-                    "Review these rows in the order listed and correct the wrong labels, starting with test splits.",
                 values: values(analysis, data),
                 examples: examples.indices.map(analysis.details),
                 figures: [filterTable(analysis, data).figure("Labels flagged by each filter", analysis.flagged)]

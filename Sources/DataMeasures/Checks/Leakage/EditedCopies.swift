@@ -7,6 +7,9 @@ internal import RowAnalysis
 struct EditedCopies: Check {
     let id = "leakage.neighbours"
     let title = "Edited copies across splits"
+    let advice =
+        "Compare the pairs. If they are one record exported twice, or one text with small changes, drop the twins "
+        + "outside training, or split by what they have in common."
 
     static let warnZ = Threshold(
         "leakage.neighbours.z_warn", 4, "z-score of a split's excess of close twins at which the check warns")
@@ -56,9 +59,6 @@ struct EditedCopies: Check {
                 summary: (found.isEmpty
                     ? "no split lies closer to training than its own rows do" : summary(worst, sample))
                     + Wording.sampleSuffix(training.count, of: sample.available[data.trainingSplit], "training row"),
-                advice:
-                    "Compare the pairs. If they are one record exported twice, or one text with small changes, drop "
-                    + "the twins from \(data.splits[data.trainingSplit].name), or split by what they have in common.",
                 values: ["pairs": table.values(results)],
                 examples: found.isEmpty ? [] : examples(worst.copies, sample),
                 figures: [table.figure("Rows with a close twin in training", results)],

@@ -8,7 +8,8 @@ internal import MapReduce
 /// numbers, rows are also compared within a tolerance (`NumericOverlap`).
 struct ExactOverlap: Check {
     let id = "leakage.exact_overlap"
-    let title = "Duplicate rows across splits"
+    let title = "Copies across splits"
+    let advice = "Remove the copies outside training, or keep all copies in one split."
 
     static let maxShare = Threshold(
         "leakage.exact_overlap.share_fail", 0,
@@ -98,7 +99,7 @@ struct ExactOverlap: Check {
             Measurement(
                 verdict: verdict(assessment.severity),
                 summary: summary(assessment, data) + data.otherPairs(than: (worst.from, worst.other), rows: extent)
-                    + (isComplete ? "" : Self.incomplete), advice: advice(worst, data),
+                    + (isComplete ? "" : Self.incomplete), advice: specificAdvice(worst, data),
                 values: ["pairs": table.values(overlaps)],
                 examples: examples,
                 figures: [
@@ -249,7 +250,7 @@ struct ExactOverlap: Check {
         }
     }
 
-    private func advice(_ worst: Overlap, _ data: PartitionedData) -> String {
+    private func specificAdvice(_ worst: Overlap, _ data: PartitionedData) -> String {
         let from = data.splits[worst.from].name
         if data.roles.textIsAnswer {
             return "Different recordings in the two splits have the same transcript. If the model must transcribe "

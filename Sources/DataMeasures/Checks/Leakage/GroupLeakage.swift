@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import RowAnalysis
 
 /// `leakage.group`: finds speakers, users, documents or sources that appear in more than one split.
@@ -11,6 +12,7 @@ internal import RowAnalysis
 struct GroupLeakage: Check {
     let id = "leakage.group"
     let title = "Group leakage"
+    let advice = "Keep each group in one split."
 
     /// The groups that the splits `from` and `other` share. `rows` counts their rows in `from`.
     private struct Overlap {
@@ -53,7 +55,7 @@ struct GroupLeakage: Check {
             Measurement(
                 verdict: verdict,
                 summary: isExpected ? "groups recur, as they do in a split by time" : summary(found, columns, data),
-                advice: advice(found),
+                advice: specificAdvice(found),
                 values: ["columns": table.values(overlaps)], examples: examples(found, data),
                 figures: [table.figure("Groups shared between splits", overlaps)],
                 isRepairable: !named.isEmpty,
@@ -66,14 +68,14 @@ struct GroupLeakage: Check {
         return Set(followed + (try data.relatedRows()?.groups ?? [])).sorted().map { ColumnRoles.Role($0, .byValues) }
     }
 
-    private func advice(_ found: [Overlap]) -> String {
+    private func specificAdvice(_ found: [Overlap]) -> String {
         let columns = Wording.list(Set(found.map(\.column.column)).sorted())
         guard found.allSatisfy({ $0.column.choice == .byValues }) else {
             return "Split by \(columns), so that all rows of a group are in the same split."
         }
         return
             "Rows with the same \(columns) seem to belong together. If the model will meet new values of it, split by "
-            + "it, and name it with --group."
+            + "it, and name it with \(option: .group)."
     }
 
     private func summary(_ found: [Overlap], _ columns: [ColumnRoles.Role], _ data: PartitionedData) -> String {

@@ -1,6 +1,7 @@
 internal import CoreAlgorithms
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 
 /// `leakage.index`: finds identifiers that appear in more than one split, or whose order predicts the label.
@@ -10,6 +11,7 @@ internal import TableIO
 struct IndexLeakage: Check {
     let id = "leakage.index"
     let title = "Identifier leakage"
+    let advice = "Do not train on the identifiers, and keep the examples of each in one split."
 
     private static let significance = 0.001
     private static let minEffect = 0.05
@@ -66,7 +68,8 @@ struct IndexLeakage: Check {
                     ? "'\(role.column)' neither leaks between splits nor predicts the label"
                     : parts.joined(separator: "; "),
                 advice:
-                    "Do not train on the identifier. If it identifies an entity, not a row, split by it (--group).",
+                    "Do not train on the identifier. If it identifies an entity, not a row, split by it "
+                    + "(\(option: .group)).",
                 values: [
                     "columns": table.values(overlaps),
                     "order": order.map {

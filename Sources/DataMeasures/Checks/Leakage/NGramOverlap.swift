@@ -16,6 +16,9 @@ internal import TextSimilarity
 struct NGramOverlap: Check {
     let id = "leakage.ngram"
     let title = "N-gram contamination"
+    let advice =
+        "Read the longest spans. Drop the rows if the spans leak the task, and keep them if they are common "
+        + "quotations. Report scores with and without these rows."
 
     static let lengths = 8...13
     static let longSpan = 50
@@ -99,8 +102,6 @@ struct NGramOverlap: Check {
                     ? "no text shares a passage with another split"
                     : summary(worst)
                         + data.otherPairs(than: (worst.source.table, worst.other.table), rows: extent),
-                advice: "Read the longest spans. Drop the rows if the spans leak the task, and keep them if they are "
-                    + "common quotations. Report scores with and without these rows.",
                 values: ["pairs": table.values(overlaps), "method": method],
                 examples: isClean ? [] : try examples(worst, column, data),
                 figures: [table.figure("Texts with shared n-grams", overlaps)],

@@ -10,6 +10,7 @@ internal import TextSimilarity
 struct NearOverlap: Check {
     let id = "leakage.near_overlap"
     let title = "Near duplicates across splits"
+    let advice = "Remove the copies outside training, or keep similar texts in one split."
 
     static let failShare = Threshold(
         "leakage.near_overlap.rows_fail", 0.01,
@@ -56,7 +57,7 @@ struct NearOverlap: Check {
                 summary: (isClean ? "no near duplicates across splits" : summary(worst, data))
                     + data.otherPairs(than: (worst.from, worst.other), rows: extent)
                     + (isOversized ? SimilarityMethod.incomplete : ""),
-                advice: advice(worst, data),
+                advice: specificAdvice(worst, data),
                 values: [
                     "pairs": table.values(overlaps),
                     "method": SimilarityMethod.reported(hasOversizedBuckets: isOversized),
@@ -119,12 +120,12 @@ struct NearOverlap: Check {
         return rows + contained + conflicts
     }
 
-    private func advice(_ worst: Overlap, _ data: PartitionedData) -> String {
+    private func specificAdvice(_ worst: Overlap, _ data: PartitionedData) -> String {
         data.roles.textIsAnswer
             ? "The two splits have nearly the same transcripts. If the model must transcribe unseen sentences, split "
                 + "by text as well."
             : "A model can memorise these texts. Split again and keep near duplicates together, or drop them from "
-                + "\(data.splits[worst.other].name)."
+                + "\(data.splits[worst.from].name)."
     }
 
     private func table(_ data: PartitionedData, hasAllPairs: Bool) -> FindingTable<Overlap> {

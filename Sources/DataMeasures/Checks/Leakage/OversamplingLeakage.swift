@@ -16,6 +16,7 @@ internal import Statistics
 struct OversamplingLeakage: Check {
     let id = "leakage.oversampling"
     let title = "Oversampling before splitting"
+    let advice = "Split first and oversample only the training split, or use class weights instead."
 
     static let minFactor = Threshold(
         "leakage.oversampling.factor_fail", 3,
@@ -91,7 +92,6 @@ struct OversamplingLeakage: Check {
             Measurement(
                 verdict: interpolated != nil ? .fail : found.isEmpty ? .pass : data.inputIsText ? .warn : .fail,
                 summary: interpolated?.summary ?? summary(found.first, classes, data),
-                advice: "Split first and oversample only the training split, or use class weights instead.",
                 values: ["classes": table.values(overlaps), "interpolated": interpolated?.values ?? .null],
                 examples: interpolated?.examples ?? found.prefix(data.settings.exampleLimit).map(table.value),
                 figures: found.isEmpty ? [] : [table.figure("Cross-split duplicates by class", overlaps.prefix(50))],

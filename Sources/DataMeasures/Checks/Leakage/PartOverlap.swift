@@ -9,7 +9,10 @@ internal import TextSimilarity
 /// other example. Parts that are short or that many examples have are left out.
 struct PartOverlap: Check {
     let id = "leakage.parts"
-    let title = "Parts of examples across splits"
+    let title = "Prompts and passages across splits"
+    let advice =
+        "A model has seen a part of these examples. Split by that part, or report scores with and without these "
+        + "rows."
 
     static let warnShare = Threshold(
         "leakage.parts.rows_warn", 0.01,
@@ -60,8 +63,6 @@ struct PartOverlap: Check {
                 verdict: verdict(worst),
                 summary: summary(worst, parts, data)
                     + data.otherPairs(than: (worst.from, worst.other), rows: shared.counts.map(\.rows)),
-                advice: "A model has seen a part of these examples. Split by that part, or report scores with and "
-                    + "without these rows.",
                 values: ["pairs": table.values(overlaps)],
                 examples: zip(matches, try data.describe("\(id).examples", pairs: pairs)).map { match, members in
                     ReportValue(members, adding: ["part": .text(parts[Int(match.kind)].column)])

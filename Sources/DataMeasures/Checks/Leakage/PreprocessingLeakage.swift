@@ -11,6 +11,7 @@ internal import TableIO
 struct PreprocessingLeakage: Check {
     let id = "leakage.preprocessing"
     let title = "Preprocessing leakage"
+    let advice = "Split first, then fit the scaler on the training rows alone and apply it to the others."
 
     /// The tolerance for a mean of 0 and a standard deviation of 1. Single precision leaves an error of about 1e-7.
     private static let tolerance = 1e-5
@@ -72,7 +73,6 @@ struct PreprocessingLeakage: Check {
                     ? "no column was scaled before splitting"
                     : "\(Wording.count(found.count, "column")) \(found.count == 1 ? "was" : "were") scaled before "
                         + "splitting: " + found.prefix(5).map { "'\($0.name)'" }.joined(separator: ", "),
-                advice: "Split first, then fit the scaler on the training rows alone and apply it to the others.",
                 values: ["columns": table.values(found), "measured": .integer(measured)],
                 figures: found.isEmpty ? [] : [table.figure("Scaled columns", found)],
                 findings: found.map {

@@ -9,6 +9,7 @@ internal import TextSimilarity
 struct ReferenceOverlap: Check {
     let id = "leakage.reference"
     let title = "Benchmark contamination"
+    let advice = "Remove these examples from training."
 
     private struct Hit: Comparable, Codable {
         let row: RowAddress

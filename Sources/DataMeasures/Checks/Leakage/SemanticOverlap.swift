@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import SemanticSimilarity
 internal import TextSimilarity
 
@@ -8,12 +9,13 @@ internal import TextSimilarity
 /// Whether two texts mean the same is for a person to say, so this check only warns.
 struct SemanticOverlap: InMemoryCheck {
     let id = "leakage.semantic"
-    let title = "Rewordings across splits"
+    let title = "Paraphrases across splits"
+    let advice = "Compare them. If they say the same, remove one of each pair or keep both in one split."
     let isAdvisory = true
 
     static let warnShare = Threshold(
         "leakage.semantic.rows_warn", 0.005,
-        "share of a split's rows with a rewording in another split at which the check warns; people who write about "
+        "share of a split's rows with a paraphrase in another split at which the check warns; people who write about "
             + "one subject produce a few by chance", within: 0...1)
     var thresholds: [Threshold] { [Self.warnShare] }
 
@@ -45,18 +47,18 @@ struct SemanticOverlap: InMemoryCheck {
             Measurement(
                 verdict: isReworded || isIncomplete ? .warn : .pass,
                 summary: (found.isEmpty
-                    ? "no rewordings were found" : found.map { summary($0, data) }.joined(separator: "; "))
+                    ? "no paraphrases were found" : found.map { summary($0, data) }.joined(separator: "; "))
                     + data.rewordings.method,
                 advice: isIncomplete && !isReworded
-                    ? "Rewordings of the texts that were cut off cannot be found. Use a model that reads longer texts, "
-                        + "or name the part that differs with --text."
+                    ? "Paraphrases of the texts that were cut off cannot be found. Use a model that reads longer "
+                        + "texts, or name the part that differs with \(option: .text)."
                     : "Read the pairs. If they say the same, a model that has learned one knows the other: drop one "
                         + "of each pair, or keep both in one split.",
                 values: ["pairs": table.values(overlaps), "vectors": ReportValue(data.settings.embeddings?.source)],
                 examples: examples.prefix(data.settings.exampleLimit).map {
                     data.rewordings.example($1, of: $0.split, in: $0.other)
                 },
-                figures: [table.figure("Rewordings between splits", overlaps)],
+                figures: [table.figure("Paraphrases between splits", overlaps)],
                 extent: data.splitPairs.map { pair in found.first { ($0.split, $0.other) == pair }?.rows.count ?? 0 },
                 possibleCauses: found.allSatisfy { $0.other < data.splits.count } ? ["leakage.neighbours"] : [],
                 rows: { flaggedRows(found, data) },
@@ -102,7 +104,7 @@ struct SemanticOverlap: InMemoryCheck {
         let split = data.splits[overlap.split]
         let other = overlap.other < data.splits.count ? data.splits[overlap.other].name : "the reference"
         return "\(Wording.count(overlap.rows.count)) of \(Wording.count(split.rowCount)) \(split.name) rows "
-            + "\(overlap.rows.count == 1 ? "seems" : "seem") to have a rewording in \(other)"
+            + "\(overlap.rows.count == 1 ? "seems" : "seem") to have a paraphrase in \(other)"
     }
 
     private func table(_ data: MeasuredData) -> FindingTable<RewordedRows> {

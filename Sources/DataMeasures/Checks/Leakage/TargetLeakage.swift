@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 
 /// `leakage.target`: finds single columns whose values or missingness predict the label.
@@ -20,6 +21,7 @@ internal import TableIO
 struct TargetLeakage: Check {
     let id = "leakage.target"
     let title = "Label leakage"
+    let advice = "Check whether it is known before the label is. If not, do not train on it."
 
     static let warnPower = Threshold(
         "leakage.target.pps_warn", 0.7,
@@ -106,7 +108,8 @@ struct TargetLeakage: Check {
             summary: ranking.summary + (largeDrops.first?.summarySuffix ?? "")
                 + Wording.sampleSuffix(rows, of: labeled, "row"),
             advice: "Check when this column is filled in. Do not train on information that is unavailable at "
-                + "prediction time. If it names a person or a source with several rows, split by it (--group).",
+                + "prediction time. If it names a person or a source with several rows, split by it "
+                + "(\(option: .group)).",
             values: [
                 "label_kind": .text(model.labelKind), "features": ranking.features,
                 "changes": PredictivePowerDrop.table.values(drops.prefix(Self.maxListed)),

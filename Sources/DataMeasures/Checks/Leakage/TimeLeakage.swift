@@ -11,6 +11,7 @@ internal import TableIO
 struct TimeLeakage: Check {
     let id = "leakage.time"
     let title = "Temporal leakage"
+    let advice = "Split by time: train on the earlier examples, and test on the later ones."
 
     private struct Overlap {
         let column: String

@@ -9,6 +9,7 @@ internal import TableIO
 struct WindowOverlap: Check {
     let id = "leakage.windows"
     let title = "Overlapping windows across splits"
+    let advice = "Split the series in time first, with a gap of one window, and cut the windows afterwards."
 
     static let failShare = Threshold(
         "leakage.windows.rows_fail", 0.1,
@@ -46,7 +47,6 @@ struct WindowOverlap: Check {
                         + "one in \(data.splits[worst.other].name), as if they were shuffled before splitting"
                         + data.otherPairs(than: (worst.from, worst.other), rows: shared.counts.map(\.rows))
                     : "windows overlap those of another split at most at its borders",
-                advice: "Split the series in time first, with a gap of one window, and cut the windows afterwards.",
                 values: ["stride": .integer(windows.stride), "pairs": table.values(overlaps)],
                 examples: isShuffled ? try data.describe("\(id).examples", pairs: pairs).map { .object($0) } : [],
                 figures: [table.figure("Windows with a neighbour in another split", overlaps)],

@@ -17,6 +17,7 @@ internal import TableIO
 struct CorrelatedColumns: Check {
     let id = "pairs.correlation"
     let title = "Correlated columns"
+    let advice = "Keep one column of each pair."
 
     static let warnStrength = Threshold(
         "pairs.correlation.warn", 0.99,

@@ -5,12 +5,15 @@ struct PictureDuplicates: InMemoryCheck {
     private typealias Copies = (split: Dataset.Split, pairs: [SimilarPictures.Pair])
 
     let id = "duplicates.pictures"
-    let title = "Similar pictures"
+    let title = "Similar images"
+    let advice =
+        "Look at the pairs. Keep one of each, unless the variants are intended; then keep them together whenever "
+        + "you split the data."
     let isAdvisory = true
 
     static let warnSurplus = Threshold(
         "duplicates.pictures.surplus_warn", 0.01,
-        "share of rows with an altered copy of another row's picture at which the check warns; most collections have "
+        "share of rows with an altered copy of another row's image at which the check warns; most collections have "
             + "a few", within: 0...1)
     var thresholds: [Threshold] { [Self.warnSurplus] }
 
@@ -29,12 +32,10 @@ struct PictureDuplicates: InMemoryCheck {
         return .measured(
             Measurement(
                 verdict: found.contains { share($0) >= data[Self.warnSurplus] } ? .warn : .pass,
-                summary: (found.first.map(summary) ?? "no altered copies of pictures were found within a split")
+                summary: (found.first.map(summary) ?? "no altered copies of images were found within a split")
                     + similar.caveats,
-                advice: "Look at the pairs. Keep one of each, unless the variants are intended; then keep them "
-                    + "together whenever you split the data.",
                 values: ["splits": table.values(splits)], examples: shown.map { similar.example($0, in: data) },
-                previews: similar.previews(shown), figures: [table.figure("Similar pictures by split", splits)],
+                previews: similar.previews(shown), figures: [table.figure("Similar images by split", splits)],
                 rows: { splits.enumerated().flatMap { similar.flagged($1.pairs, scope: $0, in: data) } },
                 findings: findings))
     }
@@ -43,7 +44,7 @@ struct PictureDuplicates: InMemoryCheck {
 
     private func summary(_ copies: Copies) -> String {
         "\(Wording.count(copies.pairs.count)) of \(Wording.count(copies.split.rowCount, "row")) in \(copies.split.name) "
-            + "\(copies.pairs.count == 1 ? "has" : "have") an altered copy of another row's picture"
+            + "\(copies.pairs.count == 1 ? "has" : "have") an altered copy of another row's image"
     }
 
     private var table: FindingTable<Copies> {

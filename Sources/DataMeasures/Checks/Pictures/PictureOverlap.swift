@@ -5,7 +5,10 @@ struct PictureOverlap: InMemoryCheck {
     private typealias Overlap = (from: Dataset.Split, other: Dataset.Split, pairs: [SimilarPictures.Pair])
 
     let id = "leakage.pictures"
-    let title = "Similar pictures across splits"
+    let title = "Similar images across splits"
+    let advice =
+        "Look at the pairs. Drop one of each, or keep all versions of an image in one split. Augment images only "
+        + "after splitting."
     let isAdvisory = true
 
     static let warnShare = Threshold(
@@ -35,19 +38,17 @@ struct PictureOverlap: InMemoryCheck {
             Measurement(
                 verdict: findings.map(\.verdict).max() ?? .pass,
                 summary: (found.isEmpty
-                    ? "no altered copies of pictures were found" : found.map(summary).joined(separator: "; "))
+                    ? "no altered copies of images were found" : found.map(summary).joined(separator: "; "))
                     + similar.caveats,
-                advice: "Look at the pairs. Drop one of each, or keep all versions of a picture in one split. Augment "
-                    + "pictures only after splitting.",
                 values: ["pairs": table.values(overlaps)], examples: shown.map { similar.example($0, in: data) },
-                previews: similar.previews(shown), figures: [table.figure("Similar pictures between splits", overlaps)],
+                previews: similar.previews(shown), figures: [table.figure("Similar images between splits", overlaps)],
                 rows: { found.enumerated().flatMap { similar.flagged($1.pairs, scope: $0, in: data) } },
                 findings: findings))
     }
 
     private func summary(_ overlap: Overlap) -> String {
         "\(Wording.count(overlap.pairs.count)) of \(Wording.count(overlap.from.rowCount)) \(overlap.from.name) rows "
-            + "\(overlap.pairs.count == 1 ? "has" : "have") an altered copy of a picture in \(overlap.other.name)"
+            + "\(overlap.pairs.count == 1 ? "has" : "have") an altered copy of an image in \(overlap.other.name)"
     }
 
     private var table: FindingTable<Overlap> {

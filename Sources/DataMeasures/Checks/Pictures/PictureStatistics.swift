@@ -6,7 +6,8 @@ struct PictureStatistics: InMemoryCheck {
     private typealias Affected = (problem: PictureProblem, uses: [SplitPictures.Use])
 
     let id = "stats.pictures"
-    let title = "Pictures"
+    let title = "Image quality"
+    let advice = "Replace the missing, unreadable and blank images, or drop their rows."
     let isAdvisory = true
 
     func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.pictureParts.isEmpty ? .pictures : nil }
@@ -24,7 +25,6 @@ struct PictureStatistics: InMemoryCheck {
         return .measured(
             Measurement(
                 verdict: faults.isEmpty ? .pass : .warn, summary: summary(found, of: total),
-                advice: "Replace the missing, unreadable and blank pictures, or drop their rows.",
                 values: ["pictures": .integer(total), "problems": table.values(found)],
                 examples: shown.map { _, use, problem in
                     .object(
@@ -48,14 +48,14 @@ struct PictureStatistics: InMemoryCheck {
 
     private func summary(_ found: [Affected], of total: Int) -> String {
         let counts = found.map { "\(Wording.count($1.count)) \($1.count == 1 ? "is" : "are") \($0.phrase)" }
-        return "of \(Wording.count(total, "picture")), "
+        return "of \(Wording.count(total, "image")), "
             + (found.isEmpty ? "none is unreadable or blank" : counts.joined(separator: ", "))
     }
 
     private var table: FindingTable<Affected> {
         [
             .text("problem", heading: "Problem") { $0.problem.rawValue },
-            .count("pictures", heading: "Pictures") { $0.uses.count },
+            .count("pictures", heading: "Images") { $0.uses.count },
         ]
     }
 }

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 internal import TableScans
 
@@ -122,7 +123,8 @@ struct BrokenRule {
     private var advice: String {
         RuleCheck(rule) == .gaps
             ? "Find out whether rows were lost, or nothing was recorded at these times."
-            : "Correct the rows at their source, or drop them when you clean (--drop rules). If they are right, change the rule."
+            : "Correct the rows at their source, or drop them when you clean (\(option: .drop, "rules")). If they are "
+                + "right, change the rule."
     }
 
     /// A rule that could not be tested is broken, whatever its severity.

@@ -25,6 +25,8 @@ enum RuleCheck: String, CaseIterable, Check {
 
     var id: String { "rules." + rawValue }
 
+    var advice: String { "Correct the data at its source. If it is right, change the rule." }
+
     var title: String {
         switch self {
         case .required: "Required columns"

@@ -6,6 +6,7 @@ internal import TableIO
 struct ColumnStatistics: Check {
     let id = "stats.columns"
     let title = "Column statistics"
+    let advice = "Drop empty columns. Find out why values are missing before imputing them."
 
     static let maxMissing = Threshold(
         "stats.columns.missing_warn", 0.5, "share of missing values in a column above which the check warns",
@@ -54,7 +55,6 @@ struct ColumnStatistics: Check {
             Measurement(
                 verdict: findings.isEmpty ? .pass : .warn,
                 summary: notes.isEmpty ? overview(data) : notes.joined(separator: "; "),
-                advice: "Drop empty columns. Find out why values are missing before imputing them.",
                 values: [
                     "splits": .list(
                         zip(splits, bySplit).map { split, profiles in

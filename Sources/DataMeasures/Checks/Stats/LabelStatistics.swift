@@ -5,6 +5,9 @@ internal import MapReduce
 struct LabelStatistics: Check {
     let id = "stats.labels"
     let title = "Label distribution"
+    let advice =
+        "Label the unlabeled rows. For rare classes, collect more data or use class weights, and check per-class "
+        + "scores."
 
     static let maxImbalance = Threshold(
         "stats.labels.imbalance_warn", 20,
@@ -67,8 +70,6 @@ struct LabelStatistics: Check {
                 verdict: notes.isEmpty ? .pass : .warn,
                 summary: notes.isEmpty
                     ? "\(Wording.count(totals.distinct, "label")) in '\(label)'" : notes.joined(separator: "; "),
-                advice: "Label the unlabeled rows. For rare classes, collect more data or use class weights, and check "
-                    + "per-class scores.",
                 values: values, figures: figures,
                 rows: try data.flaggedRows { flaggedRows(label, $0) },
                 findings: findings))

@@ -17,6 +17,7 @@ internal import TableIO
 struct Perplexity: Check {
     let id = "stats.perplexity"
     let title = "Text outliers (perplexity)"
+    let advice = "Review these texts, and drop gibberish, tables, markup and texts in the wrong language."
 
     static let maxDeviations = Threshold(
         "stats.perplexity.deviations", 5,
@@ -74,7 +75,6 @@ struct Perplexity: Check {
                 verdict: alarming.isEmpty || share < data[Self.warnShare] ? .pass : .warn,
                 summary: summary
                     + Wording.sampleSuffix(sample.texts.count, of: sample.available.reduce(0, +), "distinct text"),
-                advice: "Review these texts, and drop gibberish, tables, markup and texts in the wrong language.",
                 values: [
                     "column": .text(name), "texts": .integer(sample.texts.count),
                     "of_texts": .integer(sample.available.reduce(0, +)), "folds": .integer(Self.folds),

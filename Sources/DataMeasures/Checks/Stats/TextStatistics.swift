@@ -8,6 +8,7 @@ internal import TableIO
 struct TextStatistics: Check {
     let id = "stats.text"
     let title = "Text statistics"
+    let advice = "Remove the empty texts, and make sure that every language is meant to be there."
 
     static let warnLanguageShift = Threshold(
         "stats.text.language_warn", 0.1,

@@ -14,6 +14,7 @@ internal import TableIO
 struct WordFrequencies: Check {
     let id = "stats.zipf"
     let title = "Word frequencies (Zipf's law)"
+    let advice = "Read a random sample and check for templated, generated, shuffled or non-text content."
 
     static let minExponent = Threshold(
         "stats.zipf.alpha_low", 1.35,
@@ -63,7 +64,6 @@ struct WordFrequencies: Check {
                     + "\(Wording.decimal(worst.law.alpha, 2)) (xmin \(Wording.count(worst.law.xmin)))"
                     + (isUnnatural ? ", unlike natural text" : "")
                     + Wording.sampleSuffix(worst.texts, of: worst.totalTexts, "text"),
-                advice: "Read a random sample and check for templated, generated, shuffled or non-text content.",
                 values: ["column": .text(name), "splits": table.values(fits)], figures: fits.map(chart),
                 findings: [
                     data.finding(

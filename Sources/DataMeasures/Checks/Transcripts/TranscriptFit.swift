@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 
 /// `labels.transcripts`: finds transcripts that do not belong to their recording.
 ///
@@ -6,6 +7,7 @@ internal import DatasetReader
 struct TranscriptFit: InMemoryCheck {
     let id = "labels.transcripts"
     let title = "Transcripts that do not fit"
+    let advice = "Listen to them. Move shifted transcripts back, and correct the others."
     let isAdvisory = true
 
     static let maxShiftP = Threshold(
@@ -60,7 +62,7 @@ struct TranscriptFit: InMemoryCheck {
         if sentences.isEmpty {
             sentences = [
                 "no shift or impossible pace in \(Wording.count(rows.count, "row"))",
-                "comparing the words takes --heard",
+                "comparing the words takes \(option: .heard)",
             ]
         }
         if unsearched > 0 { sentences.append("lengths cannot show a shift in \(Wording.count(unsearched, "row"))") }

@@ -33,7 +33,8 @@ enum NestedParquetFile {
         try writer.finish()
         try file.close()
         return zip(table.columns, types).filter { $1?.hasText == true }.map { column, _ in
-            "values of mixed types in '\(column.name)' are stored as JSON text; --clean-format input keeps JSON files as they are"
+            "values of mixed types in '\(column.name)' are stored as JSON text; \(option: .cleanFormat, "input") "
+                + "keeps JSON files as they are"
         }
     }
 

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 
 extension Cleaning {
     /// The number of tallies that one task of a distributed job may hold.

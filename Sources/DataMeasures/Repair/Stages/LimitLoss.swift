@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 
 extension Cleaning {
     /// - Throws: If a split would lose too many of its distinct rows.
@@ -19,9 +20,9 @@ extension Cleaning {
         }
         if dividesByTime, let empty = counts.firstIndex(where: { $0.distinct == 0 }) {
             throw DatasetError(
-                "nothing_left", "--time",
+                "nothing_left", "\(option: .time)",
                 "there are too few different times to give split '\(rules.outputs[empty])' a period. Nothing was "
-                    + "written. Leave out --time, or clean without dividing (--no-split)")
+                    + "written. Leave out \(option: .time), or clean without dividing (\(option: .noSplit))")
         }
     }
 
@@ -30,7 +31,7 @@ extension Cleaning {
             "nothing_left", data.splits[0].path ?? data.splits[0].name,
             "cleaning would leave \(count.description) in the period of split '\(rules.outputs[period])', because the "
                 + "others belong together with rows of another period. Nothing was written. Divide either by time "
-                + "(--time) or by group (--group)" + (count.left == 0 ? "" : ", or accept the loss (--max-loss 1)"))
+                + "(\(option: .time)) or by group (\(option: .group))\(count.acceptance)")
     }
 
     private func refusal(of index: Int, _ count: SplitCount) -> DatasetError {
@@ -39,16 +40,17 @@ extension Cleaning {
         let canKeep =
             !rules.isPreserved.contains(true) && rules.relations.allSatisfy(\.dropsRows) && data.splits.count > 1
             && index != rules.training
+        let flagged: Message = rules.flagged?.count(in: index) ?? 0 > 0 ? "flagged (\(option: .drop)), or " : ""
+        let later: Message = rules.periods == nil ? "" : ", or are later than another split's start"
+        let keeping: Message = canKeep ? ", take the rows from the other splits (\(option: .keep, split.name))" : ""
         return DatasetError(
             "nothing_left", split.path ?? split.name,
-            "cleaning would leave \(count.description) in split '\(split.name)', because the others are "
-                + (rules.flagged?.count(in: index) ?? 0 > 0 ? "flagged (--drop), or " : "")
-                + "copies of, or belong together with, rows of another split or the reference"
-                + (rules.periods == nil ? "" : ", or are later than another split's start") + ". Nothing was written. "
-                + "Split the data anew (give every file with --train), check what the input and the groups are "
-                + "(--input, --group)"
-                + (canKeep ? ", take the rows from the other splits (--keep \(split.name))" : "")
-                + (count.left == 0 ? "" : ", or accept the loss (--max-loss 1)"))
+            """
+            cleaning would leave \(count.description) in split '\(split.name)', because the others are \(flagged)copies \
+            of, or belong together with, rows of another split or the reference\(later). Nothing was written. Split the \
+            data anew (give every file with \(option: .train)), check what the input and the groups are \
+            (\(option: .input), \(option: .group))\(keeping)\(count.acceptance)
+            """)
     }
 }
 
@@ -58,9 +60,12 @@ private struct SplitCount: Mergeable {
     /// The rows after cleaning.
     var left = 0
 
-    var description: String {
-        "\(left == 0 ? "none" : "only " + Wording.count(left)) of the \(Wording.count(distinct, "distinct row"))"
+    var description: Message {
+        let all: Message = "\(Wording.count(distinct)) distinct row\(plural: distinct)"
+        return left == 0 ? "none of the \(all)" : "only \(Wording.count(left)) of the \(all)"
     }
+
+    var acceptance: Message { left == 0 ? "" : ", or accept the loss (\(option: .maxLoss, "1"))" }
 
     mutating func merge(_ other: SplitCount) {
         distinct += other.distinct

@@ -31,7 +31,9 @@ package struct RankColumns: Sendable {
         }
         guard let option = option ?? column(Self.optionNames), let rank = rank ?? column(Self.rankNames) else {
             guard areSpecified else { return nil }
-            throw DatasetError("unknown_column", path, "name both columns, with --option COLUMN --rank COLUMN")
+            throw DatasetError(
+                "unknown_column", path,
+                "name both columns, with \(option: .option, "COLUMN") \(option: .rank, "COLUMN")")
         }
         return areSpecified || 2 * Self.groups(in: table, by: keys).count <= table.rowCount ? (option, rank) : nil
     }

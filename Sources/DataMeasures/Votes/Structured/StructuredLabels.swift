@@ -1,5 +1,6 @@
 internal import Consensus
 package import DatasetReader
+internal import QuorumCore
 
 /// The label of each task whose votes have parts.
 package struct StructuredLabels {

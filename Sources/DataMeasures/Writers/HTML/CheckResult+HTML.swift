@@ -62,7 +62,7 @@ extension CheckResult {
     /// Each example beside the row that it matches, with their pictures or with the words that they share marked.
     private var examplePairs: HTML {
         func side(_ text: String, _ other: String, picture: String?, caption: [String?]) -> HTML {
-            let image: HTML? = picture.map { #"<img src="\#($0)" alt="The picture of this row">"# }
+            let image: HTML? = picture.map { #"<img src="\#($0)" alt="The image of this row">"# }
             let marked = PairExcerpt.stretches(of: text, sharedWith: other).reduce(into: [UInt8]()) { bytes, stretch in
                 let fragment: HTML = stretch.isShared ? "<mark>\(stretch.text)</mark>" : "\(stretch.text)"
                 bytes += fragment.bytes

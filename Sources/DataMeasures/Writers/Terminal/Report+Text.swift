@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 
 extension Report {
     /// With more checks than this, those that passed share one line.
@@ -37,7 +38,8 @@ extension Report {
             if !skipped.isEmpty { text.add(skipped.map(\.id).joined(separator: ", "), after: .skipped) }
         } else {
             text.add(
-                "\(Wording.count(passed.count, "check")), and \(skipped.count) skipped; --all lists them", after: .pass)
+                "\(Wording.count(passed.count, "check")), and \(skipped.count) skipped; \(option: .all) lists them",
+                after: .pass)
         }
         if let command = alarms.lazy.compactMap(repair).first {
             text.addBlank()
@@ -67,7 +69,9 @@ extension Report {
         text.add(instructionToAccept, hanging: 2)
         let shown = lines.prefix(listsAll ? .max : Self.maxLinesToAccept)
         for line in shown { text.addUnwrapped(line) }
-        if shown.count < lines.count { text.add("# --all lists \(lines.count - shown.count) more", indent: 2) }
+        if shown.count < lines.count {
+            text.add("# \(option: .all) lists \(lines.count - shown.count) more", indent: 2)
+        }
     }
 
     /// A one-line tally of the verdicts.

@@ -12,7 +12,7 @@ struct AudioSetFormat: DatasetFormat {
 
     init(_ context: ExportContext) { self.context = context }
 
-    static func obstacle(to question: QuestionSettings) -> String? {
+    static func obstacle(to question: QuestionSettings) -> Message? {
         question.hasLabels ? nil : "its segments have speakers, and sound events need labels"
     }
 

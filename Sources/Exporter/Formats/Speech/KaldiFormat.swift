@@ -20,7 +20,7 @@ struct KaldiFormat: DatasetFormat {
         wav = WAVConversion(context.schema.content, fallbackRate: 16_000)
     }
 
-    static func skipReason(for example: Example) -> String? {
+    static func skipReason(for example: Example) -> Message? {
         guard !example.answer.isEmpty else { return "empty transcript" }
         let text = Array(" \(example.answer) ".utf8)
         let hasReservedWord = reservedWords.flatMap { text.ranges(of: $0) }.contains {

@@ -23,7 +23,7 @@ struct LJSpeechFormat: DatasetFormat {
             }
     }
 
-    static func skipReason(for example: Example) -> String? {
+    static func skipReason(for example: Example) -> Message? {
         let words = PlainText.words(example.normalizedText, delimiter: delimiter)
         return words.allSatisfy { $0 == "[silence]" } ? "no speech" : nil
     }

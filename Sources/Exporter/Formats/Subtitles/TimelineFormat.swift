@@ -9,7 +9,7 @@ protocol TimelineFormat: DatasetFormat {
 }
 
 extension TimelineFormat {
-    static func skipReason(for example: Example) -> String? {
+    static func skipReason(for example: Example) -> Message? {
         if let segments = example.segments { return segments.isEmpty ? "no segments" : nil }
         return PlainText.words(example.answer).isEmpty ? "empty transcript" : nil
     }
@@ -52,7 +52,7 @@ extension TimelineFormat {
 extension FormatInfo {
     /// Describes a `TimelineFormat`.
     static func timeline(
-        name: String, aliases: [String] = [], title: String, summary: String,
+        name: String, aliases: [String] = [], title: String, summary: Message,
         kinds: Set<TaskKind> = [.transcription, .classification, .rating, .segments]
     ) -> FormatInfo {
         FormatInfo(

@@ -11,14 +11,14 @@ struct ChatFormat: FineTuningFormat {
 
     let columns: [ExportColumn]
 
-    static func skipReason(for example: Example) -> String? {
+    static func skipReason(for example: Example) -> Message? {
         guard example.orderedTexts != nil else { return nil }
         guard let pair = PreferencePair(example) else { return "tie" }
         let hasPrompt = pair.conversation(endingIn: pair.chosen).dropLast().contains { !$0.content.isEmpty }
         return hasPrompt ? nil : "no prompt"
     }
 
-    static func caveat(for example: Example) -> String? {
+    static func caveat(for example: Example) -> Message? {
         if example.task.dialogue.contains(where: { $0.others["weight"]?.integer == 0 }) {
             return
                 "a turn has the weight 0. OpenAI's fine-tuning does not learn it, but TRL does; with TRL, train on the "

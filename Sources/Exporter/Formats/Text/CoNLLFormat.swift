@@ -13,7 +13,7 @@ struct CoNLLFormat: DatasetFormat {
     /// The columns of the JSON Lines files. `TokenColumn.all` come first.
     private let columns: [ExportColumn]
 
-    static func skipReason(for example: Example) -> String? {
+    static func skipReason(for example: Example) -> Message? {
         (example.passage?.text ?? "").unicodeScalars.allSatisfy(SpanTagger.isSeparator) ? "blank text" : nil
     }
 

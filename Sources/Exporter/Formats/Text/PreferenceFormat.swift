@@ -13,13 +13,13 @@ struct PreferenceFormat: FineTuningFormat {
 
     let columns: [ExportColumn]
 
-    static func skipReason(for example: Example, styles: [ExportStyle]) -> String? {
+    static func skipReason(for example: Example, styles: [ExportStyle]) -> Message? {
         guard let pair = PreferencePair(example) else { return "tie" }
         guard !styles.contains(.emptyPrompts), pair.isConversational || styles.contains(.messages) else { return nil }
         return pair.messages.prompt.contains { !$0.content.isEmpty } ? nil : "no prompt"
     }
 
-    static func obstacle(to question: QuestionSettings) -> String? {
+    static func obstacle(to question: QuestionSettings) -> Message? {
         question.ordersOptions ? nil : "it ranks labels, which are no responses"
     }
 

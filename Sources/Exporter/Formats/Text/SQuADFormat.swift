@@ -29,13 +29,13 @@ struct SQuADFormat: FineTuningFormat {
         columns = own.appending(Self.details(context))
     }
 
-    static func skipReason(for example: Example, styles: [ExportStyle]) -> String? {
+    static func skipReason(for example: Example, styles: [ExportStyle]) -> Message? {
         let hasSeveral = CanonicalAnswer.spans(example.answer)?.count ?? 0 > 1
         return hasSeveral && !styles.contains(.alternativeAnswers) ? "several spans" : nil
     }
 
     /// A task without a span stays, as an unanswerable question.
-    static func skipReason(in task: FormTask) -> String? { question(of: task).isEmpty ? "no prompt" : nil }
+    static func skipReason(in task: FormTask) -> Message? { question(of: task).isEmpty ? "no prompt" : nil }
 
     /// The field `question`, or else the other texts, or else the title of the span question.
     private static func question(of task: FormTask) -> String {

@@ -17,7 +17,7 @@ struct SklearnFormat: DatasetFormat {
     private let columns: [ExportColumn]
     private let firstSplit: Split
 
-    static func obstacle(to question: QuestionSettings) -> String? {
+    static func obstacle(to question: QuestionSettings) -> Message? {
         question.choosesOptions ? "its options differ by task, so they are no classes" : nil
     }
 

@@ -13,7 +13,7 @@ extension DatasetCard {
         guard !gate.checks.isEmpty else { return paragraphs }
         let rows = gate.checks.map { [Markdown.code($0.id), $0.verdict.rawValue, Markdown.escaped($0.summary)] }
         return paragraphs + [
-            "The quality gate ran these checks, with \(Markdown.code("--fail-on \(gate.failOn)")):",
+            "The quality gate ran these checks, with \(Markdown.code("\(option: .failOn) \(gate.failOn)")):",
             Markdown.table(["check", "result", "finding"], rows),
         ]
     }

@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import YAMLFiles
 
 /// Reads the `columns` of a schema. A column can refer to any other, as long as the references form no cycle.

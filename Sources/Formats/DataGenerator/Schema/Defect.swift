@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import YAMLFiles
 
 /// A kind of planted row. The raw values appear in the truth.
@@ -38,7 +39,7 @@ struct DefectRates {
         for (defect, field) in zip(Defect.allCases, fields) {
             guard let field, case let share = try field.number(in: 0...1), share > 0 else { continue }
             if defect.isLeak, splitCount < 2 {
-                throw field.error("leaks need two splits; name them, as with --rows train=900,test=100")
+                throw field.error("leaks need two splits; name them, as with \(option: .rows) train=900,test=100")
             }
             if defect.isNear, types.isDisjoint(with: [.text, .float]) {
                 throw field.error("near copies differ in their texts and floats; add a column of either type")

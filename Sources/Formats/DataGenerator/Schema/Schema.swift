@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 internal import YAMLFiles
 
 /// A validated schema: everything that determines the generated rows.

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import Foundation
+internal import QuorumCore
 internal import YAMLFiles
 
 /// A schema as it is written, before validation. It is self-contained: vocabulary files are copied into it.
@@ -115,7 +116,8 @@ extension SchemaDocument {
         guard root.members != nil else {
             throw GeneratorError(
                 Self.errorCode,
-                "\(path): this is not a schema, which has 'rows' and 'columns'; to imitate a table, use --like",
+                "\(path): this is not a schema, which has 'rows' and 'columns'; to imitate a table, use "
+                    + "\(option: .like)",
                 path: path)
         }
         let folder = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""

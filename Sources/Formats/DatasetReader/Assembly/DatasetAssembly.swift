@@ -1,4 +1,5 @@
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 
 /// Turns raw tables into a dataset: aligns columns, normalises values and detects roles, the same way for every
@@ -43,7 +44,7 @@ struct DatasetAssembly {
         }
         if let rule, let division = try SplitDivision(rule, in: tables) {
             tables.apply(.divide(division))
-            if division.reorders { notes.append(RowOrigins.reorderingNote) }
+            if division.reorders { notes.append(RowOrigins.reorderingNote.text) }
             if let divided = try tables.parts.whole { replace(divided) }
         }
         try finish()
@@ -185,7 +186,7 @@ struct DatasetAssembly {
         try detection.detectAll(mayHaveParts: votes == nil, suggestsLabel: suggestsLabel)
         roles = detection.roles
         if roles.label == nil, !roles.textIsAnswer, let likely = detection.likelyLabel {
-            notes.append("no label was found; if it is '\(likely)', add --label \(ShellWord.quoted(likely))")
+            notes.append("no label was found; if it is '\(likely)', add \(option: .label, ShellWord.quoted(likely))")
         }
     }
 

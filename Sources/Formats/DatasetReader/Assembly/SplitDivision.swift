@@ -1,4 +1,5 @@
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 
 /// Divides the rows of one table into splits.
@@ -85,7 +86,7 @@ extension SplitDivision.Rule {
             throw DatasetError(
                 "bad_split", tables.shapes[0].displayPath,
                 "column '\(column)' has \(try tables.distinctCount(column)) values, but a split column can have at "
-                    + "most \(SplitColumn.maxSplits); name another with --split")
+                    + "most \(SplitColumn.maxSplits); name another with \(option: .split)")
         }
         self = .values(column: column, names: SplitColumn.names(values, column: column) ?? [:])
     }

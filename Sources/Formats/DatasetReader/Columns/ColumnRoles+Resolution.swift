@@ -1,4 +1,5 @@
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 
 extension ColumnRoles {
@@ -61,7 +62,8 @@ extension ColumnRoles {
 
     private func checkLists(path: String) throws(DatasetError) {
         guard text == nil || input.isEmpty else {
-            throw DatasetError("usage", path, "--text and --input both say what the input is; pass only one")
+            throw DatasetError(
+                "usage", path, "\(option: .text) and \(option: .input) both say what the input is; pass only one")
         }
         let all = input + target + ignored + [label, text].compactMap { $0?.column }.filter { !target.contains($0) }
         guard let twice = all.first(where: { name in all.count { $0 == name } > 1 }) else { return }
@@ -94,7 +96,7 @@ extension ColumnRoles {
 
     static func unknown(_ name: String, in table: Table, path: String) -> DatasetError {
         let names = table.columns.map(\.name)
-        let suggestion = Suggestion.nearest(to: name, among: names).map { "; did you mean '\($0)'?" } ?? ";"
+        let suggestion: Message = Suggestion.nearest(to: name, among: names).map { "; did you mean '\($0)'?" } ?? ";"
         return DatasetError(
             "unknown_column", path,
             "there is no column '\(name)'\(suggestion) the columns are: \(names.joined(separator: ", "))")

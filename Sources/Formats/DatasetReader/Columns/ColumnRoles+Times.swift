@@ -1,4 +1,5 @@
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 
 extension ColumnRoles {

@@ -1,3 +1,4 @@
+internal import QuorumCore
 public import TableIO
 
 /// Which columns of a dataset are its label, text, ID and so on.

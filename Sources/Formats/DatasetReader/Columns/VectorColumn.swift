@@ -1,3 +1,4 @@
+internal import QuorumCore
 package import TableIO
 
 /// A column of embeddings. It is kept outside its table, so that no check takes it for text.

@@ -1,4 +1,5 @@
 internal import MapReduce
+internal import QuorumCore
 package import TableIO
 
 /// The items of a reference, such as a benchmark: the text of each of its cells, whatever the columns are called.
@@ -54,12 +55,13 @@ extension PartitionedTables {
         }.get()
         let files = shape.files.count > 1 ? shape.files.filter { $0.rows > 0 }.map(\.path) : [""]
         guard let file = files.first(where: { !usable.contains($0) }) else { return }
+        let lack: Message =
+            hasTexts
+            ? "has no text of \(ReferenceItems.minWords) or more words to look for"
+            : "the data has no texts to search; name them with \(option: .input)"
+        let columns = shape.columnNames.joined(separator: ", ")
         throw DatasetError(
             "unknown_column", file.isEmpty ? shape.displayPath : file,
-            "the reference shares no column with the data, and "
-                + (hasTexts
-                    ? "has no text of \(ReferenceItems.minWords) or more words to look for"
-                    : "the data has no texts to search; name them with --input")
-                + "; its columns are: \(shape.columnNames.joined(separator: ", "))")
+            "the reference shares no column with the data, and \(lack); its columns are: \(columns)")
     }
 }

@@ -35,7 +35,7 @@ protocol ExportLayout {
     var voteColumns: VoteColumns.Names { get }
 
     /// What the file leaves uncertain, as sentences without a final period.
-    var notes: [String] { get }
+    var notes: [Message] { get }
 }
 
 extension ExportLayout {
@@ -51,5 +51,5 @@ extension ExportLayout {
 
     var voteColumns: VoteColumns.Names { VoteColumns.Names() }
 
-    var notes: [String] { [] }
+    var notes: [Message] { [] }
 }

@@ -2,7 +2,7 @@ package import QuorumCore
 
 extension ExportedAnswer {
     package struct Unreadable: Error {
-        let reason: String
+        let reason: Message
 
         static let misplacedSpan = Unreadable(reason: "a span does not match the text")
         static let unknownShape = Unreadable(reason: "it is not a label, a number, a text or a list of spans")

@@ -22,7 +22,7 @@ package struct ExportedQuestion: Sendable {
     /// The kinds of question that any answer fits.
     private var fittingKinds: Set<TaskKind> = []
     /// Why the first answer that cannot be read cannot.
-    package internal(set) var problem: String?
+    package internal(set) var problem: Message?
 
     private var items = 0
     private var values: Set<String> = []

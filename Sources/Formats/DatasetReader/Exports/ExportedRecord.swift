@@ -48,9 +48,9 @@ package struct ExportedResponse: Sendable {
     /// The parts of those answers that are transcripts.
     var segments: [String: [LabelStudioResult.Segment]] = [:]
     /// Why the answer to a question cannot be read.
-    package internal(set) var unreadable: [String: String] = [:]
+    package internal(set) var unreadable: [String: Message] = [:]
     /// Why the whole response does not count, such as "skipped".
-    package internal(set) var omission: String?
+    package internal(set) var omission: Message?
     /// Whether the tool writes nothing if no label or span applies, so that a missing answer means "none".
     package internal(set) var omitsEmptyAnswers = false
     /// The answers as the file has them, by question or as Label Studio's regions. See `Choices.keepsOriginals`.
@@ -60,7 +60,7 @@ package struct ExportedResponse: Sendable {
     /// Nil unless the tool asked for relations and has no regions.
     var links: [Link]?
 
-    init(row: Int, _ author: Author, omission: String? = nil) {
+    init(row: Int, _ author: Author, omission: Message? = nil) {
         self.row = row
         self.author = author
         self.omission = omission

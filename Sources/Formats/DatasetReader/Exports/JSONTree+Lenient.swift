@@ -39,7 +39,7 @@ extension JSONTree {
 
 /// Why a value cannot be taken, and what to do.
 package struct CellError: Error {
-    package let message: String
+    package let message: Message
 
-    package init(_ message: String) { self.message = message }
+    package init(_ message: Message) { self.message = message }
 }

@@ -13,10 +13,10 @@ package struct LabelStudioResult {
     package private(set) var misplaced = 0
 
     /// Why a control's regions give no answer.
-    package private(set) var unreadable: [String: String] = [:]
+    package private(set) var unreadable: [String: Message] = [:]
     let regions: [JSONTree]
 
-    static let regionsOfRecording = "labeled regions of a recording are not imported"
+    static let regionsOfRecording: Message = "labeled regions of a recording are not imported"
 
     /// Per-region choices, kept separate from choices about the whole task.
     private var labelsOfRegions: [String: [LabeledSpan]] = [:]

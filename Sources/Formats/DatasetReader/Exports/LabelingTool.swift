@@ -1,3 +1,4 @@
+package import QuorumCore
 package import TableIO
 
 /// A tool whose exports hold items together with their answers.
@@ -16,7 +17,7 @@ package enum LabelingTool: String, CaseIterable, Sendable {
     }
 
     /// Completes "read as".
-    package var title: String {
+    package var title: Message {
         switch self {
         case .labelStudio: "a Label Studio export"
         case .prodigy: "a Prodigy export"

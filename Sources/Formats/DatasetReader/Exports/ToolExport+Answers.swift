@@ -8,15 +8,15 @@ package struct ResponseReading {
     /// The parts of a transcript, in time order.
     package var segments: [LabelStudioResult.Segment] = []
     /// A reason for each relation that the answer lacks.
-    package var droppedRelations: [String] = []
+    package var droppedRelations: [Message] = []
     /// Why it is left out.
-    package private(set) var omission: String?
+    package private(set) var omission: Message?
 
-    fileprivate mutating func leaveOut(_ reason: String) { (answer, omission) = (nil, reason) }
+    fileprivate mutating func leaveOut(_ reason: Message) { (answer, omission) = (nil, reason) }
 }
 
 extension ResponseReading {
-    package init(_ response: ExportedResponse, answer: ExportedAnswer? = nil, omission: String? = nil) {
+    package init(_ response: ExportedResponse, answer: ExportedAnswer? = nil, omission: Message? = nil) {
         self.init(response: response, answer: answer, omission: omission)
     }
 
@@ -52,7 +52,7 @@ extension ToolExport {
                 throw ChoiceError(
                     field: chosenQuestion,
                     message: "nobody answered a question named '\(chosenQuestion)'; the file has answers from "
-                        + Self.list(questions.map(\.name)))
+                        + "\(Self.list(questions.map(\.name)))")
             }
             return question
         }
@@ -62,8 +62,8 @@ extension ToolExport {
             throw ChoiceError(
                 field: "label",
                 message: tool == .labelStudio
-                    ? "it has answers from \(names); choose the control with --label"
-                    : "it has answers from \(names); choose the question with --label")
+                    ? "it has answers from \(names); choose the control with \(option: .label)"
+                    : "it has answers from \(names); choose the question with \(option: .label)")
         }
         return candidates.first
     }
@@ -155,11 +155,11 @@ extension ToolExport {
         }
     }
 
-    private static func misfit(of answer: ExportedAnswer, as kind: TaskKind) -> String {
+    private static func misfit(of answer: ExportedAnswer, as kind: TaskKind) -> Message {
         switch answer {
         case .labels([]): "empty"
         case .decisions where kind == .multilabel:
-            "the annotator was asked about only some of the labels; take one label at a time with --label"
+            "the annotator was asked about only some of the labels; take one label at a time with \(option: .label)"
         case .decisions(accepted: [], _, _): "rejected"
         case .untyped where kind.hasTextPair: "it is none of a, b, left, right and tie; rename the values in the file"
         default: "no single answer of the kind \(kind.rawValue)"

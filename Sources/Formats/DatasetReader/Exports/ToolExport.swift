@@ -1,4 +1,4 @@
-internal import QuorumCore
+package import QuorumCore
 package import TableIO
 
 /// Another tool's export, as records with their answers. Imports, `consensus` and `measure` all read exports this way.
@@ -25,7 +25,7 @@ package struct ToolExport {
     /// A choice that is missing, or that the file does not offer.
     package struct ChoiceError: Error {
         package let field: String
-        package let message: String
+        package let message: Message
     }
 
     /// The number of rows from which the items' fields are detected.
@@ -41,7 +41,7 @@ package struct ToolExport {
     /// The rows that the tool did not write.
     package private(set) var foreignRows: [Int] = []
     /// Sentences without a final period.
-    package private(set) var notes: [String]
+    package private(set) var notes: [Message]
     /// The name of the question that the user chose.
     let chosenQuestion: String?
     let voteColumns: VoteColumns.Names

@@ -1,4 +1,5 @@
 internal import Foundation
+internal import QuorumCore
 package import TableIO
 
 /// Recognises and reads the listings of audio datasets.
@@ -74,7 +75,7 @@ package enum AudioManifest {
             guard (2...3).contains(fields.count), !fields[0].isEmpty else {
                 throw DatasetError(
                     "ragged", path,
-                    "line \(index + 1): \(fields.count) field\(fields.count == 1 ? "" : "s") instead of an id, a text "
+                    "line \(index + 1): \(fields.count) field\(plural: fields.count) instead of an id, a text "
                         + "and its normalised form, separated by |")
             }
             hasNormalised = hasNormalised || fields.count == 3

@@ -1,5 +1,6 @@
 internal import FileHashing
 internal import Foundation
+internal import QuorumCore
 internal import Synchronization
 
 /// Computes a file's SHA-256 on a separate thread while the caller parses the file.

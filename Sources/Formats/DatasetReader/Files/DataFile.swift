@@ -47,7 +47,7 @@ package struct DataFile: Sendable {
         } catch let error as DatasetError {
             throw error
         } catch let error as TableError {
-            throw DatasetError(error.code.rawValue, error.path, error.message)
+            throw DatasetError(error.code.rawValue, error.path, error.reason)
         } catch {
             throw DatasetError("unreadable", path, "cannot be read: \(error)")
         }

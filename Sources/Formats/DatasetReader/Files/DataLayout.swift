@@ -1,4 +1,5 @@
 internal import Foundation
+internal import QuorumCore
 
 /// Assigns a dataset's files to splits.
 ///
@@ -38,7 +39,7 @@ package struct DataLayout {
         let folder = path.count > 1 && path.hasSuffix("/") ? String(path.dropLast()) : path
         let layout = try inFolder(folder, configuration: configuration)
         guard !layout.splits.isEmpty else {
-            throw DatasetError("empty", folder, "its metadata lists no splits; name the files with --train")
+            throw DatasetError("empty", folder, "its metadata lists no splits; name the files with \(option: .train)")
         }
         var names: Set<String> = []
         for split in layout.splits {
@@ -157,13 +158,13 @@ package struct DataLayout {
         else { return nil }
         return
             "no file is named for a split, so \(files.joined(separator: ", ")) were joined; if they are splits, name "
-            + "them with --train and --test"
+            + "them with \(option: .train) and \(option: .test)"
     }
 
     /// Says which of several configurations or folds were not read.
     static func note(chosen: String, of names: [String], noun: String) -> String {
         let (others, maxListed) = (names.filter { $0 != chosen }, 20)
-        return "only the \(noun) '\(chosen)' was measured; choose another with --config: "
+        return "only the \(noun) '\(chosen)' was measured; choose another with \(option: .config): "
             + others.prefix(maxListed).joined(separator: ", ")
             + (others.count > maxListed ? " and \(others.count - maxListed) more" : "")
     }
@@ -206,7 +207,7 @@ package struct DataLayout {
                 throw DatasetError(
                     "missing_file", folder,
                     "file \(missing + 1) of \(shard.count) of '\(shard.name)' is missing "
-                        + "(numbering starts at 00000); get it, or name those to measure with --train")
+                        + "(numbering starts at 00000); get it, or name those to measure with \(option: .train)")
             }
         }
     }

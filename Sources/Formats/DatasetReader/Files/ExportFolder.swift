@@ -92,8 +92,8 @@ package struct ExportFolder: Sendable {
         guard Self.measurableFormats.contains(format) else {
             throw DatasetError(
                 "not_supported", location,
-                "an export in the format \(format) cannot be measured; measure its version with --data, "
-                    + "--project and --version, or export it as parquet")
+                "an export in the format \(format) cannot be measured; measure its version with \(option: .data), "
+                    + "\(option: .project) and \(option: .version), or export it as parquet")
         }
         return DataLayout(
             splits: Split.allCases.compactMap { split in

@@ -1,4 +1,5 @@
 internal import Glibc
+internal import QuorumCore
 
 /// Expands glob patterns.
 ///

@@ -1,4 +1,5 @@
 internal import Foundation
+internal import QuorumCore
 internal import TableIO
 
 /// Decides which files in a folder are its data.
@@ -60,11 +61,12 @@ package struct FolderContents {
         leftOut = Set(leftOut + (recordings.isEmpty ? allPlain : [])).subtracting(data).sorted()
         isCleaned = all.contains("changes.csv") && Self.hasHeaderOfChangeLog(folder + "/changes.csv")
         guard !data.isEmpty else {
+            let advice: Message = leftOut.isEmpty ? "" : "; unpack or name \(leftOut.prefix(4).joined(separator: ", "))"
             throw DatasetError(
                 "empty", folder,
                 "there is no data in it: no CSV, TSV, JSONL, Parquet, Arrow or tar files, no text files named after "
                     + "splits, nor recordings or pictures"
-                    + (leftOut.isEmpty ? "" : "; unpack or name \(leftOut.prefix(4).joined(separator: ", "))"))
+                    + "\(advice)")
         }
     }
 
@@ -161,6 +163,6 @@ package struct FolderContents {
         throw DatasetError(
             "mixed_formats", folder,
             "it holds files of several formats (\(tables.prefix(4).joined(separator: ", "))…), maybe the same data "
-                + "twice; name those to measure with --train, --validation and --test")
+                + "twice; name those to measure with \(option: .train), \(option: .validation) and \(option: .test)")
     }
 }

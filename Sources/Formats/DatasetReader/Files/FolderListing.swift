@@ -1,4 +1,5 @@
 internal import Glibc
+internal import QuorumCore
 
 /// A sorted, recursive listing of a folder as relative paths, without hidden entries.
 ///

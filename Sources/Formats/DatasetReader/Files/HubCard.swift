@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import Yams
 
 /// The `configs` in the front matter of a Hugging Face dataset card (README.md), which list the files of each split.
@@ -108,7 +109,7 @@ package struct HubCard {
         return DataLayout.Split(name: name, files: found, origin: origin)
     }
 
-    private func configurationError(_ node: Node, _ message: String) -> DatasetError {
+    private func configurationError(_ node: Node, _ message: Message) -> DatasetError {
         DatasetError("bad_configuration", path, (node.mark.map { "line \($0.line + 1): " } ?? "") + message)
     }
 }

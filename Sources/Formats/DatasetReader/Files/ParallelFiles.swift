@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import TableIO
 
 /// Files whose lines belong together, such as `train_text.txt` and `train_labels.txt`, or `test.en` and `test.de`.

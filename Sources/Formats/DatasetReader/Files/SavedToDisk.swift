@@ -1,4 +1,5 @@
 internal import Foundation
+internal import QuorumCore
 
 /// The layout written by `save_to_disk` in Hugging Face `datasets`: `dataset_dict.json` lists the split folders, and
 /// each `state.json` lists a split's Arrow files.
@@ -52,7 +53,7 @@ package enum SavedToDisk {
         }
     }
 
-    private static func malformed(_ path: String, _ message: String) -> DatasetError {
-        DatasetError("malformed", path, message + "; save the dataset again")
+    private static func malformed(_ path: String, _ message: Message) -> DatasetError {
+        DatasetError("malformed", path, "\(message); save the dataset again")
     }
 }

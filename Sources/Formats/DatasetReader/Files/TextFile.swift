@@ -1,4 +1,5 @@
 internal import Foundation
+internal import QuorumCore
 internal import TableIO
 
 /// Reads small text files, such as a README or a word list.
@@ -36,14 +37,15 @@ package enum TextFile {
         let (text, _, damagedLine) = try decode(path, encoding: encoding)
         guard let damagedLine else { return text }
         throw DatasetError(
-            "encoding", path, "line \(damagedLine) has bytes that are not UTF-8; correct it, or give --encoding")
+            "encoding", path,
+            "line \(damagedLine) has bytes that are not UTF-8; correct it, or give \(option: .encoding)")
     }
 
     /// The same text, with notes on a guessed encoding and on bytes that are no characters.
     static func read(_ path: String, encoding: String?) throws(DatasetError) -> (text: String, notes: [TableNote]) {
         let (text, notes, damagedLine) = try decode(path, encoding: encoding)
         guard let damagedLine else { return (text, notes) }
-        let note = "bytes that are not UTF-8 were replaced by �, the first on line \(damagedLine)"
+        let note: Message = "bytes that are not UTF-8 were replaced by �, the first on line \(damagedLine)"
         return (text, notes + [TableNote(.encoding, note)])
     }
 
@@ -60,7 +62,7 @@ package enum TextFile {
             return (text, table.notes, line)
         } catch {
             guard error.code != .empty else { return ("", [], nil) }
-            throw DatasetError(error.code.rawValue, error.path, error.message)
+            throw DatasetError(error.code.rawValue, error.path, error.reason)
         }
     }
 }

@@ -1,4 +1,5 @@
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 
 /// The table that the parts of one split would form together: its columns, its files, and the place of each part's

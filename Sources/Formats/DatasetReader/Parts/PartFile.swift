@@ -1,5 +1,6 @@
 internal import CoreAlgorithms
 internal import Foundation
+internal import QuorumCore
 internal import TableIO
 
 /// One part of a distributed job, as a map task has read it.
@@ -47,7 +48,7 @@ struct PartFile {
     ) throws(DatasetError) {
         let (listed, name) = (layout.locate(number).file, layout.name(ofPart: number))
         guard let path = input ?? listed else {
-            throw DatasetError("usage", name, "the plan lists no file; pass it with --input")
+            throw DatasetError("usage", name, "the plan lists no file; pass it with \(option: .input)")
         }
         let read: (file: DataFile?, sha256: String?)
         do {
@@ -60,7 +61,7 @@ struct PartFile {
         } catch {
             guard path != listed else { throw error }
             guard listed == nil, error.code == TableError.Code.empty.rawValue else {
-                throw DatasetError(error.code, name, error.message.replacingOccurrences(of: path, with: name))
+                throw DatasetError(error.code, name, error.reason.replacing(path, with: name))
             }
             read = (nil, nil)
         }

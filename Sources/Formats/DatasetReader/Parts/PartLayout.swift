@@ -1,4 +1,5 @@
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 
 /// The parts of a distributed job, numbered through the splits and then the reference.

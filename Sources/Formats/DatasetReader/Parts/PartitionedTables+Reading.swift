@@ -1,4 +1,5 @@
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 
 extension PartitionedTables {
@@ -22,7 +23,7 @@ extension PartitionedTables {
     /// The raw tables of a distributed job, which are known after one round.
     ///
     /// - Parameter input: The file with this task's part, if the layout does not list it.
-    init(_ layout: PartLayout, input: String?, options: ReadingOptions, threads: Int, job: Job) throws {
+    init(_ layout: PartLayout, input: String?, options: ReadingOptions, threads: Int, job: MapReduce.Job) throws {
         func read(_ number: Int, hashesFile: Bool) throws -> PartFile {
             try PartFile(number, of: layout, input: input, options: options, hashesFile: hashesFile, threads: threads)
         }

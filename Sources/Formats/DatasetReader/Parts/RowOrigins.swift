@@ -1,7 +1,9 @@
+internal import QuorumCore
+
 /// Where some rows of a split stand in the whole split, and in its files. Each array has one element per row.
 package struct RowOrigins: Codable, Sendable {
     /// A row's ordinal follows from its number only if no row of its file is missing, or parts hold consecutive rows.
-    static let reorderingNote =
+    static let reorderingNote: Message =
         "the rows of a file were shuffled among the parts, so they are ordered by part instead of as in the file"
 
     /// The index among all rows of the split, in ascending order.

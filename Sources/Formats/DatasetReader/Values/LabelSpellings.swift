@@ -1,4 +1,5 @@
 internal import Foundation
+internal import QuorumCore
 package import TableIO
 
 /// Merges variant spellings of a label: `Positive`, `positive `, `positive.` and `ｐｏｓｉｔｉｖｅ`; `1` and `1.0`; `True` and
@@ -61,7 +62,7 @@ package struct LabelSpellings: Codable, Sendable {
         let more = merged.count > shown.count ? " and \(merged.count - shown.count) more" : ""
         return "labels in '\(column)' that differ only in spelling were merged: " + shown.joined(separator: "; ")
             + more
-            + "; --exact-labels keeps them apart"
+            + "; \(option: .exactLabels) keeps them apart"
     }
 
     /// The normalised form shared by all spellings of a label.

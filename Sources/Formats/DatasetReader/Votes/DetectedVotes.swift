@@ -1,3 +1,4 @@
+internal import QuorumCore
 package import TableIO
 
 /// Votes in long format, with one row per vote. The source can be:
@@ -66,8 +67,8 @@ package struct DetectedVotes: Sendable {
             sourceColumns.label = question.flatMap { source[$0.name]?.name }
         } catch {
             if let label = specified.label, source.has(label) { return nil }
-            builder.remark(error.message)
-            openChoice = error.message
+            builder.remark(error.message.text)
+            openChoice = error.message.text
         }
         // With the source's names, other checks can tell that its rows are votes.
         let (task, worker) = (sourceColumns.task ?? "task", sourceColumns.worker ?? "worker")
@@ -84,7 +85,7 @@ package struct DetectedVotes: Sendable {
             guard let reason = exclusions.reason(row) else {
                 return tasks?.isNull(row) != true || !table.isEmpty(row: row)
             }
-            dropped.leaveOut(reason)
+            dropped.leaveOut(reason.text)
             return false
         }
         guard rows.count < table.rowCount else { return (table, [], nil) }

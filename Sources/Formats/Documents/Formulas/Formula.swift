@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// Writes a formula on one line, such as `(a+b)/2`, from the events of a markup parser.
 struct Formula {
     /// An element whose children are already written.
@@ -67,7 +69,7 @@ struct Formula {
         self.write = write
     }
 
-    var problem: String? {
+    var problem: Message? {
         open.count > Self.maxDepth ? "a formula is nested more than \(Self.maxDepth) deep; remove it" : nil
     }
 

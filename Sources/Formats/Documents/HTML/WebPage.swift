@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import TableIO
 
 /// Finds the text of an HTML page, without scripts, styles and navigation.
@@ -25,7 +26,7 @@ final class WebPage: HTMLHandler {
     private var builders = Region.allCases.map { _ in ParagraphBuilder() }
     private var formula: Formula?
     private var hasStruckText = false
-    private var problem: String?
+    private var problem: Message?
 
     static func extract(_ html: [UInt8], name: String) throws(TableError) -> Extract {
         let page = WebPage()
@@ -43,7 +44,7 @@ final class WebPage: HTMLHandler {
             )
         }
         let words = (navigation + (main.isEmpty ? [] : other)).map { $0.utf8.split(whereSeparator: \.isBlank).count }
-        let what = main.isEmpty ? "navigation" : "navigation and other text around the page's main content"
+        let what: Message = main.isEmpty ? "navigation" : "navigation and other text around the page's main content"
         var extract = Extract(paragraphs: main.isEmpty ? other : main)
         if !words.isEmpty { extract.warnings.append("left out \(what) (words: \(words.reduce(0, +)))") }
         if page.hasStruckText { extract.warnings.append(Extract.struckTextWarning) }

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// Decides whether a hyphen at the end of a line belongs to the word, by how the document spells it elsewhere.
 struct Hyphenation {
     private var words: Set<String> = []
@@ -19,7 +21,7 @@ struct Hyphenation {
         breaksWords = halves.count { isSpelled($0, joinedBy: "") } >= halves.count { isSpelled($0, joinedBy: "-") }
     }
 
-    var warning: String? {
+    var warning: Message? {
         guesses.first.map {
             "removed hyphens at line ends that may belong to the word, as in “\($0)” (words: \(guesses.count))"
         }

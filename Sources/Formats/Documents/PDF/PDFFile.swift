@@ -1,4 +1,5 @@
 internal import CPDFium
+internal import QuorumCore
 internal import Synchronization
 internal import TableIO
 

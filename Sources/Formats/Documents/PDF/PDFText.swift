@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import TableIO
 
 /// Finds the paragraphs in a PDF's text layer.
@@ -9,12 +10,12 @@ enum PDFText {
 
     static func extract(path: String, name: String, isCancelled: () -> Bool) throws(TableError) -> Extract {
         var pages = try PDFFile.pages(path: path, name: name, isCancelled: isCancelled)
-        let ocr = "run OCR on it first, for example with OCRmyPDF"
+        let ocr: Message = "run OCR on it first, for example with OCRmyPDF"
         let scanned = pages.indices.filter { isScanned(pages[$0]) }
         let garbled = pages.indices.filter { isGarbled(pages[$0]) }
         for index in garbled { pages[index].lines = [] }
         guard pages.contains(where: { !$0.lines.isEmpty && !isScanned($0) }) else {
-            let problem =
+            let problem: Message =
                 !garbled.isEmpty
                 ? "its fonts do not say which characters they show, so its text cannot be read; \(ocr)"
                 : pages.contains { $0.imageShare > 0 }
@@ -25,7 +26,7 @@ enum PDFText {
         let outlined = pages.indices.filter {
             pages[$0].glyphs == 0 && pages[$0].objects >= minOutlineObjects && !isScanned(pages[$0])
         }
-        let problems = [
+        let problems: [([Int], Message)] = [
             (scanned, "scanned or a picture, so any text in it is missing; \(ocr)"),
             (outlined, "drawn without a text layer, so any text in it is missing; \(ocr)"),
             (garbled, "left out, because the fonts do not say which characters they show; \(ocr)"),
@@ -35,7 +36,9 @@ enum PDFText {
                 "set in fonts that do not say which characters they show; check the text"
             ),
         ]
-        var warnings = problems.filter { !$0.0.isEmpty }.map { "\(list($0)) \($0.count == 1 ? "is" : "are") \($1)" }
+        var warnings: [Message] = problems.filter { !$0.0.isEmpty }.map {
+            "\(subject($0)) \($1)"
+        }
         let bodySize = bodySize(of: pages)
         var body = pages
         let heads = RunningHeads.remove(from: &body, bodySize: bodySize)
@@ -71,7 +74,7 @@ enum PDFText {
     }
 
     /// Formats zero-based indices as `pages 2, 5–7`.
-    private static func list(_ indices: [Int]) -> String {
+    private static func subject(_ indices: [Int]) -> Message {
         var runs: [ClosedRange<Int>] = []
         for page in indices.map({ $0 + 1 }) {
             if let last = runs.last, last.upperBound + 1 == page {
@@ -81,7 +84,7 @@ enum PDFText {
             }
         }
         let names = runs.prefix(30).map { $0.count == 1 ? "\($0.lowerBound)" : "\($0.lowerBound)–\($0.upperBound)" }
-        return (indices.count == 1 ? "page " : "pages ") + names.joined(separator: ", ")
-            + (runs.count > 30 ? ", …" : "")
+        let numbers = names.joined(separator: ", ") + (runs.count > 30 ? ", …" : "")
+        return indices.count == 1 ? "page \(numbers) is" : "pages \(numbers) are"
     }
 }

@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import TableIO
 
 /// Finds the text of a DOCX file: its body with tracked changes accepted, and then its footnotes and endnotes.

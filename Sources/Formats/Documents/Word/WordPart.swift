@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import TableIO
 
 /// Reads one XML part of a Word document.
@@ -10,7 +11,7 @@ final class WordPart: XMLHandler {
     }
 
     let isDone = false
-    private(set) var problem: String?
+    private(set) var problem: Message?
     /// The IDs of the notes that the text refers to.
     private(set) var footnotes: Set<String> = []
     private(set) var endnotes: Set<String> = []
@@ -164,7 +165,7 @@ final class WordPart: XMLHandler {
         guard isInText, skipDepth == nil, problem == nil else { return }
         append(bytes)
         textBytes += bytes.count
-        if textBytes > Document.maxTextBytes { problem = Document.tooLong("").message }
+        if textBytes > Document.maxTextBytes { problem = Document.tooLong("").reason }
     }
 
     private func append(_ bytes: some Collection<UInt8>) {

@@ -24,6 +24,6 @@ final class ArrowSource: TableSource {
 
     /// Reports the original path instead of the temporary copy's.
     private static func withOriginalPath(_ error: TableError, _ path: String) -> TableError {
-        TableError(error.code, path, error.message, row: error.row)
+        TableError(error.code, path, error.reason, row: error.row)
     }
 }

@@ -1,4 +1,5 @@
 internal import CArrow
+internal import QuorumCore
 
 /// A Parquet or Arrow IPC file, read a batch at a time by the Arrow library.
 struct BatchReader: ~Copyable {
@@ -27,8 +28,8 @@ struct BatchReader: ~Copyable {
 
     private static func failure(_ message: String, _ path: String, row: Int? = nil) -> TableError {
         guard message != QUORUM_OUT_OF_MEMORY else { return .outOfMemory(path) }
-        let position = row.flatMap { $0 > 1 ? "after row \($0 - 1): " : nil } ?? ""
-        return TableError(.malformed, path, position + message, row: row)
+        let before = (row ?? 1) - 1
+        return TableError(.malformed, path, before > 0 ? "after row \(before): \(message)" : "\(message)", row: row)
     }
 
     deinit { quorum_batch_reader_free(handle) }
@@ -49,7 +50,7 @@ struct BatchReader: ~Copyable {
 
     private func table(_ columns: [ColumnBuilder]) -> Table {
         let names = columns.filter(\.hasReplacedText).map { "'\($0.name)'" }.joined(separator: ", ")
-        let message = "bytes that are not UTF-8 were replaced by \u{FFFD} in \(names)"
+        let message: Message = "bytes that are not UTF-8 were replaced by � in \(names)"
         let notes = names.isEmpty ? [] : [TableNote(.encoding, message)]
         var table = Table(columns: columns.map { $0.finish() }, notes: notes)
         table.classLabels = classLabels

@@ -1,5 +1,6 @@
 internal import CArrow
 internal import Glibc
+internal import QuorumCore
 
 /// Writes a Parquet file atomically, batch by batch, buffering at most one row group.
 ///

@@ -1,5 +1,6 @@
 internal import CArrow
 internal import Glibc
+internal import QuorumCore
 
 /// Copies selected rows of Parquet and Arrow files into a Parquet file, preserving types and metadata.
 package enum RowCopy {

@@ -1,5 +1,6 @@
 internal import CArrow
 internal import Glibc
+internal import QuorumCore
 
 /// Encodes nested rows as Parquet or as an Arrow IPC stream, and passes the bytes to a closure.
 ///

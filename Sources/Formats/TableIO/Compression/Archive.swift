@@ -1,5 +1,6 @@
 internal import CArchive
 internal import Glibc
+internal import QuorumCore
 
 /// A zip or tar archive that holds a set of files. A tar archive may be compressed.
 package enum Archive {

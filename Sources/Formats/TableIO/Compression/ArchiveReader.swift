@@ -1,20 +1,24 @@
 internal import CArchive
 internal import Glibc
+internal import QuorumCore
 
 /// Owns a libarchive handle for reading one archive or compressed file.
 struct ArchiveReader: ~Copyable {
     /// What libarchive says about a sound file that it cannot read. It has no codes for these.
     private static let unsupportedFeatures = [
-        (words: "passphrase", message: "it is protected by a password; unpack it first, or pack it again without one"),
+        (
+            words: "passphrase",
+            message: Message("it is protected by a password; unpack it first, or pack it again without one")
+        ),
         (
             words: "unsupported zip compression",
-            message:
+            message: Message(
                 "it uses a compression method that cannot be read, such as Deflate64; "
-                + "unpack it first, or pack it again with Deflate"
+                    + "unpack it first, or pack it again with Deflate")
         ),
         (
             words: "too much memory for decoding",
-            message: "it was compressed with a long window; unpack it first with zstd -d --long=31"
+            message: Message("it was compressed with a long window; unpack it first with zstd -d --long=31")
         ),
     ]
 
@@ -80,7 +84,8 @@ struct ArchiveReader: ~Copyable {
         if archive_errno(handle) == ENOMEM { return .outOfMemory(path) }
         let reason = archive_error_string(handle).map { String(cString: $0) } ?? "unknown failure"
         let unsupported = Self.unsupportedFeatures.first { reason.lowercased().contains($0.words) }
-        return unsupported.map { TableError(.malformed, path, $0.message) } ?? .damagedArchive(path, reason)
+        return unsupported.map { TableError(.malformed, path, $0.message) }
+            ?? .damagedArchive(path, Message(verbatim: reason))
     }
 }
 
@@ -126,7 +131,7 @@ final class ArchiveInput {
 }
 
 extension TableError {
-    static func damagedArchive(_ path: String, _ reason: String) -> TableError {
+    static func damagedArchive(_ path: String, _ reason: Message) -> TableError {
         TableError(.malformed, path, "cannot be unpacked: \(reason); get a fresh copy")
     }
 }

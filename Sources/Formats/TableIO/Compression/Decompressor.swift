@@ -1,4 +1,5 @@
 internal import CArchive
+internal import QuorumCore
 
 extension Compression {
     /// Decompresses a stream in this format, which must not be zip.

@@ -1,4 +1,5 @@
 internal import CZlib
+internal import QuorumCore
 
 /// Decompresses gzip with zlib, which verifies each member's checksum and length. libarchive verifies neither.
 final class GzipSource: ByteSource {

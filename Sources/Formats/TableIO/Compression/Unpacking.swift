@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// Removes the layers of compression around a file.
 enum Unpacking {
     struct Unpacked {

@@ -1,5 +1,6 @@
 internal import CArchive
 internal import Glibc
+internal import QuorumCore
 
 /// Lists and opens zip archives with libarchive.
 enum ZipArchive {

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// A streaming parser for CSV, TSV and similar formats.
 ///
 /// It detects the dialect and the header from the first 1 MiB and applies them to the whole file.
@@ -156,7 +158,7 @@ struct DelimitedParser {
         return dialect
     }
 
-    private static func name(_ separator: UInt8) -> String {
+    private static func name(_ separator: UInt8) -> Message {
         switch separator {
         case .comma: "commas"
         case .semicolon: "semicolons"

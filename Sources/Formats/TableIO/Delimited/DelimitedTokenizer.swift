@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// The state machine that splits delimited text into cells once the dialect and columns are known. Each cell is copied
 /// once.
 ///

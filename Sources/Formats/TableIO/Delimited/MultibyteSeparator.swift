@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// A multi-byte separator: `::`, ` ||| `, or two or more spaces between aligned columns.
 ///
 /// Each occurrence is rewritten as one separator byte padded with spaces. The fast single-byte parser can then read the
@@ -9,7 +11,7 @@ struct MultibyteSeparator {
     private static let candidates = ["::", " ||| ", "  "]
     private static let sampleLength = 1 << 14
 
-    let name: String
+    let name: Message
     private let bytes: [UInt8]
     /// Whether a space here follows a separator or starts a line.
     private var isPadding = true

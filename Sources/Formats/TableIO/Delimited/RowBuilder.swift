@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// Collects parsed cells into columns and validates each row.
 struct RowBuilder {
     private let path: String
@@ -128,7 +130,7 @@ struct RowBuilder {
     private func raggedRow(_ row: Int, cells: Int, _ line: Int) -> TableError {
         error(
             .ragged,
-            "\(cells) field\(cells == 1 ? "" : "s") where \(layout.hasHeader ? "the header has" : "other rows have") "
+            "\(cells) field\(plural: cells) where \(Message(layout.hasHeader ? "the header has" : "other rows have")) "
                 + "\(columns.count); quote fields that hold the separator, or fill in what is missing", line, row: row)
     }
 
@@ -185,7 +187,7 @@ struct RowBuilder {
     }
 
     /// - Parameter row: zero-based; nil for the current row.
-    func error(_ code: TableError.Code, _ problem: String, _ line: Int, row: Int? = nil) -> TableError {
+    func error(_ code: TableError.Code, _ problem: Message, _ line: Int, row: Int? = nil) -> TableError {
         let row = (row ?? rows) + 1
         return TableError(code, path, "line \(line) (row \(row)): \(problem)", row: row)
     }

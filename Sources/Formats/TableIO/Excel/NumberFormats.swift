@@ -1,7 +1,9 @@
+internal import QuorumCore
+
 /// Reads a workbook's styles to find which number formats display dates.
 final class NumberFormats: XMLHandler {
     let isDone = false
-    let problem: String? = nil
+    let problem: Message? = nil
     /// The date format of each cell style, by style index; nil if the style is not a date.
     private(set) var dates: [SerialDate.Format?] = []
     private var codes: [Int: String] = [:]

@@ -1,10 +1,12 @@
+internal import QuorumCore
+
 /// A workbook's shared string table, which cells reference by index.
 final class SharedStrings: XMLHandler {
     /// The limit for the strings plus their offsets. Excel never writes this much.
     private static let maxBytes = 4 << 30
 
     let isDone = false
-    private(set) var problem: String?
+    private(set) var problem: Message?
     private(set) var texts = UTF8Column()
     private var text: [UInt8] = []
     private var isText = false

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// The index of an Excel workbook: its sheets and their paths in the zip archive.
 struct Workbook {
     struct Sheet {
@@ -68,7 +70,7 @@ private struct WorkbookParts {
 /// Parses `xl/workbook.xml`, which lists the sheets.
 private final class Directory: XMLHandler {
     let isDone = false
-    let problem: String? = nil
+    let problem: Message? = nil
     private(set) var sheets: [(name: String, id: String, isHidden: Bool)] = []
     private(set) var startsIn1904 = false
 
@@ -88,7 +90,7 @@ private final class Directory: XMLHandler {
 /// Parses `xl/_rels/workbook.xml.rels`, which maps relationship IDs to files in the archive.
 private final class Relations: XMLHandler {
     let isDone = false
-    let problem: String? = nil
+    let problem: Message? = nil
     private(set) var byID: [String: (type: String, part: String)] = [:]
 
     func start(_ element: XMLElement) {

@@ -1,4 +1,5 @@
 internal import Glibc
+internal import QuorumCore
 
 /// A non-empty worksheet cell.
 struct WorksheetCell {
@@ -31,11 +32,11 @@ protocol WorksheetRowSink: AnyObject {
 final class WorksheetParser: XMLHandler {
     /// Excel's limit of 32,767 characters, as UTF-8.
     static let maxTextBytes = 32_767 * 4
-    static let longText = "a cell has more than the 32,767 characters that Excel allows; save the sheet as CSV"
+    static let longText: Message = "a cell has more than the 32,767 characters that Excel allows; save the sheet as CSV"
     static let maxRows = 1_048_576
     static let maxColumns = 16_384
 
-    private(set) var problem: String?
+    private(set) var problem: Message?
     /// The number of formulas without a cached result.
     private(set) var formulasWithoutResult = 0
     private let sink: any WorksheetRowSink

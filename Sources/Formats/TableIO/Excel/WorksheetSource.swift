@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// Reads one sheet of an Excel workbook.
 ///
 /// The sheet is converted to CSV on the fly, so that headers, titles and totals are detected by the same rules.
@@ -20,7 +22,7 @@ final class WorksheetSource: TableSource {
         let sheetParser = WorksheetParser(extent)
         try workbook.reader(of: sheet, sheetParser).readAll()
         guard extent.rowCount > 0 else {
-            throw TableError(.empty, path, "sheet '\(sheet.name)' is empty; choose another with --sheet")
+            throw TableError(.empty, path, "sheet '\(sheet.name)' is empty; choose another with \(option: .sheet)")
         }
         guard extent.rowCount * extent.columns.count <= Self.maxCells else {
             throw TableError(
@@ -76,7 +78,7 @@ final class WorksheetSource: TableSource {
         return [
             TableNote(
                 .format,
-                "the results of \(count) formula\(count == 1 ? "" : "s") are not in the file and count as missing; "
+                "the results of \(count) formula\(plural: count) are not in the file and count as missing; "
                     + "open the workbook in a spreadsheet and save it")
         ]
     }
@@ -107,8 +109,9 @@ final class WorksheetSource: TableSource {
         }
         let others = filled.map(\.sheet).filter { $0.part != chosen.sheet.part }
         guard !others.isEmpty else { return (chosen.sheet, []) }
-        let note =
-            "Sheet '\(chosen.sheet.name)' was read; there are also \(names(others)), which you can choose with --sheet"
+        let note: Message =
+            "Sheet '\(chosen.sheet.name)' was read; there are also \(names(others)), which you can choose with "
+            + "\(option: .sheet)"
         return (chosen.sheet, [TableNote(.part, note)])
     }
 

@@ -1,4 +1,5 @@
 internal import Glibc
+internal import QuorumCore
 
 /// A file, a pipe or standard input (`-`), read sequentially and decompressed if necessary.
 struct InputFile: ~Copyable {

@@ -1,4 +1,5 @@
 internal import Glibc
+internal import QuorumCore
 
 /// An unlinked file that disappears when it is closed.
 final class TemporaryFile {

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// Reads a text file in any encoding as UTF-8 without a byte order mark.
 ///
 /// Without a byte order mark or an explicit encoding, detection waits for the first non-ASCII byte, since everything
@@ -124,7 +126,7 @@ struct TextInput: ~Copyable {
             origin.note = TableNote(
                 .encoding,
                 "the text is not UTF-8 and was read as \(encoding); if characters look wrong, set the encoding with "
-                    + "--encoding"
+                    + "\(option: .encoding)"
             )
         }
     }
@@ -140,7 +142,8 @@ struct TextInput: ~Copyable {
             guard let (consumed, written) = decode(lookahead[position...], isLast: isLast, into: target) else {
                 throw TableError(
                     .encoding, path,
-                    "the text is not valid \(origin.encoding); set its encoding with --encoding, or save it as UTF-8"
+                    "the text is not valid \(origin.encoding); set its encoding with \(option: .encoding), or save it "
+                        + "as UTF-8"
                 )
             }
             position += consumed

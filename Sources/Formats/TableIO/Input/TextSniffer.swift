@@ -1,9 +1,11 @@
+internal import QuorumCore
+
 /// Checks on the first bytes of a text file.
 enum TextSniffer {
     static let byteOrderMark: [UInt8] = [0xEF, 0xBB, 0xBF]
 
     /// Why a file that starts with `bytes` cannot be read as UTF-8, or nil if it can.
-    static func problem(with bytes: UnsafeBufferPointer<UInt8>) -> String? {
+    static func problem(with bytes: UnsafeBufferPointer<UInt8>) -> Message? {
         if bytes.starts(with: [0xFF, 0xFE]) || bytes.starts(with: [0xFE, 0xFF]) {
             return "the text is UTF-16; save it as UTF-8"
         }

@@ -15,13 +15,13 @@ extension JSONOutline {
                 JSONValueIterator(.array, at: member.position), .objects, text, without: index)
             return (
                 records,
-                [TableNote(.part, "the rows are the records under '\(member.name)'" + skippedMembers([member]))]
+                [TableNote(.part, "the rows are the records under '\(member.name)'\(skippedMembers([member]))")]
             )
         case .lists(let members, let column):
             let note = TableNote(
                 .part,
                 "the rows were read from \(Self.names(members)); column '\(column)' names the source of each"
-                    + skippedMembers(members))
+                    + "\(skippedMembers(members))")
             let (lists, notes) = try JSONListReader.make(members, column: column, text, &cursor)
             return (lists, [note] + notes)
         case .tables(let members): throw Self.severalTables(members)
@@ -38,7 +38,7 @@ extension JSONOutline {
             return (JSONColumnReader(members, text), [Self.note("one column per key")])
         case .rows(let areNamed):
             let records = JSONRecordReader(JSONValueIterator(.object, at: start), .objects, text, hasKeys: areNamed)
-            return (records, [Self.note("rows keyed by \(areNamed ? "name" : "number")")])
+            return (records, [Self.note(areNamed ? "rows keyed by name" : "rows keyed by number")])
         case .pairs:
             let records = JSONRecordReader(
                 JSONValueIterator(.object, at: start), .scalars(name: "value"), text, hasKeys: true)
@@ -53,10 +53,10 @@ extension JSONOutline {
         }
     }
 
-    private static func note(_ content: String) -> TableNote { TableNote(.format, "the JSON object holds " + content) }
+    private static func note(_ content: Message) -> TableNote { TableNote(.format, "the JSON object holds \(content)") }
 
     /// A note suffix that lists the members that were not read.
-    private func skippedMembers(_ read: [Member]) -> String {
+    private func skippedMembers(_ read: [Member]) -> Message {
         let others = members.filter { member in
             member.elements?.count != 0 && !read.contains { $0.position == member.position }
         }
@@ -81,7 +81,7 @@ extension JSONOutline {
 
     /// The viewer returns at most 100 rows, however large the dataset is.
     private func viewerNote(_ rows: Member, _ cursor: inout JSONCursor) throws(JSONError) -> TableNote {
-        let message = "the rows are a preview from the Hugging Face dataset viewer"
+        let message: Message = "the rows are a preview from the Hugging Face dataset viewer"
         guard let total = self["num_rows_total"], total.content == .scalar(Self.number) else {
             return TableNote(.part, message)
         }
@@ -90,6 +90,6 @@ extension JSONOutline {
             return TableNote(.part, message)
         }
         return TableNote(
-            .part, message + ", \(rows.elements?.count ?? 0) of \(count); download the dataset to get all of them")
+            .part, "\(message), \(rows.elements?.count ?? 0) of \(count); download the dataset to get all of them")
     }
 }

@@ -44,7 +44,7 @@ struct JSONValueIterator {
         if isFirst { cursor.position += 1 }
         cursor.skipWhitespace()
         if !isFirst, cursor.peek != close {
-            try cursor.expect(",", "a comma or the closing bracket")
+            try cursor.expect(",", .commaOrEnd)
             cursor.skipWhitespace()
         }
         isFirst = false

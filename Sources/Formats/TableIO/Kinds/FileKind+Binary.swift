@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 extension FileKind {
     /// Each character of a signature is one byte.
     private static let signatures: [(offset: Int, bytes: String, kind: FileKind)] = [

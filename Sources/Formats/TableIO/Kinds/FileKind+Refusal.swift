@@ -1,21 +1,29 @@
+package import QuorumCore
+
 extension FileKind {
     /// What a command can use.
-    package enum Need: String, Sendable {
-        case recording = "a recording"
-        case text = "a text to cut"
-        case recordingOrText = "a recording or a text"
-        case table = "a table"
-        case data = "data to import"
+    package enum Need: Sendable {
+        case recording, text, recordingOrText, table, data
+
+        fileprivate var title: Message {
+            switch self {
+            case .recording: "a recording"
+            case .text: "a text to cut"
+            case .recordingOrText: "a recording or a text"
+            case .table: "a table"
+            case .data: "data to import"
+            }
+        }
     }
 
     /// Says what the file is, and what to do with it instead.
-    package func refusal(needing need: Need) -> (problem: String, remedy: String) {
+    package func refusal(needing need: Need) -> (problem: Message, remedy: Message) {
         switch self {
         case .pointer: ("this is \(title), not the file itself", remedy(need))
         case .otherDocument where need != .recording && need != .table, .otherArchive,
             .otherSpreadsheet where need == .table:
             ("this is \(title), which Quorum does not read", remedy(need))
-        default: ("this is \(title), not \(need.rawValue)", remedy(need))
+        default: ("this is \(title), not \(need.title)", remedy(need))
         }
     }
 
@@ -44,7 +52,7 @@ extension FileKind {
         }
     }
 
-    private var title: String {
+    private var title: Message {
         switch self {
         case .pdf: "a PDF document"
         case .docx: "a Word document"
@@ -67,10 +75,10 @@ extension FileKind {
         }
     }
 
-    private func remedy(_ need: Need) -> String {
-        let importing = "import it, on the project's page or with `quorum import`"
+    private func remedy(_ need: Need) -> Message {
+        let importing: Message = "import it, on the project's page or with `quorum import`"
         // What to do once a document is in a format that Quorum reads.
-        let asText =
+        let asText: Message =
             switch need {
             case .recording: "upload it to a project for texts"
             case .table, .data:
@@ -86,13 +94,13 @@ extension FileKind {
         case .epub: "convert it to HTML or plain text, for example with pandoc or Calibre, and \(asText)"
         case .image: "Quorum labels recordings and texts, so run OCR first if it shows a text"
         case .recording where need == .table: "upload it to a project for recordings, or list it in a table's column"
-        case .recording: "upload it to a project for recordings, or pass `--kind audio` to `quorum chunk`"
+        case .recording: "upload it to a project for recordings, or pass `\(option: .kind, "audio")` to `quorum chunk`"
         case .archive: "unpack it and name its files, or \(importing)"
         case .otherArchive: "unpack it, or pack its files as zip or tar"
         case .compressed: "unpack it or, if it holds a table or an archive, \(importing)"
         case .sqlite: "export a table of it as CSV, for example with `sqlite3 -header -csv`"
         case .binaryTable: "\(importing), or save it as CSV"
-        case .otherSpreadsheet: "save it as .xlsx or CSV" + (need == .table ? "" : ", and import that")
+        case .otherSpreadsheet: need == .table ? "save it as .xlsx or CSV" : "save it as .xlsx or CSV, and import that"
         case .otherData:
             need == .table ? "save the data as CSV, JSON Lines or Parquet" : "check that it is the right file"
         case .pointer(_, let remedy): remedy

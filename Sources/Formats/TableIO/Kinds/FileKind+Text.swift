@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 extension FileKind {
     /// The fields that only one tool writes. A JSON file has them as keys, and a CSV file in its first line.
     private static let fields: [(names: [String], kind: FileKind)] = [

@@ -1,3 +1,5 @@
+package import QuorumCore
+
 /// What a file is, judging by its content. Every command that refuses a file asks this, so that all say the same.
 ///
 /// Plain text, CSV and JSON have no kind, and neither has a file that is not recognised.
@@ -6,7 +8,7 @@ package enum FileKind: Sendable, Hashable {
     case docx
     case webPage
     /// A word processor's format that Quorum does not read, with its name.
-    case otherDocument(String)
+    case otherDocument(Message)
     case slides
     case epub
     case image(String)
@@ -19,13 +21,13 @@ package enum FileKind: Sendable, Hashable {
     case compressed(String)
     case sqlite
     /// A table that is not text: Excel, Parquet or Arrow.
-    case binaryTable(String)
+    case binaryTable(Message)
     /// A spreadsheet format that Quorum does not read.
-    case otherSpreadsheet(String)
+    case otherSpreadsheet(Message)
     /// A program, or data that only its own library reads.
-    case otherData(String)
+    case otherData(Message)
     /// A small file that stands in for the real one, with the way to get that.
-    case pointer(String, remedy: String)
+    case pointer(Message, remedy: Message)
     case zeros
     case conll
     /// A labeling tool's export, with the tool's name.

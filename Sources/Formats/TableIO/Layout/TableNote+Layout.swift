@@ -1,7 +1,10 @@
+internal import QuorumCore
+
 /// Notes about the rows around a table.
 extension TableNote {
     static let noHeader = TableNote(
-        .noHeader, "the first row looks like data, so the columns are numbered; if it names them, use --header")
+        .noHeader,
+        "the first row looks like data, so the columns are numbered; if it names them, use \(option: .header)")
 
     static let counts = TableNote(
         .noHeader,
@@ -11,21 +14,25 @@ extension TableNote {
     static let rowNames = TableNote(
         .format, "each row has one cell more than the header, so the first column was read as row names")
 
-    static func separator(_ name: String, expected: String) -> TableNote {
+    static func separator(_ name: Message, expected: Message) -> TableNote {
         TableNote(
             .separator,
-            "cells are separated by \(name), not by \(expected); if that is wrong, name the separator with --separator")
+            "cells are separated by \(name), not by \(expected); if that is wrong, name the separator with "
+                + "\(option: .separator)"
+        )
     }
 
     static func rowsAbove(_ count: Int) -> TableNote {
-        TableNote(.skippedLines, "\(rows(count)) left out above the table; if the first row is data, use --no-header")
+        TableNote(
+            .skippedLines, "\(rows(count)) left out above the table; if the first row is data, use \(option: .noHeader)"
+        )
     }
 
     static func subheaderRows(_ count: Int) -> TableNote {
         TableNote(
             .skippedLines,
             "\(rows(count)) left out below the header, with units or descriptions; "
-                + "if the first row is data, use --no-header")
+                + "if the first row is data, use \(option: .noHeader)")
     }
 
     static let answerKinds = TableNote(
@@ -42,24 +49,23 @@ extension TableNote {
     }
 
     static func shortRows(_ count: Int, firstLine: Int, hasHeader: Bool) -> TableNote {
-        let others = hasHeader ? "the header" : "the others"
-        return TableNote(
-            .missingCells,
-            (count == 1
-                ? "1 row has fewer cells than \(others), on line \(firstLine)"
-                : "\(count) rows have fewer cells than \(others), the first on line \(firstLine)")
-                + "; the missing cells were read as empty")
+        let others: Message = hasHeader ? "the header" : "the others"
+        let found: Message =
+            count == 1
+            ? "1 row has fewer cells than \(others), on line \(firstLine)"
+            : "\(count) rows have fewer cells than \(others), the first on line \(firstLine)"
+        return TableNote(.missingCells, "\(found); the missing cells were read as empty")
     }
 
     static func longRows(_ count: Int) -> TableNote {
         TableNote(
             .skippedLines,
-            "\(count == 1 ? "1 row has" : "\(count) rows have") more cells than there are columns, and the extra cells "
+            "\(count) \(count == 1 ? "row has" : "rows have") more cells than there are columns, and the extra cells "
                 + "were left out; quote cells that hold the separator")
     }
 
     static func headerRows(_ count: Int) -> TableNote {
-        TableNote(.headerRows, "the header has \(count) rows; if the first row is data, use --no-header")
+        TableNote(.headerRows, "the header has \(count) rows; if the first row is data, use \(option: .noHeader)")
     }
 
     static func repeated(_ names: [String]) -> TableNote {
@@ -67,5 +73,5 @@ extension TableNote {
         return TableNote(.repeatedName, "several columns are named \(list); the duplicates were numbered")
     }
 
-    private static func rows(_ count: Int) -> String { count == 1 ? "1 row was" : "\(count) rows were" }
+    private static func rows(_ count: Int) -> Message { count == 1 ? "1 row was" : "\(count) rows were" }
 }

@@ -1,11 +1,12 @@
 internal import CExpat
+package import QuorumCore
 
 /// Receives SAX-style events from an `XMLReader`. Names have no namespace prefix.
 package protocol XMLHandler: AnyObject {
     /// True to stop reading. Events from the current chunk may still arrive.
     var isDone: Bool { get }
     /// An error in the content. The reader throws it after the current chunk.
-    var problem: String? { get }
+    var problem: Message? { get }
 
     func start(_ element: XMLElement)
     func end(_ name: XMLName)
@@ -62,14 +63,14 @@ package final class XMLReader {
     private let events: Events
     private let path: String
     private let part: String
-    private let remedy: String
+    private let remedy: Message
     private let parser: XML_Parser
     private let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: 1 << 18, alignment: 16)
     private var bytesWithoutEvent = 0
     private var isAtEnd = false
 
     /// Reads a document that is already decoded, whatever encoding it declares.
-    package convenience init(utf8: [UInt8], _ handler: any XMLHandler, path: String, remedy: String) throws(TableError)
+    package convenience init(utf8: [UInt8], _ handler: any XMLHandler, path: String, remedy: Message) throws(TableError)
     {
         try self.init(MemorySource(utf8), handler, encoding: "UTF-8", path: path, part: "XML", remedy: remedy)
     }
@@ -77,7 +78,7 @@ package final class XMLReader {
     /// `path`, `part` (the file inside an archive) and `remedy` are only used in errors.
     init(
         _ source: any ByteSource, _ handler: any XMLHandler, encoding: String? = nil, path: String, part: String,
-        remedy: String = "save the workbook again"
+        remedy: Message = "save the workbook again"
     ) throws(TableError) {
         if let problem = quorum_expat_load() {
             throw TableError(

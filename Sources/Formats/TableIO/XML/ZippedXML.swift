@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// A document that is a zip archive of XML parts, as those of Office are.
 package struct ZippedXML {
     package let parts: [String]

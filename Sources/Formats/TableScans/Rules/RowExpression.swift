@@ -1,4 +1,5 @@
 internal import GRDBSQLite
+internal import QuorumCore
 internal import TableIO
 
 /// An SQLite expression over the cells of one row. A row violates it if it is false, but not if it is null.
@@ -130,10 +131,10 @@ final class RowExpression {
     }
 
     private static func invalid(_ problem: String) -> RuleError {
-        RuleError(
-            problem: problem.replacing(" in partial index WHERE clauses", with: "")
-                + "; write an SQLite expression over one row, with texts in single quotes, and in double quotes the "
-                + "columns whose names are keywords or have spaces or dots")
+        let problem = problem.replacing(" in partial index WHERE clauses", with: "")
+        return RuleError(
+            problem: "\(problem); write an SQLite expression over one row, with texts in single quotes, and in double "
+                + "quotes the columns whose names are keywords or have spaces or dots")
     }
 
     private static func quoted(_ name: String) -> String { "\"" + name.replacing("\"", with: "\"\"") + "\"" }

@@ -1,4 +1,5 @@
 internal import CPattern
+internal import QuorumCore
 internal import TableIO
 
 /// A regular expression that whole cells must match.

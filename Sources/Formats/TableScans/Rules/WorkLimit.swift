@@ -1,9 +1,10 @@
 internal import Glibc
+internal import QuorumCore
 
 /// Why a pattern or an expression cannot be used.
 struct RuleError: Error {
     /// What is wrong, and what to do about it.
-    let problem: String
+    let problem: Message
 }
 
 /// Limits the processor time of one pattern or expression to dozens of times what a sound one takes.

@@ -1,3 +1,5 @@
+package import QuorumCore
+
 /// What is said in an SRT, SBV or WebVTT file, without markup and without the repeats of rolling captions.
 ///
 /// ```swift
@@ -16,10 +18,16 @@ package struct Captions: Sendable {
 
     /// Text that has no valid times, and is therefore in no caption.
     package struct Skipped: Sendable, Hashable {
-        package enum Reason: String, Sendable, CaseIterable {
-            case damagedTimes = "the cue's times are damaged"
-            case reversedTimes = "the cue ends before it starts"
-            case noTimes = "the text has no cue times"
+        package enum Reason: Sendable, CaseIterable {
+            case damagedTimes, reversedTimes, noTimes
+
+            var message: Message {
+                switch self {
+                case .damagedTimes: "the cue's times are damaged"
+                case .reversedTimes: "the cue ends before it starts"
+                case .noTimes: "the text has no cue times"
+                }
+            }
         }
 
         /// One-based.
@@ -33,18 +41,18 @@ package struct Captions: Sendable {
     /// From the header that YouTube writes.
     package let language: String?
     /// What was guessed in reading, a sentence each.
-    package let notes: [String]
+    package let notes: [Message]
 
     package var transcript: TimedTranscript { TimedTranscript(language: language, segments: captions.map(\.segment)) }
 
     /// One sentence for each reason why text was skipped, with the first few line numbers.
-    package var warnings: [String] {
+    package var warnings: [Message] {
         Skipped.Reason.allCases.compactMap { reason in
             let lines = skipped.filter { $0.reason == reason }.map { String($0.line) }
             guard !lines.isEmpty else { return nil }
-            let more = lines.count > 5 ? " and \(lines.count - 5) more" : ""
+            let more: Message = lines.count > 5 ? " and \(lines.count - 5) more" : ""
             let list = lines.prefix(5).joined(separator: ", ")
-            return "skipped at line\(lines.count > 1 ? "s" : "") \(list)\(more): \(reason.rawValue)"
+            return "skipped at line\(plural: lines.count) \(list)\(more): \(reason.message)"
         }
     }
 
@@ -59,7 +67,8 @@ package struct Captions: Sendable {
         let turns = findsTurns ? CueTurns(cues) : nil
         captions = (turns?.cues ?? cues).flatMap(\.captions)
         let names = guessed.prefix(20).joined(separator: ", ") + (guessed.count > 20 ? ", …" : "")
-        let guesses = guessed.isEmpty ? [] : ["took these words before a colon for speakers, not for speech: \(names)"]
+        let guesses: [Message] =
+            guessed.isEmpty ? [] : ["took these words before a colon for speakers, not for speech: \(names)"]
         notes = guesses + (turns?.notes ?? [])
         skipped = file.skipped
         language = file.language

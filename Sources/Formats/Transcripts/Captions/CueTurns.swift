@@ -1,4 +1,5 @@
 internal import Documents
+internal import QuorumCore
 
 /// Reads what subtitles say about speakers without naming them: a dash begins a turn, and a sentence keeps its speaker.
 struct CueTurns {
@@ -30,9 +31,10 @@ struct CueTurns {
         }
     }
 
-    var notes: [String] {
-        let parted = "in \(dialogues) of the cues, several unnamed people speak; each got a turn with the cue's times"
-        let continued = "in \(continuations) of the cues, a sentence goes on, so its speaker was kept"
+    var notes: [Message] {
+        let parted: Message =
+            "in \(dialogues) of the cues, several unnamed people speak; each got a turn with the cue's times"
+        let continued: Message = "in \(continuations) of the cues, a sentence goes on, so its speaker was kept"
         return (dialogues > 0 ? [parted] : []) + (continuations > 0 ? [continued] : [])
     }
 

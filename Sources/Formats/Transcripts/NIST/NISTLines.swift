@@ -1,4 +1,5 @@
 internal import Documents
+internal import QuorumCore
 
 /// NIST's CTM, STM and RTTM: a line for each word, utterance or turn, with the name of its recording.
 struct NISTLines {

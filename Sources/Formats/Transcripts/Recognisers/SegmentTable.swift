@@ -1,4 +1,5 @@
 internal import Documents
+internal import QuorumCore
 
 /// A row for each segment: Whisper's TSV, whisper.cpp's CSV, and whisper-timestamped's CSV, which has no header.
 ///
@@ -51,7 +52,8 @@ enum SegmentTable {
         }
         return TranscriptContent(
             tool: "whisper", transcripts: [TimedTranscript(segments: segments)],
-            notes: areIntegers ? ["its times were read as \(areMilliseconds ? "milliseconds" : "seconds")"] : [])
+            notes: areIntegers
+                ? ["its times were read as \(Message(areMilliseconds ? "milliseconds" : "seconds"))"] : [])
     }
 
     private static func header(_ row: Row) -> [String]? {

@@ -1,4 +1,5 @@
 internal import Documents
+internal import QuorumCore
 
 /// Audacity's label tracks: a line for each label, with its start, end and text between tabs.
 enum AudacityLabels {

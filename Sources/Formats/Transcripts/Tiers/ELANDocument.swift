@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import TableIO
 
 /// ELAN's annotation format, EAF.
@@ -25,7 +26,7 @@ final class ELANDocument: XMLHandler {
     private var isInValue = false
 
     let isDone = false
-    let problem: String? = nil
+    let problem: Message? = nil
 
     static func recognises(_ start: [UInt8]) -> Bool {
         start.first == UInt8(ascii: "<") && start.prefix(400).contains("<ANNOTATION_DOCUMENT".utf8)
@@ -38,7 +39,7 @@ final class ELANDocument: XMLHandler {
         do {
             try XMLReader(utf8: text.utf8, document, path: text.path, remedy: "save it again in ELAN").readAll()
         } catch {
-            throw text.error(error.message)
+            throw text.error(error.reason)
         }
         guard !document.tiers.isEmpty else { throw text.error("it has no tiers; give a document that ELAN saved") }
         let medium = document.media.first(where: \.isAudio) ?? document.media.first

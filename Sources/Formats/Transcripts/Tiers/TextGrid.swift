@@ -1,4 +1,5 @@
 internal import Documents
+internal import QuorumCore
 
 /// Praat's TextGrid. Its long and its short form have the same numbers and quoted texts, in the same order, and Praat
 /// itself passes over everything else.
@@ -90,7 +91,7 @@ struct TextGrid {
         return String(decoding: text.dropLast(), as: UTF8.self)
     }
 
-    private func damaged(_ problem: String) -> TranscriptError {
+    private func damaged(_ problem: Message) -> TranscriptError {
         file.error(at: position, "the TextGrid is damaged: \(problem); save it again in Praat")
     }
 }

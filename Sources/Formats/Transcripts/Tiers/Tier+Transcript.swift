@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 extension [Tier] {
     /// Chooses the tiers that hold what was said: for each speaker, one of utterances, one of words, or both.
     ///
@@ -17,7 +19,8 @@ extension [Tier] {
         let filled = filter { !$0.intervals.isEmpty }
         let spoken = wanted.isEmpty ? filled.likelySpoken : filled.filter { wanted.contains($0.name) }
         guard !spoken.isEmpty || filled.isEmpty || !wanted.isEmpty else {
-            throw text.error("none of its tiers seems to hold words or utterances; choose among \(names) with --tier")
+            throw text.error(
+                "none of its tiers seems to hold words or utterances; choose among \(names) with \(option: .tier)")
         }
         let speakers = filled.first { tier in tier.content == .speakers && !spoken.contains { $0.name == tier.name } }
         var (segments, read): ([TimedTranscript.Segment], [Tier]) = ([], [])
@@ -45,13 +48,15 @@ extension [Tier] {
         return TranscriptContent(tool: tool, transcripts: [transcript], notes: filled.notes(reading: read))
     }
 
-    private func notes(reading read: [Tier]) -> [String] {
+    private func notes(reading read: [Tier]) -> [Message] {
         guard count > 1 else { return [] }
         var unread = self
         for tier in read {
             if let index = unread.firstIndex(where: { $0.name == tier.name }) { unread.remove(at: index) }
         }
-        return ["read the tiers \(read.names)" + (unread.isEmpty ? "" : ", not \(unread.names); choose with --tier")]
+        return unread.isEmpty
+            ? ["read the tiers \(read.names)"]
+            : ["read the tiers \(read.names), not \(unread.names); choose with \(option: .tier)"]
     }
 
     /// The tiers that hold labels, or else nothing but the names of speakers. Empty for a transcript.

@@ -38,7 +38,7 @@ extension LabelConfig {
         do {
             values = try FormResponse(regions: renamed, to: form, about: fields).answer
         } catch {
-            throw unusable(error.message)
+            throw unusable(error.message.text)
         }
         // To have found nothing is an answer only if answers are lists.
         if controls.count == 1, values.members.isEmpty, case .list = controls[0].question.question.valueType {

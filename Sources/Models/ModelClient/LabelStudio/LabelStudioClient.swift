@@ -91,7 +91,7 @@ final class LabelStudioClient: Predictor {
     }
 
     private func validConfigs() throws(ModelError) -> [LabelConfig] {
-        try configs.mapError { ModelError(.rejected, detail: $0.message) }.get()
+        try configs.mapError { ModelError(.rejected, detail: $0.message.text) }.get()
     }
 
     /// People's answers and other models' predictions are never sent.

@@ -1,5 +1,6 @@
 internal import CoreAlgorithms
 package import DatasetReader
+internal import QuorumCore
 package import SemanticSimilarity
 internal import TableIO
 

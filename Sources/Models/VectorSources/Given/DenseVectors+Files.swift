@@ -1,4 +1,5 @@
 package import DatasetReader
+internal import QuorumCore
 package import SemanticSimilarity
 
 extension DenseVectors {

@@ -1,6 +1,7 @@
 internal import DatasetReader
 internal import DurableFiles
 internal import Foundation
+internal import QuorumCore
 
 /// Reads the vectors of a `.npy` file a few at a time.
 struct NumPyFile {

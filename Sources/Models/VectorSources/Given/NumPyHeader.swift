@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 
 /// The start of a `.npy` file that holds a matrix of floats. `numpy.lib.format` describes the format.
 struct NumPyHeader {
@@ -15,7 +16,7 @@ struct NumPyHeader {
     let isByColumn: Bool
 
     init(_ start: [UInt8], path: String) throws(DatasetError) {
-        func refusal(_ problem: String) -> DatasetError {
+        func refusal(_ problem: Message) -> DatasetError {
             DatasetError(
                 "bad_vectors", path, "\(problem); save them with np.save(path, np.vstack(vectors).astype('f4'))")
         }

@@ -1,6 +1,7 @@
 internal import DatasetReader
 internal import Foundation
 internal import ModelRuntime
+internal import QuorumCore
 
 /// A Hugging Face model or a folder, which sentence-transformers runs in a child process. `embed.py` is the other end.
 package actor LocalModel: EmbeddingModel {
@@ -16,7 +17,9 @@ package actor LocalModel: EmbeddingModel {
         guard isFolder || name.wholeMatch(of: /\w[\w.-]*(\/[\w.-]+)?/) != nil else {
             throw DatasetError(
                 "missing_file", name,
-                "this is neither a folder nor a name on Hugging Face; for a server's model, add --embed-endpoint")
+                "this is neither a folder nor a name on Hugging Face; for a server's model, add "
+                    + "\(option: .embedEndpoint)"
+            )
         }
         self.name = name
         self.threads = threads

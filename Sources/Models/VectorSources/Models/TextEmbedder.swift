@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import Foundation
+internal import QuorumCore
 package import SemanticSimilarity
 package import TableIO
 

@@ -1,6 +1,7 @@
 internal import DatasetReader
 internal import DurableFiles
 internal import Foundation
+internal import QuorumCore
 internal import TableIO
 
 /// The files of a folder or an archive, on disk and without clutter.
@@ -87,7 +88,7 @@ final class FileSet {
         do {
             return try TextFile.intact(path(of: member), encoding: encoding)
         } catch {
-            throw failure(error.code, in: member, error.message)
+            throw failure(error.code, in: member, error.reason)
         }
     }
 
@@ -98,7 +99,7 @@ final class FileSet {
     }
 
     /// - Parameter row: zero-based.
-    func failure(_ code: String, in member: String, row: Int? = nil, field: String? = nil, _ message: String)
+    func failure(_ code: String, in member: String, row: Int? = nil, field: String? = nil, _ message: Message)
         -> ImportError
     {
         ImportError(
@@ -134,7 +135,7 @@ final class FileSet {
             }
         } catch {
             let place = prefix.isEmpty ? origin : "\(origin): \(prefix.dropLast())"
-            throw ImportError(error.code.rawValue, place, error.message)
+            throw ImportError(error.code.rawValue, place, error.reason)
         }
     }
 

@@ -79,8 +79,9 @@ struct FileSetImporter {
             do {
                 checked = try await self.checked(round)
             } catch let error as ImportError where stored > 0 || !files.isEmpty {
-                let imported = files.isEmpty ? "recordings and documents" : "other files"
-                let message = "\(error.message). Its \(imported) are imported; after fixing this, import it again"
+                let imported: Message = files.isEmpty ? "recordings and documents" : "other files"
+                let message: Message =
+                    "\(error.message). Its \(imported) are imported; after fixing this, import it again"
                 throw ImportError(error.code, error.path, row: error.row, field: error.field, message)
             }
             for (file, _) in checked {
@@ -98,21 +99,22 @@ struct FileSetImporter {
         for (title, read) in Dictionary(grouping: files, by: { $0.check.account.format?.title ?? "" }).sorted(by: {
             $0.key < $1.key
         }) {
-            account.note("read \(read[0].file.name)\(read.count > 1 ? " and \(read.count - 1) more" : "") as \(title)")
+            account.note(
+                "read \(read[0].file.name)\(Message(read.count > 1 ? " and \(read.count - 1) more" : "")) as \(title)")
         }
         return ImportOutcome(counts: counts, account: account)
     }
 
     private var nothingToImport: ImportError {
         ImportError(
-            "empty", set.origin, (["there is nothing to import"] + account.leftOutLines).joined(separator: "; "))
+            "empty", set.origin, ([Message("there is nothing to import")] + account.leftOutLines).joined(by: "; "))
     }
 
     private mutating func addSources(
         details: SourceDetails, by actor: UserID?, progress: (Double) -> Void
     ) async throws -> ImportCounts {
         var counts = ImportCounts()
-        var refusals: [String] = []
+        var refusals: [Message] = []
         let names = Dictionary(grouping: contents.sources, by: MemberPath.name)
         for start in stride(from: 0, to: contents.sources.count, by: Self.batchSize) {
             try Task.checkCancellation()
@@ -130,7 +132,7 @@ struct FileSetImporter {
             }
             for (recording, outcome) in zip(recordings, try await importer.addRecordings(recordings, by: actor)) {
                 switch outcome {
-                case .refused(let reason): refusals.append(reason)
+                case .refused(let name, let reason): refusals.append("\(name): \(reason)")
                 case .stored(let stored):
                     counts.items += stored.newTasks
                     if stored.newTasks > 0 { newSources.insert(stored.source) }
@@ -154,7 +156,7 @@ struct FileSetImporter {
         file: SetContents.File, check: ImportCheck
     )] {
         var checked: [(file: SetContents.File, check: ImportCheck)] = []
-        var foreign: [String: [String]] = [:]
+        var foreign: [Message: [String]] = [:]
         for file in importer.inOrder(files, name: \.name) {
             let member = file.member
             do {
@@ -163,9 +165,11 @@ struct FileSetImporter {
                 }
                 checked.append((file, check))
             } catch let error as ImportError where Self.foreignFileCodes.contains(error.code) && !member.isEmpty {
-                let reason = (error.field.map { "\($0): " } ?? "") + error.message
-                foreign[foreign[reason] != nil || foreign.count < 20 ? reason : "nothing to import", default: []]
-                    .append(member)
+                let reason: Message = error.field.map { "\($0): \(error.message)" } ?? error.message
+                foreign[
+                    foreign[reason] != nil || foreign.count < 20 ? reason : Message("nothing to import"), default: []
+                ]
+                .append(member)
             }
         }
         for (reason, files) in foreign.sorted(by: { $0.key < $1.key }) { account.leaveOut(files: files, reason) }
@@ -211,7 +215,7 @@ extension ImportFormat {
     static let files = set(name: "files", title: "a set of files")
 
     /// Only names what a set was read as, since `FileSetImporter` reads it.
-    static func set(name: String, title: String) -> ImportFormat {
+    static func set(name: String, title: Message) -> ImportFormat {
         ImportFormat(name: name, title: title) { _, _ in
             false
         } open: { input, _ in

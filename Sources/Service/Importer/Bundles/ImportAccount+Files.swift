@@ -1,6 +1,8 @@
+internal import QuorumCore
+
 extension ImportAccount {
     /// Accounts for members of a set that were not read, in one line.
-    mutating func leaveOut(files: [String], _ reason: String) {
+    mutating func leaveOut(files: [String], _ reason: Message) {
         guard let first = files.first else { return }
         let names = files.prefix(3).joined(separator: ", ") + (files.count > 3 ? ", …" : "")
         leftOut.notes.append(

@@ -51,7 +51,7 @@ struct SetContents {
         } catch let error as TableError {
             throw ImportError(error)
         } catch let error as DatasetError {
-            throw ImportError(error.code, path, error.message)
+            throw ImportError(error.code, path, error.reason)
         }
     }
 
@@ -60,7 +60,7 @@ struct SetContents {
         let hasTable = corpus != nil || members.contains { (try? TableFormat(path: $0)) != nil }
         let namedTypes = hasTable ? form?.fieldsOfCells.map(\.type) ?? [] : []
         let recorded = Set(set.members.filter(Self.isRecording).map(MemberPath.stem))
-        var skipped: [String: [String]] = [:]
+        var skipped: [Message: [String]] = [:]
         for member in members {
             let fileExtension = MemberPath.fileExtension(of: member)
             let name = MemberPath.stem(of: MemberPath.name(of: member)).lowercased()
@@ -69,7 +69,7 @@ struct SetContents {
                 DocumentFormat(fileName: member) != nil && !recorded.contains(MemberPath.stem(of: member))
                 && !(fileExtension == "txt" && SplitWords.ordered.contains(name))
                 || Self.captionExtensions.contains(fileExtension) && recorded.isEmpty
-            var reason: String?
+            var reason: Message?
             let isPicture = MediaPath.isPicture(member)
             if isPicture && namedTypes.contains(.image) || Self.isRecording(member) && namedTypes.contains(.audio) {
                 account.note("its pictures and recordings were taken only where a row names them")
@@ -126,8 +126,8 @@ struct SetContents {
             preview?.form = FormProposal(records: [["image": .string("picture.png")]])
         }
         guard var preview else {
-            let reasons = ["it holds no recordings, documents or tables"] + account.leftOutLines
-            throw failure ?? ImportError("empty", set.origin, reasons.joined(separator: "; "))
+            let reasons: [Message] = ["it holds no recordings, documents or tables"] + account.leftOutLines
+            throw failure ?? ImportError("empty", set.origin, reasons.joined(by: "; "))
         }
         preview.recordings += recordings
         preview.files = set.members.count

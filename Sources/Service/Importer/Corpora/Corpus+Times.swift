@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// Compares the times that manifests state with the lengths of the recordings.
 extension Corpus {
     /// The recordings that have such times.
@@ -34,7 +36,7 @@ extension Corpus {
 
     /// Where the other rows are parts, the whole recording would be the wrong audio.
     private mutating func accountForUnreadableTimes(cutting manifests: Set<String>) {
-        let problem = "the start or end is not a time such as 65.5 or 1:05.5"
+        let problem: Message = "the start or end is not a time such as 65.5 or 1:05.5"
         func isLost(_ clip: Clip) -> Bool { clip.hasUnreadableTimes && manifests.contains(clip.manifest) }
         for clip in clips where isLost(clip) { account.leftOut.add(.record, row: clip.row, of: clip.manifest, problem) }
         clips.removeAll(where: isLost)
@@ -62,9 +64,9 @@ extension Corpus {
         return Set(balance.filter { $0.value < 0 }.keys)
     }
 
-    private mutating func note(_ indices: [Int], _ finding: String) {
+    private mutating func note(_ indices: [Int], _ finding: Message) {
         guard let first = indices.first.map({ clips[$0] }) else { return }
-        account.note("for \(indices.count) of the rows, \(finding) (\(first.manifest), row \(first.row + 1))")
+        account.note(Message("for \(indices.count) of the rows, \(finding) (\(first.manifest), row \(first.row + 1))"))
     }
 }
 

@@ -19,7 +19,7 @@ struct Corpus {
         }
 
         /// Completes "read as".
-        var title: String {
+        var title: Message {
             switch self {
             case .nemo: "a NeMo corpus"
             case .kaldi: "a Kaldi data directory"

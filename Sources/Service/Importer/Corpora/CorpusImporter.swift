@@ -119,7 +119,8 @@ struct CorpusImporter {
         var outcomes = try await importer.addRecordings(recordings, by: actor)[...]
         var all: [[TaskID?]] = []
         for entry in entries {
-            var (tasks, reason): ([TaskID?], String) = ([], "its times lie outside of its recording")
+            var tasks: [TaskID?] = []
+            var reason: Message = "its times lie outside of its recording"
             switch entry.origin {
             case .text:
                 all.append([])
@@ -133,7 +134,7 @@ struct CorpusImporter {
                 }
             case .file:
                 switch outcomes.removeFirst() {
-                case .refused(let refusal): reason = refusal
+                case .refused(let name, let refusal): reason = "\(name): \(refusal)"
                 case .stored(let stored) where stored.tasks.count != entry.examples.count:
                     reason = "its recording was uploaded with other cuts"
                 case .stored(let stored):

@@ -38,8 +38,9 @@ struct CorpusPlan {
         let part: Clip.Part?
     }
 
-    static let missingReason = "its recording is missing, or several fit; put it with the manifest, or upload all first"
-    static let otherFieldsReason =
+    static let missingReason: Message =
+        "its recording is missing, or several fit; put it with the manifest, or upload all first"
+    static let otherFieldsReason: Message =
         "its recording already has a task with other fields; to show it in several, put another field first in the form"
 
     private(set) var entries: [Entry] = []
@@ -155,7 +156,7 @@ struct CorpusPlan {
             example.gold = earlier ?? answer
         }
         if let earlier, earlier != answer {
-            let advice = clip.annotator != nil && subject != .annotations ? "; import them as annotations" : ""
+            let advice: Message = clip.annotator != nil && subject != .annotations ? "; import them as annotations" : ""
             account.leftOut.add(
                 .answer, row: clip.row, of: clip.manifest,
                 "an earlier row has another one for the same example\(advice)")

@@ -64,8 +64,9 @@ final class CorpusReader {
         let isTranscription = project.form.plainKind == .transcription
         let unanswered = clips.count { $0.label ?? (isTranscription ? $0.transcript ?? $0.hypothesis : nil) == nil }
         guard unanswered > 0, project.form.plainQuestion != nil else { return }
-        let advice = unanswered < clips.count ? "" : "; if one of their columns holds it, choose that (\(known))"
-        account.note("\(unanswered) of the rows have no \(isTranscription ? "transcript" : "label")\(advice)")
+        let advice: Message =
+            unanswered < clips.count ? "" : "; if one of their columns holds it, choose that (\(known))"
+        account.note("\(unanswered) of the rows have no \(Message(isTranscription ? "transcript" : "label"))\(advice)")
     }
 
     /// Marks a member as a part of a corpus.
@@ -74,12 +75,12 @@ final class CorpusReader {
         self.layout = self.layout ?? layout
     }
 
-    func leaveOut(files: [String], _ reason: String) {
+    func leaveOut(files: [String], _ reason: Message) {
         usedMembers.formUnion(files)
         account.leaveOut(files: files, reason)
     }
 
-    func leaveOut(row: Int, of manifest: String, _ reason: String) {
+    func leaveOut(row: Int, of manifest: String, _ reason: Message) {
         account.records += 1
         account.leftOut.add(.record, row: row, of: manifest, reason)
     }
@@ -185,9 +186,9 @@ final class CorpusReader {
     private func report(_ fields: ClipFields, withAnswers: Bool) {
         let isTranscription = project?.form.plainKind == .transcription
         let subject = layout?.subject(settings.subject) ?? settings.subject
-        let answers = [.annotations: "answers", .gold: "gold answers"][subject] ?? "drafts"
+        let answers: Message = [.annotations: "answers", .gold: "gold answers"][subject] ?? "drafts"
         let isTextLabel = !isTranscription && fields.names[.label] == nil && [.kaldi, .quorum].contains(layout)
-        let roles: [(ClipFields.Role, String)] = [
+        let roles: [(ClipFields.Role, Message)] = [
             (.transcript, isTranscription || isTextLabel ? answers : "metadata"),
             (.label, isTranscription ? "metadata" : answers), (.hypothesis, isTranscription ? "drafts" : "metadata"),
             (.speaker, "speakers"), (.group, "groups"), (.language, "languages"), (.split, "splits"),
@@ -232,7 +233,7 @@ extension ItemFields {
         do {
             return try project.question.canonical(answer, in: AnswerContext(metadata: fields, purpose: .prediction))
         } catch {
-            throw self.error(row, field, error.message)
+            throw self.error(row, field, error.reason)
         }
     }
 }

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 
 /// Finds the recordings that manifests name.
 ///

@@ -16,7 +16,7 @@ final class ExportReader: SynchronousItemReader {
     private let sources: [String: String]
     private let recordings: RecordingIndex
     private let isWhole: Bool
-    private let encodingNotes: [String]
+    private let encodingNotes: [Message]
     private var converter: RecordConverter
     private var remaining: ArraySlice<ExportedRecord>
     private var recordingAnswers: [RecordingAnswer] = []
@@ -68,7 +68,7 @@ final class ExportReader: SynchronousItemReader {
         self.fields = fields
         self.recordings = recordings
         self.isWhole = isWhole
-        encodingNotes = table.notes.filter { $0.code == .encoding }.map(\.message)
+        encodingNotes = table.notes.filter { $0.code == .encoding }.map(\.reason)
         store = context.store
         remaining = export.records[...]
         if !context.isPreview { try checkNames() }
@@ -84,7 +84,7 @@ final class ExportReader: SynchronousItemReader {
         if let question = form.questions.first(where: { columns.ofForm[$0.name].map(known.contains) == false }) {
             throw ImportError(
                 "missing_column", fields.path, field: question.name,
-                "nobody answered a question of that name; the file has answers from " + known.joined(separator: ", "))
+                "nobody answered a question of that name; the file has answers from \(known.joined(separator: ", "))")
         }
         // The prompt of a pair is optional.
         let needed = areRecordings ? [] : form.fields.dropFirst(form.hasPair ? 1 : 0).compactMap { sources[$0.name] }
@@ -94,7 +94,8 @@ final class ExportReader: SynchronousItemReader {
                 export.records.allSatisfy { $0.value(named: name) == nil }
             })
         else { return }
-        let problem = "the task's data has no such field; its fields are: \(export.fields.all.joined(separator: ", "))"
+        let problem: Message =
+            "the task's data has no such field; its fields are: \(export.fields.all.joined(separator: ", "))"
         guard missing != columns.text else {
             throw fields.error(first.row, missing, "\(problem). Specify which one holds the text")
         }
@@ -163,9 +164,9 @@ final class ExportReader: SynchronousItemReader {
     private func recording(of record: ExportedRecord) -> UploadedFile? {
         let matches = export.fields.locations(in: record.data).map { recordings.find($0) }
         if let file = matches.lazy.compactMap(\.file).first { return file }
-        var reason = matches.first?.problem ?? "its data names no file"
+        var reason: Message = matches.first?.problem ?? "its data names no file"
         if fields.project.medium == nil, let text = export.fields.text, !export.fields.recordings.contains(text) {
-            reason += "; --text \(text) imports the texts instead"
+            reason = "\(reason); \(option: .text, text) imports the texts instead"
         }
         converter.leaveOut(record, reason)
         return nil

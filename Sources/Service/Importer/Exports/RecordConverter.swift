@@ -18,8 +18,8 @@ struct RecordConverter {
     private let model: String
     private var leftOut = Omissions()
     /// What the question's answers became.
-    private var uses: Set<String> = []
-    private var contentUse: String?
+    private var uses: Set<Message> = []
+    private var contentUse: Message?
 
     init(_ export: ToolExport, _ mapping: FormMapping, _ fields: ItemFields, annotator: String, model: String) {
         self.export = export
@@ -41,8 +41,8 @@ struct RecordConverter {
             account.take(name, as: contentUse)
         }
         for other in export.questions {
-            if isAsked(other), !uses.isEmpty {
-                account.take(other.name, as: uses.sorted().joined(separator: " and "))
+            if isAsked(other), let first = uses.min() {
+                account.take(other.name, as: uses.sorted().dropFirst().reduce(first) { "\($0) and \($1)" })
             } else {
                 account.leaveOut(field: other.name, reason(forLeavingOut: other))
             }
@@ -62,7 +62,7 @@ struct RecordConverter {
         mapping.controls.values.contains(other.name)
     }
 
-    private func reason(forLeavingOut other: ExportedQuestion) -> String {
+    private func reason(forLeavingOut other: ExportedQuestion) -> Message {
         if ["relation", "relations"].contains(other.name), form.plainQuestion == nil, !isAsked(other) {
             return "the form asks for no relations"
         }
@@ -71,16 +71,18 @@ struct RecordConverter {
         }
         if isAsked(other) { return "none of its answers could be taken" }
         guard let kind = form.plainQuestion?.kind else {
-            return "the form has no question of this name; choose one with --column QUESTION=\(other.name)"
+            return "the form has no question of this name; choose one with \(option: .column) QUESTION=\(other.name)"
         }
         if other.isUncertain, !isAboutRecordings {
-            return "it is kept as metadata; if it holds answers, take them with --label"
+            return "it is kept as metadata; if it holds answers, take them with \(option: .label)"
         }
         guard other.fits(kind) else { return "its answers do not fit a \(kind.rawValue) project" }
-        return "a project has one question; choose this one with --label"
+        return "a project has one question; choose this one with \(option: .label)"
     }
 
-    mutating func leaveOut(_ record: ExportedRecord, _ reason: String) { leftOut.add(.record, row: record.row, reason) }
+    mutating func leaveOut(_ record: ExportedRecord, _ reason: Message) {
+        leftOut.add(.record, row: record.row, reason)
+    }
 
     mutating func addAnswers(of record: ExportedRecord, to item: inout ImportedItem) {
         contentUse = "texts"
@@ -189,8 +191,8 @@ struct RecordConverter {
             uses.insert(role.use)
             return canonical
         } catch {
-            let message = (error as? AnswerError)?.message ?? (error as? ImportError)?.message ?? "\(error)"
-            leftOut.add(role.part, row: row, message.last == "." ? String(message.dropLast()) : message)
+            let message = (error as? AnswerError)?.reason ?? (error as? ImportError)?.message ?? "\(error)"
+            leftOut.add(role.part, row: row, message.withoutPeriod)
             return nil
         }
     }
@@ -217,7 +219,7 @@ extension RecordingAnswer.Role {
         }
     }
 
-    fileprivate var use: String {
+    fileprivate var use: Message {
         switch self {
         case .draft: "predictions"
         case .answer: "answers"

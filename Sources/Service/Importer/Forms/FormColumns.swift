@@ -124,7 +124,7 @@ struct FormColumns {
     }
 
     /// - Parameter use: What the answers are taken as, or nil if they are not.
-    func addUses(answersAs use: String?, to account: inout ImportAccount) {
+    func addUses(answersAs use: Message?, to account: inout ImportAccount) {
         for field in form.fields {
             if let column = fields[field.name],
                 ![roles.text, roles.a, roles.b].contains(where: { $0?.name == column.name })
@@ -141,7 +141,9 @@ struct FormColumns {
             } else {
                 account.leaveOut(
                     field: column.name,
-                    "its answers are kept only as metadata; --as annotations, gold or predictions takes them")
+                    "its answers are kept only as metadata; \(option: .as, "annotations"), gold or predictions takes "
+                        + "them"
+                )
             }
         }
     }
@@ -169,5 +171,5 @@ extension ImportColumns {
 
 extension ImportSubject {
     /// What its answers are taken as.
-    var use: String? { [.annotations: "answers", .gold: "gold answers", .predictions: "predictions"][self] }
+    var use: Message? { [.annotations: "answers", .gold: "gold answers", .predictions: "predictions"][self] }
 }

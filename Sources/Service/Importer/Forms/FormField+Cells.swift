@@ -22,7 +22,7 @@ extension FormField {
         }
         let value = isList ? JSONTree.array(values) : values[0]
         if let count = value.elements?.count, count > Form.maxElements {
-            throw CellError("it has \(count) \(isList ? "items" : "turns"); give at most \(Form.maxElements)")
+            throw CellError("it has \(count) \(Message(isList ? "items" : "turns")); give at most \(Form.maxElements)")
         }
         guard !value.containsNUL else { throw CellError("it contains a NUL character; remove it") }
         return value == .array([]) ? nil : value

@@ -17,7 +17,7 @@ extension Importer {
             throw ImportError(
                 "invalid", path,
                 "\"\(file.name)\" is \(file.type), which the project does not accept; convert it to one of "
-                    + allowed.joined(separator: ", "))
+                    + "\(allowed.joined(separator: ", "))")
         }
     }
 }

@@ -51,12 +51,12 @@ extension ItemFields {
 
     /// The metadata with the fields that are stored in it, and what the user should know about how they were read.
     private func adding(_ values: [String: JSONTree], readFrom cells: [String: JSONTree], to metadata: String?) -> (
-        json: String?, notes: [String]
+        json: String?, notes: [Message]
     ) {
         let fields = project.form.fieldsInMetadata
         guard !fields.isEmpty else { return (metadata, []) }
         var members = metadata.flatMap { JSONTree.string($0).unpacked().members } ?? [:]
-        var notes: [String] = []
+        var notes: [Message] = []
         for field in fields where field.isList && field.type.isText {
             guard let items = cells[field.name].flatMap(ListItems.init) else { continue }
             members.merge(items.setAside(from: field.name)) { column, _ in column }

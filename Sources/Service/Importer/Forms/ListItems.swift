@@ -40,12 +40,12 @@ struct ListItems {
         }
     }
 
-    func notes(on field: String) -> [String] {
-        var notes: [String] = []
+    func notes(on field: String) -> [Message] {
+        var notes: [Message] = []
         if case let names = setAside(from: field).keys.sorted(), !names.isEmpty {
             notes.append(
                 "the items of \"\(field)\" show only their text; set aside as metadata: "
-                    + names.joined(separator: ", "))
+                    + "\(names.joined(separator: ", "))")
         }
         if shown.contains(where: { $0.members != nil }) {
             notes.append(

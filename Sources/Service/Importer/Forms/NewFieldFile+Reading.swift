@@ -31,7 +31,8 @@ extension NewFieldFile {
             throw CellError("\"\(name)\" has \(data.count) bytes; give at most \(Self.maxBytes)")
         }
         guard let type = Self.mediaType(of: Array(data.prefix(16))), type.hasPrefix(field.type.rawValue) else {
-            let wanted = field.type == .image ? "PNG, JPEG or WebP picture" : "WAV, FLAC, MP3, Ogg or M4A recording"
+            let wanted: Message =
+                field.type == .image ? "PNG, JPEG or WebP picture" : "WAV, FLAC, MP3, Ogg or M4A recording"
             throw CellError("\"\(name)\" is not a \(wanted); convert it to one")
         }
         let sha256 = Array(SHA256.hash(data: data)).hexadecimal

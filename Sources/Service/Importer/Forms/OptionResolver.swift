@@ -19,7 +19,7 @@ struct OptionResolver {
         if questions.isEmpty { return nil }
     }
 
-    var notes: [String] {
+    var notes: [Message] {
         doubts.map { "\($0.key) (\($0.value.count) in all, row \($0.value.firstRow + 1) first)" }.sorted()
     }
 

@@ -1,4 +1,5 @@
 internal import LabelStore
+internal import QuorumCore
 
 /// Notices when many different items all fall into one default group.
 struct SingleGroupWatch {
@@ -16,7 +17,7 @@ struct SingleGroupWatch {
         }
     }
 
-    var note: String? {
+    var note: Message? {
         guard items.count == Self.minItems, groups.count == 1, groups.first?.hasPrefix(ItemFields.groupPrefix) == true
         else { return nil }
         return "all rows have the same prompt, so they form one group and go into one split; if they are unrelated, "

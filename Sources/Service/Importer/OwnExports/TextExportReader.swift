@@ -39,7 +39,7 @@ final class TextExportReader: ItemReader {
         do {
             export = try ExportFolder(input.path)
         } catch {
-            throw ImportError(error.code, input.path, error.message)
+            throw ImportError(error.code, input.path, error.reason)
         }
         files = try export.map(ExportedFile.all)?[...] ?? [ExportedFile(input)]
     }
@@ -124,14 +124,14 @@ final class TextExportReader: ItemReader {
     /// The column to take the labels from, or nil if they are not wanted or do not answer the project's question.
     private func answerColumn(of columns: ExportedColumns) -> Column? {
         account.note(
-            "columns that describe the exported version are not kept: " + columns.unused.joined(separator: ", "))
+            "columns that describe the exported version are not kept: \(columns.unused.joined(separator: ", "))")
         let (chosen, project) = (context.settings.columns, context.project)
         let own = chosen.label == ImportColumns().label ? nil : columns.table[chosen.label]
         guard let question = project.form.plainQuestion, columns.form.questions[question.name] == nil else {
             return nil
         }
         guard let column = own ?? columns.answer else {
-            account.note("the answers to its form are kept as metadata; --label takes those to one question")
+            account.note("the answers to its form are kept as metadata; \(option: .label) takes those to one question")
             return nil
         }
         if chosen.ignored.contains(.label) {
@@ -168,7 +168,7 @@ final class TextExportReader: ItemReader {
         guard let field = names.first else { return item }
         let label = try fields.answer(
             answers == nil ? JSONTree.object(values.mapValues(unescaped)).json : cell(field), row, field)
-        func take(as use: String) { for name in names { account.take(name, as: use) } }
+        func take(as use: Message) { for name in names { account.take(name, as: use) } }
         if settings.subject == .gold {
             take(as: "gold answers")
             item.gold = label

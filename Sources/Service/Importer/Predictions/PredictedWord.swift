@@ -47,7 +47,7 @@ extension ItemFields {
             func number(_ name: String, upTo max: Double) throws(ImportError) -> Double? {
                 guard let value = entry[name], value != .null else { return nil }
                 guard let number = value.numeral.flatMap(Double.init), (0...max).contains(number) else {
-                    let expected = max == 1 ? "a number from 0 to 1" : "a number of seconds"
+                    let expected: Message = max == 1 ? "a number from 0 to 1" : "a number of seconds"
                     throw error(row, field, "\"\(name)\" of \"\(word.prefix(60))\" is not \(expected)")
                 }
                 return number

@@ -27,7 +27,7 @@ extension RecordingMatcher {
                 }
             }
         guard try await isCutThere ? true : store.sources.mayRecut(file.source) else {
-            let reason = "its recording has answers, so it cannot be cut again"
+            let reason: Message = "its recording has answers, so it cannot be cut again"
             account.leftOut.add(.record, row: utterances[0].row, reason)
             return false
         }

@@ -171,13 +171,13 @@ struct RecordingMatcher {
 
     private func problem(
         of share: RecordingTasks.Share, at row: Int, _ contribution: Contribution, isComplete: Bool
-    ) -> (row: Int, reason: String)? {
+    ) -> (row: Int, reason: Message)? {
         if let row = share.undividedRow {
             if contribution.isWhole {
                 return (row, "it has no timestamps, but the recording was cut into several tasks")
             }
             return contribution.isDraft
-                ? (row, "it spans several tasks and has no word times; predict with --project")
+                ? (row, "it spans several tasks and has no word times; predict with \(option: .project)")
                 : (row, "a segment without word times spans two tasks, and the recording cannot be cut again")
         }
         if let row = share.estimatedRow, !contribution.isDraft {
@@ -208,13 +208,13 @@ struct RecordingMatcher {
             guard project.form.plainKind != .form else {
                 about.purpose = .gold
                 let isPartial = (try? project.question.canonical(text, in: about)) != nil
-                let partial = "\(error.message.prefix { $0 != ";" }); import the file as drafts or gold"
-                leaveOut(contribution, row, isPartial ? partial : String(error.message.dropLast()))
+                let partial: Message = "\(error.reason.withoutFix); import the file as drafts or gold"
+                leaveOut(contribution, row, isPartial ? partial : error.reason.withoutPeriod)
                 return false
             }
             let isLong = text.unicodeScalars.count > AnswerSchema.maxTranscriptLength
-            let long = "the task's transcript has more than \(AnswerSchema.maxTranscriptLength) characters"
-            leaveOut(contribution, row, isLong ? long : String(error.message.prefix { $0 != "." }))
+            let long: Message = "the task's transcript has more than \(AnswerSchema.maxTranscriptLength) characters"
+            leaveOut(contribution, row, isLong ? long : error.reason.withoutPeriod)
             return false
         }
         guard !project.key(of: answer).isEmpty else {
@@ -247,7 +247,7 @@ struct RecordingMatcher {
         return true
     }
 
-    mutating func leaveOut(_ contribution: Contribution, _ row: Int, _ reason: String) {
+    mutating func leaveOut(_ contribution: Contribution, _ row: Int, _ reason: Message) {
         account.leftOut.add(contribution.part, row: row, reason)
     }
 }

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// What an import did to recordings besides adding drafts and answers, summed over all of them.
 struct RecordingTally {
     struct Cuts {
@@ -9,7 +11,7 @@ struct RecordingTally {
             self.tasks += tasks
         }
 
-        var description: String { "\(counted(recordings, "recording")) into \(counted(tasks, "task"))" }
+        var description: Message { "\(recordings) recording\(plural: recordings) into \(tasks) task\(plural: tasks)" }
     }
 
     /// Cut as the user asked, and cut again so that no words are lost.
@@ -38,42 +40,61 @@ struct RecordingTally {
         sum.removedModels.formUnion(more.removedModels)
     }
 
-    var notes: [String] {
+    var notes: [Message] {
         func names(_ models: Set<String>) -> String { models.sorted().map { "\"\($0)\"" }.joined(separator: ", ") }
-        let notes: [(applies: Bool, text: String)] = [
+        let notes: [(applies: Bool, text: Message)] = [
             (cut.recordings > 0, "cut \(cut.description); what lies between them has no task"),
             (adjusted.recordings > 0, "moved cuts to where segments end, and so cut \(adjusted.description)"),
-            (joined > 0, "kept \(counted(joined, "recording")) whole, so that each speaker stays one person"),
+            (joined > 0, "kept \(joined) recording\(plural: joined) whole, so that each speaker stays one person"),
             (
                 partedSpeakers > 0,
-                "in \(counted(partedSpeakers, "recording")), a speaker counts as another person in each task; --whole "
-                    + "adds a recording of up to an hour as one"
+                "in \(partedSpeakers) recording\(plural: partedSpeakers), a speaker counts as another person in each "
+                    + "task; \(option: .whole) adds a recording of up to an hour as one"
             ),
             (
                 !removedModels.isEmpty,
                 "the drafts of \(names(removedModels)) went with the old tasks; import them again"
             ),
-            (estimated > 0, "in \(counted(estimated, "task")), the first or last words are placed by an estimate"),
-            (overshot > 0, "in \(counted(overshot, "task")), a segment ends after the recording; check its last words"),
-            (mixedSpeakers > 0, "several people speak in \(counted(mixedSpeakers, "task")); --cut speakers parts them"),
+            (
+                estimated > 0,
+                "in \(estimated) task\(plural: estimated), the first or last words are placed by an estimate"
+            ),
+            (
+                overshot > 0,
+                "in \(overshot) task\(plural: overshot), a segment ends after the recording; check its last words"
+            ),
+            (
+                mixedSpeakers > 0,
+                "several people speak in \(mixedSpeakers) task\(plural: mixedSpeakers); \(option: .cut, "speakers") "
+                    + "parts them"
+            ),
             (!otherModels.isEmpty, "the drafts of \(names(otherModels)) are kept, but are no longer the latest"),
-            (staleDrafts > 0, "the file has no words for \(counted(staleDrafts, "task")), whose earlier drafts stay"),
+            (
+                staleDrafts > 0,
+                "the file has no words for \(staleDrafts) task\(plural: staleDrafts), whose earlier drafts stay"
+            ),
             (
                 dividedSegments > 0,
-                "divided \(counted(dividedSegments, "segment")) between tasks; --whole adds a recording as one"
+                "divided \(dividedSegments) segment\(plural: dividedSegments) between tasks; \(option: .whole) adds a "
+                    + "recording as one"
             ),
-            (shortenedSegments > 0, "shortened \(counted(shortenedSegments, "segment")) to the edge of a task"),
+            (
+                shortenedSegments > 0,
+                "shortened \(shortenedSegments) segment\(plural: shortenedSegments) to the edge of a task"
+            ),
             (
                 emptyAnswers > 0,
-                "the file has no segments for \(counted(emptyAnswers, "task")), which counts as \"nothing to mark\""
+                "the file has no segments for \(emptyAnswers) task\(plural: emptyAnswers), which counts as \"nothing "
+                    + "to mark\""
             ),
-            (replacedGold > 0, "replaced the gold answers of \(counted(replacedGold, "task"))"),
+            (replacedGold > 0, "replaced the gold answers of \(replacedGold) task\(plural: replacedGold)"),
         ]
-        let replaced = replacedDrafts.sorted { $0.key < $1.key }.map {
-            "replaced \(counted($1, "earlier draft")) of \"\($0)\"; to compare two transcripts, give each its own --model"
+        let replaced: [Message] = replacedDrafts.sorted { $0.key < $1.key }.map {
+            "replaced \($1) earlier draft\(plural: $1) of \"\($0)\"; to compare two transcripts, give each its own "
+                + "\(option: .model)"
         }
-        let recorded = languages.sorted { $0.key < $1.key }.map {
-            "recorded the language \($0) for \(counted($1, "recording"))"
+        let recorded: [Message] = languages.sorted { $0.key < $1.key }.map {
+            "recorded the language \($0) for \($1) recording\(plural: $1)"
         }
         return notes.filter(\.applies).map(\.text) + replaced + recorded
     }

@@ -9,7 +9,7 @@ struct RecordingTasks {
     static let precision = 0.02
     /// By how many seconds a stated time may miss the end of a recording without remark.
     static let maxOvershoot = 1.0
-    static let overshootReason =
+    static let overshootReason: Message =
         "it goes on after the end of its recording; check that the recording is whole, or import it as drafts"
 
     struct Chunk {

@@ -126,7 +126,7 @@ actor SourceMatcher {
         guard let same = chunks.min(by: { $0.time.distance(to: time) < $1.time.distance(to: time) }),
             same.time.distance(to: time) <= RecordingTasks.tolerance, !prediction.label.isEmpty
         else {
-            leaveOut(row, "the project cut its recording elsewhere; predict with --project")
+            leaveOut(row, "the project cut its recording elsewhere; predict with \(option: .project)")
             return []
         }
         return [item(prediction, for: same.task, row)]
@@ -169,7 +169,7 @@ actor SourceMatcher {
     }
 
     /// A row without a label loses nothing, and is not counted.
-    private func leaveOut(_ row: SourcePrediction, _ reason: String) {
+    private func leaveOut(_ row: SourcePrediction, _ reason: Message) {
         if !row.prediction.label.isEmpty { gathered.leftOut.add(.prediction, row: row.row, reason) }
     }
 }

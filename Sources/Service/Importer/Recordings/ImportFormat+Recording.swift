@@ -39,7 +39,7 @@ private final class RecordingReader: ItemReader {
             details: context.settings.details)
         for outcome in try await recordings.add([recording], to: context.project, by: actor) {
             switch outcome {
-            case .refused(let reason): throw refusal(String(reason.trimmingPrefix("\(recording.name): ")))
+            case .refused(_, let reason): throw refusal(reason)
             case .stored(let stored):
                 account.stored.items = stored.newTasks
                 account.stored.itemsPresent = stored.tasks.count - stored.newTasks
@@ -56,5 +56,5 @@ private final class RecordingReader: ItemReader {
         return preview
     }
 
-    private func refusal(_ message: String) -> ImportError { ImportError("invalid", input.path, message) }
+    private func refusal(_ message: Message) -> ImportError { ImportError("invalid", input.path, message) }
 }

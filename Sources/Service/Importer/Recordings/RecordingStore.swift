@@ -60,7 +60,7 @@ package struct NewRecording: Sendable {
 package enum RecordingOutcome: Sendable {
     case stored(StoredRecording)
     /// Nothing of it was added. The reason names the file and says what to do.
-    case refused(reason: String)
+    case refused(name: String, reason: Message)
 }
 
 /// A recording that is in the project.
@@ -73,9 +73,9 @@ package struct StoredRecording: Sendable {
     /// The other name under which the project has the same bytes.
     package let copyOf: String?
     /// What was amiss with the file, such as damaged stretches.
-    package let warnings: [String]
+    package let warnings: [Message]
 
-    package init(source: SourceID, tasks: [TaskID?], newTasks: Int, copyOf: String?, warnings: [String]) {
+    package init(source: SourceID, tasks: [TaskID?], newTasks: Int, copyOf: String?, warnings: [Message]) {
         self.source = source
         self.tasks = tasks
         self.newTasks = newTasks

@@ -8,7 +8,7 @@ struct DividedTimeline {
         /// The row of its first segment, or nil if it has none.
         var row: Int?
         /// Why the task can get no answer.
-        var problem: (row: Int, reason: String)?
+        var problem: (row: Int, reason: Message)?
         var isEstimated = false
     }
 
@@ -18,12 +18,12 @@ struct DividedTimeline {
         var positions: [TimedSegment: Int] = [:]
     }
 
-    private static let advice = "add the recording as one task (--whole)"
+    private static let advice: Message = "add the recording as one task (\(option: .whole))"
 
     /// One for each chunk.
     private(set) var shares: [Share]
     /// The segments and relations that are in no task.
-    private(set) var losses: [(row: Int, reason: String)] = []
+    private(set) var losses: [(row: Int, reason: Message)] = []
     private(set) var tally = RecordingTally()
 
     private let form: Form
@@ -77,7 +77,7 @@ struct DividedTimeline {
         }
     }
 
-    private mutating func refuseAll(_ row: Int, _ reason: String) {
+    private mutating func refuseAll(_ row: Int, _ reason: Message) {
         for index in shares.indices { shares[index].problem = (row, reason) }
     }
 

@@ -126,7 +126,8 @@ struct SegmentCorpus: Sendable {
         }
         for (index, outcome) in zip(brought, try await importer.addRecordings(entries.compactMap(\.file), by: actor)) {
             switch outcome {
-            case .refused(let reason): account.leftOut.add(.record, row: entries[index].row, reason)
+            case .refused(let name, let reason):
+                account.leftOut.add(.record, row: entries[index].row, "\(name): \(reason)")
             case .stored(let stored):
                 entries[index].source = stored.source
                 counts.items += stored.newTasks

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 internal import TableIO
 
 extension ImportFormat {

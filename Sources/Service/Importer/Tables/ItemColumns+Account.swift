@@ -10,7 +10,7 @@ extension ItemColumns {
 
     /// Records what the columns of a plain table are taken as, and which look like answers but are not taken.
     func addUses(in table: Table, for subject: ImportSubject, to account: inout ImportAccount) {
-        var uses: [(Column?, String)] = [
+        var uses: [(Column?, Message)] = [
             (id, "IDs"), (text, "texts"), (group, "groups"), (a, "first texts"), (b, "second texts"),
         ]
         switch subject {
@@ -31,17 +31,20 @@ extension ItemColumns {
         }
     }
 
-    private func advice(on column: Column, in table: Table, _ subject: ImportSubject) -> String {
-        guard subject == .items else { return "another column was taken; --label \(column.name) takes this one" }
-        let option = column.name == label?.name ? "" : " --label \(column.name)"
+    private func advice(on column: Column, in table: Table, _ subject: ImportSubject) -> Message {
+        guard subject == .items else {
+            return "another column was taken; \(option: .label, column.name) takes this one"
+        }
+        let option = column.name == label?.name ? "" : " \(option: .label, column.name)"
         let isPerAnnotator = VoteColumns.perWorker(in: table)?.contains { $0.name == column.name } == true
-        let ways =
+        let ways: Message =
             if isPerAnnotator {
-                "--as annotations takes them"
+                "\(option: .as, "annotations") takes them"
             } else if annotator != nil {
-                "--as annotations\(option) takes them"
+                "\(option: .as, "annotations")\(option) takes them"
             } else {
-                "--prediction \(column.name) takes them as a model's, --as gold\(option) as known answers"
+                "\(option: .prediction, column.name) takes them as a model's, \(option: .as, "gold")\(option) as "
+                    + "known answers"
             }
         return "its answers are kept only as metadata, because the rows were imported as items; \(ways)"
     }

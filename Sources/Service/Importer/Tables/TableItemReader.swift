@@ -156,8 +156,8 @@ final class TableItemReader: SynchronousItemReader {
         form.addUses(answersAs: columns.label == nil || form.form.mainQuestion != nil ? subject.use : nil, to: &account)
         columns.addUses(in: table, for: subject, to: &account)
         for note in table.notes
-        where [.part, .skippedLines].contains(note.code) && !account.leftOut.notes.contains(note.message) {
-            account.leftOut.notes.append(note.message)
+        where [.part, .skippedLines].contains(note.code) && !account.leftOut.notes.contains(note.reason) {
+            account.leftOut.notes.append(note.reason)
         }
         if keepsTable {
             let known = Set(header.map(\.name))

@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import TableIO
 
 /// Enough of a file's first rows to tell which labels it uses, and how many answers an item has.

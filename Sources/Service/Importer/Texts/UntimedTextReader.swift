@@ -69,7 +69,7 @@ final class UntimedTextReader: ItemReader {
         return items([(tasks[0].task, text.split(whereSeparator: \.isWhitespace).joined(separator: " "), nil, [])])
     }
 
-    private func wait(for need: CompanionNeed, _ problem: String) throws(ImportError) -> [ImportedItem] {
+    private func wait(for need: CompanionNeed, _ problem: Message) throws(ImportError) -> [ImportedItem] {
         guard context.settings.transcripts.mayWait else { throw ImportError("invalid", input.path, problem) }
         (account.companion.need, account.companion.lacksNamesake) = (need, need == .recording)
         account.keepsMore = true
@@ -94,7 +94,7 @@ final class UntimedTextReader: ItemReader {
                 return try wait(
                     for: .timedWords, "most of its recording has no drafts yet, and the rest does not match")
             }
-            throw ImportError("mismatch", input.path, error.description)
+            throw ImportError("mismatch", input.path, error.explanation)
         }
         account.companion.isAligned = true
         if unheard > 0 {

@@ -39,7 +39,8 @@ final class TranscriptReader: ItemReader {
                 encoding: context.settings.tables.encoding,
                 use: context.project.asksForSegments ? .segments(labels: Set(labels.map { $0.lowercased() })) : .words)
         } catch {
-            throw ImportError("malformed", input.path, (error.line.map { "line \($0): " } ?? "") + error.message)
+            throw ImportError(
+                "malformed", input.path, error.line.map { "line \($0): \(error.message)" } ?? error.message)
         }
         // Somebody may well say a word that is also a label, so texts count only if they all are.
         let all = context.project.asksForSegments ? file.transcripts.flatMap(\.segments) : []
@@ -111,7 +112,8 @@ final class TranscriptReader: ItemReader {
     private func checkFit(_ role: RecordingAnswer.Role) throws(ImportError) {
         let kind = context.project.form.plainKind
         if target != nil, settings.cut != nil {
-            throw refusal("its segments answer this project's form, and do not cut the recording; leave --cut out")
+            throw refusal(
+                "its segments answer this project's form, and do not cut the recording; leave \(option: .cut) out")
         }
         if target == nil, let objection = context.project.form.objectionToCutting {
             throw ImportError("invalid", input.path, objection)
@@ -120,13 +122,16 @@ final class TranscriptReader: ItemReader {
             throw refusal("it holds \(format.title), and this project has no recordings; import it into one that has")
         }
         guard kind.answerShape == .text || target != nil || settings.cut != nil || format == .rttm else {
-            throw refusal("this project asks for no transcripts; to cut the recording by it, give --cut segments")
+            throw refusal(
+                "this project asks for no transcripts; to cut the recording by it, give \(option: .cut, "segments")")
         }
         guard settings.recording == nil || file.transcripts.count == 1 else {
-            throw refusal("it is about \(file.transcripts.count) recordings, and names them; leave --recording out")
+            throw refusal(
+                "it is about \(file.transcripts.count) recordings, and names them; leave \(option: .recording) out")
         }
         guard !file.isTranslation || settings.takesTranslations else {
-            throw refusal("it is a translation into English, not a transcript; to take it anyway, give --translation")
+            throw refusal(
+                "it is a translation into English, not a transcript; to take it anyway, give \(option: .translation)")
         }
         guard !segments.isEmpty else {
             throw ImportError("empty", input.path, "it has no speech; nothing was imported")
@@ -144,7 +149,7 @@ final class TranscriptReader: ItemReader {
         else { return }
         throw refusal(
             "it is in the language \(own), but \"\(recording.name)\" is in \(spoken); to take it anyway, give "
-                + "--translation")
+                + "\(option: .translation)")
     }
 
     /// By the name that the user gave, that the file states, or that the file has, in this order.
@@ -173,7 +178,7 @@ final class TranscriptReader: ItemReader {
         guard !isOnly else {
             let name = stated ?? FileLocation(path: input.name).recordingName
             throw ImportError(
-                "no_recording", input.path, "\"\(name)\": \(problem), or name the recording with --recording")
+                "no_recording", input.path, "\"\(name)\": \(problem), or name the recording with \(option: .recording)")
         }
         for index in transcript.segments.indices {
             account.leftOut.add(.record, row: row + index, "\"\((stated ?? "").prefix(100))\": \(problem)")
@@ -183,7 +188,7 @@ final class TranscriptReader: ItemReader {
 
     private func describe(_ role: RecordingAnswer.Role, of answers: [RecordingAnswer]) {
         guard let first = answers.first else { return }
-        let recordings = answers.count == 1 ? "\"\(first.recording.name)\"" : "\(answers.count) recordings"
+        let recordings: Message = answers.count == 1 ? "\"\(first.recording.name)\"" : "\(answers.count) recordings"
         if target == nil {
             if segments.contains(where: { $0.speaker != nil }) { account.take("speaker", as: "speakers") }
             guard format != .rttm else { return account.take("start", as: "cuts of \(recordings)") }
@@ -198,9 +203,9 @@ final class TranscriptReader: ItemReader {
         case .gold: account.take(field, as: "gold answers for \(recordings)")
         }
         if context.settings.subject == .items {
-            account.note("people will check these drafts; --as annotations takes a transcript as answers")
+            account.note("people will check these drafts; \(option: .as, "annotations") takes a transcript as answers")
         }
     }
 
-    private func refusal(_ message: String) -> ImportError { ImportError("invalid", input.path, message) }
+    private func refusal(_ message: Message) -> ImportError { ImportError("invalid", input.path, message) }
 }

@@ -2,6 +2,7 @@ import Crypto
 import CryptoExtras
 import Foundation
 import NIOPosix
+import QuorumCore
 import Synchronization
 
 /// The scrypt cost parameters.

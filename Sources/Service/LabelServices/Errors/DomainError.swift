@@ -1,3 +1,5 @@
+package import QuorumCore
+
 /// The reason that an operation was rejected or failed, whether it was called through the API or the command line.
 package struct DomainError: Error {
     package enum Code {
@@ -29,24 +31,24 @@ package struct DomainError: Error {
 
     package let code: Code
     /// What went wrong and what to do about it. It is safe to show to the caller.
-    package let message: String
+    package let message: Message
     /// The input field at fault.
     package let field: String?
     package let retryAfter: Duration?
 
-    package init(_ code: Code, _ message: String, field: String? = nil, retryAfter: Duration? = nil) {
+    package init(_ code: Code, _ message: Message, field: String? = nil, retryAfter: Duration? = nil) {
         self.code = code
         self.message = message
         self.field = field
         self.retryAfter = retryAfter
     }
 
-    package static func invalid(_ field: String, _ message: String) -> Self { Self(.invalid, message, field: field) }
-    package static func unauthenticated(_ message: String) -> Self { Self(.unauthenticated, message) }
-    package static func forbidden(_ message: String) -> Self { Self(.forbidden, message) }
-    package static func notFound(_ message: String) -> Self { Self(.notFound, message) }
-    package static func conflict(_ message: String) -> Self { Self(.conflict, message) }
-    package static func unavailable(_ message: String) -> Self { Self(.unavailable, message, retryAfter: .seconds(5)) }
+    package static func invalid(_ field: String, _ message: Message) -> Self { Self(.invalid, message, field: field) }
+    package static func unauthenticated(_ message: Message) -> Self { Self(.unauthenticated, message) }
+    package static func forbidden(_ message: Message) -> Self { Self(.forbidden, message) }
+    package static func notFound(_ message: Message) -> Self { Self(.notFound, message) }
+    package static func conflict(_ message: Message) -> Self { Self(.conflict, message) }
+    package static func unavailable(_ message: Message) -> Self { Self(.unavailable, message, retryAfter: .seconds(5)) }
 
     package static func notInteger(_ field: String, in range: ClosedRange<Int>) -> Self {
         invalid(field, "\"\(field)\" must be a whole number from \(range.lowerBound) to \(range.upperBound).")

@@ -1,4 +1,5 @@
 import Foundation
+import QuorumCore
 
 /// Validates the fields of requests. Failures are `DomainError`s that name the field.
 package enum FieldRules {

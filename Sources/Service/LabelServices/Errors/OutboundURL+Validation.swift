@@ -1,4 +1,5 @@
 package import OutboundHTTP
+package import QuorumCore
 
 extension OutboundURL {
     /// Who is called, for error messages.
@@ -22,7 +23,7 @@ extension OutboundURL {
 }
 
 extension OutboundURL.Failure {
-    package func message(for purpose: OutboundURL.Purpose) -> String {
+    package func message(for purpose: OutboundURL.Purpose) -> Message {
         switch (self, purpose) {
         case (.malformed, .webhook): "The URL is invalid; enter one such as https://example.org/hooks."
         case (.malformed, .model): "The URL is invalid; enter one such as https://api.example.org/v1."
@@ -31,7 +32,8 @@ extension OutboundURL.Failure {
         case (.hasCredentials, .model): "Remove the user name and password from the URL, and enter them as the key."
         case (.invalidHost, _): "The host name may only contain letters, digits, hyphens and dots."
         case (.notHTTPS, .webhook): "Webhooks must use https; the server's operator can allow http."
-        case (.notHTTPS, .model): "Models must use https; the server's operator can allow http with --private-models."
+        case (.notHTTPS, .model):
+            "Models must use https; the server's operator can allow http with \(option: .privateModels)."
         case (.unresolvable(let host), _): "The name \(host) cannot be resolved."
         case (.unverifiable(let host), _):
             "The name \(host) cannot be resolved, so its address cannot be checked; if the proxy refuses private "
@@ -39,11 +41,12 @@ extension OutboundURL.Failure {
         case (.notPublic(let host), .webhook):
             "The host \(host) is not on the public internet; the server's operator can allow it."
         case (.notPublic(let host), .model):
-            "The host \(host) is not on the public internet; the server's operator can allow it with --private-models."
+            "The host \(host) is not on the public internet; the server's operator can allow it with "
+                + "\(option: .privateModels)."
         }
     }
 }
 
 extension ProxyError {
-    package var message: String { "The request cannot be sent: \(description)." }
+    package var message: Message { "The request cannot be sent: \(description)." }
 }

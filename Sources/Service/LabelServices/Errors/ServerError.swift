@@ -1,5 +1,6 @@
 import LabelStore
 import MediaStorage
+import QuorumCore
 
 /// An error that stops the server or an operator's command. `description` says what to do.
 package struct ServerError: Error, CustomStringConvertible {
@@ -33,7 +34,7 @@ package struct ServerError: Error, CustomStringConvertible {
         case let error as ServerError:
             self = error
         case let error as StoreError:
-            self.init(.database, "The database cannot be used: \(error.message)")
+            self.init(.database, "The database cannot be used: \(error.message.text)")
         case let error as MediaError:
             self.init(.media, error.description)
         default:
@@ -47,6 +48,6 @@ package func asOperator<Value>(_ body: () async throws -> Value) async throws ->
     do {
         return try await body()
     } catch let error as DomainError {
-        throw ServerError(.refused, (error.field.map { "\($0): " } ?? "") + error.message)
+        throw ServerError(.refused, (error.field.map { "\($0): " } ?? "") + error.message.text)
     }
 }

@@ -84,7 +84,7 @@ extension DomainError {
         path.map { $0.intValue.map(String.init) ?? $0.snakeCaseName }.joined(separator: ".")
     }
 
-    private static func description(of type: any Any.Type) -> String {
+    private static func description(of type: any Any.Type) -> Message {
         switch type {
         case is String.Type: "text"
         case is Int.Type, is Int64.Type, is UInt64.Type: "a whole number"

@@ -12,8 +12,12 @@ extension JSONEncoder {
 
 extension CodingKey {
     /// The key as it appears in the API's JSON: `guidelinesHTML` becomes `guidelines_html`.
-    var snakeCaseName: String {
-        zip(" " + stringValue, stringValue).map { previous, character in
+    var snakeCaseName: String { stringValue.snakeCased }
+}
+
+extension String {
+    package var snakeCased: String {
+        zip(" " + self, self).map { previous, character in
             let startsWord = character.isUppercase && !previous.isUppercase
             return (startsWord ? "_" : "") + character.lowercased()
         }.joined()

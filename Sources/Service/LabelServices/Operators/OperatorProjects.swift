@@ -14,7 +14,7 @@ package struct OperatorProjects: Sendable {
     /// - Throws: `ServerError` if a field is invalid or the owner is not an admin.
     package func create(
         from source: String, overrides: [String: String], defaultName: String?, ownedBy owner: String
-    ) async throws -> (project: Project, dropped: [String]) {
+    ) async throws -> (project: Project, dropped: [Message]) {
         try await asOperator {
             let file = try ProjectFile(source)
             let draft = try file.draft(overrides: overrides, defaultName: defaultName)
@@ -32,7 +32,7 @@ package struct OperatorProjects: Sendable {
     package func freeze(
         _ project: ProjectID, ratios: (train: Double, validation: Double, test: Double)?, seed: UInt64,
         includesGold: Bool, keepsSplits: Bool, tiesRewordings: Bool, by actor: String
-    ) async throws -> (version: DatasetVersion, notes: [String]) {
+    ) async throws -> (version: DatasetVersion, notes: [Message]) {
         try await asOperator {
             let splitRatios = ratios.map {
                 VersionDraft.Ratios(train: $0.train, validation: $0.validation, test: $0.test)

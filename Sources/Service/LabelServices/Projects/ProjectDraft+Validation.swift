@@ -61,11 +61,13 @@ extension ProjectDraft {
 
     /// Validates the names of labels, which must be distinct.
     package static func validLabels(_ input: [String], limits: LabelLimits) throws -> [String] {
-        try distinctNames(input, field: "labels", limits: limits) { "The label \"\($0)\" is listed twice; remove one." }
+        try distinctNames(input, field: "labels", limits: limits) {
+            Message("The label \"\($0)\" is listed twice; remove one.")
+        }
     }
 
     private static func distinctNames(
-        _ input: [String], field: String, limits: LabelLimits = .list, ifRepeated message: (String) -> String
+        _ input: [String], field: String, limits: LabelLimits = .list, ifRepeated message: (String) -> Message
     ) throws
         -> [String]
     {
@@ -87,7 +89,7 @@ extension ProjectDraft {
                 minimum: draft?.min ?? defaults.minimum, maximum: draft?.max ?? defaults.maximum,
                 pause: draft?.pause ?? defaults.pause)
         } catch {
-            throw DomainError.invalid("chunking", error.description)
+            throw DomainError.invalid("chunking", error.explanation)
         }
     }
 
@@ -109,7 +111,7 @@ extension ProjectDraft {
                 "There are \(input.count) error kinds; list at most \(maxErrorKinds).")
         }
         let kinds = try distinctNames(input, field: "adjudication.error_kinds") {
-            "The error kind \"\($0)\" is listed twice; remove one."
+            Message("The error kind \"\($0)\" is listed twice; remove one.")
         }
         return AdjudicationPolicy(experts: experts, errorKinds: kinds)
     }

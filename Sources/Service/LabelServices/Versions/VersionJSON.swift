@@ -37,10 +37,10 @@ package struct VersionJSON: Codable, Sendable, NamedSchema {
     /// Whether examples kept the splits that they were imported with.
     let keepSplits: Bool
     /// Remarks on the imported splits, such as that they were not kept. Only in the response to freezing.
-    let notes: [String]?
+    let notes: [Message]?
     let createdAt: DateTime
 
-    package init(_ version: DatasetVersion, in history: VersionHistory, notes: [String] = []) {
+    package init(_ version: DatasetVersion, in history: VersionHistory, notes: [Message] = []) {
         self.notes = notes.isEmpty ? nil : notes
         keepSplits = history.keepsSplits(version)
         id = version.id

@@ -7,7 +7,7 @@ extension VersionService {
     /// - Parameter option: What the caller calls the option that keeps those splits.
     package func notes(
         on version: DatasetVersion, frozenBy draft: VersionDraft, option: String
-    ) async throws -> [String] {
+    ) async throws -> [Message] {
         let (includesGold, filter) = (draft.includeGold == true, try draft.filter?.versionFilter()?.filter)
         var notes = try await splitNotes(on: version, keepsSplits: draft.keepSplits == true, option: option)
         let withheld = try await store.versions.withheldCount(
@@ -18,7 +18,7 @@ extension VersionService {
         return notes + ["Gold tasks that were left out because they do not answer every question: \(partial)."]
     }
 
-    private func splitNotes(on version: DatasetVersion, keepsSplits: Bool, option: String) async throws -> [String] {
+    private func splitNotes(on version: DatasetVersion, keepsSplits: Bool, option: String) async throws -> [Message] {
         let found = try await store.versions.compareImportedSplits(of: version)
         let imported = found.counts.named.values.reduce(0, +)
         guard keepsSplits else {
@@ -28,7 +28,7 @@ extension VersionService {
                     + "\(found.moved) of them; freeze with \(option) to keep the imported splits."
             ]
         }
-        var notes: [String] = []
+        var notes: [Message] = []
         let others = version.exampleCount - version.erasedCount - imported
         if others > 0 {
             notes.append("Examples without an imported split follow their group or the ratios: \(others).")

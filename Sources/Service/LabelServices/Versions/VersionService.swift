@@ -97,7 +97,7 @@ package struct VersionService: Sendable {
         do {
             return try SplitRatios(train: draft.train, validation: draft.validation, test: draft.test)
         } catch {
-            throw DomainError.invalid("ratios", error.description)
+            throw DomainError.invalid("ratios", error.explanation)
         }
     }
 }

@@ -202,7 +202,9 @@ package struct Backup: Codable, Sendable {
                 throw ServerError(
                     .backup,
                     "\(damaged) has changed since it was stored; keep your older backups, and take the file from one. "
-                        + "quorum media verify lists all such files, and --allow-damaged backs them up as they are.")
+                        + "quorum media verify lists all such files, and \(option: .allowDamaged) backs them up as "
+                        + "they are."
+                )
             }
             if let missing = survey.missing.first {
                 throw ServerError(

@@ -63,12 +63,12 @@ struct RevocationReplay {
     private func missingLogError(isLocal: Bool) -> ServerError {
         let remedy =
             isLocal
-            ? "Pass the previous data folder with --old-data"
+            ? "Pass the previous data folder with \(option: .oldData)"
             : "Restore \(MediaKey.revocations) in the service's storage"
         let location = isLocal ? original.map { " from \($0)" } ?? "" : ""
         return ServerError(
             .revocations,
             "The log of what was erased and revoked since the backup is missing\(location). \(remedy), or pass "
-                + "--without-revocations and repeat the erasures yourself.")
+                + "\(option: .withoutRevocations) and repeat the erasures yourself.")
     }
 }

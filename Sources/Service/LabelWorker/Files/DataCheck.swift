@@ -100,8 +100,11 @@ package struct DataCheck: Codable, Sendable {
     package let owner: UserID
     package var changedAt: Timestamp
     package var state = State.new
+    /// A message in its stored form.
     package var failure: String?
     package var files: [File] = []
+    /// The members of uploaded archives that are neither tables nor settings.
+    package var unread: [String]?
     package var settings: Settings?
     package var outcome: Outcome?
     /// The project that decides the doubted rows.

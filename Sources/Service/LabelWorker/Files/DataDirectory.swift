@@ -42,7 +42,8 @@ package struct DataDirectory: Sendable {
         guard access(usageLock, F_OK) == 0 else {
             throw ServerError(
                 .dataFolder,
-                "\(path) is not a data folder; start quorum serve first, and pass the same folder with --data."
+                "\(path) is not a data folder; start quorum serve first, and pass the same folder with "
+                    + "\(option: .data)."
             )
         }
     }
@@ -59,13 +60,13 @@ package struct DataDirectory: Sendable {
                 throw ServerError(
                     .dataFolder,
                     "The data folder \(folder) cannot be created (\(error.localizedDescription)); "
-                        + "choose a writable folder with --data.")
+                        + "choose a writable folder with \(option: .data).")
             }
         }
         guard access(path, W_OK | X_OK) == 0 else {
             throw ServerError(
                 .dataFolder,
-                "The data folder \(path) cannot be written; make it writable or choose another with --data.")
+                "The data folder \(path) cannot be written; make it writable or choose another with \(option: .data).")
         }
     }
 

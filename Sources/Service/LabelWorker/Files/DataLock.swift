@@ -1,4 +1,5 @@
 package import LabelServices
+import QuorumCore
 
 /// Locks a data folder for the lifetime of this object.
 ///
@@ -51,7 +52,7 @@ package final class DataLock: Sendable {
             throw ServerError(
                 .dataFolderInUse,
                 "The data folder \(data.path) is in use by another server\(holder); stop it, choose another folder "
-                    + "with --data, or have all servers use one PostgreSQL database.")
+                    + "with \(option: .data), or have all servers use one PostgreSQL database.")
         }
         lock.writeProcessID()
         return lock

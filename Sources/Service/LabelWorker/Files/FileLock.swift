@@ -1,5 +1,6 @@
 import Glibc
 package import LabelServices
+import QuorumCore
 
 /// An advisory lock on a file (flock(2)). The kernel releases it however the process ends.
 package struct FileLock: ~Copyable, Sendable {
@@ -47,7 +48,7 @@ package struct FileLock: ~Copyable, Sendable {
         ServerError(
             .dataFolder,
             "\(path) cannot be opened (\(String(cString: strerror(errno)))); "
-                + "make it writable or choose another folder with --data.")
+                + "make it writable or choose another folder with \(option: .data).")
     }
 
     deinit { close(descriptor) }

@@ -50,8 +50,8 @@ extension WorkerSettings {
             throw ServerError(
                 .media,
                 "This database's files are stored in \(displayNames[recorded] ?? recorded), not in "
-                    + "\(displayNames[media.name] ?? media.name); correct --media or QUORUM_MEDIA, or move them with "
-                    + "quorum media move.")
+                    + "\(displayNames[media.name] ?? media.name); correct \(option: .media) or QUORUM_MEDIA, or move "
+                    + "them with quorum media move.")
         }
     }
 

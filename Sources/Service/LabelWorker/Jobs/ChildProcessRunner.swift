@@ -1,6 +1,7 @@
 import Foundation
 import LabelServices
 import Logging
+import QuorumCore
 import Subprocess
 import _NIOFileSystem
 
@@ -99,6 +100,7 @@ package struct ChildProcessRunner: Sendable {
         let inherited = ["PATH", "LANG", "LD_LIBRARY_PATH", "TMPDIR", "TZ", "QUORUM_SILERO", "QUORUM_TEST_CLOCK"]
         var variables = ProcessInfo.processInfo.environment.filter { inherited.contains($0.key) }
         variables[ChildEnvironment.parent] = "\(ProcessInfo.processInfo.processIdentifier)"
+        variables[Surface.variable] = Surface.server.rawValue
         variables.merge(secrets) { _, secret in secret }
         return .custom(Dictionary(uniqueKeysWithValues: variables.map { (.init(stringLiteral: $0.key), $0.value) }))
     }

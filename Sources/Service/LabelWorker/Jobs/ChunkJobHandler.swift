@@ -40,7 +40,7 @@ struct ChunkJobHandler: Sendable {
             guard result.isSuccess else {
                 logger.warning("Chunking failed", metadata: result.metadata(hiding: source.filename))
                 throw JobFailure(
-                    result, subject: source.filename,
+                    result, subject: Message(verbatim: source.filename),
                     redacting: [
                         (input, source.filename), (outputFolder, "the output"), (data.path, "the data folder"),
                     ], advice: "Convert it to WAV, FLAC or plain text, and upload that.")

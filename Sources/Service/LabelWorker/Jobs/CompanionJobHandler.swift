@@ -9,7 +9,7 @@ import QuorumCore
 struct CompanionJobHandler: Sendable {
     /// What `quorum import --json` prints.
     private struct Outcome: Decodable {
-        let report: [String]
+        let report: [Message]
         let companion: CompanionProgress?
     }
 
@@ -62,7 +62,7 @@ struct CompanionJobHandler: Sendable {
             guard result.isSuccess, let outcome = try? JSONDecoder().decode(Outcome.self, from: output) else {
                 logger.warning("An import failed", metadata: result.metadata(hiding: source.filename))
                 throw JobFailure(
-                    result, subject: source.filename,
+                    result, subject: Message(verbatim: source.filename),
                     redacting: [(input, source.filename), (folder, "the upload"), (data.path, "the data folder")])
             }
             let progress = outcome.companion ?? CompanionProgress()

@@ -1,5 +1,6 @@
 import Foundation
 package import Logging
+package import QuorumCore
 import Subprocess
 
 extension JobFailure {
@@ -10,13 +11,13 @@ extension JobFailure {
     ///   - paths: Server paths to redact, each with its replacement.
     ///   - advice: What to suggest if the process crashed.
     package init(
-        _ result: ChildProcessRunner.Result, subject: String, redacting paths: [(path: String, name: String)],
-        advice: String = "Try again, or ask the operator to check the server log."
+        _ result: ChildProcessRunner.Result, subject: Message, redacting paths: [(path: String, name: String)],
+        advice: Message = "Try again, or ask the operator to check the server log."
     ) {
         switch result.status {
         case .exited(0): self.init("\(subject): the result cannot be read; try again.")
         case .exited:
-            let message = Self.message(in: result) ?? "\(subject): processing failed; see the server's log."
+            let message: Message = Self.message(in: result) ?? "\(subject): processing failed; see the server's log."
             self.init(paths.reduce(message) { $0.replacing($1.path, with: $1.name) })
         case .signaled(SIGKILL), .signaled(SIGXCPU):
             self.init(
@@ -26,15 +27,14 @@ extension JobFailure {
             self.init("\(subject): it expands beyond the memory limit; split it into smaller files.")
         case .signaled(let signal):
             self.init(
-                "\(subject): processing crashed (signal \(signal)); the file may be damaged. "
-                    + advice)
+                "\(subject): processing crashed (signal \(signal)); the file may be damaged. \(advice)")
         }
     }
 
     /// The message in `{"error": {"message": …}}`, or else the last line that starts with "error: ".
-    private static func message(in result: ChildProcessRunner.Result) -> String? {
+    private static func message(in result: ChildProcessRunner.Result) -> Message? {
         let line = result.errorOutput.split(separator: "\n").last { $0.lowercased().hasPrefix("error: ") }
-        return result.reportedError?.message ?? line.map { String($0.dropFirst("error: ".count)) }
+        return result.reportedError?.message ?? line.map { Message(verbatim: String($0.dropFirst("error: ".count))) }
     }
 }
 
@@ -49,7 +49,7 @@ extension ChildProcessRunner.Result {
     package struct ReportedError: Decodable {
         package let code: String
         package let field: String?
-        let message: String
+        let message: Message
 
         /// Whether the database, the storage or the disk failed. Any other error is about the user's data, and may
         /// quote it.
@@ -68,7 +68,7 @@ extension ChildProcessRunner.Result {
         guard let error = reportedError, error.isServiceFailure || error.code == "unreadable" else { return false }
         return error.code == "media_full"
             || ["No space left on device", "Disk quota exceeded", "disk is full", "not enough disk space"].contains {
-                error.message.contains($0)
+                error.message.text.contains($0)
             }
     }
 
@@ -82,7 +82,7 @@ extension ChildProcessRunner.Result {
             // The message of a failed import begins with the file or the member that was being read.
             errors =
                 error.isServiceFailure
-                ? "\(error.code): \(error.message.split(separator: ": ").last ?? "")" : error.code
+                ? "\(error.code): \(error.message.text.split(separator: ": ").last ?? "")" : error.code
         }
         if let filename { errors.replace(filename, with: "(file)") }
         return ["status": "\(status)", "errors": "\(errors.suffix(2000))"]

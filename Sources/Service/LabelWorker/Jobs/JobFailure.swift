@@ -1,10 +1,14 @@
-/// A permanent job failure, with a message for the user who started the job.
-package struct JobFailure: Error, Equatable, CustomStringConvertible {
-    package let message: String
+package import QuorumCore
 
-    package init(_ message: String) {
+/// A permanent job failure, with a message for the user who started the job.
+package struct JobFailure: Explained, Equatable, CustomStringConvertible {
+    package let message: Message
+
+    package init(_ message: Message) {
         self.message = message
     }
 
-    package var description: String { message }
+    package var description: String { explanation.text }
+
+    package var explanation: Message { message }
 }

@@ -79,7 +79,7 @@ struct VersionJobHandler: Sendable {
 
     func failure(_ result: ChildProcessRunner.Result, _ version: DatasetVersion, _ logger: Logger) -> JobFailure {
         logger.warning("Command failed", metadata: result.metadata())
-        return JobFailure(result, subject: version.name, redacting: [(data.path, "the data folder")])
+        return JobFailure(result, subject: Message(verbatim: version.name), redacting: [(data.path, "the data folder")])
     }
 }
 

@@ -82,7 +82,9 @@ struct ModelRunner: Service {
         }
         let question = ModelQuestion(of: project, guidelines: try await store.projects.instructions(for: project))
         // The form may have changed since the model was connected.
-        if let objection = question.objection(to: model.settings.api) { throw ModelError(.rejected, detail: objection) }
+        if let objection = question.objection(to: model.settings.api) {
+            throw ModelError(.rejected, detail: objection.text)
+        }
         let predictor = model.settings.predictor(
             for: question,
             key: key, audio: StoredAudio(settings, media: media, quorumURL: model.quorumURL, token: token),

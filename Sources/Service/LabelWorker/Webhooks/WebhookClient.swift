@@ -24,7 +24,7 @@ struct WebhookClient: Sendable {
             ) { try await $0.execute(request(message, at: now), timeout: Self.responseTimeout) }
             let status = Int(response.status.code)
             guard (200..<300).contains(status) else {
-                let hint = (300..<400).contains(status) ? ", and redirects are not followed" : ""
+                let hint: Message = (300..<400).contains(status) ? ", and redirects are not followed" : ""
                 return WebhookOutcome(
                     status: status, failure: "The receiver responded with \(status)\(hint).",
                     retryAfter: response.headers.first(name: "Retry-After").flatMap {

@@ -1,6 +1,7 @@
 internal import Exporter
 internal import NIOCore
 internal import OutboundHTTP
+internal import QuorumCore
 internal import Synchronization
 
 /// A dataset repository on the Hugging Face Hub. A push uploads the large files, commits, and then tags the commit.
@@ -137,7 +138,7 @@ final class HubDestination: Destination {
         guard repository.private || allowsPublic else {
             throw PublishError(
                 .publicRepository, settings.webURL, "the repository is public, so anyone could download the export",
-                remedy: "add --public if you intend that, or push to a private repository")
+                remedy: "add \(option: .public) if you intend that, or push to a private repository")
         }
         return repository
     }
@@ -148,7 +149,7 @@ final class HubDestination: Destination {
         throw PublishError(
             .failed, settings.webURL,
             "the export has \(count) files in one folder, and the Hub allows \(Self.maxFilesPerFolder)",
-            remedy: "choose a format with fewer files, such as parquet, or raise --shard-size")
+            remedy: "choose a format with fewer files, such as parquet, or raise \(option: .shardSize)")
     }
 
     private func withClient<Value>(_ body: (HubClient) async throws -> Value) async throws -> Value {

@@ -2,6 +2,7 @@ internal import AsyncHTTPClient
 internal import MediaStorage
 internal import NIOCore
 internal import NIOHTTP1
+internal import QuorumCore
 
 /// Uploads large files through the Git LFS batch API, whole or with the Hub's multipart transfer.
 ///
@@ -96,7 +97,7 @@ struct LFSUpload: Sendable {
         if let error = instructions.error {
             throw PublishError(
                 .failed, client.settings.webURL, "it rejected \(file.path) (\(client.sanitized(error.message)))",
-                remedy: "check the account's storage quota, or lower --shard-size")
+                remedy: "check the account's storage quota, or lower \(option: .shardSize)")
         }
         guard let action = instructions.actions?["upload"] else { return progress.advance(by: file.bytes) }
         if let header = action.header, header["chunk_size"] != nil {

@@ -126,7 +126,7 @@ extension ProjectReading {
     /// - Parameter verb: The attempted action, for the error message.
     @discardableResult
     func requireManageable(
-        _ user: UserID, of project: ProjectID, _ manageableRoles: [ProjectRole], to verb: String = "change"
+        _ user: UserID, of project: ProjectID, _ manageableRoles: [ProjectRole], to verb: Message = "change"
     ) throws(StoreError) -> ProjectRole {
         guard let role = try role(of: user, in: project) else {
             throw StoreError(.notFound, "The project has no member \(user).")

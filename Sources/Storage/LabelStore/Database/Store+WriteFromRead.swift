@@ -1,4 +1,5 @@
 internal import Dispatch
+internal import QuorumCore
 internal import Synchronization
 
 extension Store {

@@ -64,9 +64,10 @@ extension ErasureStore.Transaction {
                     "SELECT id, created_at, \(columns) FROM \(table.name) WHERE \(rows)", [subject, name.text])
                 {
                     let (id, createdAt) = try (row.next(Int64.self), row.next(Timestamp.self))
-                    guard row.values.dropFirst(2).compactMap(\.stringValue).contains(where: name.occurs) else {
-                        continue
-                    }
+                    let texts = row.values.dropFirst(2).compactMap(\.stringValue)
+                    // In a stored message, a name may be escaped.
+                    let messages = texts.flatMap { $0.split(separator: "\n") }.map { Message(stored: String($0)).text }
+                    guard (texts + messages).contains(where: name.occurs) else { continue }
                     try redact(mention, in: table.name, id: id, at: at)
                     revocations.append(Revocation(.name, id, createdAt: createdAt, [table.name, mention.columns[0]]))
                 }

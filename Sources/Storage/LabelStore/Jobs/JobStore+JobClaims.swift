@@ -11,7 +11,7 @@ extension JobStore {
             while let (id, state, attempts) = try db.dueJob(at: at) {
                 let hasWorkerDied = state == .running
                 if hasWorkerDied, attempts >= JobRules.maxAttempts {
-                    let reason = "The worker died on attempt \(attempts); the server's log may say why."
+                    let reason: Message = "The worker died on attempt \(attempts); the server's log may say why."
                     try db.endJob(id, as: .failed, because: reason, at: at)
                     continue
                 }
@@ -67,7 +67,7 @@ extension JobStore {
     /// - Parameter failure: The error message, or nil on success.
     /// - Returns: Whether the claim was valid. If not, nothing changes.
     @discardableResult
-    package func finish(_ claim: JobClaim, failure: String?, at: Timestamp) async throws(StoreError) -> Bool {
+    package func finish(_ claim: JobClaim, failure: Message?, at: Timestamp) async throws(StoreError) -> Bool {
         try await write { (db) throws(StoreError) in
             // `completeChunking` marks its job as done itself.
             if failure == nil, try db.isDone(claim) { return true }
@@ -83,7 +83,7 @@ extension JobStore {
     /// - Returns: Whether the claim was valid. If not, nothing changes.
     @discardableResult
     package func failAttempt(
-        _ claim: JobClaim, reason: String, retryDelay: Duration, at: Timestamp
+        _ claim: JobClaim, reason: Message, retryDelay: Duration, at: Timestamp
     ) async throws(StoreError) -> Bool {
         try await write { (db) throws(StoreError) in
             guard try db.lockJob(claim) else { return false }
@@ -118,13 +118,13 @@ extension JobEnding {
             claim.job.id, claim.attempt)
     }
 
-    func requeue(_ id: JobID, because reason: String?, due: Timestamp) throws(StoreError) {
+    func requeue(_ id: JobID, because reason: Message?, due: Timestamp) throws(StoreError) {
         try run(
             """
             UPDATE job SET state = 'queued', due_at = $2, failure = $3, worker = NULL, started_at = NULL, stage = NULL,
                            progress = 0
             WHERE id = $1
-            """, id, due, reason)
+            """, id, due, reason?.stored)
         try run(
             """
             UPDATE source SET state = 'queued'
@@ -133,13 +133,13 @@ extension JobEnding {
     }
 
     /// Ends a job. If a chunking job ends with a failure reason, its source fails too.
-    func endJob(_ id: JobID, as state: JobState, because reason: String?, at: Timestamp) throws(StoreError) {
+    func endJob(_ id: JobID, as state: JobState, because reason: Message?, at: Timestamp) throws(StoreError) {
         try run(
             """
             UPDATE job SET state = $2, failure = $3, finished_at = $4, stage = NULL,
                            progress = CASE WHEN $2 = 'done' THEN 1.0 ELSE progress END
             WHERE id = $1
-            """, id, state.rawValue, reason, at)
+            """, id, state.rawValue, reason?.stored, at)
         let job = try job(id)
         if state == .done || state == .failed {
             try enqueueWebhookEvent(

@@ -101,7 +101,7 @@ enum Eligibility {
 extension Eligibility.Obstacle {
     var error: StoreError {
         // Whole sentences, because the pages translate them.
-        let message: String
+        let message: Message
         switch self {
         case .archived: return .archived
         case .paused: return .paused

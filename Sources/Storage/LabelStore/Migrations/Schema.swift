@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// The migrations that build the database schema. docs/schema.sql shows the result.
 ///
 /// Never change a released migration. Append a new one and regenerate that file as its header describes.

@@ -174,7 +174,7 @@ extension ModelStore.Transaction {
                     name = "predicted"
                 } catch {
                     guard error.code == .invalid else { throw error }
-                    problem = ModelProblem(.invalidResponse, detail: error.message)
+                    problem = ModelProblem(.invalidResponse, detail: error.message.text)
                 }
             }
             if problem != nil { (name, failed) = ("failed", failed + 1) }

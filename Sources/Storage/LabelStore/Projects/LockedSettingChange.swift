@@ -3,9 +3,9 @@ internal import QuorumCore
 /// A change to a setting that is locked once the project has answers.
 struct LockedSettingChange {
     let field: String
-    private let reason: String
+    private let reason: Message
 
-    var message: String { "\"\(field)\" cannot change any more because \(reason)." }
+    var message: Message { "\"\(field)\" cannot change any more because \(reason)." }
 
     /// Returns the first change that affects which answers are valid or how they are compared.
     ///
@@ -55,7 +55,7 @@ struct LockedSettingChange {
         LockedSettingChange(field, "existing answers and labels depend on it; create a new project")
     }
 
-    private init(_ field: String, _ reason: String) {
+    private init(_ field: String, _ reason: Message) {
         self.field = field
         self.reason = reason
     }

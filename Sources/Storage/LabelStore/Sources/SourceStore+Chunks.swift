@@ -39,7 +39,7 @@ extension SourceStore {
     @discardableResult
     package func completeChunking(
         of source: SourceID, kind: MediaKind, duration: Double?, chunks: [ChunkContent], details: [ClipDetails]? = nil,
-        warnings: [String] = [], under claim: JobClaim? = nil, at: Timestamp
+        warnings: [Message] = [], under claim: JobClaim? = nil, at: Timestamp
     ) async throws(StoreError) -> [LabelingTask] {
         try await write { (db) throws(StoreError) in
             if let claim {
@@ -54,7 +54,9 @@ extension SourceStore {
             if state == .ready { return try db.tasks(of: source) }
             try db.markReady(source, kind: kind, duration: duration)
             if !warnings.isEmpty {
-                try db.run("UPDATE source SET warnings = $2 WHERE id = $1", source, warnings.joined(separator: "\n"))
+                try db.run(
+                    "UPDATE source SET warnings = $2 WHERE id = $1", source,
+                    warnings.map(\.stored).joined(separator: "\n"))
             }
             let details = details ?? chunks.map { _ in ClipDetails() }
             let tasks = try db.addTasks(zip(chunks, details).map(NewChunk.init), to: source, in: project, at: at)
@@ -66,9 +68,10 @@ extension SourceStore {
 
 extension JobEnding {
     /// Marks a source as failed, unless it is already chunked.
-    func failChunking(of source: SourceID, reason: String, at: Timestamp) throws(StoreError) {
+    func failChunking(of source: SourceID, reason: Message, at: Timestamp) throws(StoreError) {
         let changed = try run(
-            "UPDATE source SET state = 'failed', failure = $2 WHERE id = $1 AND state <> 'ready'", source, reason)
+            "UPDATE source SET state = 'failed', failure = $2 WHERE id = $1 AND state <> 'ready'", source, reason.stored
+        )
         guard changed == 1 else { return }
         audit("source.failed", "source \(source)", by: nil, at: at)
     }

@@ -167,7 +167,7 @@ extension Source: RowRecord {
             kind: row.next(), state: row.next(), failure: row.next(), details: row.next(), duration: row.next(),
             createdAt: row.next(), cutting: row.next())
         let lines: String? = try row.next()
-        warnings = lines?.split(separator: "\n").map(String.init) ?? []
+        warningMessages = lines?.split(separator: "\n").map { Message(stored: String($0)) } ?? []
     }
 }
 

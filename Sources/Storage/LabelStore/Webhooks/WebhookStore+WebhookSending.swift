@@ -23,11 +23,11 @@ package struct WebhookOutcome: Sendable, Hashable {
     /// The HTTP status, or nil if there was no response.
     package let status: Int?
     /// A user-facing error message, or nil on success.
-    package let failure: String?
+    package let failure: Message?
     /// The minimum delay that the receiver asked for, if any.
     package let retryAfter: Duration?
 
-    package init(status: Int?, failure: String?, retryAfter: Duration? = nil) {
+    package init(status: Int?, failure: Message?, retryAfter: Duration? = nil) {
         self.status = status
         self.failure = failure
         self.retryAfter = retryAfter
@@ -117,7 +117,7 @@ extension WebhookStore {
                 """
                 UPDATE webhook_delivery SET state = $3, status = $4, failure = $5, due_at = $6
                 WHERE id = $1 AND attempts = $2
-                """, message.delivery.id, attempts, state.rawValue, outcome.status, outcome.failure,
+                """, message.delivery.id, attempts, state.rawValue, outcome.status, outcome.failure?.stored,
                 state == .pending ? at.advanced(by: delay ?? .zero) : at)
             // Another sender has claimed the delivery, or it was queued for redelivery.
             guard changed == 1 else { return }
@@ -187,7 +187,7 @@ extension WebhookStore.Transaction {
     }
 
     fileprivate func recordFailure(
-        _ failure: String, isGone: Bool, of webhook: WebhookID, at: Timestamp
+        _ failure: Message, isGone: Bool, of webhook: WebhookID, at: Timestamp
     ) throws(StoreError) {
         let row = try first(
             """
@@ -197,9 +197,9 @@ extension WebhookStore.Transaction {
         guard let (failingSince, project) = try row?.decode(Timestamp.self, ProjectID.self) else { return }
         let hasFailedTooLong = failingSince.advanced(by: WebhookRules.maxFailureDuration) <= at
         guard isGone || hasFailedTooLong else { return }
-        let reason =
+        let reason: Message =
             isGone ? "The address answered that it is gone (410)." : "Every delivery failed for five days: \(failure)"
-        try run("UPDATE webhook SET disabled_at = $2, disabled_because = $3 WHERE id = $1", webhook, at, reason)
+        try run("UPDATE webhook SET disabled_at = $2, disabled_because = $3 WHERE id = $1", webhook, at, reason.stored)
         try run("DELETE FROM webhook_outbox WHERE webhook = $1", webhook)
         try run("UPDATE webhook_delivery SET state = 'failed' WHERE webhook = $1 AND state = 'pending'", webhook)
         audit("webhook.disabled", "project \(project)", detail: "webhook \(webhook)", by: nil, at: at)

@@ -21,7 +21,8 @@ struct ItemIDs {
                 guard !contradicts(subject) else {
                     throw ImportError(
                         "conflict", path, row: row.row + 1, field: "id",
-                        "item \"\(id)\" came before with a different text; give each item a unique ID, or --ignore id")
+                        "item \"\(id)\" came before with a different text; give each item a unique ID, or \(option: .ignore, "id")"
+                    )
                 }
                 keys[[id].stableHash] = subject.key
                 count += 1

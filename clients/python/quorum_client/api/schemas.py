@@ -414,6 +414,7 @@ class DataCheck(TypedDict):
     project: int | None
     settings: DataCheckSettings | None
     state: DataCheckState
+    unread: list[str]
 
 
 class Delivery(TypedDict):
@@ -1270,6 +1271,7 @@ class Preferences(TypedDict):
 
 
 class _ProblemRequired(TypedDict):
+    code: str
     detail: str
     status: int
     title: str

@@ -18,7 +18,7 @@ extension FormResponse {
     ///   - ends: The region of each span or segment.
     ///   - dropped: Gets a reason for each relation that is left out of the answer.
     static func relations(
-        in regions: [JSONTree], of question: QuestionSettings, between ends: [JSONTree], dropped: inout [String]
+        in regions: [JSONTree], of question: QuestionSettings, between ends: [JSONTree], dropped: inout [Message]
     )
         throws(CellError) -> String?
     {
@@ -29,13 +29,13 @@ extension FormResponse {
         var links: [JSONTree] = []
         for relation in regions where relation["type"]?.text == "relation" {
             guard let from = positions[relation["from_id"]?.cell], let to = positions[relation["to_id"]?.cell] else {
-                dropped.append("it links something that is no part of \"\(question.on ?? "")\"")
+                dropped.append(Message("it links something that is no part of \"\(question.on ?? "")\""))
                 continue
             }
             var labels: [JSONTree?] = relation["labels"]?.elements ?? []
             guard labels.isEmpty || question.hasLabels else { throw CellError("the form's relations have no labels") }
             guard !labels.isEmpty || question.labels.count < 2 else {
-                dropped.append("it has no label")
+                dropped.append(Message("it has no label"))
                 continue
             }
             if labels.isEmpty { labels = [question.labels.first.map(JSONTree.string)] }
@@ -58,7 +58,7 @@ extension FormResponse {
     /// The relations of doccano and Prodigy, which give the spans that they link.
     static func relations(
         _ links: [ExportedResponse.Link], of question: QuestionSettings, between ends: [LabeledSpan], in text: String?,
-        dropped: inout [String]
+        dropped: inout [Message]
     ) throws(CellError) -> String? {
         func id(of end: JSONTree?) -> JSONTree {
             let span = end.flatMap { try? ExportedAnswer.spans([$0], in: text).first }

@@ -4,7 +4,7 @@ package import QuorumCore
 /// Reads a response in another tool's export as an answer to a form, by the names of the questions.
 package struct FormResponse {
     package private(set) var answer: FormAnswer
-    private(set) var droppedRelations: [String] = []
+    private(set) var droppedRelations: [Message] = []
     private let response: ExportedResponse
     private let form: Form
     private let fields: TaskFields
@@ -160,12 +160,12 @@ package struct FormResponse {
     }
 
     private static func value(
-        _ given: ExportedAnswer?, or unreadable: [String: String], of question: QuestionSettings
+        _ given: ExportedAnswer?, or unreadable: [String: Message], of question: QuestionSettings
     ) throws(CellError) -> String? {
         if let value = given?.answer(of: question.kind) { return value }
         if given == .labels([]) { return question.kind == .span ? "[]" : nil }
         if given == nil, unreadable[question.name] == nil { return nil }
-        let reason = unreadable[question.name] ?? "no single answer of the kind \(question.kind.rawValue)"
+        let reason: Message = unreadable[question.name] ?? "no single answer of the kind \(question.kind.rawValue)"
         throw CellError("\(question.name): \(reason)")
     }
 }

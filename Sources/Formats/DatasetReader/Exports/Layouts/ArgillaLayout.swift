@@ -43,7 +43,7 @@ struct ArgillaLayout: ExportLayout {
         return responses.all
     }
 
-    var notes: [String] {
+    var notes: [Message] {
         let answers = table.firstValues("responses").lazy.compactMap(\.members).flatMap(\.values)
         guard let first = answers.compactMap(\.elements?.first).first, first["status"] == nil else { return [] }
         return ["the file does not mark drafts and discarded responses, so all count; export with flatten=True"]
@@ -68,7 +68,7 @@ struct ArgillaResponses {
         if index == all.count {
             indexByUser[name] = index
             let status = status?.name ?? "submitted"
-            let omission = status == "submitted" ? nil : status == "discarded" ? "discarded" : "not submitted"
+            let omission: Message? = status == "submitted" ? nil : status == "discarded" ? "discarded" : "not submitted"
             all.append(ExportedResponse(row: row, .person(name), omission: omission))
         }
         all[index].add(value, to: question, text: text)

@@ -75,7 +75,7 @@ struct EarlyDoccanoLayout: ExportLayout {
 
     var voteColumns: VoteColumns.Names { VoteColumns.Names(task: "id", worker: table["user"]?.name) }
 
-    var notes: [String] {
+    var notes: [Message] {
         let first = (0..<table.rowCount).lazy.compactMap { annotations($0).first }.first
         guard first?["label"]?.lenientInteger != nil else { return [] }
         return ["the file has doccano's numbers for its labels; import them under these, and rename them afterwards"]

@@ -30,7 +30,7 @@ struct LabelStudioLayout: ExportLayout {
 
     var hasRowPerAnswer: Bool { isInsideOut }
 
-    var notes: [String] {
+    var notes: [Message] {
         let regions = (0..<table.rowCount).lazy.flatMap { table.value("annotations", $0)?.elements ?? [] }
             .flatMap { $0["result"]?.elements ?? [] }
         let joined = regions.count { $0["type"]?.text == "textarea" && $0["value"]?["text"]?.elements?.count ?? 0 > 1 }
@@ -94,7 +94,7 @@ struct LabelStudioLayout: ExportLayout {
         return response
     }
 
-    private static let onlyID = "the export has only its ID; export a snapshot with predictions"
+    private static let onlyID: Message = "the export has only its ID; export a snapshot with predictions"
 
     /// The email address or username if exported, otherwise `label-studio-NUMBER`.
     static func userName(_ user: JSONTree?) -> String? {

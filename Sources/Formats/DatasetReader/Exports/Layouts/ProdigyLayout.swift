@@ -120,7 +120,7 @@ struct ProdigyLayout: ExportLayout {
         return joined
     }
 
-    var notes: [String] {
+    var notes: [Message] {
         guard (0..<table.rowCount).contains(where: { Self.binarySpanViews.contains(view($0) ?? "") }) else { return [] }
         return ["each annotator's accepted spans were joined; a span that was never suggested to them is missing"]
     }

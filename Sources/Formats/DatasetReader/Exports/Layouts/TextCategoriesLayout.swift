@@ -32,7 +32,8 @@ struct TextCategoriesLayout: ExportLayout {
                 rejected: scores.filter { $0.value == 0 }.keys.sorted(), areComplete: scores.count == labelCount)
         } else {
             response.unreadable["cats"] =
-                "it has a model's scores, not 0 and 1; import them with --format jsonl --scores cats"
+                "it has a model's scores, not 0 and 1; import them with \(option: .format, "jsonl") "
+                + "\(option: .scores, "cats")"
         }
         return [response]
     }

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 
 /// What a shell pipeline in a Kaldi or Lhotse manifest would play. It is only read, never run.
 struct AudioCommand {
@@ -60,6 +61,6 @@ struct AudioCommand {
         return stages.filter { !$0.isEmpty }
     }
 
-    static let refusal =
+    static let refusal: Message =
         "its audio comes from a command that does more than decode one file, and commands are never run"
 }

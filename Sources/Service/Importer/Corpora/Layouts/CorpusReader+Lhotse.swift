@@ -70,7 +70,7 @@ extension CorpusReader {
                 }
             }
         } catch {
-            throw set.failure(error.code.rawValue, in: member, error.message)
+            throw set.failure(error.code.rawValue, in: member, error.reason)
         }
     }
 

@@ -68,7 +68,7 @@ extension CorpusReader {
             do {
                 batch = try batches.next()
             } catch {
-                throw set.failure(error.code.rawValue, in: member, error.message)
+                throw set.failure(error.code.rawValue, in: member, error.reason)
             }
         }
         return true
@@ -162,7 +162,7 @@ extension CorpusReader {
         do {
             _ = try TableBatches(set.path(of: member), options: settings.tables).next()
         } catch {
-            throw set.failure(error.code.rawValue, in: member, error.message)
+            throw set.failure(error.code.rawValue, in: member, error.reason)
         }
     }
 
@@ -224,7 +224,7 @@ extension CorpusReader {
         do {
             table = try AudioManifest.ljSpeech(lines, of: path)
         } catch {
-            throw set.failure(error.code, in: member, error.message)
+            throw set.failure(error.code, in: member, error.reason)
         }
         guard let table, let ids = table["id"], let texts = table["text"] else { return }
         use(member, as: .ljspeech)

@@ -31,6 +31,11 @@ extension String: CustomSchema {
     package static var placeholder: Self { "" }
 }
 
+extension Message: CustomSchema {
+    package static var schema: JSONSchema { .string() }
+    package static var placeholder: Self { "" }
+}
+
 extension Array: CustomSchema where Element: Decodable {
     package static var schema: JSONSchema { get throws { .array(try SchemaDecoder.describe(Element.self).schema) } }
     package static var placeholder: Self { [] }

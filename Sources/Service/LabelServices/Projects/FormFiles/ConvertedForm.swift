@@ -6,7 +6,7 @@ struct ConvertedForm {
     private static let maxParts = 2 * (Form.maxFields + Form.maxQuestions)
 
     private(set) var form = Form(fields: [], questions: [])
-    private(set) var dropped: [String] = []
+    private(set) var dropped: [Message] = []
     var guidelines: [String] = []
     var policy: String?
     /// Quorum's names, by those of the other tool.
@@ -25,9 +25,9 @@ struct ConvertedForm {
         name.flatMap { questionNames[$0] }.flatMap { form[question: $0] }
     }
 
-    mutating func note(_ name: String, _ change: String) { dropped.append("\"\(name.prefix(100))\" \(change).") }
+    mutating func note(_ name: String, _ change: Message) { dropped.append("\"\(name.prefix(100))\" \(change).") }
 
-    mutating func drop(_ name: String, because reason: String) { note(name, "is left out: \(reason)") }
+    mutating func drop(_ name: String, because reason: Message) { note(name, "is left out: \(reason)") }
 
     /// Does nothing if the form has this field already.
     mutating func addField(_ name: String, _ type: FormField.Content, isList: Bool = false, title: String?) {
@@ -64,7 +64,7 @@ struct ConvertedForm {
         do {
             form.questions.append(try FormJSON.question(draft, after: form, policy: QuorumPolicy(agree: 1, max: 1)))
         } catch let error as DomainError {
-            return drop(question.name, because: String(error.message.prefix { $0 != ";" }))
+            return drop(question.name, because: error.message.withoutFix)
         }
         questionNames[question.name] = draft.name
         noteRenaming(of: question.name, to: draft.name)
@@ -95,8 +95,8 @@ struct ConvertedForm {
 
     func finished() throws -> Form {
         guard form.fields.isEmpty || form.questions.isEmpty else { return form }
-        let sentences = ["The file has no field with a question that Quorum can ask."] + dropped.prefix(10)
-        throw DomainError.invalid("source", sentences.joined(separator: " "))
+        let sentences: [Message] = ["The file has no field with a question that Quorum can ask."] + dropped.prefix(10)
+        throw DomainError.invalid("source", sentences.joined(by: " "))
     }
 
     /// The name itself, or else `NAME_SUFFIX`, `NAME_SUFFIX2` and so on.

@@ -20,7 +20,7 @@ package struct FormFileJSON: Codable, Sendable, NamedSchema {
     /// The guidelines, if the file has any.
     let guidelines: String?
     /// A sentence for each thing in the file that was left out or changed.
-    let dropped: [String]
+    let dropped: [Message]
 
     /// - Throws: `DomainError` that names the invalid field.
     package init(reading request: FormSource) throws {
@@ -34,6 +34,6 @@ package struct FormFileJSON: Codable, Sendable, NamedSchema {
         dropped =
             file.dropped
             + Self.otherSettings.filter { file.settings[$0] != nil }
-            .map { "\"\($0)\" is no part of a form; set it in the project's settings." }
+            .map { Message("\"\($0)\" is no part of a form; set it in the project's settings.") }
     }
 }

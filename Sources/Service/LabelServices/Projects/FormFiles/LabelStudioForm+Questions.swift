@@ -6,7 +6,7 @@ import QuorumCore
 extension LabelStudioForm {
     /// Why a control cannot become a question.
     private struct Unsupported: Error {
-        let reason: String
+        let reason: Message
     }
 
     /// Converts a control, after those that it depends on.

@@ -8,7 +8,7 @@ struct ProjectFile: Sendable {
     /// The members of a `ProjectDraft`.
     private(set) var settings: [String: JSONTree]
     /// A sentence for each thing that was left out or changed.
-    private(set) var dropped: [String] = []
+    private(set) var dropped: [Message] = []
 
     /// - Throws: `DomainError`.
     init(_ source: String) throws {

@@ -57,7 +57,7 @@ extension QuestionJSON {
         do {
             return try RatingScale(lowest: draft.lowest, highest: draft.highest)
         } catch {
-            throw DomainError.invalid("scale", error.description)
+            throw DomainError.invalid("scale", error.explanation)
         }
     }
 
@@ -72,7 +72,7 @@ extension QuestionJSON {
                 parsing: FieldRules.trimmed(text), match: match, normalisation: normalisation,
                 tolerance: draft.tolerance ?? 0, overlap: draft.overlap ?? QuorumPolicy.defaultOverlap)
         } catch {
-            throw DomainError.invalid(field(of: error), error.description)
+            throw DomainError.invalid(field(of: error), error.explanation)
         }
     }
 
@@ -121,7 +121,7 @@ extension QuestionJSON {
             throw DomainError.invalid(
                 "match",
                 "A \(kind.rawValue) project cannot match answers by \"\(match.rawValue)\"; use one of: "
-                    + matches.map(\.rawValue).joined(separator: ", ") + ".")
+                    + "\(matches.map(\.rawValue).joined(separator: ", ")).")
         }
         return match
     }

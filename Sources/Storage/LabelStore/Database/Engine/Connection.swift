@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// Runs statements inside a transaction. Placeholders are `$1`, `$2`, … in both databases.
 protocol Connection {
     var dialect: Dialect { get }

@@ -1,4 +1,5 @@
 internal import CPostgres
+internal import QuorumCore
 
 /// A libpq connection that opens lazily and reconnects when it is lost. Only one transaction may use it at a time.
 final class PostgresConnection: Connection, @unchecked Sendable {

@@ -1,4 +1,5 @@
 internal import Dispatch
+internal import QuorumCore
 internal import Synchronization
 
 /// A pool of PostgreSQL connections. Each transaction borrows one, waiting in FIFO order if all are busy.

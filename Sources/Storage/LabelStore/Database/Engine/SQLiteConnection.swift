@@ -1,6 +1,7 @@
 internal import GRDB
 internal import GRDBSQLite
 internal import Glibc
+internal import QuorumCore
 
 /// A connection opened by GRDB. It binds and reads through SQLite's C API directly, because several statements run for
 /// every submitted answer.

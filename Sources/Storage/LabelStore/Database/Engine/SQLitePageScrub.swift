@@ -1,6 +1,7 @@
 internal import GRDB
 internal import GRDBSQLite
 internal import Glibc
+internal import QuorumCore
 
 /// The outcome of one step of overwriting a database's unused space.
 enum ScrubStep: Sendable {

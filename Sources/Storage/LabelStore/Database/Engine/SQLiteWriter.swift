@@ -1,4 +1,5 @@
 internal import GRDB
+internal import QuorumCore
 
 /// Batches concurrent writes into one transaction so that they share a disk sync (group commit).
 ///

@@ -1,4 +1,5 @@
 internal import GRDB
+internal import QuorumCore
 
 extension StoreError {
     init(sqlite error: any Error) {

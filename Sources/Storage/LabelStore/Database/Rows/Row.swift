@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// One row of a query result. Its columns are read from left to right.
 ///
 /// Decode a whole row as one value or as a tuple. Records and single columns can be mixed:

@@ -97,7 +97,7 @@ extension TaskDeciding {
             return try labels.canonical(
                 answer, in: context, in: project.withLabels(labels.current), allowing: allowed.keys)
         } catch {
-            throw StoreError(.invalid, error.message, field: error.field)
+            throw StoreError(.invalid, error.reason, field: error.field)
         }
     }
 }

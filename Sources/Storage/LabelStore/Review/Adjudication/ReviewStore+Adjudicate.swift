@@ -61,7 +61,7 @@ extension Project {
             throw StoreError(
                 .invalid,
                 "\"\(error)\" is not a kind of error in this project; choose from: "
-                    + adjudication.errorKinds.joined(separator: ", ") + ".", field: "errors")
+                    + "\(adjudication.errorKinds.joined(separator: ", ")).", field: "errors")
         }
     }
 }

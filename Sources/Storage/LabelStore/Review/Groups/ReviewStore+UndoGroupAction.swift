@@ -60,7 +60,7 @@ extension ReviewStore.Transaction {
         guard group == move.after else {
             throw StoreError(
                 .conflict,
-                "Task \(move.task) is now in \(group.map { "group \($0)" } ?? "no group"); "
+                "Task \(move.task) is now in \(Message(group.map { "group \($0)" } ?? "no group")); "
                     + "dissolve that group or undo the move first.")
         }
         try setGroup(of: move.task, to: move.before)

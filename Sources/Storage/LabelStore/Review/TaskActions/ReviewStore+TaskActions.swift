@@ -145,7 +145,7 @@ extension Project {
         do {
             _ = try question.canonical(label, in: AnswerContext(purpose: .label))
         } catch {
-            throw StoreError(.invalid, error.message, field: "label")
+            throw StoreError(.invalid, error.reason, field: "label")
         }
     }
 }

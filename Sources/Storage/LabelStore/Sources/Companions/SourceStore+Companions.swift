@@ -41,7 +41,7 @@ extension SourceStore {
     /// - Parameter report: What was taken and left out, a line each.
     /// - Throws: `.conflict` if the claim is no longer valid.
     package func completeImport(
-        of id: SourceID, _ progress: CompanionProgress, report: [String], under claim: JobClaim, at: Timestamp
+        of id: SourceID, _ progress: CompanionProgress, report: [Message], under claim: JobClaim, at: Timestamp
     ) async throws(StoreError) {
         try await write { (db) throws(StoreError) in
             guard try db.lockJob(claim) else {
@@ -64,7 +64,7 @@ extension SourceStore {
             try db.insert(Set(keys).map { [id.sql, $0.sql] }, into: "companion_name", ["source", "name_hash"])
             try db.run(
                 "UPDATE source SET state = 'ready', failure = NULL, waits_for = $2, warnings = $3 WHERE id = $1", id,
-                progress.need?.rawValue, report.isEmpty ? nil : report.joined(separator: "\n"))
+                progress.need?.rawValue, report.isEmpty ? nil : report.map(\.stored).joined(separator: "\n"))
             if isDue { try db.queueCompanions(where: "id = $1", id, at: at) }
             // Its members are sources of their own now, and must not outlast their erasure in here.
             if CompanionOptions.isArchive(source.filename) {

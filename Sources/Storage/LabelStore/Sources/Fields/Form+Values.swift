@@ -5,7 +5,7 @@ package import QuorumCore
 extension Form {
 
     /// Why a recording or a document cannot be cut into tasks, if so.
-    package var objectionToCutting: String? {
+    package var objectionToCutting: Message? {
         guard !fieldsInMetadata.isEmpty else { return nil }
         return "a file by itself cannot fill the fields \(fields.map(\.name).joined(separator: ", ")); import a table "
             + "with these columns, in a zip archive with any files that it names"
@@ -29,7 +29,7 @@ extension Form {
     }
 
     /// Why the questions cannot be asked about these values, if so.
-    package func fault(in values: [String: JSONTree]) -> (field: String, message: String)? {
+    package func fault(in values: [String: JSONTree]) -> (field: String, message: Message)? {
         // The prompt of a pair may be empty.
         let needed =
             (hasPair ? ["a", "b"] : [fields[0].name])
@@ -41,7 +41,7 @@ extension Form {
             if question.options.count == 1, let count = values[question.options[0]]?.elements?.count,
                 let allowed = question.kind.optionCounts, !allowed.contains(count)
             {
-                let message =
+                let message: Message =
                     allowed == 2...2
                     ? "compares two items, and it has \(count); give two"
                     : "cannot take \(count) options; give \(allowed.lowerBound) to \(allowed.upperBound)"
@@ -50,7 +50,9 @@ extension Form {
             if let name = question.prefill, case .text(let limit) = question.question.valueType,
                 let length = values[name]?.text?.unicodeScalars.count, length > limit
             {
-                return (name, "it has \(length) characters, and \"\(question.name)\" takes \(limit); shorten it")
+                return (
+                    name, Message("it has \(length) characters, and \"\(question.name)\" takes \(limit); shorten it")
+                )
             }
         }
         let first = questions.filter { $0.isVoted && $0.when.isEmpty }

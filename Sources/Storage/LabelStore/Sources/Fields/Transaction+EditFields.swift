@@ -10,7 +10,7 @@ extension ProjectStore.Transaction {
         else {
             return
         }
-        func refusal(_ reason: String) -> StoreError {
+        func refusal(_ reason: Message) -> StoreError {
             StoreError(
                 .invalid,
                 "The project's tasks do not fit this form: \(reason). Import them into a new project instead.",
@@ -53,10 +53,11 @@ extension ProjectStore.Transaction {
                     Int64.self, String?.self, String?.self, TextPair?.self)
                 let values = TaskFields(of: new, text: text, metadata: metadata, pair: pair).values
                 if let field = added.first(where: { !$0.takesAsText(values[$0.name]) }) {
-                    throw refusal("\"\(field.name)\" of task \(task) is no \(field.isList ? "list of texts" : "text")")
+                    throw refusal(
+                        "\"\(field.name)\" of task \(task) is no \(Message(field.isList ? "list of texts" : "text"))")
                 }
                 if let fault = new.fault(in: values) {
-                    throw refusal("\"\(fault.field)\" of task \(task): \(fault.message.prefix { $0 != ";" })")
+                    throw refusal("\"\(fault.field)\" of task \(task): \(fault.message.withoutFix)")
                 }
                 last = task
             }

@@ -66,13 +66,13 @@ package struct ImportedContent: Sendable, Hashable {
     /// What tells it from other items, besides `pair`: its text, or all its fields.
     package let identity: String
     /// What the user should know about how it was read. They are not stored.
-    package let notes: [String]
+    package let notes: [Message]
     /// The IDs that it would have got for lack of its own, before the project's fields changed.
     package var formerIDs: [String] = []
 
     package init(
         text: String, pair: TextPair? = nil, group: String, metadata: String? = nil, form: Form? = nil,
-        files: [NewFieldFile] = [], notes: [String] = []
+        files: [NewFieldFile] = [], notes: [Message] = []
     ) {
         self.form = form
         self.files = files

@@ -54,7 +54,7 @@ extension SourceStore.Transaction {
                 throw StoreError(
                     .conflict,
                     "\"\(name)\" is not a member of the project; add them, or map the name to another "
-                        + "account (--user NAME=ACCOUNT).", field: "annotator", row: row)
+                        + "account (\(option: .user) NAME=ACCOUNT).", field: "annotator", row: row)
             }
             guard try !isPaused(account, in: project) else {
                 throw StoreError(

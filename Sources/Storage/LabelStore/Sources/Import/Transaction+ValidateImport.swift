@@ -194,7 +194,7 @@ extension ValidatedItem {
             let path = error.field.split(separator: ".").dropFirst()
             let namesQuestion = path.first.map { project.form[question: String($0)] != nil } == true
             throw StoreError(
-                .invalid, error.message, field: namesQuestion ? path.joined(separator: ".") : field, row: row)
+                .invalid, error.reason, field: namesQuestion ? path.joined(separator: ".") : field, row: row)
         }
         let key = project.key(of: canonical)
         guard !key.isEmpty else {

@@ -15,7 +15,7 @@ package struct RecordingIndex: Sendable {
         }
 
         /// Why there is no single file, and what to do.
-        package var problem: String? {
+        package var problem: Message? {
             switch self {
             case .one: nil
             case .none: "the project has no recording of that name; upload it first"

@@ -1,0 +1,66 @@
+internal import Glibc
+
+/// Who reads this process's messages. Callers other than a shell say so in `QUORUM_SURFACE`.
+package enum Surface: String, Sendable {
+    case command, python
+    /// A server or worker, which may store a message and translate it later.
+    case server
+
+    package static let variable = "QUORUM_SURFACE"
+    package static let current = getenv(variable).flatMap { Surface(rawValue: String(cString: $0)) } ?? .command
+}
+
+/// An option that a message names as its fix. The command spells it `--fail-on`, and Python `fail_on=`.
+package enum OptionName: String, Sendable, CaseIterable {
+    case accept, all, allowDamaged, `as`, audio, checks, cleanFormat, column, compare, config, cut, data, detector
+    case drop, embed, embedEndpoint, encoding, exactLabels, failOn, features, format, group, header, heard, host, id
+    case ignore, ignoreGroups, importFrom, input, keep, kind, label, like, limitMemory, maxLoss, maxUpload, media,
+        memory
+    case method, missing, model, noHeader, noSplit, oidcClient, oidcIssuer, oidcTenants, oldData, on, option, out
+    case port, prediction, privateModels, probabilities, project, protected, `public`, publicUrl, push, question, rank
+    case recogniser, recogniserEndpoint, recording, records, reference, rows, scores, separator, settings, shardSize
+    case sheet, slice, split, tags, target, task, temporary, test, text, thorough, tier, time, train, translation, user
+    case vadWeights, validation, version, whole, withoutRevocations, worker, writeBaseline
+
+    /// Values that only say what kind of value belongs there.
+    private static let metavariables: Set = ["COLUMN", "FILE", "MODEL", "NAME", "PREFIX"]
+
+    package var flag: String { "--" + words(joinedBy: "-") }
+
+    /// - Parameter value: As it would be typed in a shell.
+    func spelled(with value: String?) -> String {
+        guard Surface.current == .python, let parameter else { return value.map { "\(flag) \($0)" } ?? flag }
+        guard let value, !Self.metavariables.contains(value) else { return parameter }
+        return self == .maxLoss || value.hasPrefix("'") ? "\(parameter)\(value)" : "\(parameter)'\(value)'"
+    }
+
+    /// What stands for it in the Python package, if anything does.
+    private var parameter: String? {
+        switch self {
+        case .rows: ".rows"
+        case .writeBaseline: ".save_baseline()"
+        case .cleanFormat: "out_format="
+        case .noHeader: "header=False"
+        case .noSplit: "divide=False"
+        case .header, .exactLabels, .thorough, .ignoreGroups: words(joinedBy: "_") + "=True"
+        case .audio, .checks, .compare, .config, .drop, .embed, .embedEndpoint, .encoding, .failOn, .group, .heard, .id,
+            .input, .keep, .kind, .label, .maxLoss, .memory, .missing, .on, .out, .prediction, .probabilities,
+            .protected, .question, .recogniser, .recogniserEndpoint, .reference, .separator, .settings, .sheet, .slice,
+            .split,
+            .target, .temporary, .test, .text, .time, .train, .validation:
+            words(joinedBy: "_") + "="
+        default: nil
+        }
+    }
+
+    private func words(joinedBy separator: String) -> String {
+        rawValue.map { $0.isUppercase ? separator + $0.lowercased() : String($0) }.joined()
+    }
+}
+
+extension DefaultStringInterpolation {
+    /// For texts that stay in English, such as those of a saved report.
+    package mutating func appendInterpolation(option: OptionName, _ value: String? = nil) {
+        appendLiteral(option.spelled(with: value))
+    }
+}
